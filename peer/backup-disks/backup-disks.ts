@@ -1,6 +1,5 @@
 // This computer's backup disks: connects those that appear, tells them about changes, and lets go of those that leave.
 import { EventEmitter } from 'node:events';
-import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { ProtectionJson } from '../../lib/api/protection.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
@@ -12,11 +11,10 @@ import { parseCopyKey, parseDescriptionKey } from '../../lib/music/song.ts';
 import { UNREADABLE_PREFIX } from '../../lib/protocol/unreadable.ts';
 import type { Millis } from '../../lib/time.ts';
 import { readIdentity } from '../../storage/backup-disk/layout.ts';
-import { exists } from '../../storage/files/durable.ts';
 import { skipIfSlow } from '../../storage/files/first-to-read.ts';
 import { withGate } from '../../storage/gate/gates.ts';
 import { unlessStalled } from '../../storage/gate/look-up.ts';
-import { isDiskFault, probe } from '../../storage/gate/presence.ts';
+import { probe } from '../../storage/gate/presence.ts';
 import { reasonOf } from '../../storage/disks/disk-error.ts';
 import type { StoredNames } from '../copies/names/stored-names.ts';
 import type { Members } from '../members/members.ts';
@@ -27,8 +25,11 @@ import { DiskFinder, type FinderOptions, type FoundDisk } from './finder.ts';
 import { KnownDisks } from './known-disks.ts';
 import { KnownNames, type KnownNamesOptions } from './known-names.ts';
 import { LibrarySource, type LibrarySourceOptions } from './library-source.ts';
+import { OldFormat } from './old-format.ts';
+import { choiceAfter, chosenDisk } from './released-options.ts';
 import { DiskReports, type DiskReportsOptions } from './reports.ts';
 import { SharedBackups, type SharedBackupsOptions } from './shared-backups.ts';
+import type { DiskMode, StoredMode } from './storage-mode.ts';
 
 /** Nothing announces that a disk was plugged in, pulled or swapped. */
 const LOOK_MS: Millis = 5_000;
@@ -48,7 +49,7 @@ type Parts = ConnectedDiskOptions &
 
 export type BackupDisksOptions = Omit<
   Parts,
-  'known' | 'shared' | 'names' | 'source' | 'onProgress' | 'oldCaches' | 'onAway' | 'connected' | 'unusable'
+  'known' | 'shared' | 'names' | 'source' | 'onProgress' | 'oldFormat' | 'onAway' | 'connected' | 'unusable'
 > & {
   readonly members: Members;
   readonly storedNames: StoredNames;
@@ -75,6 +76,7 @@ export class BackupDisks extends EventEmitter<Events> {
   readonly reports: DiskReports;
   readonly #options: BackupDisksOptions;
   readonly #finder: DiskFinder;
+  readonly #oldFormat: OldFormat;
   readonly #source: LibrarySource;
   readonly #connected = new Map<string, ConnectedDisk>();
   readonly #unusable = new Map<string, Partial<DiskReport>>();
@@ -100,8 +102,9 @@ export class BackupDisks extends EventEmitter<Events> {
     this.shared = shared;
     this.copies = new DiskCopies({ ...options, known });
     this.reports = new DiskReports({ ...options, known, shared, connected: this.#connected, unusable: this.#unusable });
-    this.#finder = new DiskFinder({ ...options, known, shared });
     this.#source = new LibrarySource({ ...options, names });
+    this.#oldFormat = new OldFormat({ ...options, known, shared, source: this.#source });
+    this.#finder = new DiskFinder({ ...options, known, shared }, this.#oldFormat);
     const onError = trouble('cannot keep track of the backup disks');
     this.#looking = tasks.add('looking for disks', { retryMs: LOOK_MS, mayHang: true, onError }, () => this.#look());
     this.#publishing = tasks.add('disk reports', { delayMs: PUBLISH_DELAY_MS, mayHang: true, onError }, () =>
@@ -122,12 +125,8 @@ export class BackupDisks extends EventEmitter<Events> {
   }
 
   /** The disk that was last chosen or plugged in here. */
-  get shown(): Pick<ConnectedDisk, 'id' | 'root' | 'withData'> | undefined {
-    const stored = this.known.here(this.#options.settings.copies.lastDisk);
-    const record = stored && this.known.get(stored.id);
-    return stored && !(record ?? stored).isForgotten
-      ? { id: stored.id, root: stored.root, withData: record?.withData === true }
-      : undefined;
+  get shown(): DiskMode | undefined {
+    return chosenDisk(this.known.settings);
   }
 
   /** Whether a disk that this computer had last is unplugged, and none has taken its place. */
@@ -208,7 +207,7 @@ export class BackupDisks extends EventEmitter<Events> {
         await this.known.save(found.id, { separateFrom: '' });
         await this.known.decide(found.id, { withData: false, isForgotten: false });
       }
-      await this.#options.settings.saveCopies({ lastDisk: found.id, areDisksPaused: undefined });
+      await this.#options.settings.saveCopies(choiceAfter('added', found.id, this.known.settings));
       if (!this.#connected.has(found.id)) await this.#connect(found);
       this.#looking.runWithin(LOOK_MS);
       this.#reviewAll();
@@ -222,9 +221,7 @@ export class BackupDisks extends EventEmitter<Events> {
       throw new PeerError('NOT_FOUND', 'there is no such backup disk');
     await this.known.decide(id, { withData: false, isForgotten: true });
     await this.#looking.runNow();
-    const { settings } = this.#options;
-    const other = this.known.stored.findLast((disk) => disk.root !== '' && !disk.isForgotten);
-    if (settings.copies.lastDisk === id) await settings.saveCopies({ lastDisk: other?.id });
+    await this.#options.settings.saveCopies(choiceAfter('forgotten', id, this.known.settings));
     this.#changed();
   }
 
@@ -245,9 +242,9 @@ export class BackupDisks extends EventEmitter<Events> {
     this.#changed();
   }
 
-  async setPaused(isPaused: boolean): Promise<void> {
-    await this.#options.settings.saveCopies({ areDisksPaused: isPaused || undefined });
-    if (isPaused) await Promise.all(this.connected.map((disk) => disk.interrupt()));
+  async changeMode(changed: StoredMode): Promise<void> {
+    await this.#options.settings.saveCopies(changed);
+    await Promise.all(this.connected.filter(({ isPaused }) => isPaused).map((disk) => disk.interrupt()));
     this.#reviewAll();
   }
 
@@ -311,7 +308,11 @@ export class BackupDisks extends EventEmitter<Events> {
     if (sharers !== this.#sharers && this.#isStarted) this.#reviewAll();
     this.#sharers = sharers;
     const unusable = new Map<string, Partial<DiskReport>>();
-    await this.#lookForFormerCopy(unusable);
+    const failure = await this.#oldFormat.connectFormerCopy(this.connected, async (found, withData) => {
+      await this.#connect(found);
+      if (withData !== undefined) await this.setWithData(found.id, withData);
+    });
+    if (failure) unusable.set(failure.id, { state: 'failing', error: reasonOf(failure.error) ?? null });
     for (const root of await this.#finder.places(this.connected)) {
       const look = async (): Promise<void> => {
         const identity = await skipIfSlow(
@@ -331,24 +332,6 @@ export class BackupDisks extends EventEmitter<Events> {
     for (const [id, report] of unusable) this.#unusable.set(id, report);
     if ([...this.known.stored, ...this.known.all].some(({ isForgotten }) => !isForgotten))
       this.#looking.runWithin(LOOK_MS);
-  }
-
-  async #lookForFormerCopy(unusable: Map<string, Partial<DiskReport>>): Promise<void> {
-    const { formerCopy } = this.#options.settings.copies;
-    if (!formerCopy) return;
-    const { folder, withData } = formerCopy;
-    const expected = this.known.stored.find(({ turn, root }) => turn === 0 && dirname(root) === dirname(folder));
-    if (expected?.isForgotten || this.connected.some(({ root }) => dirname(root) === dirname(folder))) return;
-    const adopt = async (): Promise<void> => {
-      if (!(await skipIfSlow(folder, exists(folder)))) return;
-      const found = await this.#finder.adoptFormerCopy(folder, expected);
-      if (found) await this.#connect(found);
-      if (found && !expected) await this.setWithData(found.id, withData);
-    };
-    await withGate(dirname(folder), adopt).catch((error: unknown) => {
-      if (expected && !isDiskFault(error))
-        unusable.set(expected.id, { state: 'failing', error: reasonOf(error) ?? null });
-    });
   }
 
   async #dropMissing(): Promise<void> {
@@ -392,20 +375,19 @@ export class BackupDisks extends EventEmitter<Events> {
       known: this.known,
       shared: this.shared,
       source: this.#source,
-      oldCaches: () => this.#finder.oldCachesOf(found.root),
+      oldFormat: this.#oldFormat,
       onProgress,
       onAway,
     });
     await disk.backup.load().catch((error: unknown) => disk.close().then(() => Promise.reject(error)));
     if (shutdown.hasBegun) return disk.close();
-    const { lastDisk, areDisksPaused } = settings.copies;
-    const isShown =
-      (this.#isStarted || !this.#connected.has(lastDisk ?? '')) && (lastDisk !== undefined || !areDisksPaused);
+    // Disks that are found together at a start leave the choice as it was.
+    const keepsChoice = !this.#isStarted && this.#connected.has(this.shown?.id ?? '');
     this.#connected.set(disk.id, disk);
     if (this.#isStarted) disk.review();
     this.emit('change');
     this.#changed();
-    if (isShown && lastDisk !== disk.id) await settings.saveCopies({ lastDisk: disk.id });
+    if (!keepsChoice) await settings.saveCopies(choiceAfter('connected', disk.id, this.known.settings));
   }
 
   async #disconnect(disk: ConnectedDisk): Promise<void> {

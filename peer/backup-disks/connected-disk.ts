@@ -26,8 +26,8 @@ import { type HeldGate, holdGate } from '../../storage/gate/gates.ts';
 import { probe } from '../../storage/gate/presence.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { catchUp, type CatchUpOptions } from './catch-up.ts';
-import { Conversion } from './convert.ts';
 import type { KnownDisks } from './known-disks.ts';
+import type { OldFormat } from './old-format.ts';
 import { markedAsShared, returningAmong } from './returning-files.ts';
 import type { SharedBackups } from './shared-backups.ts';
 
@@ -50,7 +50,7 @@ export interface ConnectedDiskOptions extends CatchUpOptions {
   readonly machine: { readonly scanning: () => boolean };
   /** Called when its files have been checked, and after each catch-up. */
   readonly onProgress: (disk: ConnectedDisk) => void;
-  readonly oldCaches: () => Promise<readonly string[]>;
+  readonly oldFormat: OldFormat;
   /** Called after a failure, which may mean that it was pulled. */
   readonly onAway: () => void;
 }
@@ -118,8 +118,13 @@ export class ConnectedDisk {
     return this.#options.known.get(this.id)?.withData === true;
   }
 
+  /** Whether user data may be saved on it now. */
+  get savesData(): boolean {
+    return this.#options.known.modeOf(this.id)?.savesData === true;
+  }
+
   get isPaused(): boolean {
-    return this.#options.known.isPaused;
+    return this.#options.known.modeOf(this.id)?.state !== 'active';
   }
 
   /** The computers that have a music folder inside this backup. */
@@ -278,21 +283,15 @@ export class ConnectedDisk {
     await catalog.complete();
     const library = await catalog.library();
     const isRetry = this.#isAllChanged || clock.now() >= this.#retryAt || (await roomIn(this.root)) > this.roomBytes;
-    let unconvertedBytes = 0;
-    let conversionError: unknown;
-    for (const cache of this.#isConverted ? [] : await this.#options.oldCaches()) {
-      const { neededBytes, error } = await new Conversion(cache, bench, this.#options).run();
-      unconvertedBytes += neededBytes;
-      conversionError ??= error;
-    }
-    this.#isConverted = unconvertedBytes === 0 && !conversionError;
+    const unconverted = this.#isConverted ? { neededBytes: 0 } : await this.#options.oldFormat.convert(bench);
+    this.#isConverted = unconverted.neededBytes === 0 && !unconverted.error;
 
     const differences = await this.#options.source.compare(this.#takeSongs(library, isRetry), bench);
     const returning = returningAmong(differences.placements, this.backup);
     if (returning.size > 0) await this.backup.save(markedAsShared(this.backup.index.songs, returning.values()));
     for (const [song, { computer }] of returning) this.#returning.set(computer, song);
     if (this.isShared) return this.review();
-    const { lacking, incomplete, error = conversionError } = await catchUp(differences, bench, this.#options);
+    const { lacking, incomplete, error = unconverted.error } = await catchUp(differences, bench, this.#options);
     for (const [song, bytes] of lacking) this.#lacking.set(song, bytes);
     for (const song of incomplete) this.#incomplete.add(song);
     if (error) this.#report(error);
@@ -302,7 +301,7 @@ export class ConnectedDisk {
 
     this.roomBytes = await roomIn(this.root);
     const skippedBytes = Math.max(
-      unconvertedBytes,
+      unconverted.neededBytes,
       [...this.#lacking.values()].reduce((sum, bytes) => sum + bytes, 0),
     );
     this.neededBytes = skippedBytes > 0 ? Math.max(1, skippedBytes - this.roomBytes) : 0;

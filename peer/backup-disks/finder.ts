@@ -1,40 +1,27 @@
 // Finds the house's backup disks wherever they are mounted, and decides whether a backup is this library's.
-import { basename, dirname, join, relative, sep } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
-import { type PayloadId, type PeerId, randomId } from '../../lib/ids.ts';
-import { expandHome } from '../../lib/system/home-path.ts';
-import { isInMusic } from '../../storage/backup-disk/entry.ts';
-import { IndexFile } from '../../storage/backup-disk/index-file.ts';
+import { type PeerId, randomId } from '../../lib/ids.ts';
 import {
   backupRootsIn,
   birthOf,
   type DiskIdentity,
-  furnish,
-  ignoreMissing,
-  MUSIC,
-  readConverted,
   readIdentity,
   readWriter,
+  setUpBackup,
   unusedRootIn,
-  writeConverted,
-  writeIdentity,
   writeWriter,
 } from '../../storage/backup-disk/layout.ts';
-import { writerOfNote } from '../../storage/cache/disk-note.ts';
-import { cachesFolder, type NetworkCacheOptions } from '../../storage/cache/network-cache.ts';
-import { payloadsAmong } from '../../storage/cache/stored-copies.ts';
+import { type NetworkCacheOptions } from '../../storage/cache/network-cache.ts';
 import type { DiskOf } from '../../storage/disks/disk.ts';
 import type { ListDrives } from '../../storage/disks/drives.ts';
-import { readdir } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';
-import { housesOn } from '../recovery/disk/houses.ts';
-import { libraryOfCache, restoredLibraries } from '../recovery/disk/restored-libraries.ts';
-import { safeName } from '../recovery/file-names.ts';
-import { isWithin } from '../recovery/writable-folder.ts';
 import type { Connection } from './connected-disk.ts';
 import { diskNameOf, type DiskRecord, isConnectedState } from './disk-record.ts';
 import type { KnownDisks, KnownDisksOptions } from './known-disks.ts';
+import type { OldFormat } from './old-format.ts';
+import { hasMostSongsOf, libraryIds } from './recognition.ts';
 import type { SharedBackups } from './shared-backups.ts';
 
 export interface FinderOptions extends KnownDisksOptions {
@@ -57,10 +44,12 @@ export interface FoundDisk extends DiskIdentity {
 
 export class DiskFinder {
   readonly #options: FinderOptions;
+  readonly #oldFormat: OldFormat;
   /** Disks of a previous house whose songs this one lacks. */
   readonly #strangers = new Set<string>();
 
-  constructor(options: FinderOptions) {
+  constructor(options: FinderOptions, oldFormat: OldFormat) {
+    this.#oldFormat = oldFormat;
     this.#options = options;
   }
 
@@ -87,7 +76,7 @@ export class DiskFinder {
     if (this.#strangers.has(id) || (await this.#isClone(found))) return 'unrecognised';
     if (!record) {
       if (machine.scanning()) return 'left alone';
-      if (await this.#hasMostSongsOf(root)) return 'ours';
+      if (await hasMostSongsOf(root, this.#options)) return 'ours';
       this.#strangers.add(id);
       return 'unrecognised';
     }
@@ -102,14 +91,14 @@ export class DiskFinder {
   /** Finds this library's backup in a folder that a person has chosen, or starts one. @throws PeerError EXISTS */
   async choose(folder: string, { beside = false }): Promise<FoundDisk> {
     const { known } = this.#options;
-    const libraries = await this.#libraries();
+    const libraries = await libraryIds(this.#options);
     const roots = await backupRootsIn(folder);
     const backups = await Promise.all(roots.map(async (root) => ({ root, identity: await readIdentity(root) })));
     let chosen = backups.find(({ identity }) => identity && known.get(identity.id)?.isForgotten === false);
     chosen ??= backups.find(({ identity }) => identity && libraries.includes(identity.library));
-    for (const backup of backups) chosen ??= (await this.#hasMostSongsOf(backup.root)) ? backup : undefined;
+    for (const backup of backups) chosen ??= (await hasMostSongsOf(backup.root, this.#options)) ? backup : undefined;
     const parent = roots[0] === folder ? dirname(folder) : folder;
-    const { ours, hasStrangers } = await this.#oldCopiesIn(parent);
+    const { ours, hasStrangers, expected } = await this.#oldFormat.list(parent);
     const isForeign = !chosen && ours.length === 0 && (roots.length > 0 || hasStrangers);
     if (isForeign && this.#options.machine.scanning())
       throw new PeerError(
@@ -127,35 +116,12 @@ export class DiskFinder {
     const isKnown = before && !(await this.#isClone({ ...before, root }));
     const identity = isKnown
       ? before
-      : (this.#expectedWith(ours) ?? {
+      : (expected ?? {
           id: randomId(),
           library: before?.library ?? known.all[0]?.library ?? libraries[0] ?? randomId(),
         });
-    if (!isKnown || !(await this.#isShared({ ...identity, root }))) await this.#setUp({ ...identity, root }, ours);
+    if (!isKnown || !(await this.#isShared({ ...identity, root }))) await setUpBackup({ ...identity, root }, ours);
     return { ...identity, root };
-  }
-
-  /** Prepares this computer's full copy in the old format for conversion. @returns its disk, if that had no id yet */
-  async adoptFormerCopy(folder: string, expected: DiskIdentity | undefined): Promise<FoundDisk | undefined> {
-    const { known } = this.#options;
-    const names = await readdir(folder).catch(ignoreMissing);
-    if (!names || (await this.#isCacheInUse(folder))) return undefined;
-    const caches = names.flatMap((name) => (known.isThisHouse(name) ? join(folder, name) : []));
-    if (caches.length === 0 || ![undefined, this.#options.self].includes(await writerOfNote(folder))) return undefined;
-    let root: string | undefined;
-    for (const each of await backupRootsIn(dirname(folder))) {
-      const identity = await readIdentity(each);
-      const converted = await readConverted(each);
-      if (identity && converted.some((cache) => caches.includes(cache))) return undefined;
-      if (identity && known.get(identity.id)?.isForgotten === false)
-        return this.#setUp({ ...identity, root: each }, caches).then(() => undefined);
-      // A power cut may have interrupted the first attempt.
-      if (!identity && !(await readWriter(each))) root = each;
-    }
-    const { id, library } = expected ?? { id: randomId(), library: (await this.#libraries())[0] ?? randomId() };
-    const found = { id, library, root: root ?? (await unusedRootIn(dirname(folder))) };
-    await this.#setUp(found, caches);
-    return found;
   }
 
   /** Makes this computer the disk's writer, unless it has a music folder inside. */
@@ -183,46 +149,6 @@ export class DiskFinder {
     return { id, library, root, writer, claimError, wasShared: isShared, drive: await machine.diskOf(root) };
   }
 
-  /** The folders that a disk has to convert. A person may have moved the cache back into one since. */
-  async oldCachesOf(root: string): Promise<string[]> {
-    const caches: string[] = [];
-    for (const cache of await readConverted(root)) {
-      const writer = await writerOfNote(dirname(cache));
-      const isInUse =
-        writer && writer !== this.#options.self ? this.#isInHouse(writer) : await this.#isCacheInUse(dirname(cache));
-      if (!isInUse) caches.push(cache);
-    }
-    return caches;
-  }
-
-  /** The id that awaits this computer's full copy in the old format, if that is among these folders. */
-  #expectedWith(oldCaches: readonly string[]): DiskIdentity | undefined {
-    const { known, settings } = this.#options;
-    const { folder = '' } = settings.copies.formerCopy ?? {};
-    if (!oldCaches.some((cache) => basename(dirname(cache)) === basename(folder))) return undefined;
-    return known.stored.find(({ turn, root }) => turn === 0 && dirname(root) === dirname(folder));
-  }
-
-  #isInHouse(peer: PeerId): boolean {
-    const { members, catalog } = this.#options;
-    return members.isOnline(peer) || (members.knows(peer) && !catalog.isForgotten(peer) && !catalog.leaves(peer));
-  }
-
-  async #setUp(found: FoundDisk, oldCaches: readonly string[]): Promise<void> {
-    const { root } = found;
-    await furnish(root);
-    const converted = await readConverted(root);
-    const added = oldCaches.filter((cache) => !converted.includes(cache));
-    if (added.length > 0) await writeConverted(root, [...converted, ...added]);
-    if ((await readIdentity(root))?.id !== found.id) await writeIdentity(root, found);
-  }
-
-  #isCacheInUse(folder: string): Promise<boolean> {
-    return isWithin(folder, [
-      expandHome(this.#options.settings.copies.folder ?? cachesFolder(this.#options.machine.caches)),
-    ]);
-  }
-
   async #isShared({ id, root }: FoundDisk): Promise<boolean> {
     return this.#options.shared.sharersOf(id, await birthOf(root)).length > 0;
   }
@@ -231,59 +157,5 @@ export class DiskFinder {
     const { known } = this.#options;
     const turn = (await readWriter(root))?.turn ?? Infinity;
     return turn < ((known.get(id) ?? known.here(id))?.turn ?? 0) || known.isCopy(id, await birthOf(root));
-  }
-
-  async #libraries(): Promise<string[]> {
-    const { known, machine } = this.#options;
-    return [...known.all.map(({ library }) => library), ...(await restoredLibraries(machine.caches.data))];
-  }
-
-  /** A backup that was never used is anybody's. */
-  async #hasMostSongsOf(root: string): Promise<boolean> {
-    const entries = await new IndexFile(root).read();
-    if (entries.length > 0)
-      return this.#hasMostOf(
-        entries.flatMap((entry) => (entry.kind === 'song' && isInMusic(entry) ? entry.payload : [])),
-      );
-    return !(await readWriter(root)) && !(await readdir(join(root, MUSIC)).catch(ignoreMissing))?.length;
-  }
-
-  async #hasMostOf(payloads: readonly PayloadId[]): Promise<boolean> {
-    const { catalog } = this.#options;
-    await catalog.complete();
-    const { holders } = await catalog.library();
-    const isHere = (payload: PayloadId): boolean =>
-      holders.audiosOf(payload).some((song) => holders.filesOf(song).length > 0);
-    return 2 * payloads.filter(isHere).length > payloads.length;
-  }
-
-  /** The folders in the old format that this computer wrote, or one that it replaces. The latest comes first. */
-  async #oldCopiesIn(folder: string): Promise<{ ours: string[]; hasStrangers: boolean }> {
-    const { self, known, members, settings } = this.#options;
-    const libraries = await this.#libraries();
-    const result = { ours: [] as string[], hasStrangers: false };
-    for (const cache of (await housesOn(folder)).flatMap(({ folders }) => folders)) {
-      if (dirname(dirname(cache)) !== folder || (await this.#isCacheInUse(dirname(cache)))) continue;
-      const writer =
-        (await writerOfNote(dirname(cache))) ??
-        (dirname(cache) === settings.copies.formerCopy?.folder ? self : undefined);
-      if (writer === self) {
-        if (known.isThisHouse(basename(cache))) result.ours.push(cache);
-        continue;
-      }
-      // Release 0.4 leaves no note, so only the folder's name tells whose it is.
-      const users = writer
-        ? [writer]
-        : members
-            .all()
-            .flatMap(({ peer }) =>
-              peer !== self && dirname(cache).endsWith(`(${safeName(members.nameOf(peer), '')})`) ? peer : [],
-            );
-      if (users.some((peer) => this.#isInHouse(peer))) continue;
-      const payloads = payloadsAmong(await readdir(cache));
-      if (libraries.includes(libraryOfCache(cache)) || (await this.#hasMostOf(payloads))) result.ours.push(cache);
-      else result.hasStrangers = true;
-    }
-    return result;
   }
 }

@@ -12,6 +12,7 @@ import { diskTuple, parseDisk } from '../copies/protection/layout-register.ts';
 import { readable } from '../user-data/base/merge.ts';
 import type { StoredDisk } from './disk-record.ts';
 import type { Separation } from './separation.ts';
+import { isUnconverted } from './storage-mode.ts';
 
 export interface Inventory {
   /** With hashes in place of names, as in the layout of a computer's disks. */
@@ -48,8 +49,9 @@ export class Inventories {
   }
 
   /** Release 0.5 had one disk, whose rows have no id. Without usable rows, a disk counts for nothing until it returns. */
-  async load({ id, turn, root }: StoredDisk): Promise<void> {
-    const isFormer = turn === 0 && root !== '';
+  async load(disk: StoredDisk): Promise<void> {
+    const { id, root } = disk;
+    const isFormer = isUnconverted(disk);
     const [record, ids] = await this.#rows.getMany(isFormer ? ['disk', 'payloads'] : [id, `${id} payloads`]);
     if (!record || !ids) return;
     const inventory = readable(record, (value): Inventory | undefined => {

@@ -19,6 +19,7 @@ import {
   parseStoredDisk,
   type StoredDisk,
 } from './disk-record.ts';
+import { type DiskMode, storageModeOf, type StoredMode } from './storage-mode.ts';
 
 /** FAT stores local times, and time zones are multiples of this. */
 const TIME_ZONE_STEP_MS: Millis = 900_000;
@@ -31,15 +32,6 @@ export function wereCreatedApart(oneMs: number, otherMs: number): boolean {
   return Math.min(offMs, TIME_ZONE_STEP_MS - offMs) > BIRTH_PRECISION_MS;
 }
 
-export interface DiskSettings {
-  readonly disks?: readonly StoredDisk[] | undefined;
-  /** The id of the disk that was last chosen or plugged in. */
-  readonly lastDisk?: string | undefined;
-  readonly areDisksPaused?: boolean | undefined;
-  /** Where this computer kept a full copy in the format of release 0.5, and whether with user data. */
-  readonly formerCopy?: { readonly folder: string; readonly withData: boolean } | undefined;
-}
-
 export interface KnownDisksOptions {
   readonly self: PeerId;
   readonly clock: Clock;
@@ -47,8 +39,8 @@ export interface KnownDisksOptions {
   readonly store: Pick<OperationStore, 'registers'>;
   readonly replica: Pick<Replica, 'listen' | 'write'>;
   readonly settings: {
-    readonly copies: DiskSettings & { readonly folder?: string | undefined };
-    saveCopies(changed: DiskSettings): Promise<void>;
+    readonly copies: StoredMode;
+    saveCopies(changed: StoredMode): Promise<void>;
     areOneHouse(one: string, other: string): boolean;
   };
 }
@@ -80,8 +72,18 @@ export class KnownDisks {
     for await (const winners of this.#options.store.registers(DISK_PREFIX)) this.#take(winners);
   }
 
-  get isPaused(): boolean {
-    return this.#options.settings.copies.areDisksPaused === true;
+  /** The settings, with the house's latest decision about each disk. */
+  get settings(): StoredMode {
+    const disks = this.stored.map((disk) => {
+      const { withData = false, isForgotten = disk.isForgotten } = this.get(disk.id) ?? {};
+      return { ...disk, withData, isForgotten };
+    });
+    return { ...this.#options.settings.copies, disks };
+  }
+
+  /** Undefined for a forgotten disk. */
+  modeOf(id: string): DiskMode | undefined {
+    return storageModeOf(this.settings).disks.find((disk) => disk.id === id);
   }
 
   get stored(): StoredDisk[] {

@@ -39,6 +39,8 @@ import { failureText } from '../recovery/target-folder.ts';
 import { moveOldSeries } from '../recovery/disk-data/old-series.ts';
 import { deleteSavedData, describeSavedData } from '../recovery/disk-data/saved-data.ts';
 import { SeriesReader, standingOn } from '../recovery/disk-data/series.ts';
+import { translateOption } from './released-options.ts';
+import { cacheModeOf, type StoredMode } from './storage-mode.ts';
 
 /** A backup of this size takes about a second, so it is also renewed hourly, after a catch-up and at a stop. */
 const SMALL_BYTES_MAX = 1_000_000;
@@ -51,11 +53,12 @@ interface Disk {
   readonly withData: boolean;
 }
 
-type ConnectedDisk = Disk & { readonly isPaused: boolean; check(): Promise<void>; isThere(): Promise<boolean> };
+type ConnectedDisk = Disk & { readonly savesData: boolean; check(): Promise<void>; isThere(): Promise<boolean> };
 
 interface DiskSession extends BackupSession {
   readonly backupDisks: {
     readonly connected: readonly ConnectedDisk[];
+    readonly known: { readonly settings: StoredMode };
     readonly shown: Disk | undefined;
     setWithData(id: string, withData: boolean): Promise<void>;
     whileWriting(id: string, work: () => Promise<void>): Promise<void>;
@@ -66,8 +69,8 @@ interface DiskSession extends BackupSession {
 export interface UserDataOnDisksOptions {
   readonly location: { readonly chosenFolder: string; readonly isChosen: boolean; readonly isMissing: boolean };
   readonly settings: {
-    readonly copies: { readonly withDataIn?: string | undefined };
-    saveCopies(changed: { withDataIn: string | undefined }): Promise<void>;
+    readonly copies: StoredMode;
+    saveCopies(changed: StoredMode): Promise<void>;
   };
   readonly database: Database;
   readonly health: Pick<DatabaseHealth, 'damage' | 'loss'>;
@@ -134,10 +137,8 @@ export class UserDataOnDisks {
     this.#rows = section(database, 'disk-backups');
   }
 
-  /** Consent is for one folder, because the next disk may be one that other people can read. */
-  get #isOnBesideCache(): boolean {
-    const { location, settings } = this.#options;
-    return location.isChosen && settings.copies.withDataIn === location.chosenFolder;
+  get #savesDataInMovedCache(): boolean {
+    return cacheModeOf(this.#options.settings.copies).savesData;
   }
 
   subscribeTo({ backupDisks, replica }: DiskSession): void {
@@ -189,12 +190,10 @@ export class UserDataOnDisks {
   async set(withData: boolean): Promise<DataOnDiskJson> {
     const { location, settings, session } = this.#options;
     const { backupDisks } = await session();
-    const { shown } = backupDisks;
-    if (withData && !shown && !location.isChosen)
-      throw new PeerError('BAD_USAGE', 'choose a folder on the backup disk first');
-    if (shown) await backupDisks.setWithData(shown.id, withData);
-    else await settings.saveCopies({ withDataIn: withData ? location.chosenFolder : undefined });
-    this.#due.add(shown?.id ?? location.chosenFolder);
+    const { consentFor, save } = translateOption({ withData }, backupDisks.known.settings);
+    if (consentFor) await backupDisks.setWithData(consentFor, withData);
+    if (save) await settings.saveCopies(save);
+    this.#due.add(consentFor ?? location.chosenFolder);
     await this.#task.runNow();
     return this.describe();
   }
@@ -203,7 +202,7 @@ export class UserDataOnDisks {
     const { location, session } = this.#options;
     const { backupDisks, network } = await session();
     const { shown, connected } = backupDisks;
-    const withData = shown?.withData ?? this.#isOnBesideCache;
+    const withData = shown?.withData ?? this.#savesDataInMovedCache;
     const folder = shown ? join(shown.root, USER_DATA) : backupsFolder(location.chosenFolder);
     if (!withData) return { withData, folder, savedAtMs: null, error: null };
     const isConnected = shown ? connected.some(({ id }) => id === shown.id) : !location.isMissing;
@@ -274,13 +273,13 @@ export class UserDataOnDisks {
           withGate(dirname(disk.root), () => this.#saveOnDisk(session, disk, attempt)),
         ),
       );
-    if (!this.#isOnBesideCache || location.isMissing) return;
+    if (!this.#savesDataInMovedCache || location.isMissing) return;
     const root = location.chosenFolder;
     await this.#attempt(session, { id: root, root, withData: true }, async () => {
       const data = await this.#dataToSave(session);
       const folder = join(backupsFolder(root), seriesName(session.network, await this.#seriesId()));
       // A disk that was just pulled must not be recreated in its mount point.
-      if (data && (await exists(root)) && this.#isOnBesideCache) await this.#write(data, session.network, folder);
+      if (data && (await exists(root)) && this.#savesDataInMovedCache) await this.#write(data, session.network, folder);
     });
   }
 
@@ -312,15 +311,13 @@ export class UserDataOnDisks {
   }
 
   async #saveOnDisk(session: DiskSession, disk: ConnectedDisk, attempt: Attempt): Promise<void> {
-    // Once the cache has taken over from the disks, no setting would show that they still get user data.
-    const hasConsent = (): boolean => disk.withData && !(disk.isPaused && !session.backupDisks.shown);
     const check = (): Promise<void> => disk.check().then(() => this.#stopping.signal.throwIfAborted());
     // Backups that can't be moved still restore from where they are, and must not hold up a new one.
     await moveOldSeries(disk.root, check).catch((error: unknown) =>
       this.#options.log('trouble', { what: 'cannot convert earlier backups', why: failureText(error, disk.root) }),
     );
     const includes = await includedSeries(session.store);
-    const data = hasConsent() && (await this.#dataToSave(session));
+    const data = disk.savesData && (await this.#dataToSave(session));
     if (!data) return;
     const name = seriesName(session.network, await this.#seriesId());
     const folder = join(disk.root, USER_DATA, name);
@@ -329,7 +326,7 @@ export class UserDataOnDisks {
     includes[name] = 1 + Math.max(includes[name] ?? 0, ...(await backupsIn(folder)).map(numberOf));
     await check();
     await session.replica.write([inclusion(name, includes[name])]);
-    if (!hasConsent()) return;
+    if (!disk.savesData) return;
     await makeFolder(folder, FOLDER_MODE);
     const path = await this.#write(data, session.network, folder, { name, rank, includes });
     attempt.isSmall = (await stat(path)).size <= SMALL_BYTES_MAX;

@@ -139,3 +139,13 @@ export function writeConverted(root: string, folders: readonly string[]): Promis
   const caches = folders.map((folder) => `${basename(dirname(folder))}/${basename(folder)}`);
   return saveFile(join(root, CONVERTED), `${JSON.stringify({ caches })}\n`, { mode: FILE_MODE });
 }
+
+/** Gives a backup its folders and id, and notes the old folders that it replaces. */
+export async function setUpBackup(disk: DiskIdentity & { root: string }, oldCaches: readonly string[]): Promise<void> {
+  const { root } = disk;
+  await furnish(root);
+  const converted = await readConverted(root);
+  const added = oldCaches.filter((cache) => !converted.includes(cache));
+  if (added.length > 0) await writeConverted(root, [...converted, ...added]);
+  if ((await readIdentity(root))?.id !== disk.id) await writeIdentity(root, disk);
+}

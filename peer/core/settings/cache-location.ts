@@ -1,6 +1,5 @@
 // Where this computer's copies are stored, and how much space they may take. A chosen disk can be disconnected, and
 // the data folder stands in for it until it returns.
-import { expandHome } from '../../../lib/system/home-path.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
 import { interrupted } from '../../../storage/disks/away.ts';
@@ -15,6 +14,7 @@ import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
 import { roomIn } from '../../../storage/disks/room.ts';
 import { type HeldGate, holdGate } from '../../../storage/gate/gates.ts';
 import { isPresent, probe } from '../../../storage/gate/presence.ts';
+import { cacheModeOf } from '../../backup-disks/storage-mode.ts';
 import type { Settings } from './settings.ts';
 
 export interface CacheLocationOptions {
@@ -55,12 +55,11 @@ export class CacheLocation {
   }
 
   get chosenFolder(): string {
-    const { folder } = this.#options.settings.copies;
-    return folder === undefined ? this.defaultFolder : expandHome(folder);
+    return cacheModeOf(this.#options.settings.copies).folder ?? this.defaultFolder;
   }
 
   get isChosen(): boolean {
-    return this.#options.settings.copies.folder !== undefined;
+    return cacheModeOf(this.#options.settings.copies).folder !== undefined;
   }
 
   get isMissing(): boolean {
@@ -68,7 +67,7 @@ export class CacheLocation {
   }
 
   get fullCopy(): boolean {
-    return this.#options.settings.copies.full === true;
+    return cacheModeOf(this.#options.settings.copies).isFull;
   }
 
   /** The rate limit of the off-site backup in bytes per second; undefined if that is off, or its disk is missing. */

@@ -2,18 +2,17 @@
 // disk, which is converted when it is connected. It also serves whoever moves the cache and then turns full copy on.
 import { dirname, join } from 'node:path';
 import { randomId } from '../../../lib/ids.ts';
-import { expandHome } from '../../../lib/system/home-path.ts';
 import { BACKUP_ROOT } from '../../../storage/backup-disk/layout.ts';
 import { diskNameOf, NEW_DISK, type StoredDisk } from '../../backup-disks/disk-record.ts';
+import { cacheModeOf } from '../../backup-disks/storage-mode.ts';
 import type { Settings } from './settings.ts';
 
 /** @param house the hash of the network's key */
 export async function migrateFullCopy(settings: Settings, house: string): Promise<void> {
-  const { folder: typed, full, withDataIn, lastDisk, disks = [] } = settings.copies;
-  if (typed === undefined || !full) return;
-  const folder = expandHome(typed);
+  const { folder, isFull, savesData: withData } = cacheModeOf(settings.copies);
+  if (folder === undefined || !isFull) return;
+  const { lastDisk, disks = [] } = settings.copies;
   const parent = dirname(folder);
-  const withData = withDataIn === folder;
   const known = disks.findLast(({ root, isForgotten }) => dirname(root) === parent && !isForgotten);
   const disk: StoredDisk = known ?? {
     ...NEW_DISK,

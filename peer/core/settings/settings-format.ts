@@ -5,7 +5,7 @@ import { expandHome } from '../../../lib/system/home-path.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import { parseNetworkName } from '../../../lib/crypto/network-key.ts';
-import type { DiskSettings } from '../../backup-disks/known-disks.ts';
+import type { StoredMode } from '../../backup-disks/storage-mode.ts';
 import type { StoredLan } from '../../transport/trusted-lans.ts';
 import type { NetworkMove } from './pending-migrations.ts';
 
@@ -35,13 +35,7 @@ export interface StartSettings {
   readonly cloudFiles?: boolean | undefined;
 }
 
-export interface CopySettings extends DiskSettings {
-  /** The folder that holds the copies, and nothing else. Default: `cache` in the data folder. */
-  readonly folder?: string | undefined;
-  /** Whether this computer keeps every song in its cache. */
-  readonly full?: boolean | undefined;
-  /** The folder for which someone has agreed to unencrypted backups of user data. */
-  readonly withDataIn?: string | undefined;
+export interface CopySettings extends StoredMode {
   /** Whether this computer keeps a copy of the songs of other LANs, and how fast it may download them. */
   readonly offsite?: boolean | undefined;
   readonly offsiteBytesPerSecond?: number | undefined;

@@ -22,6 +22,7 @@ import { realpath, stat, statfs } from '../../../storage/gate/fs.ts';
 import { machinesOf } from '../../../storage/library/song-view.ts';
 import { isFileError } from '../../../storage/files/read-hashes.ts';
 import type { ConnectedDisk } from '../../backup-disks/connected-disk.ts';
+import { isFullCopy, type ReleasedOption, translateOption } from '../../backup-disks/released-options.ts';
 import { describeDrives, shownDiskJson } from '../../backup-disks/storage-json.ts';
 import { safeName } from '../../recovery/file-names.ts';
 import { isWithin, withTypedFolders, writableFolder } from '../../recovery/writable-folder.ts';
@@ -119,7 +120,7 @@ export class StorageSettings {
       cacheBytes: location.cacheBytes,
       ...copies.cacheUse,
       freeBytes: this.#freeBytes,
-      fullCopy: this.#isFullCopy,
+      fullCopy: isFullCopy(settings.copies),
       verify: settings.copies.verify !== false,
       ...totals,
       ...shownDiskJson(backupDisks),
@@ -145,9 +146,9 @@ export class StorageSettings {
     readonly offsiteBytesPerSecond?: number;
     readonly verify?: boolean;
   }): Promise<StorageJson> {
-    const { location, settings, current } = this.#options;
+    const { location, settings } = this.#options;
     return this.#change(async () => {
-      if (fullCopy !== undefined && fullCopy !== this.#isFullCopy) await this.#setFullCopy(fullCopy);
+      if (fullCopy !== undefined) await this.#apply({ fullCopy });
       if (offsiteBytesPerSecond !== undefined) await settings.saveCopies({ offsiteBytesPerSecond });
       if (offsite !== undefined) await settings.saveCopies({ offsite });
       if (verify !== undefined) {
@@ -158,26 +159,25 @@ export class StorageSettings {
         await settings.changeStart({ cacheBytes });
         location.cacheBytes = cacheBytes;
       }
-      await location.updateLimit();
-      await (await current.session()).resizeCache();
+      await this.#resizeCache();
     });
   }
 
-  get #isFullCopy(): boolean {
-    const { full, lastDisk, areDisksPaused } = this.#options.settings.copies;
-    return full === true || (lastDisk !== undefined && !areDisksPaused);
+  async #apply(option: ReleasedOption): Promise<void> {
+    const { location, current } = this.#options;
+    const { addDisk, moveCache, save } = translateOption(option, (await current.session()).backupDisks.known.settings);
+    if (addDisk !== undefined) await this.#addDisk(addDisk, {});
+    if (moveCache !== undefined) await this.#moveCache(moveCache);
+    else if (save?.full) {
+      const { usedBytes, bytesElsewhere } = await this.describe();
+      await explained(location.folder, () => checkFits('a full copy', usedBytes + bytesElsewhere, location.folder));
+    }
+    if (save) await (await current.session()).backupDisks.changeMode(save);
   }
 
-  async #setFullCopy(isOn: boolean): Promise<void> {
-    const { location, settings, current } = this.#options;
-    const { backupDisks } = await current.session();
-    if (!isOn) await settings.saveCopies({ full: false });
-    if (backupDisks.shown) return backupDisks.setPaused(!isOn);
-    if (!isOn) return;
-    if (location.isChosen) return this.#addDisk(dirname(location.chosenFolder), {});
-    const { usedBytes, bytesElsewhere } = await this.describe();
-    await explained(location.folder, () => checkFits('a full copy', usedBytes + bytesElsewhere, location.folder));
-    await settings.saveCopies({ full: true });
+  async #resizeCache(): Promise<void> {
+    await this.#options.location.updateLimit();
+    await (await this.#options.current.session()).resizeCache();
   }
 
   async drives(): Promise<DriveJson[]> {
@@ -220,15 +220,17 @@ export class StorageSettings {
     // With `full`, the next session takes the cache back to the data folder, and converts what it leaves on the disk.
     await settings.saveCopies({ full: hasCache || undefined });
     if (hasCache) return current.restart();
-    await location.updateLimit();
-    await (await current.session()).resizeCache();
+    await this.#resizeCache();
   }
 
   /** With full copy on, a folder is a backup disk instead.
    *  @param typed null for the data folder @throws PeerError BAD_USAGE, TOO_LARGE, DATA_FOLDER_UNUSABLE */
   moveTo(typed: string | null): Promise<StorageJson> {
+    return this.#change(() => this.#apply({ folder: typed }).then(() => this.#resizeCache()));
+  }
+
+  async #moveCache(typed: string | null): Promise<void> {
     const { location, current } = this.#options;
-    if (typed !== null && this.#isFullCopy) return this.addDisk(typed, {});
     const move = async (): Promise<void> => {
       await this.#followDisk();
       const folder = typed === null ? location.defaultFolder : await this.#folderIn(typed);
@@ -252,16 +254,7 @@ export class StorageSettings {
         throw new DiskError('DATA_FOLDER_UNUSABLE', location.moveProblem ?? `${folder} was disconnected`);
     };
     const target = typed === null ? location.defaultFolder : expandHome(typed);
-    return this.#change(async () => {
-      await withTypedFolders(typed === null ? [] : [typed], () => explained(target, move));
-      const { backupDisks, resizeCache } = await current.session();
-      if (!backupDisks.shown) return;
-      // The cache takes over from the backup disks, which keep what they have.
-      await this.#options.settings.saveCopies({ full: this.#isFullCopy, lastDisk: undefined, areDisksPaused: true });
-      await backupDisks.setPaused(true);
-      await location.updateLimit();
-      await resizeCache();
-    });
+    await withTypedFolders(typed === null ? [] : [typed], () => explained(target, move));
   }
 
   /** Each computer gets a folder of its own, because several may choose the same network drive. */

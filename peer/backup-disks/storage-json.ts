@@ -3,7 +3,7 @@ import { join, sep } from 'node:path';
 import type { DriveJson } from '../../lib/api/backup-disks.ts';
 import type { StorageJson } from '../../lib/api/copies.ts';
 import { isStalled } from '../../storage/files/first-to-read.ts';
-import { stat, statfs } from '../../storage/gate/fs.ts';
+import { access, constants, stat, statfs } from '../../storage/gate/fs.ts';
 import { withGate } from '../../storage/gate/gates.ts';
 import { NO_ANSWER, unlessStalled } from '../../storage/gate/look-up.ts';
 import type { BackupDisks } from './backup-disks.ts';
@@ -21,7 +21,7 @@ export function shownDiskJson({ shown, connected, reports }: BackupDisks): Parti
   return { ...place, usedBytes, songsHere: songs, songsElsewhere: songsLeft, bytesElsewhere: bytesLeft };
 }
 
-/** Leaves out the drives that are absent or don't answer. */
+/** Leaves out the drives that are absent, don't answer or can't be written to. */
 export async function describeDrives(
   paths: readonly string[],
   connected: readonly ConnectedDisk[],
@@ -30,6 +30,7 @@ export async function describeDrives(
     const [stats, { bavail, blocks, bsize }] = [await stat(path), await statfs(path)];
     if (!stats.isDirectory() || blocks === 0) return [];
     const isInUse = connected.some(({ root }) => root.startsWith(join(path, sep)));
+    await access(path, constants.W_OK);
     return [{ path, name: diskNameOf(path, []), freeBytes: bavail * bsize, totalBytes: blocks * bsize, isInUse }];
   };
   const drives = paths.map((path) =>

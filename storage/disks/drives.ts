@@ -17,5 +17,9 @@ export const systemDrives: ListDrives = async () => {
     return volumes.flatMap((one) => (one.isDirectory() && !one.name.startsWith('.') ? `/Volumes/${one.name}` : []));
   }
   const folders = (await readMounts('/')).flatMap(({ folder, type }) => (NOT_A_DISK.test(type) ? [] : folder));
-  return [...new Set(folders)].filter((folder) => !SYSTEM_FOLDER.test(folder) && !SERVICE_FOLDER.test(folder));
+  // A container's data folder is a mount too.
+  const data = process.env['SPOTIFY_PEER_CONTAINER'] && process.env['SPOTIFY_PEER_DATA'];
+  return [...new Set(folders)].filter(
+    (folder) => folder !== data && !SYSTEM_FOLDER.test(folder) && !SERVICE_FOLDER.test(folder),
+  );
 };

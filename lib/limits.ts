@@ -700,5 +700,6 @@ export const MEASURED_AHEAD_SONGS = 25;
 /** Longer songs are only measured when the computer is idle, because they would hold up the rest of a queue. */
 export const MEASURED_AHEAD_SONG_MS_MAX = 60 * 60_000;
 
-/** A backup disk's index has about 1 KB for each song. A line is longer only if it holds cue sheets. */
-export const BACKUP_INDEX_BYTES_MAX = { file: 4e9, line: 2 * 1024 * 1024 };
+/** A backup disk's index has about 1 KB for each song. A line is longer only if it holds cue sheets.
+ *  Bad sectors and power cuts leave far less junk in a copy than is read before giving up on it. */
+export const BACKUP_INDEX_BYTES_MAX = { file: 4e9, line: 2 * 1024 * 1024, junk: 16e6 };

@@ -7,6 +7,7 @@ import { isDiskFull, roomIn } from '../../storage/disks/room.ts';
 import { statfs } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Trash } from '../copies/trash/trash.ts';
+import { Adoption } from './adoption.ts';
 import type { Differences, LibrarySource } from './library-source.ts';
 import { batchesOf, hasSidecars, type Placement, Placer, type Workbench } from './placer.ts';
 import { Tidier } from './tidy.ts';
@@ -38,6 +39,10 @@ export async function catchUp(
 ): Promise<CatchUpResult> {
   const { backup, clock, signal } = bench;
   const result: CatchUpResult = { lacking: new Map(), incomplete: new Set(), error: undefined };
+  if (backup.isIndexLost) {
+    placements = await new Adoption(bench, catalog).run(placements);
+    await backup.markRebuilt();
+  }
   const placer = new Placer(bench, placements, (placement) => source.supply(placement, signal));
   const tidier = new Tidier(bench, trash);
   const { bsize } = await statfs(backup.root);

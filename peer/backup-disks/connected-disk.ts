@@ -91,7 +91,7 @@ export class ConnectedDisk {
   #recheckedAt: Millis = 0;
   #isAllChanged = true;
   #isConverted = false;
-  #isStrict: boolean | undefined;
+  #isPrepared = false;
   #retryAt: Millis = 0;
   #isWorking = false;
   #otherWriters = 0;
@@ -278,8 +278,9 @@ export class ConnectedDisk {
   async #catchUp(signal: AbortSignal): Promise<void> {
     const { catalog, clock } = this.#options;
     const writer = new BackupWriter(this.backup);
-    this.#isStrict ??= await writer.prepare();
-    const bench = { backup: this.backup, writer, isStrict: this.#isStrict, clock, signal };
+    if (!this.#isPrepared) await writer.prepare();
+    this.#isPrepared = true;
+    const bench = { backup: this.backup, writer, clock, signal };
     await catalog.complete();
     const library = await catalog.library();
     const isRetry = this.#isAllChanged || clock.now() >= this.#retryAt || (await roomIn(this.root)) > this.roomBytes;
@@ -314,7 +315,8 @@ export class ConnectedDisk {
 
   #takeSongs(library: Library, isRetry: boolean): SongId[] {
     const songs = new Set(this.#changed);
-    if (this.#isAllChanged) for (const { id } of library.encodings(() => true)) songs.add(id);
+    if (this.#isAllChanged || this.backup.isIndexLost)
+      for (const { id } of library.encodings(() => true)) songs.add(id);
     this.#changed.clear();
     this.#isAllChanged = false;
     if (isRetry) this.#retryAt = Infinity;
@@ -328,7 +330,7 @@ export class ConnectedDisk {
   /** The next run starts from what is really on the disk. */
   #failed(error: unknown): void {
     this.#inspectedAt = -Infinity;
-    this.#isStrict = undefined;
+    this.#isPrepared = false;
     this.#isAllChanged = true;
     if (isDiskFull(error)) this.neededBytes ||= Math.max(1, -this.roomBytes);
     else if (!(error instanceof DiskAway) && codeOf(error) !== 'CLOSED' && !this.isShared) this.#report(error);

@@ -3,9 +3,8 @@ import { posix } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { randomHalfId, type SongId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
-import { displayPath } from '../../lib/system/path-bytes.ts';
 import type { Clock } from '../../lib/time.ts';
-import { type BackupIndex, foldedPath } from '../../storage/backup-disk/backup-index.ts';
+import type { BackupIndex } from '../../storage/backup-disk/backup-index.ts';
 import type { Backup } from '../../storage/backup-disk/backup.ts';
 import { type IndexedSidecar, type IndexedSong, isInMusic } from '../../storage/backup-disk/entry.ts';
 import { MUSIC } from '../../storage/backup-disk/layout.ts';
@@ -14,14 +13,14 @@ import type { FileName } from '../../storage/cache/file-name.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { AlbumFolders, type FolderMember } from '../recovery/album-folders.ts';
 import { withFolder } from '../recovery/destinations.ts';
-import { isWindowsName, safeName } from '../recovery/file-names.ts';
 import type { Sidecar } from '../recovery/sidecars.ts';
+import { DiskPaths, inMusic, pathKey } from './disk-paths.ts';
 
 /** A batch shares its syncs of the folders and of the index, and nothing in it counts until all of it is done. */
 const BATCH = { songs: 128, bytes: 128e6 };
 const SONGS_AT_ONCE = 4;
 /** Stands in for the key of a sidecar that nobody could supply. */
-const MISSING = '';
+export const MISSING = '';
 
 /** A song as it should be on the disk. */
 export interface Placement extends FolderMember {
@@ -76,8 +75,6 @@ export const hasSidecars = ({ sidecars }: IndexedSong, { entries }: BackupIndex)
 export interface Workbench {
   readonly backup: Backup;
   readonly writer: BackupWriter;
-  /** Whether the disk only takes the names that Windows does. */
-  readonly isStrict: boolean;
   readonly clock: Clock;
   readonly signal: AbortSignal;
 }
@@ -92,6 +89,7 @@ interface Batch {
 
 export class Placer<T extends Placement> {
   readonly #bench: Workbench;
+  readonly #paths = new DiskPaths();
   readonly #folders: ReadonlyMap<T, string>;
   readonly #supplyOf: (placement: T) => Promise<Supply>;
 
@@ -99,11 +97,12 @@ export class Placer<T extends Placement> {
   constructor(bench: Workbench, all: readonly T[], supplyOf: (placement: T) => Promise<Supply>) {
     this.#bench = bench;
     this.#supplyOf = supplyOf;
-    const folders = new AlbumFolders((folder) => foldedPath(this.#pathOf(folder)));
+    const folders = new AlbumFolders((folder) => pathKey(inMusic(folder)));
     for (const entry of all.length > 0 ? bench.backup.index.songs : []) {
       const path = entry.wantedPath ?? entry.path;
-      if (isInMusic(entry) && path.startsWith(MUSIC) && !path.includes(entry.key))
-        folders.add(entry, posix.dirname(path.slice(MUSIC.length + 1)));
+      if (!isInMusic(entry) || !path.startsWith(MUSIC) || path.includes(entry.key)) continue;
+      this.#paths.addAlbum(posix.dirname(path));
+      folders.add(entry, posix.dirname(path.slice(MUSIC.length + 1)));
     }
     // People's own names get the first choice.
     const rank = ({ names, isDeleted }: T): number => (isDeleted ? 2 : Number(names.length === 0));
@@ -129,14 +128,10 @@ export class Placer<T extends Placement> {
     return failures;
   }
 
-  #pathOf(name: string): string {
-    const allowed = (part: string): string => {
-      if (!part.split('\\').includes('..') && (!this.#bench.isStrict || (isWindowsName(part) && part.isWellFormed())))
-        return part;
-      const extension = /\.\w{1,8}$/.exec(part)?.[0] ?? '';
-      return safeName(displayPath(part.slice(0, part.length - extension.length)), '_') + extension;
-    };
-    return name === '.' ? MUSIC : [MUSIC, ...name.split('/').map(allowed)].join('/');
+  /** A new version of a file takes over its path, however that is spelt. */
+  #pathOf(wanted: string, name: string): string {
+    const earlier = this.#bench.backup.index.at(inMusic(wanted));
+    return earlier?.name === name ? earlier.path : this.#paths.of(wanted);
   }
 
   async #prepare(placement: T, batch: Batch): Promise<void> {
@@ -158,9 +153,10 @@ export class Placer<T extends Placement> {
         names,
         sidecars,
         state,
+        addedMs: existing?.addedMs ?? supply.addedMs,
         sinceMs: isDeleted ? Math.round(this.#bench.clock.wall()) : undefined,
       };
-      const path = this.#pathOf(inFolder(name));
+      const path = this.#pathOf(inFolder(name), name);
       if (!existing) {
         const { file, payload, prefixBytes, payloadBytes, suffixBytes } = layout;
         const sizes = { prefixBytes, payloadBytes, suffixBytes, bytes: sizeOf(layout), hashesAt: 0 };
@@ -173,7 +169,6 @@ export class Placer<T extends Placement> {
           payload,
           ...sizes,
           mtimeMs: supply.changedMs,
-          addedMs: supply.addedMs,
         };
         batch.staged.push(await this.#stage(entry, supply.reads));
       } else if (existing.name !== name || !isInMusic(existing)) batch.moved.push({ ...existing, ...facts, path });
@@ -203,20 +198,21 @@ export class Placer<T extends Placement> {
   async #stageSidecar(sidecar: Sidecar, stem: string, batch: Batch): Promise<string> {
     const { backup, writer } = this.#bench;
     const { content, extensions, extensionOf } = sidecar;
-    const folder = this.#pathOf(posix.dirname(stem));
+    const folder = pathKey(inMusic(posix.dirname(stem)));
     const isThis = ({ key, name, path }: IndexedSidecar): boolean =>
       extensions.some((extension) => name === `${sidecar.stem}.${extension}`) &&
-      (posix.dirname(path) === folder || path.includes(key));
+      (pathKey(posix.dirname(path)) === folder || path.includes(key));
     const existing = backup.index.sidecarsWith(content).find(isThis);
     if (existing) return existing.key;
     const bytes = await sidecar.read().catch(() => undefined);
     if (!bytes) return MISSING;
     const extension = extensionOf?.(bytes) ?? extensions[0];
-    const paths = { path: this.#pathOf(`${stem}.${extension}`), name: `${sidecar.stem}.${extension}` };
+    const name = `${sidecar.stem}.${extension}`;
     const entry: IndexedSidecar = {
       kind: 'sidecar',
       key: randomHalfId(),
-      ...paths,
+      path: this.#pathOf(`${stem}.${extension}`, name),
+      name,
       content,
       state: 'current',
       bytes: bytes.byteLength,

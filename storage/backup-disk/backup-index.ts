@@ -3,8 +3,17 @@ import type { FileId, PayloadId, SongId } from '../../lib/ids.ts';
 import { type IndexedSidecar, type IndexedSong, type IndexEntry, isTagsOnly } from './entry.ts';
 import type { IndexChange } from './index-file.ts';
 
+/** On FAT and SMB, macOS stores what Windows forbids as private characters: first the control codes, and then these. */
+const MAC_REPLACED = '"*:<>?\\| .';
+
+export const fromMacSpelling = (path: string): string =>
+  path.replace(/[\uf001-\uf029]/g, (character) => {
+    const code = character.charCodeAt(0) - 0xf000;
+    return MAC_REPLACED[code - 0x20] ?? String.fromCharCode(code);
+  });
+
 /** The same for paths that are one file on Windows, macOS or a FAT disk. */
-export const foldedPath = (path: string): string => path.normalize('NFC').toLowerCase();
+export const foldedPath = (path: string): string => fromMacSpelling(path).normalize('NFC').toLowerCase();
 
 const idsOf = (entry: IndexEntry): Set<string> =>
   new Set(entry.kind === 'song' ? [entry.song, entry.payload, entry.file] : [entry.content]);

@@ -1,6 +1,6 @@
 // A connected backup: its index, and checks of its files against that. Only writer.ts changes the files.
 import type { Stats } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import { PICTURE_BYTES_MAX } from '../../lib/limits.ts';
 import { isCompanion } from '../../lib/music/sidecars.ts';
@@ -9,16 +9,20 @@ import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import { eachOf } from '../cache/folder.ts';
 import type { StoredLayout } from '../cache/stored-copies.ts';
 import { ignoreUnlessAway, readFromDisk, throwIfAway } from '../disks/away.ts';
+import { appendToFile, syncFolder } from '../files/durable.ts';
 import { isFileError, type Pace } from '../files/read-hashes.ts';
-import { blocksOf, lstat, readFile } from '../gate/fs.ts';
+import { blocksOf, lstat, readFile, rm } from '../gate/fs.ts';
 import { isShortage } from '../open-files.ts';
 import { BackupIndex, foldedPath } from './backup-index.ts';
 import { type IndexedSidecar, type IndexEntry, isTagsOnly } from './entry.ts';
 import { type IndexChange, IndexFile } from './index-file.ts';
 import { ignoreMissing, OURS } from './layout.ts';
-import { SongHasher } from './song-hashes.ts';
+import { Locator } from './locator.ts';
+import { parseHashes, SongHasher } from './song-hashes.ts';
 
 export const HASHES = `${OURS}/hashes`;
+/** Exists while a lost index is being rebuilt, so that this continues after an interruption. */
+const REBUILDING = `${OURS}/rebuilding`;
 
 /** What a file should contain. */
 export type Expected = (StoredLayout & { readonly kind: 'song' }) | Pick<IndexedSidecar, 'kind' | 'content'>;
@@ -26,12 +30,18 @@ export type Expected = (StoredLayout & { readonly kind: 'song' }) | Pick<Indexed
 export const expectedOf = (entry: IndexEntry): Expected =>
   entry.kind === 'song' && isTagsOnly(entry) ? { ...entry, payloadBytes: 0 } : entry;
 
+function respelt(entry: IndexEntry, path: string): IndexEntry {
+  const wantedPath = entry.wantedPath?.replace(`${posix.dirname(entry.path)}/`, () => `${posix.dirname(path)}/`);
+  return { ...entry, path, wantedPath };
+}
+
 export class Backup {
   readonly root: string;
   readonly index = new BackupIndex();
   /** Throws unless this very disk is there, and this computer may write to it. */
   readonly check: () => Promise<void>;
   readonly #file: IndexFile;
+  #isIndexLost = false;
 
   constructor(root: string, check: () => Promise<void>) {
     this.root = root;
@@ -41,6 +51,19 @@ export class Backup {
 
   async load(): Promise<void> {
     for (const entry of await this.#file.read()) this.index.apply([entry.key, entry]);
+    this.#isIndexLost = this.#file.isLost || (await this.statOf(REBUILDING)) !== undefined;
+  }
+
+  /** Whether files of ours may be unlisted. A new backup starts like this too. */
+  get isIndexLost(): boolean {
+    return this.#isIndexLost;
+  }
+
+  async markRebuilt(): Promise<void> {
+    await this.check();
+    await rm(this.pathOf(REBUILDING), { force: true });
+    await syncFolder(this.pathOf(OURS));
+    this.#isIndexLost = false;
   }
 
   pathOf(path: string): string | Buffer {
@@ -57,6 +80,7 @@ export class Backup {
   async record(changes: readonly IndexChange[]): Promise<void> {
     if (changes.length === 0) return;
     await this.check();
+    if (this.#isIndexLost) await appendToFile(join(this.root, REBUILDING), '');
     await this.#file.append(changes);
     for (const change of changes) this.index.apply(change);
   }
@@ -72,20 +96,33 @@ export class Backup {
 
   /** Reads a whole file. @returns a song's hashes, or undefined if it has other contents @throws DiskAway */
   async hash(path: string, expected: Expected, pace?: Pace): Promise<Buffer | undefined> {
-    const read = async (): Promise<Buffer | undefined> => {
-      const stats = await lstat(this.pathOf(path));
-      if (!stats.isFile()) return undefined;
-      if (expected.kind === 'sidecar') {
-        const bytes = stats.size <= PICTURE_BYTES_MAX && (await readFile(this.pathOf(path)));
-        return bytes && isCompanion(expected.content, bytes) ? Buffer.alloc(0) : undefined;
-      }
-      if (stats.size !== sizeOf(expected)) return undefined;
-      const hasher = new SongHasher(expected);
+    if (expected.kind === 'song') {
+      const hashes = await this.hashAs(path, expected, pace);
+      return hashes && parseHashes(hashes, expected) ? hashes : undefined;
+    }
+    return this.#read(path, async (size) => {
+      const bytes = size <= PICTURE_BYTES_MAX && (await readFile(this.pathOf(path)));
+      return bytes && isCompanion(expected.content, bytes) ? Buffer.alloc(0) : undefined;
+    });
+  }
+
+  /** Hashes any file of this size as if it had this layout. @throws DiskAway */
+  hashAs(path: string, layout: StoredLayout, pace?: Pace): Promise<Buffer | undefined> {
+    return this.#read(path, async (size) => {
+      if (size !== sizeOf(layout)) return undefined;
+      const hasher = new SongHasher(layout);
       for await (const block of blocksOf(this.pathOf(path))) {
         hasher.update(block);
         await pace?.(block.byteLength);
       }
-      return hasher.finish();
+      return hasher.digest();
+    });
+  }
+
+  #read(path: string, work: (size: number) => Promise<Buffer | undefined>): Promise<Buffer | undefined> {
+    const read = async (): Promise<Buffer | undefined> => {
+      const stats = await lstat(this.pathOf(path));
+      return stats.isFile() && (await new Locator(this).isFolder(posix.dirname(path))) ? work(stats.size) : undefined;
     };
     return readFromDisk(join(this.root, path), read).catch((error: unknown) =>
       isFileError(error) && !isShortage(error) ? ignoreUnlessAway(error) : Promise.reject(error),
@@ -102,8 +139,9 @@ export class Backup {
    */
   async inspect(entries: readonly IndexEntry[], { isThorough = false } = {}): Promise<boolean> {
     const changes: IndexChange[] = [];
+    const locator = new Locator(this);
     await eachOf(entries, async (entry) => {
-      const found = await this.#find(entry, isThorough);
+      const found = await this.#find(entry, locator, isThorough);
       if (found !== entry) changes.push([entry.key, found]);
     });
     await this.record(changes).catch((error: unknown) => {
@@ -114,15 +152,17 @@ export class Backup {
     return changes.length > 0;
   }
 
-  async #find(entry: IndexEntry, isThorough: boolean): Promise<IndexEntry | null> {
+  async #find(listed: IndexEntry, locator: Locator, isThorough: boolean): Promise<IndexEntry | null> {
+    const locate = (path: string) => locator.find(path).catch((error: unknown) => throwIfAway(this.root, error));
+    const { path = listed.path, stats } = (await locate(listed.path)) ?? {};
+    const entry = path === listed.path ? listed : respelt(listed, path);
     if (entry.movingTo !== undefined) {
-      const moved = { ...entry, path: entry.movingTo, movingTo: undefined };
+      const moved = { ...entry, path: (await locate(entry.movingTo))?.path ?? entry.movingTo, movingTo: undefined };
       const unmoved = { ...entry, movingTo: undefined, wantedPath: entry.wantedPath ?? entry.movingTo };
-      if (!(await this.isIntact(moved))) return this.#find(unmoved, isThorough);
+      if (!(await this.isIntact(moved))) return this.#find(unmoved, locator, isThorough);
       const hasBothNames = foldedPath(entry.path) !== foldedPath(moved.path) && (await this.isIntact(unmoved));
-      return this.#find(hasBothNames ? { ...moved, alsoAt: entry.path } : moved, isThorough);
+      return this.#find(hasBothNames ? { ...moved, alsoAt: entry.path } : moved, locator, isThorough);
     }
-    const stats = await this.statOf(entry.path).catch((error: unknown) => throwIfAway(this.root, error));
     if (!stats?.isFile() || (stats.size === 0 && entry.bytes > 0)) return null;
     if (entry.fault) return entry;
     const isUntouched = stats.size === entry.bytes && stats.mtimeMs === entry.mtimeMs;

@@ -18,21 +18,30 @@ const HEAD_BYTES_MAX = 64;
 const CHECKSUM_BYTES = 9;
 const NEWLINE = 0x0a;
 const BLANKS = Buffer.from(' \t\r');
+/** A short line of junk takes as long to read as this many bytes of a long one. */
+const LINE_COST_BYTES = 128;
 const LINES_PER_WRITE = 512;
 
 export type IndexChange = readonly [key: string, entry: IndexEntry | null];
 
-/** Skips empty lines, and cuts overlong ones short. */
-async function eachLine(path: string, visit: (line: Buffer) => void): Promise<void> {
+/** Skips empty lines, cuts overlong ones short, and gives up after too much junk. @returns whether all were valid */
+async function eachLine(path: string, take: (line: Buffer) => boolean): Promise<boolean> {
   const stats = await lstat(path);
-  if (!stats.isFile() || stats.size > BACKUP_INDEX_BYTES_MAX.file) return;
+  if (!stats.isFile() || stats.size > BACKUP_INDEX_BYTES_MAX.file) return false;
+  let isIntact = true;
+  let junkBytes = 0;
   // An editor or a file transfer may have changed the line endings.
   const visitTrimmed = (line: Buffer): void => {
     const end = line.findLastIndex((byte) => !BLANKS.includes(byte)) + 1;
-    if (end > 0) visit(line.subarray(0, end));
+    const isValid = end > 0 && take(line.subarray(0, end));
+    isIntact &&= isValid || end === 0;
+    // A valid line also makes up for the line breaks and the empty line around it.
+    junkBytes += isValid ? -(end + 2 * LINE_COST_BYTES) : LINE_COST_BYTES;
   };
   let rest = Buffer.alloc(0);
   for await (const block of blocksOf(path)) {
+    junkBytes += block.byteLength;
+    if (junkBytes > BACKUP_INDEX_BYTES_MAX.junk) return false;
     rest = Buffer.concat([rest.byteLength > BACKUP_INDEX_BYTES_MAX.line ? rest.subarray(0, 1) : rest, block]);
     for (let end = rest.indexOf(NEWLINE); end >= 0; end = rest.indexOf(NEWLINE)) {
       visitTrimmed(rest.subarray(0, end));
@@ -40,6 +49,7 @@ async function eachLine(path: string, visit: (line: Buffer) => void): Promise<vo
     }
   }
   visitTrimmed(rest);
+  return isIntact;
 }
 
 function entryIn(json: string): IndexEntry | undefined {
@@ -51,6 +61,8 @@ function entryIn(json: string): IndexEntry | undefined {
 }
 
 export class IndexFile {
+  /** Whether `read` found both copies missing, empty or damaged. */
+  isLost = true;
   readonly #paths: readonly string[];
   #lastNumber = 0;
   #lines = 0;
@@ -64,21 +76,21 @@ export class IndexFile {
   async read(): Promise<IndexEntry[]> {
     const latest = new Map<string, { number: number; entry: IndexEntry | undefined }>();
     const lengths = new Set<number>();
-    const take = (line: Buffer): void => {
+    const take = (line: Buffer): boolean => {
       const [head = '', checksum = '', digits, key = ''] = HEAD.exec(line.toString('latin1', 0, HEAD_BYTES_MAX)) ?? [];
-      if (Number.parseInt(checksum, 16) !== crc32(line.subarray(CHECKSUM_BYTES))) {
-        this.#isDamaged = true;
-        return;
-      }
+      if (Number.parseInt(checksum, 16) !== crc32(line.subarray(CHECKSUM_BYTES))) return false;
       const number = Number(digits);
       this.#lines += 1;
       this.#lastNumber = Math.max(this.#lastNumber, number);
       if (number > (latest.get(key)?.number ?? 0))
         latest.set(key, { number, entry: entryIn(line.toString('utf8', head.length)) });
+      return true;
     };
     for (const path of this.#paths) {
       this.#lines = 0;
-      await readFromDisk(path, () => eachLine(path, take)).catch(ignoreUnlessAway);
+      const isIntact = await readFromDisk(path, () => eachLine(path, take)).catch(ignoreUnlessAway);
+      this.#isDamaged ||= isIntact === false;
+      if (isIntact && this.#lines > 0) this.isLost = false;
       lengths.add(this.#lines);
     }
     this.#isDamaged ||= lengths.size > 1;

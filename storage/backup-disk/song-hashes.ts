@@ -1,5 +1,6 @@
 // The hashes that make up the id of a file: of what comes before the audio, of each chunk, and of what follows.
 import { createHash } from 'node:crypto';
+import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { chunkLength, fileIdOf, HASH_BYTES, payloadIdOf } from '../../lib/music/content.ts';
 import type { StoredLayout } from '../cache/stored-copies.ts';
 
@@ -9,17 +10,21 @@ export interface SongHashes {
   readonly manifest: Buffer;
 }
 
-/** @returns undefined unless they are the hashes of this file */
-export function parseHashes(bytes: Buffer, { file, payload }: StoredLayout): SongHashes | undefined {
-  const prefixHash = bytes.subarray(0, HASH_BYTES);
-  const suffixHash = bytes.subarray(-HASH_BYTES);
-  const manifest = bytes.subarray(HASH_BYTES, -HASH_BYTES);
-  // A file with only tags has no chunks.
-  const audio = manifest.byteLength === 0 ? payload : payloadIdOf(manifest);
-  return fileIdOf({ prefixHash, suffixHash, payload: audio }) === file
-    ? { prefixHash, suffixHash, manifest }
-    : undefined;
+const split = (bytes: Buffer): SongHashes => ({
+  prefixHash: bytes.subarray(0, HASH_BYTES),
+  suffixHash: bytes.subarray(-HASH_BYTES),
+  manifest: bytes.subarray(HASH_BYTES, -HASH_BYTES),
+});
+
+/** @param payload is used for a file with only tags, which has no chunks */
+export function fileIdIn(bytes: Buffer, payload: PayloadId): FileId {
+  const { manifest, ...edges } = split(bytes);
+  return fileIdOf({ ...edges, payload: manifest.byteLength === 0 ? payload : payloadIdOf(manifest) });
 }
+
+/** @returns undefined unless they are the hashes of this file */
+export const parseHashes = (bytes: Buffer, { file, payload }: StoredLayout): SongHashes | undefined =>
+  fileIdIn(bytes, payload) === file ? split(bytes) : undefined;
 
 /** Hashes a file that arrives in pieces of any size. */
 export class SongHasher {
@@ -47,9 +52,13 @@ export class SongHasher {
     this.#leftBytes -= rest.byteLength;
   }
 
+  digest(): Buffer {
+    return Buffer.concat([...this.#hashes, this.#hash.digest()]);
+  }
+
   /** @returns undefined if the pieces weren't that file */
   finish(): Buffer | undefined {
-    const bytes = Buffer.concat([...this.#hashes, this.#hash.digest()]);
+    const bytes = this.digest();
     return this.#leftBytes === Infinity && parseHashes(bytes, this.#layout) ? bytes : undefined;
   }
 }

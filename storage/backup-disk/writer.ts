@@ -7,7 +7,7 @@ import { randomHalfId } from '../../lib/ids.ts';
 import { eachOf } from '../cache/folder.ts';
 import { roomIn } from '../disks/room.ts';
 import { appendToFile, CANNOT_SYNC, syncFile, syncFolder } from '../files/durable.ts';
-import { blocksOf, lstat, mkdir, open, rename, rm, rmdir, unlink, writeFile } from '../gate/fs.ts';
+import { blocksOf, lstat, mkdir, open, rename, rm, rmdir, unlink } from '../gate/fs.ts';
 import { foldedPath } from './backup-index.ts';
 import { type Backup, expectedOf, HASHES } from './backup.ts';
 import type { IndexEntry } from './entry.ts';
@@ -47,8 +47,8 @@ export class BackupWriter {
     this.#backup = backup;
   }
 
-  /** Removes unfinished files. @returns whether the disk only takes the names that Windows does */
-  async prepare(): Promise<boolean> {
+  /** Removes unfinished files. */
+  async prepare(): Promise<void> {
     const { root, check } = this.#backup;
     await check();
     await undoHalfRenames(this.#backup);
@@ -56,13 +56,6 @@ export class BackupWriter {
     await furnish(root);
     for (const entry of [...this.#backup.index.entries.values()])
       if (entry.alsoAt !== undefined) await this.#separate({ ...entry, alsoAt: undefined }, entry.alsoAt);
-    const path = join(root, INCOMING, 'a?b');
-    const isStrict = await writeFile(path, '').then(
-      () => false,
-      (error: unknown) => codeOf(error) !== 'ENOSPC',
-    );
-    if (!isStrict) await rm(path, { force: true });
-    return isStrict;
   }
 
   /** @param wanted has the path and time that the file should get @throws PeerError SONG_UNAVAILABLE for wrong contents */
@@ -134,7 +127,7 @@ export class BackupWriter {
   }
 
   async remove(entries: readonly IndexEntry[]): Promise<void> {
-    const ours = await this.#stillOurs(entries);
+    const ours = (await this.#stillOurs(entries)).flatMap(({ key }) => this.#backup.index.entries.get(key) ?? []);
     for (const { path } of ours) {
       await this.#backup.check();
       await this.#enter(posix.dirname(path));

@@ -29,8 +29,8 @@ import { entriesOf, isAudioName, isSkippedName } from '../../../storage/scanner/
 import { type DiskCopy, type DiskFile, type DiskSidecar, type FindCopy } from './disk-file.ts';
 import { Nesting, repeatedStepIn, unnest } from '../nesting.ts';
 
-const SIDECAR = /\.(?:jpe?g|png|webp|gif|avif|bmp|lrc|txt|cue)$/i;
-const TOP_FOLDER = new RegExp(`^(?:${MUSIC}|${DELETED}(?:/[^/]+)?)/(?=.)`);
+export const SIDECAR = /\.(?:jpe?g|png|webp|gif|avif|bmp|lrc|txt|cue)$/i;
+export const TOP_FOLDER = new RegExp(`^(?:${MUSIC}|${DELETED}(?:/[^/]+)?)/(?=.)`);
 /** FAT stores local time, so its files seem to change by a multiple of this in another time zone. */
 const TIME_ZONE_STEP_MS = 15 * 60_000;
 

@@ -20,8 +20,8 @@ async function benchAt(root: string): Promise<Workbench> {
   const backup = new Backup(root, async () => {});
   await backup.load();
   const writer = new BackupWriter(backup);
-  const isStrict = await writer.prepare();
-  return { backup, writer, isStrict, clock: new SkippingClock(), signal: new AbortController().signal };
+  await writer.prepare();
+  return { backup, writer, clock: new SkippingClock(), signal: new AbortController().signal };
 }
 
 const tidierAt = async (root: string, worth?: 'trash' | 'free') =>

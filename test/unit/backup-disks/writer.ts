@@ -1,5 +1,5 @@
 // The files and the index of a backup, when things go wrong.
-import { link, readFile, readdir, stat, symlink, writeFile } from 'node:fs/promises';
+import { link, readFile, readdir, rename, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { randomHalfId } from '../../../lib/ids.ts';
@@ -66,6 +66,45 @@ t.test('damage to different lines of both copies of the index loses nothing, and
   await (await connect(root)).backup.compact();
   await writeFile(first, '');
   t.strictSame((await connect(root)).paths(), ['Music/a.mp3', 'Music/b.mp3']);
+});
+
+t.test('reading a copy of the index stops after too much junk', async (t) => {
+  const { root } = await withTwoSongs(t);
+  const [first, second] = [join(root, '.spotify-peer/index-1.txt'), join(root, '.spotify-peer/index-2.txt')];
+  const index = await readFile(first, 'utf8');
+  await writeFile(second, '');
+  const cases = [
+    ['junk\n', 1_000, 2],
+    ['a line of junk\n', 3e5, 0],
+    ['\0', 2e7, 0],
+  ] as const;
+  for (const [junk, times, songs] of cases) {
+    await writeFile(first, junk.repeat(times) + index);
+    t.equal((await connect(root)).paths().length, songs);
+  }
+});
+
+t.test('an index counts as lost until it has been rebuilt, but not while one copy is intact', async (t) => {
+  const { root, backup } = await withTwoSongs(t);
+  t.ok((await connect(root)).backup.isIndexLost);
+  await backup.markRebuilt();
+  for (const copy of [1, 2]) {
+    await writeFile(join(root, `.spotify-peer/index-${copy}.txt`), 'junk');
+    t.equal((await connect(root)).backup.isIndexLost, copy === 2);
+  }
+});
+
+t.test('a song behind a link neither verifies nor counts, and is written again', async (t) => {
+  const [{ root, add, backup }, outside] = [await withTwoSongs(t), join(await temporaryFolder(t), 'Artist')];
+  await add('Music/Artist/Album/c.mp3', 'three');
+  await rename(join(root, 'Music/Artist'), outside);
+  await symlink(outside, join(root, 'Music/Artist'), 'junction');
+  t.notOk(await backup.isIntact(backup.index.at('Music/Artist/Album/c.mp3')!));
+  const again = await connect(root);
+  t.equal(again.paths().length, 2);
+  await again.add('Music/Artist/Album/c.mp3', 'three');
+  t.match(again.paths()[0], /^Music\/Other\//);
+  t.strictSame(await readdir(join(outside, 'Album')), ['c.mp3']);
 });
 
 t.test('a move that was interrupted before its record is found again', async (t) => {

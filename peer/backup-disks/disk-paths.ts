@@ -1,0 +1,42 @@
+// Chooses the paths of new files on a backup disk, which every system must be able to read.
+import { posix } from 'node:path';
+import { displayPath } from '../../lib/system/path-bytes.ts';
+import { foldedPath, fromMacSpelling } from '../../storage/backup-disk/backup-index.ts';
+import { MUSIC } from '../../storage/backup-disk/layout.ts';
+import { isWindowsName, safeName } from '../recovery/file-names.ts';
+
+function portableName(original: string): string {
+  const name = fromMacSpelling(displayPath(original)).normalize('NFC');
+  if (isWindowsName(name) && name.isWellFormed()) return name;
+  const extension = /\.\w{1,8}$/.exec(name)?.[0] ?? '';
+  return safeName(name.slice(0, name.length - extension.length), '_') + extension;
+}
+
+const portablePath = (path: string): string => path.split('/').map(portableName).join('/');
+
+export const inMusic = (name: string): string => (name === '.' ? MUSIC : `${MUSIC}/${name}`);
+
+/** The same for all spellings that any release or system gives a path. */
+export const pathKey = (path: string): string => foldedPath(portablePath(path));
+
+/** Release 0.6 wrote any name that the disk took. Its albums stay together, and no folder gets a composed twin. */
+export class DiskPaths {
+  readonly #albums = new Set<string>();
+  readonly #byComposed = new Map([[MUSIC, MUSIC]]);
+
+  addAlbum(folder: string): void {
+    if (this.#albums.has(folder)) return;
+    this.#albums.add(folder);
+    for (let path = folder; path !== '.'; path = posix.dirname(path)) this.#byComposed.set(path.normalize('NFC'), path);
+  }
+
+  of(name: string): string {
+    const wanted = inMusic(posix.dirname(name));
+    const folder = this.#albums.has(wanted) ? wanted : this.#spelt(portablePath(wanted));
+    return `${folder}/${portableName(posix.basename(name))}`;
+  }
+
+  #spelt(folder: string): string {
+    return this.#byComposed.get(folder) ?? `${this.#spelt(posix.dirname(folder))}/${posix.basename(folder)}`;
+  }
+}

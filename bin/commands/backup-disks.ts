@@ -31,6 +31,14 @@ export async function addDisk(client: Client, folder: string, { withData, yes }:
   }
 }
 
+/** People who make their house private may have forgotten that a disk gets their data. */
+export function warnAboutUserData(disks: readonly DiskJson[] = []): void {
+  for (const { name, computer } of disks.filter(({ withData }) => withData)) {
+    note(`Warning: the backup disk ${name} still gets everyone's playlists, likes and history, unencrypted.`);
+    note(`To stop that, run this on ${computer.name}: ${program} storage --full-copy --folder DISK --no-with-data`);
+  }
+}
+
 async function findDisk(client: Client, asked: string): Promise<DiskJson> {
   const { backupDisks: disks } = await client.api('GET /api/storage');
   if (!disks) throw new PeerError('UNSUPPORTED', 'the running spotify-peer is too old for this; restart it');

@@ -14,6 +14,7 @@ import { plural, printable } from '../output/text.ts';
 import { userDataCountsText } from '../output/user-data-counts.ts';
 import { tellWritten } from '../output/user-data.ts';
 import { program, startLine } from '../program.ts';
+import { warnAboutUserData } from './backup-disks.ts';
 import { handOverLastCopies } from './hand-over.ts';
 import { bringData, type BringOptions, chooseExposure, chooseWhoseData,  confirmMerge, heldBackLines, type MoveOptions, peopleLines } from './network-people.ts';
 import { makeFirstOwner } from './user.ts';
@@ -32,9 +33,11 @@ export async function close({ newKey = false, passphrase, restorePrivate, ...opt
   if (passphrase) warnAboutPassphrase(passphrase.join(' '));
   let hasEarlierAccounts = false;
   let others: readonly string[] = [];
-  const ask = async (client: Client): Promise<NetworkJson> => {
+  const ask = async (client: Client, before: NetworkJson): Promise<NetworkJson> => {
     others = await machinesHere(client);
+    const disks = before.open ? (await client.status()).copies?.protection?.backupDisks : [];
     const network = await client.api('POST /api/network/close', { body: { newKey, passphrase: passphrase?.join(' '), restorePrivate } });
+    warnAboutUserData(disks);
     hasEarlierAccounts = network.heldBack !== undefined;
     return network;
   };
@@ -106,6 +109,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   if (asked) await handOverLastCopies(client);
   const network = bring ? await bringData(client, asked || undefined, options) : await client.api('POST /api/network/join', { body: { code: asked, alone: options.alone } });
   await followMovedProfile(client, options);
+  if (before.open && !network.open) warnAboutUserData((await client.status()).copies?.protection?.backupDisks);
   if (json) {
     process.stdout.write(`${JSON.stringify(network)}\n`);
     return;

@@ -30,7 +30,7 @@ function stateText(disk: DiskJson): string {
       disk.bytesLeft === 0
         ? 'is catching up.'
         : `is catching up, with ${formatBytes(disk.bytesLeft)} to go${timeLeft(disk)}.`,
-    complete: 'is up to date.',
+    complete: disk.withData && disk.userData !== 'saved' ? 'has every song.' : 'is up to date.',
     waiting: `is waiting for ${left} that can't be fetched right now.`,
     full: `is full, and needs ${formatBytes(disk.neededBytes)} more. Free up space on it, or add a larger disk.`,
     paused: disk.sharedBy?.length ? 'is paused.' : `is paused. To resume, ${run}`,
@@ -45,6 +45,22 @@ function progressText({ state, songs, songsLeft, completeAtMs, canUnplug }: Disk
   const lastComplete = completeAtMs === null ? 'not complete yet' : `last complete on ${dateOf(completeAtMs)}`;
   const progress = `${songs.toLocaleString('en')} of ${plural(songs + songsLeft, 'song')}, ${lastComplete}`;
   return `${state === 'unrecognised' ? 'not recognised' : progress}${canUnplug ? '; can be unplugged' : ''}`;
+}
+
+function userDataLines({ userData, dataSavedAtMs, computer }: DiskJson, warn: Paint): string[] {
+  if (!userData) return [];
+  const run = `run this on ${printable(computer.name)}: ${program}`;
+  const text = {
+    saved: 'up to date',
+    pending: 'recent changes will be saved shortly; keep it connected',
+    failed: `not saved. To see why, ${run} storage`,
+    outranked: `a restore would choose earlier ones. To combine them, ${run} restore --from DISK --with-data`,
+    unknown: dataSavedAtMs ? `last saved on ${dateOf(dataSavedAtMs)}` : 'recent changes may be missing',
+    off: 'not included',
+    nowhere: `no backup on any disk or other computer. To include them, ${run} storage --with-data`,
+  }[userData];
+  const line = `  Playlists and likes: ${text}`;
+  return [['failed', 'outranked', 'nowhere'].includes(userData) ? warn(line) : line];
 }
 
 const heldLines = (songs: number): string[] => [
@@ -81,6 +97,7 @@ function diskLines(disk: DiskJson, all: readonly DiskJson[], warn: Paint): strin
       : []),
     NEEDS_HELP.has(disk.state) ? warn(state) : state,
     `  ${name} on ${printable(disk.computer.name)}: ${progressText(disk)}`,
+    ...(disk.state === 'unrecognised' ? [] : userDataLines(disk, warn)),
     ...shared.map((line) => warn(`  ${line}`)),
     ...(disk.onlyThere > 0 ? [warn(`  ${onlyThereText(disk.onlyThere, 'It')}`)] : []),
     ...(disk.heldSongs > 0 ? heldLines(disk.heldSongs).map((line) => warn(line)) : []),

@@ -31,5 +31,5 @@ export function dataOnDiskText(
   if (error !== null) return `could not be saved (${printable(error)})`;
   if (isOutranked)
     return `saved, but a restore would choose the disk's earlier ones; to combine them, run: ${program} restore --from DISK --with-data`;
-  return `daily, unencrypted; ${savedAtMs === null ? 'nothing saved yet' : `last saved on ${dateText(savedAtMs)}`}`;
+  return `on, unencrypted; ${savedAtMs === null ? 'nothing saved yet' : `last saved on ${dateText(savedAtMs)}`}`;
 }

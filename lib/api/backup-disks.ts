@@ -15,6 +15,9 @@ export const DISK_STATES = [
   'overdue',
 ] as const;
 
+export const USER_DATA_STATES = ['saved', 'pending', 'failed', 'outranked', 'unknown', 'off', 'nowhere'] as const;
+export type UserDataState = (typeof USER_DATA_STATES)[number];
+
 const DiskSchema = object(
   {
     id,
@@ -34,13 +37,19 @@ const DiskSchema = object(
     onlyThere: { ...count, description: 'Songs that no remaining computer has' },
     isSameDisk: { ...flag, description: "Whether it isn't known to be separate from the disk of its computer's music" },
     mayBeSeparate: { ...flag, description: "Whether that is only because the system can't tell" },
-    canUnplug: { ...flag, description: 'Whether it is connected, and nothing is being written to it' },
+    canUnplug: { ...flag, description: 'Whether it is connected, and nothing is being or about to be written to it' },
     withData: { ...flag, description: 'Whether it gets unencrypted backups of user data' },
     seenAtMs: { ...nullable(count), description: 'When it was last seen; null if it is connected, or that is unknown' },
     completeAtMs: { ...nullable(count), description: 'When it last had every song' },
   },
   {
     secondsLeft: { ...count, description: 'The estimated rest of the copying, once its speed is known' },
+    userData: {
+      ...oneOf(USER_DATA_STATES),
+      description:
+        "Whether it has the latest playlists and likes. It isn't complete while they are pending or have failed. They are outranked if a restore would choose earlier ones, and unknown if it is unplugged or its computer runs release 0.6. Off becomes nowhere if no other disk or computer gets them either.",
+    },
+    dataSavedAtMs: { ...count, description: 'When it last got user data, if that is known' },
     sharedBy: array(text, { description: 'The computers with a music folder inside this backup, which pauses it' }),
     cannotPause: {
       ...flag,
@@ -102,6 +111,18 @@ export const backupDiskRoutes = {
     audience: 'machine',
     query: input({ id }),
     response: nullable(SavedDataSchema),
+  },
+  'POST /api/storage/disks/data': {
+    summary: "Choose whether one of the house's backup disks gets unencrypted user data. Earlier backups stay on it.",
+    audience: 'machine',
+    body: input({ id, withData: flag }),
+    response: backupDisks,
+  },
+  'POST /api/storage/disks/data/save': {
+    summary: "Ask a backup disk's computer to save pending user data now. The disk's `userData` shows when it has.",
+    audience: 'member',
+    body: input({ id }),
+    response: backupDisks,
   },
   'POST /api/storage/disks/data/delete': {
     summary: 'Delete the user data on a connected backup disk, even if it was never restored, and stop saving it there',

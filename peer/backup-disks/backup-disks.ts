@@ -18,6 +18,7 @@ import { probe } from '../../storage/gate/presence.ts';
 import { reasonOf } from '../../storage/disks/disk-error.ts';
 import type { StoredNames } from '../copies/names/stored-names.ts';
 import type { Members } from '../members/members.ts';
+import type { Replica } from '../replication/replica.ts';
 import { ConnectedDisk, type ConnectedDiskOptions } from './connected-disk.ts';
 import { DiskCopies, type DiskCopiesOptions } from './disk-copies.ts';
 import { type DiskReport, isConnectedState } from './disk-record.ts';
@@ -30,6 +31,7 @@ import { choiceAfter, chosenDisk } from './released-options.ts';
 import { DiskReports, type DiskReportsOptions } from './reports.ts';
 import { SharedBackups, type SharedBackupsOptions } from './shared-backups.ts';
 import type { DiskMode, StoredMode } from './storage-mode.ts';
+import { UserDataStates } from './user-data-states.ts';
 
 /** Nothing announces that a disk was plugged in, pulled or swapped. */
 const LOOK_MS: Millis = 5_000;
@@ -49,9 +51,19 @@ type Parts = ConnectedDiskOptions &
 
 export type BackupDisksOptions = Omit<
   Parts,
-  'known' | 'shared' | 'names' | 'source' | 'onProgress' | 'oldFormat' | 'onAway' | 'connected' | 'unusable'
+  | 'known'
+  | 'shared'
+  | 'names'
+  | 'source'
+  | 'onProgress'
+  | 'oldFormat'
+  | 'onAway'
+  | 'connected'
+  | 'unusable'
+  | 'userData'
 > & {
   readonly members: Members;
+  readonly replica: Pick<Replica, 'committedTime'>;
   readonly storedNames: StoredNames;
   readonly machine: { readonly guard: { onChange(listener: (isPlaying: boolean) => void): () => void } };
   readonly shutdown: Shutdown;
@@ -74,6 +86,7 @@ export class BackupDisks extends EventEmitter<Events> {
   readonly shared: SharedBackups;
   readonly copies: DiskCopies;
   readonly reports: DiskReports;
+  readonly userData: UserDataStates;
   readonly #options: BackupDisksOptions;
   readonly #finder: DiskFinder;
   readonly #oldFormat: OldFormat;
@@ -98,10 +111,19 @@ export class BackupDisks extends EventEmitter<Events> {
     const known = new KnownDisks(options, onChange);
     const shared = new SharedBackups(options, onChange);
     const names = new KnownNames(options);
+    const userData = new UserDataStates(options.replica);
+    this.userData = userData;
     this.known = known;
     this.shared = shared;
     this.copies = new DiskCopies({ ...options, known });
-    this.reports = new DiskReports({ ...options, known, shared, connected: this.#connected, unusable: this.#unusable });
+    this.reports = new DiskReports({
+      ...options,
+      known,
+      shared,
+      userData,
+      connected: this.#connected,
+      unusable: this.#unusable,
+    });
     this.#source = new LibrarySource({ ...options, names });
     this.#oldFormat = new OldFormat({ ...options, known, shared, source: this.#source });
     this.#finder = new DiskFinder({ ...options, known, shared }, this.#oldFormat);
@@ -217,9 +239,7 @@ export class BackupDisks extends EventEmitter<Events> {
 
   /** @throws PeerError NOT_FOUND */
   async forget(id: string): Promise<void> {
-    if (!this.reports.all.some((disk) => disk.id === id))
-      throw new PeerError('NOT_FOUND', 'there is no such backup disk');
-    await this.known.decide(id, { withData: false, isForgotten: true });
+    await this.known.decide(this.reports.find(id).id, { withData: false, isForgotten: true });
     await this.#looking.runNow();
     await this.#options.settings.saveCopies(choiceAfter('forgotten', id, this.known.settings));
     this.#changed();
@@ -239,6 +259,7 @@ export class BackupDisks extends EventEmitter<Events> {
 
   async setWithData(id: string, withData: boolean): Promise<void> {
     await this.known.decide(id, { withData, isForgotten: false });
+    this.emit('change');
     this.#changed();
   }
 
@@ -274,6 +295,11 @@ export class BackupDisks extends EventEmitter<Events> {
       },
     });
     members.on('links', retry);
+    this.userData.on('change', () => {
+      if (!this.#isStarted || !this.known.all.some(({ withData }) => withData)) return;
+      this.#options.onReport();
+      this.#publishing.request();
+    });
     shutdown.addFirst(machine.guard.onChange((isPlaying) => isPlaying || retry()));
     shutdown.addFirst(catalog.onChange(() => this.#changed()));
     storedNames.addKeeper({

@@ -3,10 +3,11 @@
 //
 //     holding/disk/<id>   [a DiskRecord with its `report`, as JSON]
 import { basename } from 'node:path';
-import { DISK_STATES, type DiskJson } from '../../lib/api/backup-disks.ts';
+import { DISK_STATES, type DiskJson, USER_DATA_STATES } from '../../lib/api/backup-disks.ts';
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { isId } from '../../lib/ids.ts';
+import type { Lamport } from '../../lib/lamport.ts';
 import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import { displayPath } from '../../lib/system/path-bytes.ts';
@@ -39,7 +40,11 @@ export interface StoredDisk extends DiskRecord {
   readonly separateFrom: string;
 }
 
-export type DiskReport = Omit<DiskJson, 'id' | 'name' | 'computer' | 'withData'>;
+/** Its `state` only describes the music. */
+export interface DiskReport extends Omit<DiskJson, 'id' | 'name' | 'computer' | 'withData'> {
+  /** The logical time of its user data. Edits with a later one aren't on it. */
+  readonly dataUpTo?: Lamport;
+}
 
 export const NEW_DISK: StoredDisk = {
   id: '',
@@ -93,11 +98,14 @@ export function parseStoredDisk(value: unknown): StoredDisk | undefined {
 
 export function parseReport(value: unknown): DiskReport {
   const report = withDefaults(value, { ...NO_REPORT, error: '', seenAtMs: 0, completeAtMs: 0 });
-  const { sharedBy, secondsLeft } = Object(value);
+  const { sharedBy, secondsLeft, userData, dataSavedAtMs, dataUpTo } = Object(value);
   return {
     ...report,
     ...(Number.isSafeInteger(secondsLeft) && secondsLeft >= 0 && { secondsLeft }),
     ...(Array.isArray(sharedBy) && { sharedBy: sharedBy.map(String) }),
+    ...(USER_DATA_STATES.includes(userData) && { userData }),
+    ...(Number.isSafeInteger(dataSavedAtMs) && dataSavedAtMs >= 0 && { dataSavedAtMs }),
+    ...(Number.isSafeInteger(dataUpTo) && { dataUpTo }),
     state: DISK_STATES.includes(report.state) ? report.state : 'waiting',
     error: report.error || null,
     seenAtMs: report.seenAtMs || null,

@@ -1,6 +1,7 @@
 // Compares the backup disks with the library, for `status`, `safe`, `storage` and the web app.
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
+import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { Clock, WallClock } from '../../lib/time.ts';
@@ -21,6 +22,7 @@ import type { KnownDisks } from './known-disks.ts';
 import { separationOf } from './separation.ts';
 import type { SharedBackups } from './shared-backups.ts';
 import { TimeLeft } from './time-left.ts';
+import type { UserDataStates } from './user-data-states.ts';
 
 export interface DiskReportsOptions {
   readonly self: PeerId;
@@ -28,6 +30,8 @@ export interface DiskReportsOptions {
   readonly database: Database;
   readonly known: KnownDisks;
   readonly shared: Pick<SharedBackups, 'sharersOf'>;
+  readonly userData: UserDataStates;
+  readonly isOnlyComputer: () => boolean;
   readonly catalog: Pick<Catalog, 'complete' | 'counts' | 'encodings' | 'leaves' | 'library'>;
   readonly members: Pick<Members, 'isOnline' | 'nameOf'>;
   readonly places: Pick<Places, 'measured' | 'recent' | 'seenAt'>;
@@ -72,12 +76,12 @@ export class DiskReports {
   }
 
   get all(): DiskJson[] {
-    const { self, known, members, places, unusable, clock } = this.#options;
+    const { self, known, members, places, unusable, clock, userData, isOnlyComputer } = this.#options;
     const strangers = known.stored.filter(({ id }) => unusable.has(id) && !known.get(id));
     const disks = [...known.all, ...strangers.map((disk) => ({ ...disk, computer: self, report: NO_REPORT }))];
     const described = disks
       .filter(({ isForgotten }) => !isForgotten)
-      .map(({ id, name, withData, computer, report }): DiskJson => {
+      .map(({ id, name, withData, computer, report }): DiskJson & DiskReport => {
         const base = { id, name, withData, computer: { id: computer, name: members.nameOf(computer) } };
         if (computer === self) return { ...base, ...this.of(id) };
         const isOnline = members.isOnline(computer);
@@ -90,8 +94,18 @@ export class DiskReports {
           ...this.#sharingElsewhere(id, report),
           ...((report.state === 'unplugged' || !isOnline) && this.#unplugged(seenAtMs)),
         };
-      });
-    return described.sort((a, b) => a.name.localeCompare(b.name));
+      })
+      .map((disk) => userData.combine(disk))
+      .sort((a, b) => a.name.localeCompare(b.name));
+    const isNowhere = described.every((disk) => disk.userData === 'off') && !userData.isBesideCache && isOnlyComputer();
+    return isNowhere ? described.map((disk) => ({ ...disk, userData: 'nowhere' })) : described;
+  }
+
+  /** @throws PeerError NOT_FOUND */
+  find(id: string): DiskJson {
+    const disk = this.all.find((one) => one.id === id);
+    if (!disk) throw new PeerError('NOT_FOUND', 'there is no such backup disk');
+    return disk;
   }
 
   /** This computer's view of a disk, as of the last `count`. */
@@ -107,7 +121,8 @@ export class DiskReports {
       sharedBy: this.sharersOf(id).map(members.nameOf),
     };
     const disk = connected.get(id);
-    if (!disk) return { ...report, ...this.#unplugged(seenAtMs), ...unusable.get(id) };
+    const userData = this.#options.userData.reportOn(id, disk);
+    if (!disk) return { ...report, ...userData, ...this.#unplugged(seenAtMs), ...unusable.get(id) };
     const { error, neededBytes, canUnplug } = disk;
     // A count that began during the catch-up doesn't mean that the rest is out of reach.
     const unfinished = this.#isCountPartial ? 'copying' : 'waiting';
@@ -116,6 +131,7 @@ export class DiskReports {
       error,
       neededBytes,
       canUnplug,
+      ...userData,
       state: disk.state === 'complete' && report.songsLeft > 0 ? unfinished : disk.state,
     };
   }
@@ -248,8 +264,8 @@ export class DiskReports {
     return sharers.length > 0 ? { sharedBy: sharers.map(this.#options.members.nameOf), cannotPause: true } : {};
   }
 
-  #unplugged(seenAtMs: WallClock | null): Pick<DiskReport, 'state' | 'seenAtMs' | 'canUnplug'> {
+  #unplugged(seenAtMs: WallClock | null): Pick<DiskReport, 'state' | 'seenAtMs' | 'canUnplug' | 'userData'> {
     const isOverdue = seenAtMs !== null && !isRecent(seenAtMs, this.#options.clock.wall());
-    return { state: isOverdue ? 'overdue' : 'unplugged', seenAtMs, canUnplug: false };
+    return { state: isOverdue ? 'overdue' : 'unplugged', seenAtMs, canUnplug: false, userData: 'unknown' };
   }
 }

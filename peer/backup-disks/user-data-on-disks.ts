@@ -9,14 +9,14 @@ import type { SavedDataJson } from '../../lib/api/backup-disks.ts';
 import type { DataOnDiskJson } from '../../lib/api/backups.ts';
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
+import { encode } from '../../lib/codec.ts';
 import { type Network, storeOf } from '../../lib/crypto/network-key.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import type { Log } from '../../lib/log.ts';
-import { isGoneKey } from '../../lib/music/song.ts';
 import { type Clock, type Millis, sleep } from '../../lib/time.ts';
-import { FOLDER_MODE, USER_DATA } from '../../storage/backup-disk/layout.ts';
+import { USER_DATA } from '../../storage/backup-disk/layout.ts';
 import { type Database, type Section, section, written } from '../../storage/database.ts';
-import { exists, makeFolder } from '../../storage/files/durable.ts';
+import { exists } from '../../storage/files/durable.ts';
 import { stat } from '../../storage/gate/fs.ts';
 import { withGate } from '../../storage/gate/gates.ts';
 import { redactStation } from '../user-data/stations/station-secrets.ts';
@@ -41,10 +41,14 @@ import { deleteSavedData, describeSavedData } from '../recovery/disk-data/saved-
 import { SeriesReader, standingOn } from '../recovery/disk-data/series.ts';
 import { translateOption } from './released-options.ts';
 import { cacheModeOf, type StoredMode } from './storage-mode.ts';
+import { makeSeriesFolder } from '../recovery/disk-data/series-folder.ts';
+import { saveDelayMs, type SaveOutcome, type UserDataStates } from './user-data-states.ts';
 
 /** A backup of this size takes about a second, so it is also renewed hourly, after a catch-up and at a stop. */
 const SMALL_BYTES_MAX = 1_000_000;
 const STOP_WAIT_MS: Millis = 3_000;
+/** Writing `holding/disk-save/<id>` asks the computer that has this disk to save now. Its value is ignored. */
+const SAVE_PREFIX = 'holding/disk-save/';
 const FAILURE = 'cannot save a backup on the backup disk';
 
 interface Disk {
@@ -60,6 +64,7 @@ interface DiskSession extends BackupSession {
     readonly connected: readonly ConnectedDisk[];
     readonly known: { readonly settings: StoredMode };
     readonly shown: Disk | undefined;
+    readonly userData: UserDataStates;
     setWithData(id: string, withData: boolean): Promise<void>;
     whileWriting(id: string, work: () => Promise<void>): Promise<void>;
     on(event: 'change' | 'progress', listener: () => void): unknown;
@@ -86,13 +91,19 @@ interface Attempt {
   /** The backup's day, accounts and privacy settings. A rebuilt house would undo any later change to those, so such a
    *  change doesn't wait for the next day. */
   summary?: string;
+  withData?: boolean;
   isSmall?: boolean;
   isOutdated?: boolean;
+  /** Whether more than plays have changed since. */
+  isEdited?: boolean;
   outrankedBy?: string | undefined;
   error?: string | undefined;
 }
 
 const isWorthRenewing = ({ isSmall = false, isOutdated = false }: Attempt): boolean => isSmall && isOutdated;
+/** Only an attempt that had consent can lack an edit. */
+const isUnsaved = ({ withData = false, isEdited = false, error }: Attempt): boolean =>
+  withData && (isEdited || error !== undefined);
 const seriesName = (network: Network, id: string): string => `${storeOf(network)}-${id}`;
 const isEmpty = ({ profiles, accounts }: UserData['people']): boolean =>
   profiles.all().length + accounts.all().length === 0;
@@ -118,6 +129,7 @@ async function* withoutSecrets(data: UserData): AsyncGenerator<BackupRecord> {
 export class UserDataOnDisks {
   readonly #options: UserDataOnDisksOptions;
   readonly #task: Task;
+  readonly #afterEdits: Task;
   readonly #rows: Section;
   #writing: Readable | undefined;
   /** By a disk's id, or the folder of a moved cache. */
@@ -126,6 +138,7 @@ export class UserDataOnDisks {
   readonly #due = new Set<string>();
   readonly #stopping = new AbortController();
   #isSaving = false;
+  #lastSaveMs: Millis = 0;
 
   constructor(options: UserDataOnDisksOptions) {
     this.#options = options;
@@ -134,6 +147,7 @@ export class UserDataOnDisks {
     this.#task = tasks.add('backup on the disk', { kind: 'backups', mayHang: true, onError }, () => this.#saveAll());
     const renew = (): void => this.#renew((attempt) => isWorthRenewing(attempt) || attempt.error !== undefined);
     tasks.add('hourly backup on the disk', { repeatMs: CHECK_MS, onError }, renew).runWithin(CHECK_MS);
+    this.#afterEdits = tasks.add('backup after edits', { onError }, () => this.#renew(isUnsaved));
     this.#rows = section(database, 'disk-backups');
   }
 
@@ -161,11 +175,13 @@ export class UserDataOnDisks {
       },
     });
     replica.listen({
-      prefix: 'holding/',
-      // A file that is gone may have passed its likes on to another song, which the backup has to name.
-      changed: (_, winners) => {
-        if (winners.some(({ key }) => isGoneKey(key))) this.userDataChanged([]);
-      },
+      prefix: SAVE_PREFIX,
+      changed: (_, winners) =>
+        this.#renew((attempt, id) => isUnsaved(attempt) && winners.some(({ key }) => key === SAVE_PREFIX + id)),
+    });
+    backupDisks.userData.on('edit', () => {
+      for (const attempt of this.#attempts.values()) attempt.isEdited = attempt.isOutdated = true;
+      this.#afterEdits.runWithin(saveDelayMs(this.#lastSaveMs));
     });
     this.#renew(() => true);
   }
@@ -176,9 +192,15 @@ export class UserDataOnDisks {
       this.#task.request();
   }
 
+  async requestSave(id: string): Promise<void> {
+    const { replica } = await this.#options.session();
+    await replica.write([{ key: SAVE_PREFIX + id, value: encode([Math.round(this.#options.clock.wall())]) }]);
+  }
+
   async stop(): Promise<void> {
-    if ([...this.#attempts.values()].some(isWorthRenewing)) {
-      this.#renew(isWorthRenewing);
+    const isDue = (attempt: Attempt): boolean => isWorthRenewing(attempt) || (isUnsaved(attempt) && !attempt.error);
+    if ([...this.#attempts.values()].some(isDue)) {
+      this.#renew(isDue);
       const saving = this.#task.exclusive(() => this.#saveAll()).catch(() => undefined);
       await Promise.race([saving, sleep(this.#options.clock, STOP_WAIT_MS, this.#stopping.signal)]);
     }
@@ -264,15 +286,21 @@ export class UserDataOnDisks {
   }
 
   async #saveAll(): Promise<void> {
-    const { location } = this.#options;
+    const { location, clock } = this.#options;
     const session = await this.#options.session();
     const { backupDisks } = session;
-    for (const disk of backupDisks.connected)
+    const { userData } = backupDisks;
+    userData.isBesideCache = this.#savesDataInMovedCache;
+    for (const disk of backupDisks.connected) {
+      if (!userData.latestOn(disk)) this.#due.add(disk.id);
       await this.#attempt(session, disk, (attempt) =>
         backupDisks.whileWriting(disk.id, () =>
-          withGate(dirname(disk.root), () => this.#saveOnDisk(session, disk, attempt)),
+          userData.track(disk, clock.wall(), () =>
+            withGate(dirname(disk.root), () => this.#saveOnDisk(session, disk, attempt)),
+          ),
         ),
       );
+    }
     if (!this.#savesDataInMovedCache || location.isMissing) return;
     const root = location.chosenFolder;
     await this.#attempt(session, { id: root, root, withData: true }, async () => {
@@ -297,7 +325,7 @@ export class UserDataOnDisks {
     );
     const attempt = this.#attempts.get(id) ?? {};
     if (!this.#due.delete(id) && summary === attempt.summary) return;
-    this.#attempts.set(id, Object.assign(attempt, { summary, isOutdated: false }));
+    this.#attempts.set(id, Object.assign(attempt, { summary, withData, isOutdated: false, isEdited: false }));
     this.#isSaving = true;
     const why = await save(attempt).then(
       () => undefined,
@@ -310,15 +338,16 @@ export class UserDataOnDisks {
     onChange();
   }
 
-  async #saveOnDisk(session: DiskSession, disk: ConnectedDisk, attempt: Attempt): Promise<void> {
+  async #saveOnDisk(session: DiskSession, disk: ConnectedDisk, attempt: Attempt): Promise<SaveOutcome> {
     const check = (): Promise<void> => disk.check().then(() => this.#stopping.signal.throwIfAborted());
     // Backups that can't be moved still restore from where they are, and must not hold up a new one.
     await moveOldSeries(disk.root, check).catch((error: unknown) =>
       this.#options.log('trouble', { what: 'cannot convert earlier backups', why: failureText(error, disk.root) }),
     );
     const includes = await includedSeries(session.store);
-    const data = disk.savesData && (await this.#dataToSave(session));
-    if (!data) return;
+    if (!disk.savesData) return 'off';
+    const data = await this.#dataToSave(session);
+    if (!data) return 'saved';
     const name = seriesName(session.network, await this.#seriesId());
     const folder = join(disk.root, USER_DATA, name);
     const { rank, outrankedBy } = await standingOn(disk.root, name, includes);
@@ -326,10 +355,11 @@ export class UserDataOnDisks {
     includes[name] = 1 + Math.max(includes[name] ?? 0, ...(await backupsIn(folder)).map(numberOf));
     await check();
     await session.replica.write([inclusion(name, includes[name])]);
-    if (!disk.savesData) return;
-    await makeFolder(folder, FOLDER_MODE);
+    if (!disk.savesData) return 'off';
+    await makeSeriesFolder(disk.root, name);
     const path = await this.#write(data, session.network, folder, { name, rank, includes });
     attempt.isSmall = (await stat(path)).size <= SMALL_BYTES_MAX;
+    return outrankedBy ? 'outranked' : 'saved';
   }
 
   async #dataToSave(session: DiskSession): Promise<UserData | undefined> {
@@ -346,8 +376,10 @@ export class UserDataOnDisks {
     const number = series?.includes[series.name];
     const name = number ? numbered(backupName(atMs), number) : backupName(atMs);
     const privateHouse = network.open ? undefined : { accounts: accountsOf(data.people) };
+    const startedAt = performance.now();
     this.#writing = encodeBackup(withoutSecrets(data), atMs, { privateHouse, series });
     await saveDated(this.#writing, { folder, name }).finally(() => (this.#writing = undefined));
+    this.#lastSaveMs = performance.now() - startedAt;
     return join(folder, name);
   }
 }

@@ -24,19 +24,22 @@ export const offlineAmong = (holders: readonly PeerId[], { places, members }: Re
 export const withDates = (peers: Iterable<PeerId>, { places, members }: ReportOptions): ProtectionJson['offline'] =>
   [...new Set(peers)].sort().map((id) => ({ id, name: members.nameOf(id), seenAtMs: places.seenAt(id) }));
 
+export function isOnlyComputer({ self, catalog, members, places }: Omit<ReportOptions, 'otherStores'>): boolean {
+  const peers = [...(catalog.holderCounts ?? [])].flatMap(([holders]) => [...machinesOf(holders)]);
+  return [...members.online()].length === 0 && peers.filter(places.recent.includes).every((peer) => peer === self);
+}
+
 export function protectionReport(options: ReportOptions): { protected: number; protection: ProtectionJson } {
-  const { self, catalog, members, places, otherStores } = options;
+  const { catalog, members, places, otherStores } = options;
   const { recent } = places;
   const online = { ...recent, includes: members.isOnline };
   const totals = { songs: 0, total: 0, playable: 0, withoutSpare: 0, sameDisk: 0 };
   const offline = new Set<PeerId>();
   let protectedOnline = 0;
-  let isOnlyComputer = [...members.online()].length === 0;
   for (const [holders, songs] of catalog.holderCounts ?? []) {
     const peers = [...machinesOf(holders)];
     const counted = peers.filter(recent.includes);
     const isSafeOnline = isProtected(holders, online);
-    isOnlyComputer &&= counted.every((peer) => peer === self);
     totals.total += songs;
     if (playersOf(holders).some(members.isOnline)) totals.playable += songs;
     if (isSafeOnline && peers.filter(members.isOnline).length > 1) protectedOnline += songs;
@@ -52,6 +55,11 @@ export function protectionReport(options: ReportOptions): { protected: number; p
   }
   return {
     protected: protectedOnline,
-    protection: { ...totals, offline: withDates(offline, options), isOnlyComputer, ...otherStores.json() },
+    protection: {
+      ...totals,
+      offline: withDates(offline, options),
+      isOnlyComputer: isOnlyComputer(options),
+      ...otherStores.json(),
+    },
   };
 }

@@ -10,6 +10,7 @@ import { StoredNames } from '../../copies/names/stored-names.ts';
 import type { OtherStores } from '../../copies/protection/other-stores.ts';
 import { OutdatedCopies } from '../../copies/trash/outdated-copies.ts';
 import { Places } from '../../copies/protection/places.ts';
+import { isOnlyComputer } from '../../copies/protection/report.ts';
 import { Trash } from '../../copies/trash/trash.ts';
 import { UnreadableFiles } from '../../copies/holders/unreadable-files.ts';
 import type { OwnRegisters } from '../../replication/own-registers.ts';
@@ -118,6 +119,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     places,
     storedNames,
     trash,
+    isOnlyComputer: () => isOnlyComputer({ ...context, places }),
     onReport: () => emit('cache'),
   });
   backupDisks.on('room', () => copies.resized());

@@ -22,6 +22,22 @@ export const backupDiskHandlers: Handlers<typeof backupDiskRoutes> = {
 
   'GET /api/storage/disks/data': ({ query, core }) => core.userDataOnDisks.savedOn(query.id),
 
+  'POST /api/storage/disks/data': async ({ body, core }) => {
+    const { backupDisks } = await core.session();
+    const { id } = backupDisks.reports.find(body.id);
+    await backupDisks.setWithData(id, body.withData);
+    // The house may be about to go private, and the disk's computer should hear of this first.
+    await backupDisks.known.publish(id, backupDisks.reports.of(id));
+    return backupDisks.reports.all;
+  },
+
+  'POST /api/storage/disks/data/save': async ({ body, core }) => {
+    const { reports } = (await core.session()).backupDisks;
+    const { id, userData } = reports.find(body.id);
+    if (userData === 'pending' || userData === 'failed') await core.userDataOnDisks.requestSave(id);
+    return reports.all;
+  },
+
   'POST /api/storage/disks/data/delete': async ({ body, core }) => {
     await core.userDataOnDisks.deleteFrom(body.id);
     return (await core.session()).backupDisks.reports.all;

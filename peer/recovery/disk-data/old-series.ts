@@ -2,12 +2,13 @@
 import { createHash } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
-import { FOLDER_MODE, readConverted, USER_DATA } from '../../../storage/backup-disk/layout.ts';
+import { readConverted, USER_DATA } from '../../../storage/backup-disk/layout.ts';
 import { removeNoteIfAlone } from '../../../storage/cache/disk-note.ts';
-import { makeFolder, saveFile } from '../../../storage/files/durable.ts';
+import { saveFile } from '../../../storage/files/durable.ts';
 import { blocksOf, rm, rmdir } from '../../../storage/gate/fs.ts';
 import { backupsFolder, backupsIn, UNFINISHED } from '../backup/automatic.ts';
 import { SeriesReader } from './series.ts';
+import { makeSeriesFolder } from './series-folder.ts';
 
 const removeIfEmpty = (folder: string): Promise<void> => rmdir(folder).catch(() => undefined);
 
@@ -25,7 +26,7 @@ export async function moveOldSeries(root: string, check: () => Promise<void>): P
       for (const name of await backupsIn(old)) {
         const [from, to] = [join(old, name), join(folder, name)];
         await check();
-        await makeFolder(folder, FOLDER_MODE);
+        await makeSeriesFolder(root, basename(old));
         await saveFile(to, blocksOf(from), { temporary: join(folder, UNFINISHED) });
         if ((await hashOf(to)) !== (await hashOf(from)))
           throw new PeerError('UNREADABLE', `${to} was not written correctly; check the disk`);

@@ -3,6 +3,7 @@ import { mkdir, readdir, rename } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
@@ -34,7 +35,8 @@ appTest('the first run restores a private house from its backup disk', async (t,
   await page.getByRole('button', { name: 'Add backup disk' }).click();
   await dialog.getByRole('textbox').fill(disk);
   await dialog.getByText('unencrypted').waitFor();
-  await dialog.getByRole('switch', { name: 'Include playlists' }).click();
+  t.equal(await dialog.getByRole('radiogroup').getByRole('radio', { checked: true }).count(), 0);
+  await dialog.getByRole('radio', { name: 'Yes, include them' }).check();
   await press('Start backup');
   await page.getByText('Last saved').waitFor();
 
@@ -73,7 +75,15 @@ appTest('a connected disk is added from Your house, appears in the house, and ca
   await card.getByText('You can unplug it from laptop.').waitFor();
   await page.getByRole('heading', { name: 'Your music is safe.' }).waitFor();
   t.strictSame(await faultsOf(page), []);
-  t.equal((await api.get('storage/data')).withData, false, 'playlists are only included on request');
+  t.equal((await api.get('storage/data')).withData, true, 'an open house includes playlists by default');
+
+  for (const name of ['Marsh', 'Kites']) {
+    await settled(peer);
+    await api.post('playlists', { profile: 'Anna', name });
+  }
+  await card.getByText('Recent changes aren’t saved yet').waitFor();
+  await card.getByRole('button', { name: 'Save now' }).tap();
+  await card.getByText('Playlists and likes: Up to date').waitFor();
 
   await page.goto(`${peer.httpUrl}/recovery`);
   await page.getByRole('button', { name: 'Empty trash' }).tap();
@@ -89,6 +99,28 @@ appTest('a connected disk is added from Your house, appears in the house, and ca
   await dialog.getByRole('button', { name: 'Forget' }).tap();
   await card.waitFor({ state: 'detached' });
   await page.getByRole('heading', { name: 'Your music isn’t safe yet.' }).waitFor();
+});
+
+appTest('playlists without a backup can be included, and going private asks about that again', async (t, watch) => {
+  const folders = await home(t);
+  await addAlbums(folders, [WINDOW]);
+  const { peer, api } = await computer(t, 'laptop', folders);
+  await api.post('storage/disks', { folder: join(dirname((await home(t)).music), 'RED') });
+  const page = await watch.open(PHONE);
+  const dialog = page.getByRole('dialog');
+  await visit(page, peer.loginLink(), 'Anna');
+  await page.getByRole('link', { name: 'House', exact: true }).tap();
+  await page.getByText('No backup on any disk or other computer').waitFor();
+  for (const within of [page, dialog]) await within.getByRole('button', { name: 'Include playlists' }).tap();
+  await page.getByText('Playlists and likes: Up to date').waitFor();
+
+  await page.getByRole('button', { name: 'Make private' }).tap();
+  await dialog.locator('[type=password]').fill('a brand new password');
+  await dialog.getByRole('radiogroup', { name: 'on RED?' }).getByLabel('No, only music').check();
+  t.strictSame(await faultsOf(page), []);
+  await dialog.getByRole('button', { name: 'Make private' }).tap();
+  await dialog.getByRole('button', { name: 'Done' }).waitFor();
+  t.strictSame([peer.core.open, (await api.get('storage/data')).withData], [false, false]);
 });
 
 appTest('forgetting a disk names its user data, and deletes it only on request', async (t, watch) => {

@@ -1,7 +1,7 @@
 // Applies the rule for backup disks after a step, and records what the computers report to be on them.
 import type { World } from '../action.ts';
 import { type Breach, BreachError, type View } from '../rules.ts';
-import { type BackupDisk, historyOf, reportData, summaryOf } from './model.ts';
+import { type BackupDisk, type DiskReport, historyOf, reportData, summaryOf } from './model.ts';
 import { lostFromDisk, noticeDeletions, takeReport, unheldSongs, wrongPause } from './rules.ts';
 
 /** Call this when the running computers are in sync. */
@@ -27,6 +27,14 @@ async function takeDataReport({ house, model }: World, disk: BackupDisk): Promis
   if (saved) reportData(disk, saved);
 }
 
+/** From now on, a disk that any computer calls up to date has to restore every playlist and like. */
+export function takeUpToDate({ model }: World, disk: BackupDisk, report: DiskReport | undefined): void {
+  const { revision } = model.networkOf(disk.computer);
+  if (report?.state !== 'complete' || !report.withData || !revision) return;
+  // A house that has never had user data saves none.
+  if (historyOf(revision).some(({ summary }) => summary !== 'nothing')) reportData(disk, revision);
+}
+
 /** Every computer lists the disks of its house, and knows which of them get user data. */
 function wrongLists({ model }: World, views: ReadonlyMap<string, View>): Breach[] {
   const textOf = (disks: readonly Pick<BackupDisk, 'id' | 'withData'>[]): string => {
@@ -47,6 +55,12 @@ export async function checkBackups(world: World, views: ReadonlyMap<string, View
   for (const disk of model.backupDisks) {
     const view = model.isConnected(disk) ? views.get(disk.computer) : undefined;
     if (view && disk.withData) await takeDataReport(world, disk);
+    for (const { backupDisks } of view ? views.values() : [])
+      takeUpToDate(
+        world,
+        disk,
+        backupDisks.find(({ id }) => id === disk.id),
+      );
     const library = view?.songs.map(({ id }) => model.titleOf(id)) ?? [];
     const contents = house.contentsOf(disk);
     if (view && !disk.sharing) noticeDeletions(model, disk, contents, library);

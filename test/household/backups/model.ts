@@ -24,6 +24,7 @@ export interface DiskReport {
   readonly state: string;
   readonly songs: number;
   readonly withData: boolean;
+  readonly userData?: string | undefined;
   readonly sharedBy?: readonly string[] | undefined;
 }
 

@@ -114,6 +114,8 @@ async function useBackupDisk(t: Test): Promise<void> {
   const { id } = await fresh.api.post('storage/disks', { folder: from, beside: true });
   await fresh.api.post('storage/disks/separate', { id });
   await fresh.api.get(`storage/disks/data?id=${id}`);
+  await fresh.api.post('storage/disks/data', { id, withData: true });
+  await fresh.api.post('storage/disks/data/save', { id });
   await fresh.api.post('storage/disks/data/delete', { id });
   await fresh.api.post('storage/disks/forget', { id });
   await fresh.peer.stop();

@@ -102,6 +102,8 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/storage/disks': ['machine', DRY],
   'POST /api/storage/disks/separate': ['machine', DRY],
   'GET /api/storage/disks/data': ['machine', { query: { id: song } }],
+  'POST /api/storage/disks/data': ['machine', DRY],
+  'POST /api/storage/disks/data/save': ['member', DRY],
   'POST /api/storage/disks/data/delete': ['machine', DRY],
   'POST /api/storage/disks/forget': ['owner', DRY],
   'GET /api/verify': ['machine'],

@@ -6,6 +6,7 @@ import type { ConnectedDisk } from '../../../peer/backup-disks/connected-disk.ts
 import { NEW_DISK, type StoredDisk } from '../../../peer/backup-disks/disk-record.ts';
 import type { KnownDisks } from '../../../peer/backup-disks/known-disks.ts';
 import { DiskReports } from '../../../peer/backup-disks/reports.ts';
+import { UserDataStates } from '../../../peer/backup-disks/user-data-states.ts';
 import { diskTuple, opaqueDisk } from '../../../peer/copies/protection/layout-register.ts';
 import { BackupIndex } from '../../../storage/backup-disk/backup-index.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
@@ -54,6 +55,8 @@ async function laptop(t: Test) {
         seenAt: () => clock.wall(),
       },
       shared: { sharersOf: () => [] },
+      userData: new UserDataStates({ committedTime: 0, listen: () => () => undefined }),
+      isOnlyComputer: () => true,
       connected: new Map(),
       unusable: new Map(),
     });

@@ -29,6 +29,8 @@ t.test('each state of a disk comes with what would help', async (t) => {
     [{ state: 'full', neededBytes: 2e6 }, /The backup disk is full, and needs 2 MB more\..*To add a backup disk/s],
     [{ state: 'copying' }, /3 MB to go\.\n {2}RED on laptop: 4 of 7 songs, last complete on 3 Mar 2026\n/],
     [{ state: 'complete', canUnplug: true }, /up to date\.\n.*; can be unplugged/],
+    [{ state: 'complete', withData: true, userData: 'unknown' }, /has every song.*recent changes may be missing/s],
+    [{ withData: true, userData: 'pending' }, /Playlists and likes: .* keep it connected/],
     [{ state: 'paused' }, /run this on laptop: .* storage --full-copy/],
     [{ state: 'failing', error: 'read-only\u001b' }, /can't be updated: read-only ?\n/],
     [{ state: 'unrecognised' }, /is a clone.*--full-copy --folder DIR/],

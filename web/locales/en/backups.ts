@@ -67,7 +67,7 @@ export const backups = {
   dataOnDisk: {
     label: 'Save playlists, likes and history on this disk',
     unencrypted:
-      'The daily backups are unencrypted, so anyone who has the disk can read everyone’s data, including what is private. They contain no passwords, and stay on the disk if you turn this off.',
+      'The backups are unencrypted, so anyone who has the disk can read everyone’s data, including what is private. They contain no passwords, and stay on the disk if you turn this off.',
     outranked: 'A restore would choose this disk’s earlier playlists instead. To combine them with yours, run:',
     saved: (date: string): string => `Last saved: ${date}.`,
     failed: (why: string): string => `Couldn’t save the backup (${why}).`,

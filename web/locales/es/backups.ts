@@ -66,7 +66,7 @@ export const backups: Texts['backups'] = {
   dataOnDisk: {
     label: 'Guardar listas, me gusta e historial en este disco',
     unencrypted:
-      'Las copias diarias no están cifradas: quien tenga el disco podrá leer los datos de todos, incluidos los privados. No contienen contraseñas y permanecen en el disco si desactivas esta opción.',
+      'Las copias no están cifradas: quien tenga el disco podrá leer los datos de todos, incluidos los privados. No contienen contraseñas y permanecen en el disco si desactivas esta opción.',
     outranked: 'Al restaurar se usarían las listas anteriores de este disco. Para combinarlas con las tuyas, ejecuta:',
     saved: (date) => `Última copia: ${date}.`,
     failed: (why) => `No se ha podido guardar la copia (${why}).`,

@@ -3,16 +3,17 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { guestActivity } from '../../api/guest-activity.ts';
 import { hasName, profile, session, setProfile } from '../../api/session.ts';
-import { status } from '../../api/status.ts';
+import { houseDisks, status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
-import { goPrivate as words, invitations, network } from '../../locales/later-texts.ts';
+import { backupDisks, goPrivate as words, invitations, network } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { joiningComputers } from '../../state/joining.ts';
 import { moveGuestActivity } from '../profiles/move-guest-activity.ts';
 import { openInvite } from './invite-sheet.tsx';
 import { change, changed, ChangeSheet } from './network-sheets.tsx';
 import { enter, loginIn, NameInput, PasswordInput } from './person-sheets.tsx';
+import { setWithData, UserDataQuestion } from './user-data-question.tsx';
 
 /** Renders nothing once every computer has joined. */
 export function JoiningComputers(): VNode | null {
@@ -51,6 +52,8 @@ function LastStep(): VNode {
 /** Sending this form again continues where an interrupted attempt stopped. */
 function OwnerStep(): VNode {
   const heldBack = useSignal<readonly string[] | undefined>(undefined);
+  const disks = houseDisks.value.filter(({ withData }) => withData);
+  const keepsSaving = useSignal(true);
   const send = async (_: string, form: FormData): Promise<void> => {
     const owner = loginIn(form);
     const wasOpen = session.value?.open;
@@ -59,6 +62,7 @@ function OwnerStep(): VNode {
       await moveGuestActivity(owner.name);
       setProfile(owner.name);
     }
+    if (!keepsSaving.value) for (const disk of disks) await setWithData(disk, false);
     await change('close', { body: { owner, restorePrivate: form.has('restorePrivate') } });
     heldBack.value = wasOpen ? changed.value?.network.heldBack : undefined;
     if (heldBack.value) return;
@@ -72,6 +76,12 @@ function OwnerStep(): VNode {
       <NameInput value={own} own={own} warning={words.otherData} />
       {own !== '' && <p class="soft small">{words.keepName(own)}</p>}
       <PasswordInput isOwn isFirst={own !== ''} />
+      {disks.length > 0 && (
+        <UserDataQuestion
+          question={backupDisks.keepSaving(disks.map(({ name }) => name))}
+          onAnswer={(answer) => (keepsSaving.value = answer)}
+        />
+      )}
       {heldBack.value && (
         <div class="setting-note" role="alert">
           <p>{network.heldBack(heldBack.value)}</p>

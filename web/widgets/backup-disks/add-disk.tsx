@@ -5,6 +5,7 @@ import { useEffect } from 'preact/hooks';
 import type { DriveJson } from '../../../lib/api/backup-disks.ts';
 import { ApiError, apiHere } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
+import { session } from '../../api/session.ts';
 import { computerName } from '../../api/status.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
 import { Button } from '../../components/controls.tsx';
@@ -15,6 +16,7 @@ import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { size } from '../../locales/format.ts';
 import { backupDisks as words, backups } from '../../locales/later-texts.ts';
 import { restoreSheetFor } from './restore-disk-sheet.tsx';
+import { UserDataQuestion } from '../accounts/user-data-question.tsx';
 
 /** People often connect the disk after opening the dialog, and no event announces it. */
 const DRIVES_MS = 3_000;
@@ -22,12 +24,14 @@ const DRIVES_MS = 3_000;
 function AddDiskSheet(): VNode {
   const drives = useSignal<readonly DriveJson[] | undefined>(undefined);
   const chosen = useSignal('');
-  const withData = useSignal(false);
+  const isOpen = session.value?.open === true;
+  const withData = useSignal(isOpen);
   /** The folder that turned out to have another library's backup. */
   const taken = useSignal<string | undefined>(undefined);
   const { isBusy, attempt, fault } = useAttempt();
   const folder = chosen.value.trim();
   const isTaken = taken.value === folder;
+  const keepsChoice = drives.value?.some(({ path, isInUse }) => isInUse && path === folder);
   useEffect(() => {
     const list = (): void => void apiHere('GET /api/storage/drives').then((now) => (drives.value = now), console.warn);
     list();
@@ -36,7 +40,9 @@ function AddDiskSheet(): VNode {
 
   const add = async (beside: boolean): Promise<void> => {
     try {
-      await apiHere('POST /api/storage/disks', { body: { folder, withData: withData.value, beside } });
+      await apiHere('POST /api/storage/disks', {
+        body: { folder, withData: keepsChoice ? undefined : withData.value, beside },
+      });
       changes.cache.value += 1;
       closeSheet();
     } catch (error) {
@@ -72,12 +78,17 @@ function AddDiskSheet(): VNode {
             <input required value={chosen.value} onInput={(event) => (chosen.value = event.currentTarget.value)} />
           </span>
         </label>
-        <Switch
-          label={words.withData}
-          hint={backups.dataOnDisk.unencrypted}
-          isOn={withData.value}
-          save={(isOn) => (withData.value = isOn)}
-        />
+        {!keepsChoice && !isOpen && (
+          <UserDataQuestion question={words.askWithData} onAnswer={(answer) => (withData.value = answer)} />
+        )}
+        {!keepsChoice && isOpen && (
+          <Switch
+            label={words.withData}
+            hint={backups.dataOnDisk.unencrypted}
+            isOn={withData.value}
+            save={(isOn) => (withData.value = isOn)}
+          />
+        )}
         {isTaken && (
           <p class="setting-note" role="alert">
             {words.taken}

@@ -14,6 +14,7 @@ import { size, timeOrDay } from '../../locales/format.ts';
 import { backupDisks as words, folders } from '../../locales/later-texts.ts';
 import { AddDiskButton } from './add-disk.tsx';
 import { askToForget } from './forget-disk.tsx';
+import { UserDataLine } from './user-data.tsx';
 import './disk-list.css';
 
 function askIfSeparate({ id, name }: DiskJson): void {
@@ -32,6 +33,7 @@ function Disk({ disk }: { readonly disk: DiskJson }): VNode {
   const isOurs = state !== 'unrecognised';
   const isShared = Boolean(disk.sharedBy?.length);
   const canConfirm = !isShared && isConnected && session.value?.machine && computer.id === status.value?.peer.id;
+  const isOnlyMusicComplete = state === 'complete' && disk.withData && disk.userData !== 'saved';
   const facts = [
     isOurs && words.progress(songs, songs + songsLeft),
     state === 'copying' && disk.secondsLeft !== undefined && folders.timeLeft(roughDuration(disk.secondsLeft)),
@@ -44,7 +46,7 @@ function Disk({ disk }: { readonly disk: DiskJson }): VNode {
         <Icon name="disk" />
         <span class="setting-text">
           <b dir="auto">{name}</b>
-          <span class="small disk-state">{words.states[state]}</span>
+          <span class="small disk-state">{isOnlyMusicComplete ? words.hasEverySong : words.states[state]}</span>
         </span>
         {session.value?.owner && (
           <Button aria-label={`${words.forget} ${name}`} onClick={() => askToForget(disk)}>
@@ -53,7 +55,10 @@ function Disk({ disk }: { readonly disk: DiskJson }): VNode {
         )}
       </div>
       {isOurs && <Meter label={name} value={songs} max={songs + songsLeft} />}
-      <p class="small">{facts.filter(Boolean).join(' · ')}</p>
+      <p class="small">
+        {isOurs && <b>{words.music}</b>} {facts.filter(Boolean).join(' · ')}
+      </p>
+      {isOurs && <UserDataLine disk={disk} />}
       {disk.onlyThere > 0 && isConnected && <p class="small setting-fault">{words.onlyThere(disk.onlyThere)}</p>}
       {isOurs && isConnected && !isShared && (
         <p class="small">{(canUnplug ? words.canUnplug : words.keepConnected)(computer.name)}</p>

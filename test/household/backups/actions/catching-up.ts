@@ -25,7 +25,9 @@ const nameIn = (folder: string, path: string): string => relative(folder, path).
 /** A disk has each song once, with its current tags and under its own name, or else says how much space it needs. */
 async function behind(world: World, disk: BackupDisk): Promise<Breach[]> {
   const { house, model } = world;
-  const { state, neededBytes = 0, canUnplug, error } = (await reportOn(world, disk)) ?? {};
+  const { state, neededBytes = 0, canUnplug, error, userData } = (await reportOn(world, disk)) ?? {};
+  if (userData === 'pending')
+    await house.client(disk.computer).api('POST /api/storage/disks/data/save', { body: { id: disk.id as string } });
   if (!canUnplug || error) return stuck(`${disk.name} stays ${state}. ${error ?? ''}`);
   if (state === 'full' && neededBytes > 0 && disk.limitBytes !== undefined) return [];
   const files = house.contentsOf(disk).files.filter(({ isInMusic }) => isInMusic);

@@ -6,6 +6,7 @@ import { switchOn } from '../../actions/computers.ts';
 import { stuck, synced } from '../../checks.ts';
 import type { Model } from '../../model.ts';
 import { type Breach, BreachError } from '../../rules.ts';
+import { takeUpToDate } from '../checks.ts';
 import { type BackupDisk, newDisk } from '../model.ts';
 
 const NAMES = ['BLUE', 'GREEN', 'RED'];
@@ -14,6 +15,8 @@ const STATES = ['on', 'asleep', 'off'] as const;
 const SLEEP_MS = 600_000;
 /** A computer looks for disks this often. */
 const LOOK_MS = 5_000;
+/** Edits have to reach a disk within this time. */
+const SAVE_MS = 60_000;
 
 export type DiskChoice = { readonly disk: string; readonly computer: string };
 
@@ -122,6 +125,22 @@ export const PLUGGING_ACTIONS = {
     tell: ({ computer, disk, state }) => `While ${computer} is ${state}, ${disk} is unplugged.`,
     run: (world, { computer, disk, state }) =>
       replug(world, computer, state, () => world.house.places.unplug(world.model.backupDisk(disk))),
+  }),
+
+  pullWhenUpToDate: action({
+    weight: 0,
+    choices: (model) => disksThat(model, ({ withData }) => withData),
+    tell: ({ disk }) => `${disk} is pulled as soon as it is no longer catching up.`,
+    async run(world, { computer, disk: name }) {
+      const disk = world.model.backupDisk(name);
+      const hasCaughtUp = await world.house.time.within(SAVE_MS, async () => {
+        const report = await reportOn(world, disk);
+        takeUpToDate(world, disk, report);
+        return report?.state !== 'copying';
+      });
+      if (!hasCaughtUp) throw new BreachError({ rule: 'protection', text: `${name} doesn't catch up by itself.` });
+      await replug(world, computer, 'on', () => world.house.places.unplug(disk));
+    },
   }),
 
   plugBackupDiskIn: action({

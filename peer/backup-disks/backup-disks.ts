@@ -4,14 +4,14 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ProtectionJson } from '../../lib/api/protection.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Task } from '../../lib/async/task.ts';
-import { PeerError } from '../../lib/errors.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Trouble } from '../../lib/log.ts';
 import { parseCopyKey, parseDescriptionKey } from '../../lib/music/song.ts';
 import { UNREADABLE_PREFIX } from '../../lib/protocol/unreadable.ts';
 import type { Millis } from '../../lib/time.ts';
-import { readIdentity } from '../../storage/backup-disk/layout.ts';
 import { skipIfSlow } from '../../storage/files/first-to-read.ts';
+import { readdir } from '../../storage/gate/fs.ts';
 import { withGate } from '../../storage/gate/gates.ts';
 import { unlessStalled } from '../../storage/gate/look-up.ts';
 import { probe } from '../../storage/gate/presence.ts';
@@ -37,6 +37,8 @@ import { UserDataStates } from './user-data-states.ts';
 const LOOK_MS: Millis = 5_000;
 /** When a disk was last seen is also saved when it leaves and at a stop, so this only matters after a crash. */
 const SAVE_MS: Millis = 3_600_000;
+/** Nothing announces that a disk has become writable, or that its id was damaged. */
+const REPAIR_MS: Millis = 60_000;
 const PUBLISH_DELAY_MS: Millis = 200;
 /** A count that takes longer has mostly been waiting, and needs no longer rest. */
 const COUNT_MS_MAX: Millis = 500;
@@ -81,6 +83,16 @@ interface Events {
   room: [];
 }
 
+const hasContents = (root: string): Promise<boolean> =>
+  probe(root).then(
+    () =>
+      readdir(root).then(
+        (names) => names.length > 0,
+        (error: unknown) => codeOf(error) === 'EACCES',
+      ),
+    () => false,
+  );
+
 export class BackupDisks extends EventEmitter<Events> {
   readonly known: KnownDisks;
   readonly shared: SharedBackups;
@@ -97,6 +109,7 @@ export class BackupDisks extends EventEmitter<Events> {
   readonly #publishing: Task;
   #isStarted = false;
   #hadRoom = false;
+  #repairAt: Millis = 0;
   #consents = '';
   #sharers = '';
 
@@ -154,6 +167,7 @@ export class BackupDisks extends EventEmitter<Events> {
   /** Whether a disk that this computer had last is unplugged, and none has taken its place. */
   get isMissing(): boolean {
     const { shown } = this;
+    if (shown && this.#unusable.get(shown.id)?.state === 'failing') return false;
     return (
       shown !== undefined && this.#connected.size === 0 && this.known.get(shown.id)?.computer === this.#options.self
     );
@@ -328,7 +342,18 @@ export class BackupDisks extends EventEmitter<Events> {
     if (this.#isStarted && this.known.stored.length + this.known.all.length > 0) this.#publishing.request();
   }
 
+  async #repair(): Promise<void> {
+    const now = this.#options.clock.now();
+    if (now < this.#repairAt) return;
+    this.#repairAt = now + REPAIR_MS;
+    for (const disk of this.connected)
+      if ((await disk.isThere()) && !disk.isShared && this.known.modeOf(disk.id))
+        await this.#finder.repair(disk.connection);
+  }
+
   async #look(): Promise<void> {
+    // A claim that succeeds now changes the disk's writer, so the disk is dropped and connected again below.
+    await this.#repair();
     await this.#dropMissing();
     const sharers = this.connected.flatMap((disk) => disk.sharers.map((peer) => `${disk.id} ${peer}`)).join();
     if (sharers !== this.#sharers && this.#isStarted) this.#reviewAll();
@@ -339,25 +364,33 @@ export class BackupDisks extends EventEmitter<Events> {
       if (withData !== undefined) await this.setWithData(found.id, withData);
     });
     if (failure) unusable.set(failure.id, { state: 'failing', error: reasonOf(failure.error) ?? null });
-    for (const root of await this.#finder.places(this.connected)) {
-      const look = async (): Promise<void> => {
-        const identity = await skipIfSlow(
-          root,
-          probe(root).then(() => readIdentity(root)),
-        );
-        if (!identity || this.#connected.has(identity.id)) return;
-        const verdict = await this.#finder.judge({ ...identity, root });
-        if (verdict === 'ours') await this.#connect({ ...identity, root });
-        if (verdict === 'unrecognised') unusable.set(identity.id, { state: verdict });
-      };
-      // A place that fails is as good as empty, and is tried again.
-      await withGate(root, look).catch(() => undefined);
-    }
+    for (const root of await this.#finder.places(this.connected))
+      await withGate(root, () => this.#lookAt(root, unusable));
     if (!isDeepStrictEqual(unusable, this.#unusable)) this.#changed();
     this.#unusable.clear();
     for (const [id, report] of unusable) this.#unusable.set(id, report);
     if ([...this.known.stored, ...this.known.all].some(({ isForgotten }) => !isForgotten))
       this.#looking.runWithin(LOOK_MS);
+  }
+
+  async #lookAt(root: string, unusable: Map<string, Partial<DiskReport>>): Promise<void> {
+    if (!(await skipIfSlow(root, hasContents(root)))) return;
+    let id = this.known.lastAt(root).findLast((disk) => !this.#connected.has(disk.id))?.id;
+    try {
+      const identity = await skipIfSlow(root, this.#finder.identify(root));
+      if (identity === undefined && id)
+        unusable.set(id, { state: 'failing', error: 'its ID is missing; add the disk again' });
+      if (!identity || this.#connected.has(identity.id)) return;
+      id = identity.id;
+      const verdict = await this.#finder.judge({ ...identity, root });
+      if (verdict === 'ours') await this.#connect({ ...identity, root });
+      if (verdict === 'unrecognised') unusable.set(id, { state: verdict });
+    } catch (cause) {
+      const error = codeOf(cause) === 'DISK_FULL' ? "the computer's own disk is full" : reasonOf(cause);
+      // The disk may have been pulled meanwhile.
+      if (id && (await skipIfSlow(root, hasContents(root))))
+        unusable.set(id, { state: 'failing', error: error ?? 'the disk could not be read' });
+    }
   }
 
   async #dropMissing(): Promise<void> {

@@ -8,6 +8,7 @@ import {
   type DiskIdentity,
   readIdentity,
   readWriter,
+  repairIdentity,
   setUpBackup,
   unusedRootIn,
   writeWriter,
@@ -18,7 +19,8 @@ import type { ListDrives } from '../../storage/disks/drives.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';
 import type { Connection } from './connected-disk.ts';
-import { diskNameOf, type DiskRecord, isConnectedState } from './disk-record.ts';
+import { diskNameOf, type DiskRecord } from './disk-record.ts';
+import type { FoldersInBackups } from './folders-in-backups.ts';
 import type { KnownDisks, KnownDisksOptions } from './known-disks.ts';
 import type { OldFormat } from './old-format.ts';
 import { hasMostSongsOf, libraryIds } from './recognition.ts';
@@ -32,6 +34,7 @@ export interface FinderOptions extends KnownDisksOptions {
   readonly members: Pick<Members, 'all' | 'isOnline' | 'knows' | 'nameOf'>;
   readonly machine: {
     readonly caches: Pick<NetworkCacheOptions, 'data' | 'folder'>;
+    readonly foldersInBackups: FoldersInBackups;
     readonly diskOf: DiskOf;
     readonly listDrives: ListDrives;
     readonly scanning: () => boolean;
@@ -67,9 +70,22 @@ export class DiskFinder {
     return [...new Set(roots)].filter((root) => !connected.some((disk) => disk.root === root));
   }
 
+  /** Reads a backup's id. Release 0.6 wrote no spare, so the settings stand in if this is provably the same disk. */
+  async identify(root: string): Promise<DiskIdentity | undefined> {
+    const { self, known } = this.#options;
+    const identity = await readIdentity(root);
+    if (identity) return identity;
+    const [writer, birthMs] = [await readWriter(root), await birthOf(root)];
+    const disk = known.lastAt(root).find((one) => birthMs > 0 && one.birthMs === birthMs && one.turn === writer?.turn);
+    if (!disk || writer?.computer !== self || (await this.#isClone(disk)) || (await this.#hasMusicFolder(root)))
+      return undefined;
+    await repairIdentity(root, disk);
+    return readIdentity(root);
+  }
+
   /** Decides whether this computer carries on with a disk without being asked. */
   async judge(found: FoundDisk): Promise<'ours' | 'unrecognised' | 'left alone'> {
-    const { self, known, members, machine } = this.#options;
+    const { known, machine } = this.#options;
     const { id, root } = found;
     const record = known.get(id);
     if ((record ?? known.here(id))?.isForgotten !== false) return 'left alone';
@@ -80,12 +96,8 @@ export class DiskFinder {
       this.#strangers.add(id);
       return 'unrecognised';
     }
-    const writer = await readWriter(root);
-    if (!writer || writer.computer === self || writer.turn === known.here(id)?.turn) return 'ours';
-    // Several computers can reach a share at once, even if they can't reach each other.
-    if ((await machine.diskOf(root)).isShare) return 'left alone';
-    const mayBeInUse = writer.turn > record.turn || isConnectedState(record.report.state);
-    return mayBeInUse && members.isOnline(writer.computer as PeerId) ? 'left alone' : 'ours';
+    const isUnchanged = (await readWriter(root))?.turn === known.here(id)?.turn;
+    return isUnchanged || !(await this.#hasOtherWriter(found)) ? 'ours' : 'left alone';
   }
 
   /** Finds this library's backup in a folder that a person has chosen, or starts one. @throws PeerError EXISTS */
@@ -93,10 +105,18 @@ export class DiskFinder {
     const { known } = this.#options;
     const libraries = await libraryIds(this.#options);
     const roots = await backupRootsIn(folder);
-    const backups = await Promise.all(roots.map(async (root) => ({ root, identity: await readIdentity(root) })));
+    const backups = await Promise.all(roots.map(async (root) => ({ root, identity: await this.identify(root) })));
     let chosen = backups.find(({ identity }) => identity && known.get(identity.id)?.isForgotten === false);
     chosen ??= backups.find(({ identity }) => identity && libraries.includes(identity.library));
     for (const backup of backups) chosen ??= (await hasMostSongsOf(backup.root, this.#options)) ? backup : undefined;
+    if (chosen && !chosen.identity && (await this.#hasMusicFolder(chosen.root))) {
+      if (!beside)
+        throw new PeerError(
+          'EXISTS',
+          `a music folder is inside the backup in ${folder}, so nothing was changed; stop sharing it, or start a second backup beside it`,
+        );
+      chosen = undefined;
+    }
     const parent = roots[0] === folder ? dirname(folder) : folder;
     const { ours, hasStrangers, expected } = await this.#oldFormat.list(parent);
     const isForeign = !chosen && ours.length === 0 && (roots.length > 0 || hasStrangers);
@@ -126,12 +146,11 @@ export class DiskFinder {
 
   /** Makes this computer the disk's writer, unless it has a music folder inside. */
   async claim({ id, library, root }: FoundDisk): Promise<Connection> {
-    const { self, clock, keys, known, machine } = this.#options;
-    const before = await readWriter(root);
-    const turn = Math.max(before?.turn ?? 0, known.get(id)?.turn ?? 0) + 1;
-    const claim = { computer: self, name: this.#options.name, turn, atMs: Math.round(clock.wall()) };
+    const { keys, known, machine } = this.#options;
     const isShared = await this.#isShared({ id, library, root });
-    const claimError: unknown = isShared ? undefined : await writeWriter(root, claim).catch((error: unknown) => error);
+    const claimError: unknown = isShared
+      ? undefined
+      : await this.#takeTurn({ id, library, root }).catch((error: unknown) => error);
     const writer = await readWriter(root);
     const drives = (await machine.listDrives()).filter((drive) => root.startsWith(join(drive, sep)));
     const pathOnDrive = relative(drives.sort().at(-1) ?? dirname(root), root).replaceAll(sep, '/');
@@ -146,7 +165,51 @@ export class DiskFinder {
       house: keys.current.store,
     });
     this.#strangers.delete(id);
-    return { id, library, root, writer, claimError, wasShared: isShared, drive: await machine.diskOf(root) };
+    const connection = {
+      id,
+      library,
+      root,
+      writer,
+      claimError,
+      wasShared: isShared,
+      drive: await machine.diskOf(root),
+    };
+    if (!isShared && !claimError) await this.repair(connection);
+    return connection;
+  }
+
+  /** Retries a failed claim, or else restores the files with the id. */
+  async repair(connection: Connection): Promise<void> {
+    try {
+      if (await this.#isClone(connection)) return;
+      if (!connection.claimError) await repairIdentity(connection.root, connection);
+      else if (!(await this.#hasOtherWriter(connection))) await this.#takeTurn(connection);
+    } catch {
+      // A failed claim is already reported, and one file with the id is enough to carry on, as on a full disk.
+    }
+  }
+
+  async #takeTurn({ id, root }: FoundDisk): Promise<void> {
+    const { self, name, clock, known } = this.#options;
+    const turn = Math.max((await readWriter(root))?.turn ?? 0, known.get(id)?.turn ?? 0) + 1;
+    await writeWriter(root, { computer: self, name, turn, atMs: Math.round(clock.wall()) });
+  }
+
+  async #hasOtherWriter({ id, root }: FoundDisk): Promise<boolean> {
+    const { self, known, members, machine } = this.#options;
+    const writer = await readWriter(root);
+    if (!writer || writer.computer === self) return false;
+    // Several computers can reach a share at once, even if they can't reach each other.
+    if ((await machine.diskOf(root)).isShare) return true;
+    return members.isOnline(writer.computer as PeerId) && !known.wasReleased(id, writer);
+  }
+
+  /** Like `#isShared`, for a backup without an id. */
+  async #hasMusicFolder(root: string): Promise<boolean> {
+    const { known, shared, machine } = this.#options;
+    return (
+      known.lastAt(root).some(({ id }) => shared.sharersOf(id).length > 0) || machine.foldersInBackups.isAnyInside(root)
+    );
   }
 
   async #isShared({ id, root }: FoundDisk): Promise<boolean> {

@@ -10,6 +10,7 @@ import { realpath } from '../../storage/gate/fs.ts';
 import { isBelow } from '../../storage/scanner/folders/is-below.ts';
 import type { LossCause } from '../../storage/scanner/known-files.ts';
 import type { Scanner } from '../../storage/scanner/scanner.ts';
+import { isWithin } from '../recovery/writable-folder.ts';
 import { readable } from '../user-data/base/merge.ts';
 
 export interface FoldersInBackupsOptions {
@@ -45,6 +46,12 @@ export class FoldersInBackups {
 
   has(folder: string): boolean {
     return this.#backups.has(folder);
+  }
+
+  /** Goes by the paths, for a backup that has lost its id. */
+  async isAnyInside(root: string): Promise<boolean> {
+    const inside = this.#options.scanner.folders.map((folder) => skipIfSlow(folder, isWithin(folder, [root])));
+    return (await Promise.all(inside)).includes(true);
   }
 
   /** Call this before a folder is scanned. Finding no backup changes nothing, because its disk may be unplugged. */

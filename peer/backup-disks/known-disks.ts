@@ -4,7 +4,9 @@ import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Keyring } from '../../lib/crypto/keyring.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
+import type { Clock } from '../../lib/time.ts';
+import { wereCreatedApart } from '../../storage/backup-disk/birth-time.ts';
+import type { DiskWriter } from '../../storage/backup-disk/layout.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Replica } from '../replication/replica.ts';
 import { readable } from '../user-data/base/merge.ts';
@@ -14,23 +16,13 @@ import {
   type DiskRecord,
   type DiskReport,
   encodeDisk,
+  isConnectedState,
   NEW_DISK,
   NO_REPORT,
   parseStoredDisk,
   type StoredDisk,
 } from './disk-record.ts';
-import { type DiskMode, storageModeOf, type StoredMode } from './storage-mode.ts';
-
-/** FAT stores local times, and time zones are multiples of this. */
-const TIME_ZONE_STEP_MS: Millis = 900_000;
-const BIRTH_PRECISION_MS: Millis = 20;
-
-/** Compares the creation times of two backups. A time of 0 is unknown. */
-export function wereCreatedApart(oneMs: number, otherMs: number): boolean {
-  if (oneMs <= 0 || otherMs <= 0) return false;
-  const offMs = Math.abs(oneMs - otherMs) % TIME_ZONE_STEP_MS;
-  return Math.min(offMs, TIME_ZONE_STEP_MS - offMs) > BIRTH_PRECISION_MS;
-}
+import { type DiskMode, isUnconverted, storageModeOf, type StoredMode } from './storage-mode.ts';
 
 export interface KnownDisksOptions {
   readonly self: PeerId;
@@ -116,6 +108,19 @@ export class KnownDisks {
       isForgotten: decision.isForgotten,
       decidedAtMs: decision.decidedAtMs,
     };
+  }
+
+  /** The disks that this computer last had at this place. */
+  lastAt(root: string): StoredDisk[] {
+    return this.stored.filter(
+      (disk) => disk.root === root && !isUnconverted(disk) && this.get(disk.id)?.isForgotten === false,
+    );
+  }
+
+  /** Whether another computer has said that it no longer has a disk, since its turn with it. */
+  wasReleased(id: string, { computer, turn }: DiskWriter): boolean {
+    const record = this.#registers.get(`${id} ${computer}`);
+    return record !== undefined && record.turn >= turn && !isConnectedState(record.report.state);
   }
 
   isThisHouse(keyHash: string): boolean {

@@ -12,13 +12,13 @@ import {
   type SharedBackup,
 } from '../../lib/protocol/shared-backups.ts';
 import type { Millis } from '../../lib/time.ts';
+import { wereCreatedApart } from '../../storage/backup-disk/birth-time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { OwnRegisters } from '../replication/own-registers.ts';
 import type { Replica } from '../replication/replica.ts';
 import { readable } from '../user-data/base/merge.ts';
 import type { FoldersInBackups } from './folders-in-backups.ts';
-import { wereCreatedApart } from './known-disks.ts';
 
 const SCAN_WAIT_MS: Millis = 500;
 const RETRY_MS: Millis = 60_000;

@@ -8,14 +8,19 @@ import { withGate } from '../../storage/gate/gates.ts';
 import { NO_ANSWER, unlessStalled } from '../../storage/gate/look-up.ts';
 import type { BackupDisks } from './backup-disks.ts';
 import type { ConnectedDisk } from './connected-disk.ts';
-import { diskNameOf } from './disk-record.ts';
+import { diskNameOf, isConnectedState } from './disk-record.ts';
 
 /** The fields that older releases took from the cache, for the disk that was last chosen or plugged in. */
 export function shownDiskJson({ shown, connected, reports }: BackupDisks): Partial<StorageJson> {
   if (!shown) return {};
   const disk = connected.find(({ id }) => id === shown.id);
-  const place = { diskId: shown.id, folder: shown.root, isFolderChosen: true, isFolderMissing: !disk };
-  const { songs, songsLeft, bytesLeft } = reports.of(shown.id);
+  const { state, songs, songsLeft, bytesLeft } = reports.of(shown.id);
+  const place = {
+    diskId: shown.id,
+    folder: shown.root,
+    isFolderChosen: true,
+    isFolderMissing: !isConnectedState(state),
+  };
   if (!disk) return place;
   const usedBytes = [...disk.backup.index.entries.values()].reduce((sum, { bytes }) => sum + bytes, 0);
   return { ...place, usedBytes, songsHere: songs, songsElsewhere: songsLeft, bytesElsewhere: bytesLeft };

@@ -9,6 +9,7 @@ import { CACHE_NAME } from '../cache/move-caches.ts';
 import { BACKUP_ROOT, hasBackupName, MUSIC } from '../disks/backup-root.ts';
 import { exists, makeFolder, saveFile, syncFile } from '../files/durable.ts';
 import { constants, lstat, open, readdir, readFile } from '../gate/fs.ts';
+import { birthTimeOf, wereCreatedApart } from './birth-time.ts';
 
 export { BACKUP_ROOT, MUSIC };
 
@@ -19,6 +20,7 @@ export const INCOMING = `${OURS}/incoming`;
 export const OLD_TAGS = `${OURS}/tags`;
 export const USER_DATA = `${OURS}/backups`;
 const IDENTITY = `${OURS}/disk.json`;
+const SPARE_IDENTITY = `${OURS}/disk-2.json`;
 const WRITER = `${OURS}/writer.json`;
 const CONVERTED = `${OURS}/converted.json`;
 
@@ -99,17 +101,44 @@ export async function furnish(root: string): Promise<void> {
     if (!(await exists(join(root, name)))) await saveFile(join(root, name), text, { mode: FILE_MODE });
 }
 
-export async function readIdentity(root: string): Promise<DiskIdentity | undefined> {
-  const { id, library } = await readFields(join(root, IDENTITY));
+async function identityIn(path: string): Promise<DiskIdentity | undefined> {
+  const { id, library } = await readFields(path);
   return isId(id) && isId(library) ? { id, library } : undefined;
 }
+
+export const readIdentity = async (root: string): Promise<DiskIdentity | undefined> =>
+  (await identityIn(join(root, IDENTITY))) ?? identityIn(join(root, SPARE_IDENTITY));
 
 export const writeIdentity = (root: string, { id, library }: DiskIdentity): Promise<void> =>
   saveFile(join(root, IDENTITY), `${JSON.stringify({ id, library })}\n`, { mode: FILE_MODE });
 
-/** When the file with the id was created, which copying a backup changes. 0 if the file system doesn't record it. */
-export const birthOf = async (root: string): Promise<number> =>
-  Math.round((await lstat(join(root, IDENTITY))).birthtimeMs);
+/** When the first file with the id was created, which copying a backup changes. 0 if that is unknown. */
+export async function birthOf(root: string): Promise<number> {
+  const spare = join(root, SPARE_IDENTITY);
+  const { birthMs, spareBirthMs } = await readFields(spare);
+  const actualMs = spareBirthMs === undefined ? 0 : await birthTimeOf(spare);
+  // The spare file remembers that time in case the first is replaced, but a copy of the spare proves nothing.
+  const isOriginal = actualMs > 0 && Number(spareBirthMs) > 0 && !wereCreatedApart(actualMs, Number(spareBirthMs));
+  if (isOriginal && Number.isSafeInteger(birthMs)) return Number(birthMs);
+  return (await birthTimeOf(join(root, IDENTITY)).catch(ignoreMissing)) ?? actualMs;
+}
+
+/** Rewrites whichever of the two files lacks the id. */
+export async function repairIdentity(root: string, { id, library }: DiskIdentity): Promise<void> {
+  const [first, spare] = [join(root, IDENTITY), join(root, SPARE_IDENTITY)];
+  if ((await identityIn(first))?.id !== id) await overwrite(first, JSON.stringify({ id, library }), constants.O_TRUNC);
+  if ((await identityIn(spare))?.id === id) return;
+  const birthMs = await birthOf(root);
+  await overwrite(spare, '', constants.O_TRUNC);
+  await overwrite(spare, JSON.stringify({ id, library, birthMs, spareBirthMs: await birthTimeOf(spare) }));
+}
+
+/** Unlike `saveFile`, this keeps the file's creation time. */
+async function overwrite(path: string, contents: string | Buffer, flags = 0): Promise<void> {
+  const file = await open(path, constants.O_WRONLY | constants.O_CREAT | constants.O_NOFOLLOW | flags);
+  await file.appendFile(contents).finally(() => file.close());
+  await syncFile(path);
+}
 
 export async function readWriter(root: string): Promise<DiskWriter | undefined> {
   const { computer, name, turn, atMs } = await readFields(join(root, WRITER));
@@ -118,12 +147,9 @@ export async function readWriter(root: string): Promise<DiskWriter | undefined> 
 }
 
 export async function writeWriter(root: string, writer: DiskWriter): Promise<void> {
-  const path = join(root, WRITER);
   const bytes = Buffer.alloc(WRITER_BYTES, ' ');
   bytes.write(JSON.stringify(writer));
-  const file = await open(path, constants.O_WRONLY | constants.O_CREAT | constants.O_NOFOLLOW);
-  await file.appendFile(bytes).finally(() => file.close());
-  await syncFile(path);
+  await overwrite(join(root, WRITER), bytes);
 }
 
 /** The folders of release 0.4 or 0.5 that this backup replaces. Whatever is still in them belongs to it. */

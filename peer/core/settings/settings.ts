@@ -6,6 +6,7 @@ import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { generateIdentity, type Identity, identityFromPem } from '../../../lib/crypto/identity.ts';
 import { KEY_BYTES, type Network, NETWORK_HASH_BYTES, openNetwork, parseNetworkName, storeOf } from '../../../lib/crypto/network-key.ts';
 import type { Millis } from '../../../lib/time.ts';
+import { isDiskFull } from '../../../storage/disks/room.ts';
 import { makeFolder, saveFile } from '../../../storage/files/durable.ts';
 import { readFile } from '../../../storage/gate/fs.ts';
 import { type CodePage, codePageNamed } from '../../../storage/scanner/tags/code-page.ts';
@@ -244,7 +245,7 @@ export class Settings {
       const text = `${JSON.stringify(stored, null, 2)}\n`;
       // Most starts change nothing, and a synced write is slow on an SD card.
       const onDisk = await readFile(join(this.#folder, SETTINGS), 'utf8').catch(() => undefined);
-      if (text !== onDisk) await replace(this.#folder, SETTINGS, text);
+      if (text !== onDisk) await replace(this.#folder, SETTINGS, text).catch(explainFullDisk);
       // only now: the next save would write down what this one could not
       this.#stored = stored;
       this.#unwritten = false;
@@ -263,6 +264,12 @@ export class Settings {
       if (!this.#closed) this.#retry = setTimeout(() => void this.#record({}), this.#retryMs).unref();
     });
   }
+}
+
+/** A caller that is working on another disk would take the system's error for that disk's. */
+function explainFullDisk(cause: unknown): never {
+  if (!isDiskFull(cause)) throw cause;
+  throw new PeerError('DISK_FULL', "cannot save the settings, because this computer's disk is full", { cause });
 }
 
 const newLoginSalt = (): Stored => ({ loginSalt: randomBytes(16).toString('hex') });

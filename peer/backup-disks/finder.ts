@@ -6,6 +6,7 @@ import {
   backupRootsIn,
   birthOf,
   type DiskIdentity,
+  type FoundDisk,
   readIdentity,
   readWriter,
   repairIdentity,
@@ -13,37 +14,11 @@ import {
   unusedRootIn,
   writeWriter,
 } from '../../storage/backup-disk/layout.ts';
-import { type NetworkCacheOptions } from '../../storage/cache/network-cache.ts';
-import type { DiskOf } from '../../storage/disks/disk.ts';
-import type { ListDrives } from '../../storage/disks/drives.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
-import type { Members } from '../members/members.ts';
 import type { Connection } from './connected-disk.ts';
 import { diskNameOf, type DiskRecord } from './disk-record.ts';
-import type { FoldersInBackups } from './folders-in-backups.ts';
-import type { KnownDisks, KnownDisksOptions } from './known-disks.ts';
+import type { FinderOptions } from './finder-options.ts';
 import type { OldFormat } from './old-format.ts';
 import { hasMostSongsOf, libraryIds } from './recognition.ts';
-import type { SharedBackups } from './shared-backups.ts';
-
-export interface FinderOptions extends KnownDisksOptions {
-  readonly name: string;
-  readonly known: KnownDisks;
-  readonly shared: SharedBackups;
-  readonly catalog: Pick<Catalog, 'complete' | 'isForgotten' | 'leaves' | 'library'>;
-  readonly members: Pick<Members, 'all' | 'isOnline' | 'knows' | 'nameOf'>;
-  readonly machine: {
-    readonly caches: Pick<NetworkCacheOptions, 'data' | 'folder'>;
-    readonly foldersInBackups: FoldersInBackups;
-    readonly diskOf: DiskOf;
-    readonly listDrives: ListDrives;
-    readonly scanning: () => boolean;
-  };
-}
-
-export interface FoundDisk extends DiskIdentity {
-  readonly root: string;
-}
 
 export class DiskFinder {
   readonly #options: FinderOptions;

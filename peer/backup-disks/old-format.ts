@@ -4,6 +4,7 @@ import { type PeerId, randomId } from '../../lib/ids.ts';
 import {
   backupRootsIn,
   type DiskIdentity,
+  type FoundDisk,
   ignoreMissing,
   readConverted,
   readIdentity,
@@ -26,7 +27,7 @@ import { isWithin } from '../recovery/writable-folder.ts';
 import type { CatchUpOptions } from './catch-up.ts';
 import { Conversion } from './convert.ts';
 import type { StoredDisk } from './disk-record.ts';
-import type { FinderOptions, FoundDisk } from './finder.ts';
+import type { FinderOptions } from './finder-options.ts';
 import type { Workbench } from './placer.ts';
 import { hasMostOf, libraryIds } from './recognition.ts';
 import { cacheModeOf, isUnconverted } from './storage-mode.ts';

@@ -15,7 +15,7 @@ import { lstat, readdir } from '../../storage/gate/fs.ts';
 import { isAudioName, isSkippedName } from '../../storage/scanner/folders/folder.ts';
 import { pathsIn } from '../recovery/disk/backup-contents.ts';
 import { restoredLibraries } from '../recovery/disk/restored-libraries.ts';
-import type { FinderOptions } from './finder.ts';
+import type { FinderOptions } from './finder-options.ts';
 
 /** A person is waiting for the answer, so only this many songs are read. */
 const SAMPLE_SONGS = 20;

@@ -50,6 +50,10 @@ export interface DiskIdentity {
   readonly library: string;
 }
 
+export interface FoundDisk extends DiskIdentity {
+  readonly root: string;
+}
+
 /** The computer that last connected a disk. Only that one may write to it. */
 export interface DiskWriter {
   readonly computer: string;
@@ -167,7 +171,7 @@ export function writeConverted(root: string, folders: readonly string[]): Promis
 }
 
 /** Gives a backup its folders and id, and notes the old folders that it replaces. */
-export async function setUpBackup(disk: DiskIdentity & { root: string }, oldCaches: readonly string[]): Promise<void> {
+export async function setUpBackup(disk: FoundDisk, oldCaches: readonly string[]): Promise<void> {
   const { root } = disk;
   await furnish(root);
   const converted = await readConverted(root);

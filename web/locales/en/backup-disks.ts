@@ -43,7 +43,7 @@ export const backupDisks = {
     off: 'Not included',
     nowhere: 'No backup on any disk or other computer',
   },
-  savedAt: (time: string): string => `Saved: ${time}`,
+  savedAt: (time: string): string => `Last backup: ${time}`,
   saveNow: 'Save now',
   include: 'Include playlists',
   progress: (done: number, songs: number): string => `${number(done)} of ${common.songs(songs)}`,

@@ -42,7 +42,7 @@ export const backupDisks: Texts['backupDisks'] = {
     off: 'No incluidos',
     nowhere: 'Sin respaldo en ningún disco ni en otro ordenador',
   },
-  savedAt: (time) => `Guardado: ${time}`,
+  savedAt: (time) => `Último respaldo: ${time}`,
   saveNow: 'Guardar ahora',
   include: 'Incluir listas',
   progress: (done, songs) => `${number(done)} de ${common.songs(songs)}`,

@@ -10,6 +10,7 @@ const all = [
   'years',
   'own-library',
   'backup-disk',
+  'copying/copying',
   'scale',
   'idle',
   'idle-abroad',

@@ -34,6 +34,8 @@ export const CHALLENGES_PENDING_MAX = 256;
 
 /** One frame on a stream: a chunk with its header, or 256 operations. */
 export const FRAME_BYTES_MAX = 256 * KiB;
+/** Consecutive chunks in one reply. A request costs more CPU time than hashing and encrypting a single chunk. */
+export const BATCH_CHUNKS_MAX = 8;
 /** Requests under way on one connection; 16 chunks pipelined for several songs. */
 export const REQUESTS_IN_FLIGHT_MAX = 256;
 /** Bytes queued for sending on one connection before its producer has to wait. */
@@ -67,7 +69,7 @@ export const PREFETCHES_MAX = 64;
 /** Songs of which it is remembered which file was chosen to be read: a day of them on every player of a house, a
  *  megabyte. */
 export const CHOSEN_FILES_MAX = 1_024;
-/** Chunks read and on their way to the kernel for one machine that fetches: what 1 Gbit/s takes in 8 ms. */
+/** Replies on their way to the kernel for one computer. As single chunks, they fill 1 Gbit/s for 8 ms. */
 export const UPLOADS_AT_ONCE = 16;
 /** A payload of 32 GiB has a 16 MiB manifest; longer recordings than 20 hours of DSD are not songs. */
 export const MANIFEST_BYTES_MAX = 16 * MiB;

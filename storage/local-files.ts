@@ -43,7 +43,7 @@ export type FileChange = 'read-error' | 'seen' | 'unseen' | 'away';
 /** The bytes of a file before its payload, or after it. */
 export type Edge = 'prefix' | 'suffix';
 
-export interface LocalSongs extends Pick<LocalFiles, 'read' | 'readEdge' | 'readUnverified'> {
+export interface LocalSongs extends Pick<LocalFiles, 'read' | 'readBatch' | 'readEdge' | 'readUnverified'> {
   manifestOf(payload: PayloadId, race?: Race): Promise<Uint8Array | null>;
 }
 
@@ -85,6 +85,15 @@ export class LocalFiles {
       const chunk = await this.#readFrom(file, file.prefixBytes + index * CHUNK_BYTES, length);
       return isChunk(manifest, index, chunk) ? chunk : null;
     });
+  }
+
+  /** Like `read` for up to `count` chunks, but unverified. Their receiver must verify them, and ask for a wrong one
+   *  alone, so that `read` notices the damage. */
+  async readBatch(payload: PayloadId, index: number, count: number, race?: Race): Promise<Uint8Array | null> {
+    const files = (await this.#index.pathsOf(payload)).filter((file) => index * CHUNK_BYTES < file.payloadBytes);
+    return this.#fromAny(files, race, (file) =>
+      this.#readFrom(file, file.prefixBytes + index * CHUNK_BYTES, chunkLength(file.payloadBytes, index, count)),
+    );
   }
 
   /** Reads a chunk of a damaged file as it is, for a listener. It must never be stored or given to another computer.

@@ -28,7 +28,9 @@ const CPU_RATIO_GOAL = 1.5;
 const TURNS = 6;
 const SONGS_PER_TURN = 25;
 const TIMEOUT_MS: Millis = 300_000;
-/** Covers the work that follows a start or the last copy. */
+/** Lets the work that follows a start end, including V8's first idle collections. */
+const WARM_UP_MS: Millis = 12_000;
+/** Includes the work that follows the last copy, such as writing labels. */
 const SETTLE_MS: Millis = 4_000;
 
 const { values } = parseArgs({ options: { albums: { type: 'string', default: '5' }, only: { type: 'string' } } });
@@ -96,7 +98,7 @@ async function measureCopying(contender: Contender): Promise<Millis> {
   const target = join(root, name);
   await lab.partition([lab.host(1)], [lab.host(2)]);
   const processes = await contender.start(lab, target);
-  await pause(SETTLE_MS);
+  await pause(WARM_UP_MS);
   const before = processes.map(cpuMs);
   await lab.heal();
   await untilCount('the songs are copied', songCount, async () =>
@@ -137,7 +139,7 @@ async function compareFirstByte(): Promise<void> {
     startListener('current', join(import.meta.dirname, '../../bin/spotify-peer.js'), folder),
     startListener('released', releasedProgram(SIXTH), folder),
   ]);
-  await pause(SETTLE_MS);
+  await pause(WARM_UP_MS);
   const current: Millis[] = [];
   const released: Millis[] = [];
   for (let turn = 0; turn < TURNS; turn++) {

@@ -14,9 +14,15 @@ export const sha256 = (bytes: Uint8Array): Buffer => hash('sha256', bytes, 'buff
 
 export const chunkCount = (payloadBytes: number): number => Math.ceil(payloadBytes / CHUNK_BYTES);
 
-/** @returns bytes of chunk `index`: 65,536, and what is left over for the last */
-export const chunkLength = (payloadBytes: number, index: number): number =>
-  Math.max(0, Math.min(CHUNK_BYTES, payloadBytes - index * CHUNK_BYTES));
+/** @returns bytes of `count` chunks from `index` on: 65,536 each, and what is left over for the last */
+export const chunkLength = (payloadBytes: number, index: number, count = 1): number =>
+  Math.max(0, Math.min(count * CHUNK_BYTES, payloadBytes - index * CHUNK_BYTES));
+
+/** Splits consecutive chunks without copying them. */
+export const splitChunks = (bytes: Uint8Array): Uint8Array[] =>
+  Array.from({ length: chunkCount(bytes.byteLength) }, (_, i) =>
+    bytes.subarray(i * CHUNK_BYTES, (i + 1) * CHUNK_BYTES),
+  );
 
 /** A bitmap of chunks has bit i in bit i & 7 of byte i >> 3. @returns its bytes for so many chunks */
 export const bitmapBytes = (chunks: number): number => Math.ceil(chunks / 8);

@@ -5,7 +5,12 @@ import { runInNewContext } from 'node:vm';
 
 type Collect = (options: { readonly type: 'minor' }) => void;
 
+/** Less than the growth that starts a full collection, and more than a transfer has in flight, because a buffer that
+ *  survives two collections is no longer young. */
+const COLLECT_EVERY_BYTES = 1.5 * 1024 * 1024;
+
 let collect: Collect | undefined;
+let garbageBytes = 0;
 
 /** Collects only the young generation, which takes about a millisecond however large the heap is. */
 export function collectYoungGarbage(): void {
@@ -16,4 +21,12 @@ export function collectYoungGarbage(): void {
     setFlagsFromString('--no-expose-gc');
   }
   collect({ type: 'minor' });
+}
+
+/** Counts short-lived buffers. Left to V8, every 10 MB of them would cost a collection of the whole heap. */
+export function countGarbage(bytes: number): void {
+  garbageBytes += bytes;
+  if (garbageBytes < COLLECT_EVERY_BYTES) return;
+  garbageBytes = 0;
+  collectYoungGarbage();
 }

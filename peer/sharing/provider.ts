@@ -1,5 +1,5 @@
 // Statistics about one provider, shared by all fetches: its transfer rate, and its rank for the next request.
-import { CHUNK_BYTES } from '../../lib/limits.ts';
+import { BATCH_CHUNKS_MAX, CHUNK_BYTES } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 
 /** The initial estimate in bytes per millisecond: 20 Mbit/s, a modest Wi-Fi. */
@@ -8,6 +8,8 @@ const RATE_GUESS = 2_500;
 const QUEUE_MS: Millis = 100;
 const CHUNKS_MIN = 2;
 const CHUNKS_MAX = 16;
+/** The transfer time of one batch. A song that starts during a copy may have to wait behind two. */
+const BATCH_MS: Millis = 25;
 /** Chunks that arrive together are measured together. */
 const SAMPLE_MS: Millis = 10;
 const SAMPLE_WEIGHT = 0.3;
@@ -29,7 +31,7 @@ const OVERTAKEN_MS: Millis = 500;
 const DISTRUST_MS: Millis = 600_000;
 
 export class Provider {
-  /** The number of chunks in flight. */
+  /** The number of requests in flight. */
   #inFlight = 0;
   /** The time of its last delivery. */
   heardAt: Millis = 0;
@@ -39,6 +41,7 @@ export class Provider {
   #isMeasured = false;
   #sampleBytes = 0;
   #sampleSince: Millis = 0;
+  #sampleMs: Millis = 0;
   #doubtedUntil: Millis = 0;
   #doubtMs = DOUBT_MS;
   #distrustedUntil: Millis = 0;
@@ -54,6 +57,11 @@ export class Provider {
     return (
       this.#inFlight < Math.min(CHUNKS_MAX, Math.max(CHUNKS_MIN, Math.ceil((this.#rate * QUEUE_MS) / CHUNK_BYTES)))
     );
+  }
+
+  /** The number of consecutive chunks that a copy asks for in one request. */
+  get batchChunks(): number {
+    return Math.min(BATCH_CHUNKS_MAX, Math.max(1, Math.floor((this.#rate * BATCH_MS) / CHUNK_BYTES)));
   }
 
   /** The estimated time to deliver one more chunk. Unresponsive providers rank after all others. */
@@ -95,10 +103,8 @@ export class Provider {
   }
 
   asked(now: Millis): void {
-    if (this.#inFlight === 0) {
-      this.#sampleSince = now;
-      this.#sampleBytes = 0;
-    }
+    // A sample continues after a pause, because a fast link may never be busy for a whole one.
+    if (this.#inFlight === 0) this.#sampleSince = now - this.#sampleMs;
     this.#inFlight += 1;
   }
 
@@ -111,13 +117,14 @@ export class Provider {
     this.#silentUntil = 0;
     this.#doubtMs = DOUBT_MS;
     this.#sampleBytes += bytes;
-    const ms = now - this.#sampleSince;
-    if (ms < SAMPLE_MS) return;
-    const rate = this.#sampleBytes / ms;
+    this.#sampleMs = now - this.#sampleSince;
+    if (this.#sampleMs < SAMPLE_MS) return;
+    const rate = this.#sampleBytes / this.#sampleMs;
     this.#rate = this.#isMeasured ? this.#rate + SAMPLE_WEIGHT * (rate - this.#rate) : rate;
     this.#isMeasured = true;
     this.#sampleSince = now;
     this.#sampleBytes = 0;
+    this.#sampleMs = 0;
   }
 
   doubt(now: Millis): void {

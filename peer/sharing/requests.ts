@@ -2,7 +2,8 @@
 // that fit one frame:
 //
 //     manifest  [payload, offset]        at most 128 KiB of the payload's manifest from `offset`
-//     chunk     [payload, index, urgency]  the chunk, verified by its sender; who waits for nobody comes after who does
+//     chunk     [payload, index, urgency, count]  1 to `count` consecutive chunks. The sender verifies them if `count`
+//                                        is 1. Releases up to 0.6 omit and ignore `count`.
 //     have      [payload]                CBOR [bitmap or null, []]: which chunks are here; null is all. Only commit 07184c4 asks it
 //     edge      [file, edge, offset]     at most 128 KiB of what precedes (0) or follows (1) the file's payload
 //     companion [id, file, offset]       at most 128 KiB of the picture or lyrics with that id, which lie beside that music file
@@ -13,6 +14,7 @@
 import { encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type FileId, ID_BYTES, idFromBytes, idToBytes, type PayloadId } from '../../lib/ids.ts';
+import { BATCH_CHUNKS_MAX } from '../../lib/limits.ts';
 import type { Edge } from '../../storage/local-files.ts';
 import type { ChunkLink } from '../transport/paths.ts';
 
@@ -41,11 +43,19 @@ const EDGES: readonly Edge[] = ['prefix', 'suffix'];
 export const URGENCIES = ['soon', 'later', 'background'] as const;
 export type Urgency = (typeof URGENCIES)[number];
 
+export interface ChunkRequest {
+  readonly payload: PayloadId;
+  readonly index: number;
+  readonly urgency: Urgency;
+  readonly chunks: number;
+}
+
 /** Which chunks somebody has: all, or those whose bits are set (bit i of byte i >> 3). */
 export type Holds = 'all' | Uint8Array;
 
 export const manifestParams = (payload: PayloadId, offset: number): unknown => [idToBytes(payload), offset];
-export const chunkParams = (payload: PayloadId, index: number, urgency: Urgency): unknown => [idToBytes(payload), index, URGENCIES.indexOf(urgency)];
+export const chunkParams = (payload: PayloadId, index: number, urgency: Urgency, chunks = 1): unknown =>
+  [idToBytes(payload), index, URGENCIES.indexOf(urgency), chunks];
 export const edgeParams = (file: FileId, edge: Edge, offset: number): unknown => [idToBytes(file), EDGES.indexOf(edge), offset];
 
 export const companionParams = (companion: string, file: FileId, offset: number): unknown => [idToBytes(companion), idToBytes(file), offset];
@@ -57,11 +67,12 @@ export function parsePayloadParams(params: unknown): { readonly payload: Payload
 }
 
 /** @throws PeerError BAD_MESSAGE */
-export function parseChunkParams(params: unknown): { readonly payload: PayloadId; readonly index: number; readonly urgency: Urgency } {
+export function parseChunkParams(params: unknown): ChunkRequest {
   const { payload, number: index } = parsePayloadParams(params);
-  const [, , given = 0] = params as readonly unknown[];
+  const [, , given = 0, asked = 1] = params as readonly unknown[];
+  const chunks = Math.min(BATCH_CHUNKS_MAX, Math.max(1, count(asked)));
   // One that a later version invents is not in a hurry for us.
-  return { payload, index, urgency: URGENCIES[count(given)] ?? 'background' };
+  return { payload, index, urgency: URGENCIES[count(given)] ?? 'background', chunks };
 }
 
 /** @throws PeerError BAD_MESSAGE */

@@ -1,5 +1,5 @@
-// Gives others what they ask for, from one's own files first, else from the cache. Each chunk is checked before it leaves: a file may
-// have changed a moment ago.
+// Gives others what they ask for, from one's own files first, else from the cache. A single chunk is checked before it
+// leaves, because a file may have changed a moment ago. A batch is only checked by its receiver.
 import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
@@ -9,6 +9,7 @@ import { firstToRead, diskSource, type Race } from '../../storage/files/first-to
 import type { LocalSongs } from '../../storage/local-files.ts';
 import {
   CHUNK_METHOD,
+  type ChunkRequest,
   EDGE_METHOD,
   encodeHolds,
   HAVE_METHOD,
@@ -70,9 +71,11 @@ export function chunkHandlers({
     return { bytes: whole.subarray(offset, offset + PIECE_BYTES_MAX) };
   };
 
-  const read = async (payload: PayloadId, index: number, outer: Race): Promise<Uint8Array> => {
+  const read = async ({ payload, index, chunks }: ChunkRequest, outer: Race): Promise<Uint8Array> => {
     const copy = cached(cache.hasChunk(payload, index), () => cache.read(payload, index));
-    const bytes = await firstToRead([(race) => local.read(payload, index, race), ...copy], outer);
+    const own = (race: Race): Promise<Uint8Array | null> =>
+      chunks > 1 ? local.readBatch(payload, index, chunks, race) : local.read(payload, index, race);
+    const bytes = await firstToRead([own, ...copy], outer);
     if (bytes !== null) return bytes;
     if (cache.has(payload)) throw new PeerError('CHUNK_UNAVAILABLE', 'that chunk is not here');
     throw new PeerError('NOT_FOUND', 'that payload is not here');
@@ -92,12 +95,13 @@ export function chunkHandlers({
   });
 
   const chunk: ByteHandler = async (params, { peer, signal }) => {
-    const { payload, index, urgency } = parseChunkParams(params);
+    const request = parseChunkParams(params);
+    const { payload, urgency } = request;
     if (urgency !== 'background') onListened(payload);
     const leave = await queue.enter(peer, urgency, signal);
     try {
       // A chunk that waits for its disk gives up its place, which songs on other disks need.
-      const bytes = await unlessAborted(read(payload, index, { stalled: leave, isOver: () => signal.aborted }), signal);
+      const bytes = await unlessAborted(read(request, { stalled: leave, isOver: () => signal.aborted }), signal);
       return counted(bytes, { to: peer, isCopy: urgency === 'background' }, leave);
     } catch (error) {
       leave();

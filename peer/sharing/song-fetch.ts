@@ -4,7 +4,7 @@
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { MANIFEST_BYTES_MAX, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';
-import { chunkCount, chunkLength, HASH_BYTES, isChunk, payloadIdOf } from '../../lib/music/content.ts';
+import { chunkCount, HASH_BYTES, isChunk, payloadIdOf, splitChunks } from '../../lib/music/content.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
@@ -28,7 +28,7 @@ import { unavailable } from './waiting.ts';
 const REFUSAL_MS: Millis = 1_000;
 /** The retry delay after a provider says that it doesn't have the song. */
 const FINAL_REFUSAL_MS: Millis = 10_000;
-/** The most chunks in flight to the cache, for a listener and for a copy. */
+/** The most chunks in flight to the cache, for a listener and for a copy. A copy may always have two batches. */
 const FILL_AT_ONCE = 48;
 const COPY_AT_ONCE = 8;
 /** A chunk that only the cache needs waits this many times longer before a second provider is asked. */
@@ -103,6 +103,8 @@ export class SongFetch {
   readonly #wanted = new Map<number, Wanted>();
   /** The providers that deliver other songs but not this one, as when one of their disks hangs. */
   readonly #stuck = new Set<PeerId>();
+  /** The providers that didn't deliver a whole batch: older releases, and those with a damaged file or only a copy. */
+  readonly #unbatched = new Set<PeerId>();
   #manifest: Promise<Uint8Array>;
   #hasManifest: boolean;
   #links: readonly ChunkLink[] = [];
@@ -321,8 +323,11 @@ export class SongFetch {
     // Until the first chunk arrives, only the chunks that the player is waiting for are fetched.
     if (!this.#hasBegun && [...this.#wanted.values()].some(({ waiting }) => waiting.length > 0)) return;
     const { cache } = this.#environment;
-    const atOnce = this.#hasListener ? FILL_AT_ONCE : COPY_AT_ONCE;
-    for (; this.#fillLeft > 0 && this.#wanted.size + this.#writing.size < atOnce; this.#fillLeft--) {
+    const batchChunks = Math.max(1, ...this.#links.map((link) => this.#batchChunksOf(link)));
+    const atOnce = this.#hasListener ? FILL_AT_ONCE : Math.max(COPY_AT_ONCE, 2 * batchChunks);
+    const room = (): number => atOnce - this.#wanted.size - (this.#hasListener ? this.#writing.size : 0);
+    if (this.#fillLeft > 0 && room() < batchChunks) return;
+    for (; this.#fillLeft > 0 && room() > 0; this.#fillLeft--) {
       const index = this.#fillAt;
       this.#fillAt = (index + 1) % this.#chunks;
       if (!this.#wanted.has(index) && !this.#writing.has(index) && !cache.hasChunk(this.#song.payload, index))
@@ -346,14 +351,18 @@ export class SongFetch {
     this.#fillOn();
   }
 
-  async #keep(index: number, bytes: Uint8Array): Promise<void> {
+  /** Writes one or more consecutive chunks to the cache. */
+  async #keep(first: number, bytes: Uint8Array): Promise<void> {
     const { cache } = this.#environment;
-    if (this.#writing.has(index)) return;
-    this.#writing.add(index);
-    if (await cache.write(this.#song.payload, index, bytes)) this.#kept += 1;
-    this.#writing.delete(index);
-    const wanted = this.#wanted.get(index);
-    if (wanted?.readers === 0) this.#wanted.delete(index);
+    const indexes = splitChunks(bytes).map((_, i) => first + i);
+    const added = indexes.filter((index) => !this.#writing.has(index));
+    if (added.length === 0) return;
+    for (const index of added) this.#writing.add(index);
+    if (await cache.write(this.#song.payload, first, bytes)) this.#kept += added.length;
+    for (const index of added) {
+      this.#writing.delete(index);
+      if (this.#wanted.get(index)?.readers === 0) this.#wanted.delete(index);
+    }
     if (!cache.takes) {
       // The disk is full. Playback continues without caching.
       this.#cached = false;
@@ -412,19 +421,37 @@ export class SongFetch {
     return [...this.#wanted.values()].some(({ requests }) => [...requests].some(({ peer }) => peer === provider));
   }
 
+  /** A listener gets single chunks, because each can play as soon as it arrives. */
+  #batchChunksOf({ peer, distant }: ChunkLink): number {
+    if (this.#hasListener || distant || this.#unbatched.has(peer)) return 1;
+    return this.#environment.providerOf(peer).batchChunks;
+  }
+
+  /** A chunk, and those after it that can share its request. */
+  #batchFrom(first: Wanted, link: ChunkLink): Wanted[] {
+    const batch = [first];
+    for (const size = this.#batchChunksOf(link); batch.length < size;) {
+      const next = this.#wanted.get(first.index + batch.length);
+      if (!next || next.bytes !== undefined || next.requests.size > 0 || next.refusals.has(link.peer)) break;
+      batch.push(next);
+    }
+    return batch;
+  }
+
   async #ask(wanted: Wanted, link: ChunkLink): Promise<void> {
-    const { payload, payloadBytes } = this.#song;
+    const { payload } = this.#song;
     const { index } = wanted;
     const { peer } = link;
     const provider = this.#environment.providerOf(peer);
     const distant = link.distant === true;
     const urgency: Urgency = !this.#hasListener ? 'background' : wanted.readers > 0 ? 'soon' : 'later';
     const request: Request = { peer, distant, provider, urgency, askedAt: this.#now, stop: new AbortController() };
-    wanted.requests.add(request);
+    const batch = this.#batchFrom(wanted, link);
+    for (const { requests } of batch) requests.add(request);
     provider.asked(request.askedAt);
     let arrived = 0;
     try {
-      const bytes = await link.requestBytes(CHUNK_METHOD, chunkParams(payload, index, urgency), {
+      const bytes = await link.requestBytes(CHUNK_METHOD, chunkParams(payload, index, urgency, batch.length), {
         signal: request.stop.signal,
         timeoutMs: REQUEST_TIMEOUT_MS,
       });
@@ -432,35 +459,47 @@ export class SongFetch {
       provider.delivered(request.askedAt);
       this.#stuck.delete(peer);
       const manifest = await this.#manifest;
-      if (arrived === chunkLength(payloadBytes, index) && isChunk(manifest, index, bytes))
-        this.#arrived(wanted, bytes, request);
+      const chunks = splitChunks(bytes);
+      const wrong = chunks.findIndex((chunk, i) => i >= batch.length || !isChunk(manifest, index + i, chunk));
+      if (wrong >= 0 || chunks.length < batch.length) this.#unbatched.add(peer);
+      if (wrong < 0 && chunks.length > 0) this.#arrived(batch, bytes, request);
+      // A provider only verifies single chunks. Asking again makes it notice a damaged file, or shows that it lies.
+      else if (batch.length > 1) void this.#ask(batch[wrong] ?? wanted, link);
       else {
         wanted.refusals.set(peer, Number.POSITIVE_INFINITY);
         provider.distrust(this.#now);
         this.#environment.onLiar(peer, payload);
       }
     } catch (error) {
-      if (!request.stop.signal.aborted) {
+      // Asking for the chunks one by one shows which of them is at fault.
+      if (batch.length > 1) this.#unbatched.add(peer);
+      else if (!request.stop.signal.aborted) {
         if (isDiskAway(error)) wanted.cause = error;
         wanted.refusedAt = this.#now;
         wanted.refusals.set(peer, this.#now + (isFinal(codeOf(error)) ? FINAL_REFUSAL_MS : REFUSAL_MS));
       }
     } finally {
       if (!request.isStuck) provider.answered(arrived, this.#now);
-      wanted.requests.delete(request);
+      for (const { requests } of batch) requests.delete(request);
     }
     this.#pump();
   }
 
-  #arrived(wanted: Wanted, bytes: Uint8Array, answered: Request): void {
-    if (wanted.bytes !== undefined || this.#wanted.get(wanted.index) !== wanted) return;
-    wanted.bytes = bytes;
+  #arrived(batch: readonly Wanted[], bytes: Uint8Array, answered: Request): void {
+    let isNeeded = false;
+    for (const [i, chunk] of splitChunks(bytes).entries()) {
+      const wanted = batch[i]!;
+      if (wanted.bytes !== undefined || this.#wanted.get(wanted.index) !== wanted) continue;
+      isNeeded = true;
+      wanted.bytes = chunk;
+      for (const request of wanted.requests) if (request !== answered) request.stop.abort();
+      for (const { resolve } of wanted.waiting.splice(0)) resolve(chunk);
+      if (this.#cached !== true && wanted.readers === 0) this.#wanted.delete(wanted.index);
+    }
+    if (!isNeeded) return;
     this.#hasBegun = true;
     this.#progressAt = this.#now;
-    for (const request of wanted.requests) if (request !== answered) request.stop.abort();
-    for (const { resolve } of wanted.waiting.splice(0)) resolve(bytes);
-    if (this.#cached === true) void this.#keep(wanted.index, bytes);
-    else if (wanted.readers === 0) this.#wanted.delete(wanted.index);
+    if (this.#cached === true) void this.#keep(batch[0]!.index, bytes);
   }
 
   // --- timeouts

@@ -25,6 +25,10 @@ export class StoredSongs implements LocalSongs {
     return this.#fromAny(payload, race, (files, inner) => files.read(payload, index, inner));
   }
 
+  readBatch(payload: PayloadId, index: number, count: number, race?: Race): Promise<Uint8Array | null> {
+    return this.#fromAny(payload, race, (files, inner) => files.readBatch(payload, index, count, inner));
+  }
+
   readUnverified(payload: PayloadId, index: number): Promise<Uint8Array | null> {
     return this.#originals.readUnverified(payload, index);
   }

@@ -5,7 +5,7 @@
 // flushed to disk when it gets its edges, because it counts as a copy from then on.
 // The cache is only a help: when its disk is full or broken, music plays on without it.
 import { LRUCache } from 'lru-cache';
-import { chunkLength, HASH_BYTES, isChunk, payloadIdOf, sha256 } from '../../lib/music/content.ts';
+import { chunkCount, chunkLength, HASH_BYTES, isChunk, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { codeOf, type PeerError } from '../../lib/errors.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { CACHE_WRITES_MAX, MANIFESTS_CACHED_BYTES } from '../../lib/limits.ts';
@@ -358,21 +358,22 @@ export class ChunkCache {
     }
   }
 
-  /** @param bytes already verified @returns whether the chunk is here now; false is no fault */
+  /** @param bytes one or more consecutive chunks, already verified @returns whether they are here now; false is no fault */
   async write(payload: PayloadId, index: number, bytes: Uint8Array): Promise<boolean> {
     const song = this.#songs.all.get(payload);
     if (song === undefined || this.#closed || !this.takes || this.#writes.size >= CACHE_WRITES_MAX) return false;
-    if (song.has(index)) return true;
-    if (bytes.byteLength !== chunkLength(song.payloadBytes, index)) return false;
-    const writing = this.#write(song, index, bytes).catch((error: unknown) => this.#failed(song, error));
+    const indexes = Array.from({ length: chunkCount(bytes.byteLength) }, (_, i) => index + i);
+    if (indexes.length === 0 || bytes.byteLength !== chunkLength(song.payloadBytes, index, indexes.length)) return false;
+    if (indexes.every((each) => song.has(each))) return true;
+    const writing = this.#write(song, indexes, bytes).catch((error: unknown) => this.#failed(song, error));
     this.#writes.add(writing);
     return writing.finally(() => this.#writes.delete(writing));
   }
 
-  async #write(song: CacheEntry, index: number, bytes: Uint8Array): Promise<boolean> {
-    await this.#files.write(song, song.positionOf(index), bytes);
-    if (!this.#songs.holds(song) || song.has(index)) return this.#songs.holds(song);
-    this.#songs.update(song, () => song.add(index));
+  async #write(song: CacheEntry, indexes: readonly number[], bytes: Uint8Array): Promise<boolean> {
+    await this.#files.write(song, song.positionOf(indexes[0]!), bytes);
+    if (!this.#songs.holds(song) || indexes.every((index) => song.has(index))) return this.#songs.holds(song);
+    this.#songs.update(song, () => indexes.forEach((index) => song.add(index)));
     if (song.complete && song.edges.size > 0) {
       // A repaired copy counts again as soon as it is reported.
       await song.inTurn(() => this.#files.flush(song));
@@ -380,7 +381,7 @@ export class ChunkCache {
       return true;
     }
     if (song.complete) this.#tell('completed', song.payload);
-    if (song.complete || index % CHUNKS_PER_HEADER === 0) await song.inTurn(() => this.#files.writeHeader(song));
+    if (song.complete || indexes.some((index) => index % CHUNKS_PER_HEADER === 0)) await song.inTurn(() => this.#files.writeHeader(song));
     return true;
   }
 

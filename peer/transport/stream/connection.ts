@@ -98,7 +98,7 @@ export class Connection {
     return this.#requester.value(method, params, options);
   }
 
-  /** The answer is raw bytes, at most BODY_BYTES_MAX, and belongs to the caller. */
+  /** The answer is raw bytes, at most RAW_BYTES_MAX, and belongs to the caller. */
   requestBytes(method: string, params: unknown, options: RequestOptions = {}): Promise<Uint8Array> {
     return this.#requester.bytes(method, params, options);
   }

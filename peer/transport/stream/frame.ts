@@ -5,7 +5,7 @@
 // The reader hands out the memory that the socket should read into (`onread` of node:net): the body of a large frame is read
 // straight into the buffer that its consumer gets. Measured on loopback: 0.9 CPU seconds a GB against 1.2 with 'data' events.
 import { PeerError } from '../../../lib/errors.ts';
-import { FRAME_BYTES_MAX } from '../../../lib/limits.ts';
+import { BATCH_CHUNKS_MAX, CHUNK_BYTES, FRAME_BYTES_MAX } from '../../../lib/limits.ts';
 
 /** What a frame is, and what its receiver does. Numbers are never used again for something else. */
 export const FRAME = {
@@ -49,6 +49,8 @@ const LENGTH_BYTES = 4;
 const HEAD_BYTES = 5;
 export const FRAME_OVERHEAD_BYTES = LENGTH_BYTES + HEAD_BYTES;
 export const BODY_BYTES_MAX = FRAME_BYTES_MAX - FRAME_OVERHEAD_BYTES;
+/** The body of a `bytes` frame. Releases up to 0.6 only accept BODY_BYTES_MAX, and never ask for more. */
+export const RAW_BYTES_MAX = BATCH_CHUNKS_MAX * CHUNK_BYTES;
 
 const SCRATCH_BYTES = 64 * 1024;
 
@@ -113,7 +115,9 @@ export class FrameReader {
     while (scratch.length - at >= FRAME_OVERHEAD_BYTES) {
       const bytes = LENGTH_BYTES + scratch.readUInt32BE(at);
       const type = scratch.readUInt8(at + LENGTH_BYTES);
-      if (bytes < FRAME_OVERHEAD_BYTES || bytes > this.bytesMax) throw new PeerError('BAD_FRAME', `a frame of ${bytes} bytes`);
+      const mayBeBatch = type === FRAME.bytes && this.bytesMax === FRAME_BYTES_MAX;
+      const bytesMax = mayBeBatch ? FRAME_OVERHEAD_BYTES + RAW_BYTES_MAX : this.bytesMax;
+      if (bytes < FRAME_OVERHEAD_BYTES || bytes > bytesMax) throw new PeerError('BAD_FRAME', `a frame of ${bytes} bytes`);
       if (!TYPES.has(type)) throw new PeerError('BAD_FRAME', `a frame of unknown type ${type}`);
       const frame = { type: type as FrameType, id: scratch.readUInt32BE(at + LENGTH_BYTES + 1) };
       const bodyAt = at + FRAME_OVERHEAD_BYTES;

@@ -6,7 +6,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { FRAME_BYTES_MAX, REQUESTS_IN_FLIGHT_MAX } from '../../../lib/limits.ts';
 import { encodeFailure, type Channel, type Sent } from './channel.ts';
 import { SendCredit } from './credit.ts';
-import { BODY_BYTES_MAX, FRAME, type Frame } from './frame.ts';
+import { BODY_BYTES_MAX, FRAME, type Frame, RAW_BYTES_MAX } from './frame.ts';
 
 /** Bytes are sent from where they are: who replies with them does not change them any more. */
 export type Reply =
@@ -75,7 +75,7 @@ export class Responder {
     try {
       const reply = await this.#respond(method, params, signal);
       if (reply.kind === 'stream') await this.#stream(id, reply.frames, serving);
-      else if (reply.kind === 'bytes') await this.#channel.sendContent(FRAME.bytes, id, fitting(reply.bytes), { wanted: signal, sent: reply.sent });
+      else if (reply.kind === 'bytes') await this.#channel.sendContent(FRAME.bytes, id, fitting(reply.bytes, RAW_BYTES_MAX), { wanted: signal, sent: reply.sent });
       else await this.#channel.sendContent(FRAME.value, id, fitting(encode(reply.value)), { wanted: signal });
     } catch (error) {
       if (!(error instanceof PeerError)) this.#report(error);
@@ -118,7 +118,7 @@ function decodeRequest(body: Uint8Array): { readonly method: string; readonly pa
   return { method: check.text(method, METHOD_CHARACTERS_MAX), params };
 }
 
-function fitting(body: Uint8Array): Uint8Array {
-  if (body.byteLength > BODY_BYTES_MAX) throw new PeerError('TOO_LARGE', `an answer of ${body.byteLength} bytes; one frame has ${BODY_BYTES_MAX}`);
+function fitting(body: Uint8Array, bytesMax = BODY_BYTES_MAX): Uint8Array {
+  if (body.byteLength > bytesMax) throw new PeerError('TOO_LARGE', `an answer of ${body.byteLength} bytes; one frame has ${bytesMax}`);
   return body;
 }

@@ -704,7 +704,7 @@ t.test('what a person pinned may take the place of what is wanted, and for its p
   t.equal(await listener.payloads.fill({ ...range, isCopy: true, evict: 'wanted' }), true);
   t.notOk(listener.cache.has(wanted.payload));
   const chunks = provider.asked.filter(([method]) => method === 'chunk');
-  t.ok(chunks.length >= 20);
+  t.ok(chunks.reduce((sum, [, params]) => sum + parseChunkParams(params).chunks, 0) >= 20);
   for (const [, params] of chunks) if (parseChunkParams(params).urgency !== 'background') t.fail('nobody listens');
 });
 

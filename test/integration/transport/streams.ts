@@ -16,7 +16,7 @@ import { CHUNK_BYTES, FRAME_BYTES_MAX, HANDSHAKES_PER_HOST_MAX, HELLO_BYTES_MAX,
 import { closeNetwork, type Network, openNetwork } from '../../../lib/crypto/network-key.ts';
 import { Channel, type RemoteAddress } from '../../../peer/transport/stream/channel.ts';
 import type { Connection, Handler } from '../../../peer/transport/stream/connection.ts';
-import { BODY_BYTES_MAX, FRAME, FRAME_OVERHEAD_BYTES, type Frame, frameHeader, FrameReader, type FrameType } from '../../../peer/transport/stream/frame.ts';
+import { BODY_BYTES_MAX, FRAME, FRAME_OVERHEAD_BYTES, type Frame, frameHeader, FrameReader, type FrameType, RAW_BYTES_MAX } from '../../../peer/transport/stream/frame.ts';
 import { shakeHands } from '../../../peer/transport/stream/handshake.ts';
 import { PROTOCOL_VERSION } from '../../../peer/transport/stream/hello.ts';
 import { Requester } from '../../../peer/transport/stream/requester.ts';
@@ -333,11 +333,11 @@ t.test('raw bytes arrive as they were sent, large and empty', async (t) => {
     bytes: (length) => ({ kind: 'bytes', bytes: Buffer.alloc(length as number, (length as number) % 251) }),
   });
   for (const connection of [there, back]) {
-    for (const length of [0, 1, 1024, 1025, CHUNK_BYTES, BODY_BYTES_MAX]) {
+    for (const length of [0, 1, 1024, 1025, CHUNK_BYTES, RAW_BYTES_MAX]) {
       const bytes = await connection.requestBytes('bytes', length);
       if (Buffer.compare(bytes, Buffer.alloc(length, length % 251)) !== 0) t.fail(`${length} bytes`);
     }
-    await t.rejects(connection.requestBytes('bytes', BODY_BYTES_MAX + 1), { code: 'TOO_LARGE' });
+    await t.rejects(connection.requestBytes('bytes', RAW_BYTES_MAX + 1), { code: 'TOO_LARGE' });
     await t.rejects(connection.request('bytes', 1), { code: 'BAD_FRAME' }, 'an answer of another kind');
   }
 });
@@ -547,7 +547,8 @@ t.test('garbage, oversized frames, parts beyond their credit and ids in use clos
   const hang = Buffer.from([0x82, 0x64, ...Buffer.from('hang'), 0xf6]);
   const attacks: readonly (readonly [string, (channel: Channel) => void])[] = [
     ['an unknown type', (channel) => channel.send(99 as FrameType, 1)],
-    ['an oversized frame', (channel) => channel.send(FRAME.bytes, 1, new Uint8Array(BODY_BYTES_MAX + 1))],
+    ['an oversized frame', (channel) => channel.send(FRAME.value, 1, new Uint8Array(BODY_BYTES_MAX + 1))],
+    ['an oversized batch', (channel) => channel.send(FRAME.bytes, 1, new Uint8Array(RAW_BYTES_MAX + 1))],
     ['a second hello', (channel) => channel.send(FRAME.hello, 0)],
     ['a request that is no CBOR', (channel) => channel.send(FRAME.request, 1, Buffer.from([0xff, 0xff]))],
     ['credit without a number', (channel) => channel.send(FRAME.credit, 1)],

@@ -1,5 +1,5 @@
 // Files that were altered under us, a cache whose bytes rot, providers that lie, and all of it at once: what comes out of a reader or
-// goes out to another peer is right or does not come.
+// is kept by another peer is right or does not come.
 import { randomBytes } from 'node:crypto';
 import { mkdir, open, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

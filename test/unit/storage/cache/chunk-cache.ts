@@ -447,6 +447,22 @@ t.test('a copy only counts once its audio and its edges are flushed', async (t) 
   t.equal(await copy('EIO'), 0);
 });
 
+t.test('a batch that completes a copy is flushed before the copy is reported', async (t) => {
+  const [disk, steps] = [sickDisk(), [] as string[]];
+  const listener = { completed: () => steps.push('reported') };
+  const cache = await opened(t, t.testdir(), { fileSystem: disk, listener });
+  const song = madeSong(2 * CHUNK_BYTES + 5);
+  const edges = withEdges(song);
+  await fillCache(cache, song, [0]);
+  await cache.keepEdges(song.payload, edges.file, edges);
+  t.notOk(await cache.write(song.payload, 0, song.bytes.subarray(0, -1)), 'a batch ends where a chunk does');
+  t.notOk(await cache.write(song.payload, 1, song.bytes), 'and within the song');
+  disk.fails = (step) => void steps.push(step);
+  t.ok(await cache.write(song.payload, 0, song.bytes));
+  t.strictSame(steps.slice(-3), ['write', 'datasync', 'reported']);
+  t.ok(chunkOf(song, 2).equals((await cache.read(song.payload, 2))!));
+});
+
 t.test('a large cache is judged once for many reports, and not at all for a song that fits', async (t) => {
   const [folder, songs] = [t.testdir(), 2_100];
   for (let i = 0; i < songs; i++) {

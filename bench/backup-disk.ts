@@ -1,154 +1,180 @@
-// Measures a first backup beside `cp -r` and `sync`, a catch-up with nothing to do beside `rsync -a`, and memory.
-// Needs Linux, rsync and vmtouch. The backup goes to a folder in TMPDIR, which has to be on a real disk. The page cache
-// is warm. Each size also runs at a tenth.
-//   node build/bench/backup-disk.js [FULL-SIZE-SONGS [SMALL-SONGS]]     default: 250 20000; 0 leaves a table out
-import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+// Measures a backup's CPU time beside a plain Node loop, and counts what a backup, a plug and a start read.
+// Needs Linux and strace. The backup goes to a folder in TMPDIR, which has to be on a real disk. The page cache is warm.
+//   node build/bench/backup-disk.js [SONGS]     default: 60
+import { createHash, randomBytes } from 'node:crypto';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { extname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { promisify } from 'node:util';
 import { Client } from '../bin/client.ts';
 import { id3v2 } from '../test/fixtures/audio.ts';
+import { quantile } from './figures.ts';
 import { startProgram } from './program.ts';
-import { medianOf, untilQuiet } from './scale/cost.ts';
-import { duration, shown, Table, withRatio } from './scale/table.ts';
-import { cpuMs, type Measured, privateMiB } from './scale/usage.ts';
+import { untilQuiet } from './scale/cost.ts';
+import { duration, shown } from './scale/table.ts';
+import { cpuMs, type Measured } from './scale/usage.ts';
 import { randomFrames } from './songs.ts';
 
+const SONGS = Number(process.argv[2] ?? 60);
+const SONG_BYTES = 7_000_000;
+const COVER_BYTES = 180_000;
+const JPEG_START = Buffer.from([0xff, 0xd8, 0xff, 0xe0]);
 const ALBUM_SONGS = 12;
-const ARTIST_SONGS = 60;
-const ROUNDS = 3;
-/** Asking costs the peer time, so long waits ask less often. */
-const POLL = { msMin: 20, shareOfWait: 0.02 };
-const MEMORY_EVERY_MS = 100;
+/** These have to end before audio analysis begins, a minute after the scan. */
+const ROUNDS = 5;
+const CPU_RATIO_MAX = 1.5;
+/** Asking costs the peer CPU time. */
+const POLL_MS = 500;
 
-interface Setup {
+interface Running {
   readonly client: Client;
   readonly peer: Measured;
-  readonly songs: number;
-  readonly music: string;
-  readonly disk: string;
-  /** Where `cp` and `rsync` write. */
-  readonly mirror: string;
 }
 
-const run = promisify(execFile);
+const root = mkdtempSync(join(tmpdir(), 'bench-backup-disk-'));
+const music = join(root, 'music');
+const disk = join(root, 'disk');
+const trace = join(root, 'trace');
+/** Logs each read with the path of its file. This slows the peer down, so such runs aren't timed. */
+const TRACED = ['strace', '-Dfy', '-s0', '--seccomp-bpf', '--trace=read,pread64', '-o', trace];
 
-function writeAlbums(music: string, { songs, soundBytes }: { songs: number; soundBytes: number }): void {
-  for (let index = 0; index < songs; index++) {
-    const artist = `Artist ${Math.floor(index / ARTIST_SONGS)}`;
-    const album = `Album ${Math.floor(index / ALBUM_SONGS)}`;
-    const title = `Song ${index}`;
-    const bytes = Buffer.concat([id3v2({ title, artist, album }), randomFrames(index, soundBytes)]);
-    mkdirSync(join(music, artist, album), { recursive: true });
-    writeFileSync(join(music, artist, album, `${title}.mp3`), bytes);
+function writeAlbums(): void {
+  for (let index = 0; index < SONGS; index++) {
+    const tags = { title: `Song ${index}`, artist: 'Artist', album: `Album ${Math.floor(index / ALBUM_SONGS)}` };
+    const folder = join(music, tags.artist, tags.album);
+    if (index % ALBUM_SONGS === 0) {
+      mkdirSync(folder, { recursive: true });
+      writeFileSync(join(folder, 'cover.jpg'), Buffer.concat([JPEG_START, randomBytes(COVER_BYTES)]));
+    }
+    writeFileSync(join(folder, `${tags.title}.mp3`), Buffer.concat([id3v2(tags), randomFrames(index, SONG_BYTES)]));
   }
 }
 
-async function timeOf(work: () => Promise<unknown>): Promise<number> {
-  const startedAt = performance.now();
-  await work();
-  return performance.now() - startedAt;
+/** The least that a verified backup has to do. */
+async function plainLoop(): Promise<void> {
+  const buffer = Buffer.allocUnsafe(1024 * 1024);
+  const files = readdirSync(music, { recursive: true, encoding: 'utf8' }).filter((path) => extname(path) !== '');
+  for (const [index, path] of files.entries()) {
+    const from = await open(join(music, path));
+    const to = await open(join(disk, String(index)), 'wx');
+    const hash = createHash('sha256');
+    for (;;) {
+      const { bytesRead } = await from.read(buffer, 0, buffer.byteLength);
+      if (bytesRead === 0) break;
+      hash.update(buffer.subarray(0, bytesRead));
+      await to.write(buffer, 0, bytesRead);
+    }
+    hash.digest();
+    await to.sync();
+    await Promise.all([from.close(), to.close()]);
+  }
 }
 
 async function until(holds: () => Promise<boolean>): Promise<void> {
-  const startedAt = performance.now();
-  while (!(await holds())) await pause(Math.max(POLL.msMin, POLL.shareOfWait * (performance.now() - startedAt)));
+  while (!(await holds())) await pause(POLL_MS);
 }
 
-/** This route makes the peer look for its disks, so the wait for its regular look isn't measured. */
-const untilDiskIs = (state: 'complete' | 'unplugged', { client, songs }: Setup): Promise<void> =>
-  until(async () => {
-    const [disk] = (await client.api('GET /api/storage')).backupDisks ?? [];
-    if (!disk || ['failing', 'full', 'unrecognised'].includes(disk.state))
-      throw new Error(`the backup has stopped: ${JSON.stringify(disk)}`);
-    return disk.state === state && disk.songs === songs;
-  });
-
-async function measureFirstBackup(setup: Setup, table: Table): Promise<void> {
-  const { client, peer, music, disk, mirror } = setup;
-  const copyMs = await medianOf(ROUNDS, async () => {
-    await run('rm', ['-rf', mirror]);
-    await run('sync', ['-f', music]);
-    return timeOf(async () => {
-      await run('cp', ['-r', '--reflink=never', music, mirror]);
-      await run('sync', ['-f', mirror]);
-    });
-  });
-
-  const before = { cpuMs: cpuMs(peer), memoryMiB: privateMiB(peer) };
-  let peakMiB = before.memoryMiB;
-  const sampling = setInterval(() => (peakMiB = Math.max(peakMiB, privateMiB(peer))), MEMORY_EVERY_MS);
-  const backupMs = await timeOf(async () => {
-    await client.api('POST /api/storage/disks', { body: { folder: disk } });
-    await untilDiskIs('complete', setup);
-  }).finally(() => clearInterval(sampling));
-
-  table.add('`cp -r` and `sync`', duration(copyMs));
-  table.add('first backup (share of that speed)', `${duration(backupMs)} (${shown((100 * copyMs) / backupMs)}%)`);
-  table.add('its CPU time', duration(cpuMs(peer) - before.cpuMs));
-  table.add('memory before it; at its peak', `${shown(before.memoryMiB)}; ${shown(peakMiB)} MiB`);
-}
-
-async function unplug(setup: Setup): Promise<void> {
-  renameSync(setup.disk, `${setup.disk}-unplugged`);
-  await untilDiskIs('unplugged', setup);
-  await untilQuiet(setup.peer);
-}
-
-async function reconnect(setup: Setup): Promise<void> {
-  renameSync(`${setup.disk}-unplugged`, setup.disk);
-  await untilDiskIs('complete', setup);
-}
-
-async function measureCatchUp(setup: Setup, table: Table): Promise<void> {
-  const { peer, music, disk, mirror } = setup;
-  await untilQuiet(peer);
-  // `cp -r` has left other times.
-  await run('rsync', ['-a', '--size-only', `${music}/`, mirror]);
-  await run('sync', ['-f', mirror]);
-  const rsyncMs = await medianOf(ROUNDS, () => timeOf(() => run('rsync', ['-a', `${music}/`, mirror])));
-
-  // Whatever is read from now on returns to the page cache.
-  const audio = ['-I', '*.mp3', music, disk];
-  await run('vmtouch', ['-e', ...audio]);
-  const catchUpMs = await medianOf(ROUNDS, () => unplug(setup).then(() => timeOf(() => reconnect(setup))));
-  const cached = /Resident Pages: \S+\s+(\S+)\/(\S+)/.exec((await run('vmtouch', audio)).stdout);
-
-  table.add('`rsync -a` with nothing changed', duration(rsyncMs));
-  table.add('catch-up after reconnecting (× rsync)', withRatio(catchUpMs, rsyncMs));
-  table.add('bytes of audio that it reads', `${cached?.[1]} of ${cached?.[2]}`);
-}
-
-async function measure(library: { songs: number; soundBytes: number }, table: Table): Promise<void> {
-  const root = mkdtempSync(join(tmpdir(), 'bench-backup-disk-'));
-  const [music, data, disk] = [join(root, 'music'), join(root, 'data'), join(root, 'disk')];
-  writeAlbums(music, library);
-  mkdirSync(disk);
-  const started = await startProgram([music, '--data', data, '--network', `bench-backup-disk-${process.pid}`]);
+async function withPeer(launcher: readonly string[], work: (running: Running) => Promise<void>): Promise<void> {
+  const data = join(root, 'data');
+  const args = [music, '--data', data, '--network', `bench-backup-disk-${process.pid}`];
+  const started = await startProgram(args, {}, launcher);
   try {
     const client = await Client.local(data);
-    const setup = { client, peer: started.child, songs: library.songs, music, disk, mirror: join(root, 'mirror') };
-    await until(() => client.status().then(({ catalog }) => catalog.songs === library.songs && !catalog.scanning));
-    await untilQuiet(setup.peer);
-    await measureFirstBackup(setup, table);
-    await measureCatchUp(setup, table);
+    await until(() => client.status().then(({ catalog }) => catalog.songs === SONGS && !catalog.scanning));
+    await untilQuiet(started.child);
+    await work({ client, peer: started.child });
   } finally {
     await started.stop();
-    rmSync(root, { recursive: true });
   }
 }
 
-const [fullSizeSongs = 250, smallSongs = 20_000] = process.argv.slice(2).map(Number);
-const libraries = [
-  { songs: fullSizeSongs, soundBytes: 4_000_000, title: 'Songs of 4 MB. Goal: a first backup at 70% of the speed.' },
-  { songs: smallSongs, soundBytes: 4_000, title: 'Songs of 4 kB. Goal: a catch-up in 2× the time, reading no audio.' },
-];
-for (const { songs, soundBytes, title } of libraries.filter((library) => library.songs > 0)) {
-  const table = new Table();
-  const sizes = [Math.ceil(songs / 10), songs];
-  for (const size of sizes) await measure({ songs: size, soundBytes }, table);
-  console.log(`\n${title}\n`);
-  table.print(sizes);
+/** This route makes the peer look for its disks at once. */
+const untilDiskIs = (state: 'complete' | 'unplugged', { client }: Running): Promise<void> =>
+  until(async () => {
+    const [report] = (await client.api('GET /api/storage')).backupDisks ?? [];
+    if (!report || ['failing', 'full', 'unrecognised'].includes(report.state))
+      throw new Error(`the backup has stopped: ${JSON.stringify(report)}`);
+    return report.state === state && report.songs === SONGS;
+  });
+
+async function backUp(running: Running): Promise<void> {
+  await running.client.api('POST /api/storage/disks', { body: { folder: disk } });
+  await untilDiskIs('complete', running);
+}
+
+async function emptyDisk({ client }: Running): Promise<void> {
+  for (const { id } of (await client.api('GET /api/storage')).backupDisks ?? [])
+    await client.api('POST /api/storage/disks/forget', { body: { id } });
+  rmSync(disk, { recursive: true, force: true });
+  mkdirSync(disk);
+}
+
+function report(row: string, value: number, goal: number, unit = ''): void {
+  const result = shown(value) + unit;
+  console.log(`| ${row} | ${value > goal ? `**${result}**` : result} | ${goal}${unit} |`);
+  if (value > goal) process.exitCode = 1;
+}
+
+async function measureCpuTime(running: Running): Promise<void> {
+  const loopMs: number[] = [];
+  const backupMs: number[] = [];
+  for (let round = 0; round < ROUNDS; round++) {
+    await emptyDisk(running);
+    const usage = process.cpuUsage();
+    await plainLoop();
+    const { user, system } = process.cpuUsage(usage);
+    loopMs.push((user + system) / 1_000);
+
+    await emptyDisk(running);
+    const beforeMs = cpuMs(running.peer);
+    await backUp(running);
+    backupMs.push(cpuMs(running.peer) - beforeMs);
+  }
+  await emptyDisk(running);
+  const [loop, backup] = [quantile(loopMs, 0.5), quantile(backupMs, 0.5)];
+  console.log(`| CPU time of a Node loop that reads, hashes, writes and syncs | ${duration(loop)} | |`);
+  console.log(
+    `| CPU time of a backup; of the first after a start | ${duration(backup)}; ${duration(backupMs[0]!)} | |`,
+  );
+  report('a backup relative to the loop', backup / loop, CPU_RATIO_MAX, '×');
+}
+
+/** The song or cover of each read since the peer started. */
+const tracedReads = (): string[] => readFileSync(trace, 'utf8').match(/(?<=<)[^<>\n]+\.(mp3|jpg)(?=>)/g) ?? [];
+
+async function readsDuring(work: () => Promise<void>): Promise<string[]> {
+  const before = tracedReads().length;
+  await work();
+  return tracedReads().slice(before);
+}
+
+async function countBackupReads(running: Running): Promise<void> {
+  const reads = await readsDuring(() => backUp(running));
+  if (new Set(reads).size < SONGS + SONGS / ALBUM_SONGS) throw new Error('strace has missed songs or covers');
+  const turns = reads.filter((path) => path.endsWith('.mp3')).filter((path, i, all) => path !== all[i - 1]);
+  report('times that reading leaves a song unfinished for another', turns.length - SONGS, 0);
+}
+
+async function countUnchangedReads(running: Running): Promise<void> {
+  await untilDiskIs('complete', running);
+  report('covers and songs read at an unchanged start', new Set(tracedReads()).size, 0);
+  const reads = await readsDuring(async () => {
+    renameSync(disk, `${disk}-unplugged`);
+    await untilDiskIs('unplugged', running);
+    renameSync(`${disk}-unplugged`, disk);
+    await untilDiskIs('complete', running);
+    await untilQuiet(running.peer);
+  });
+  report('covers and songs read when an unchanged disk is plugged in', new Set(reads).size, 0);
+}
+
+try {
+  writeAlbums();
+  console.log(`| ${SONGS} songs of 7 MB, with a cover for every ${ALBUM_SONGS} | result | goal |\n|---|---|---|`);
+  await withPeer([], measureCpuTime);
+  await withPeer(TRACED, countBackupReads);
+  await withPeer(TRACED, countUnchangedReads);
+} finally {
+  rmSync(root, { recursive: true });
 }

@@ -111,7 +111,8 @@ export class DiskFinder {
     const isKnown = before && !(await this.#isClone({ ...before, root }));
     const identity = isKnown
       ? before
-      : (expected ?? {
+      : (expected ??
+        (chosen && !before ? await this.#takeOverId(root) : undefined) ?? {
           id: randomId(),
           library: before?.library ?? known.all[0]?.library ?? libraries[0] ?? randomId(),
         });
@@ -162,6 +163,16 @@ export class DiskFinder {
     } catch {
       // A failed claim is already reported, and one file with the id is enough to carry on, as on a full disk.
     }
+  }
+
+  /** A backup that lost its id continues as the only disk that was here. It may be a copy, so consent doesn't pass on. */
+  async #takeOverId(root: string): Promise<DiskIdentity | undefined> {
+    const { known } = this.#options;
+    const [disk, ...others] = known.lastAt(root);
+    if (!disk || others.length > 0 || known.get(disk.id)?.computer !== this.#options.self) return undefined;
+    await known.decide(disk.id, { withData: false, isForgotten: false });
+    await known.save(disk.id, { separateFrom: '' });
+    return { id: disk.id, library: disk.library };
   }
 
   async #takeTurn({ id, root }: FoundDisk): Promise<void> {

@@ -26,8 +26,10 @@ export const CI_TESTS = [
   // Data safety.
   'test/integration/backup-disks/files.ts',
   'test/integration/backup-disks/growing-files.ts',
+  'test/integration/backup-disks/lost-index.ts',
   'test/integration/backup-disks/nested.ts',
   'test/integration/backup-disks/removed-folder.ts',
+  'test/integration/backup-disks/repairing.ts',
   'test/integration/backup-disks/shared-as-music.ts',
   'test/integration/backup-disks/taking-turns.ts',
   'test/integration/backup-disks/unknown-disks.ts',
@@ -73,6 +75,7 @@ export const CI_TESTS = [
   // Released versions: their data, their API, and networks of old and new computers.
   'test/integration/backup-disks/older-computers.ts',
   'test/integration/backup-disks/shared-with-older.ts',
+  'test/integration/backup-disks/turns-with-older.ts',
   'test/integration/copies/older-release.ts',
   'test/integration/http/contract.ts',
   'test/integration/project/released-data.ts',

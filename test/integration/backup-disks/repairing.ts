@@ -59,11 +59,9 @@ t.test('a backup without its hidden folder is failing, and is recognised by its 
   await rm(hidden(disk), { recursive: true });
   t.match(await caughtUp(laptop), [{ state: 'failing', error: /add the disk again/ }]);
   t.match(await laptop.api.get('storage'), { isFolderMissing: false });
-  const { id } = await laptop.api.post('storage/disks', { folder: disk });
-  t.match(
-    (await caughtUp(laptop)).find((one) => one.id === id),
-    { state: 'complete', songs: 4 },
-  );
+  await laptop.api.post('storage/disks', { folder: disk });
+  const disks = (await caughtUp(laptop)).map(({ name, state, songs }) => [name, state, songs]);
+  t.strictSame(disks, [['RED', 'complete', 4]], 'no second entry is called unplugged');
   t.strictSame(await musicOn(disk), await hashesIn(laptop.music));
   t.equal((await stat(onDisk(disk, 'Music/loose.flac'))).ino, ino);
 

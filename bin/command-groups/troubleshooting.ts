@@ -13,6 +13,7 @@ export function declareTroubleshooting(program: Command): void {
     .command('status')
     .description('Show computers, library size and sync status')
     .option('--files', "List files on this computer that can't be shared, and why")
+    .option('--other-files', "List files in the music folders that aren't backed up")
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('status'))
     .action(async (options) => (await import('../commands/status.ts')).status(all(options)));

@@ -8,11 +8,18 @@ import { printable } from '../output/text.ts';
 
 export interface StatusOptions extends DataOptions {
   readonly files?: boolean;
+  readonly otherFiles?: boolean;
   readonly json?: boolean;
 }
 
-export async function status({ files, json, ...options }: StatusOptions): Promise<void> {
+export async function status({ files, otherFiles, json, ...options }: StatusOptions): Promise<void> {
   const folder = dataFolder(options);
+  if (otherFiles) {
+    const paths = await (await Client.local(folder)).api('GET /api/files/other');
+    const text = paths.map((path) => printable(path)).join('\n') || 'No other files have been found so far';
+    process.stdout.write(`${json ? JSON.stringify(paths) : text}\n`);
+    return;
+  }
   if (files) {
     const client = await Client.local(folder);
     const problems = await client.api('GET /api/files');

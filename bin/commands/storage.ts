@@ -9,6 +9,7 @@ import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseRate, parseSize } from '../options/sizes.ts';
 import { backupDiskLines, onlyThereText } from '../output/backup-disks.ts';
+import { otherFilesLines } from '../output/other-files.ts';
 import { FAILED } from '../exit.ts';
 import { dataOnDiskText } from '../output/backups.ts';
 import { formatBytes, plural, printable } from '../output/text.ts';
@@ -158,4 +159,6 @@ export async function storage(options: StorageOptions): Promise<void> {
   if (current.diskId && (mayAsk || withData !== undefined)) current = await client.api('GET /api/storage');
   if (withData && data?.error) process.exitCode = FAILED;
   process.stdout.write(`${json ? JSON.stringify({ ...current, data }) : storageText(current, data)}\n`);
+  if (json || !current.backupDisks?.length) return;
+  for (const line of otherFilesLines((await client.status()).catalog.otherFiles)) process.stdout.write(`${line}\n`);
 }

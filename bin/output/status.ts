@@ -14,6 +14,7 @@ import { privateNetworkHint, remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } fro
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf, timeLeft } from './text.ts';
 import { leftOutSongsText } from './left-out.ts';
+import { otherFilesLines } from './other-files.ts';
 import { COPIES_DISK_MISSING, copyOnlyLines, massDeletionText, trashAtRiskText, wipedTagsText } from './recovery.ts';
 import { verificationLines } from './verification.ts';
 
@@ -224,6 +225,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...(catalog.problems ? [shown('', `${plural(catalog.problems, 'file')} can't be shared; for details, run: ${program} status --files`)] : []),
     ...soundLines(status).map((line) => shown('analysis', line)),
     ...(status.copies ? copiesLines(status.copies, colors) : status.copies === null ? ['not counted yet'] : []).map((line, i) => shown(i === 0 ? 'copies' : '', line)),
+    ...(status.copies?.protection?.backupDisks?.length ? otherFilesLines(catalog.otherFiles) : []).map((line) => shown('', line)),
     ...copyOnlyLines(status).map((line) => shown('', colors.yellow(line))),
     ...verificationLines(status, { columns: width - LABEL_COLUMNS, colors }).map((line, i) => shown(i === 0 ? 'verified' : '', line)),
     ...trashLines(status, colors).map((line, i) => shown(i === 0 ? 'trash' : '', line)),

@@ -247,6 +247,7 @@ const StatusSchema = object(
           ...count,
           description: 'Files on this computer that cannot be shared. GET /api/files lists the reasons.',
         },
+        otherFiles: { ...count, description: "Files in this computer's music folders that backups leave out" },
         rereading: {
           ...count,
           description: 'Songs whose tags are being rescanned after a program update or a change to their files',
@@ -444,6 +445,11 @@ export const statusRoutes = {
     summary: 'List the files on this computer that cannot be shared, with the reasons',
     audience: 'owner',
     response: FilesSchema,
+  },
+  'GET /api/files/other': {
+    summary: "List the files in this computer's music folders that backups leave out, such as booklets",
+    audience: 'machine',
+    response: array(text),
   },
   'GET /api/openapi.json': {
     summary: 'Get this API description',

@@ -467,6 +467,11 @@ export class Core {
       .map(({ path, reason }) => ({ path: displayPath(path), reason }));
   }
 
+  /** The files in the music folders that no backup gets. */
+  otherFiles(): string[] {
+    return this.#options.music.otherFiles.map((path) => displayPath(path)).sort();
+  }
+
   /** The generated sample, while there is no music at all. */
   sample(): AudioSource | null {
     return this.#options.music.sample.source;

@@ -26,7 +26,7 @@ export interface StatusFacts {
   readonly disk: StatusJson['disk'];
   readonly database: StatusJson['database'];
   readonly copiesDiskMissing: boolean;
-  readonly music: Pick<OwnMusic, 'progress' | 'scanning' | 'sample' | 'stats'>;
+  readonly music: Pick<OwnMusic, 'otherFiles' | 'progress' | 'scanning' | 'sample' | 'stats'>;
   /** Name of a machine; empty where it is not known. */
   readonly nameOf: (peer: PeerId) => string;
 }
@@ -83,6 +83,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
         : null,
       problems,
       rereading,
+      otherFiles: music.otherFiles.length,
     },
     sounds: session.suggestions.describedSoFar,
     loudness: session.loudness.progress,

@@ -308,7 +308,8 @@ export class KnownFiles {
     const song = description !== null;
     const companionStamp = song ? companionStampOf(file, description) : undefined;
     const guestStamp = song && otherArtists(description).length > 0 ? (file.guestStamp ?? NO_COMPANIONS) : undefined;
-    this.index.set(path, { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, guestStamp, song });
+    const stamps = { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, guestStamp };
+    this.index.set(path, { ...stamps, song, sidecarPaths: Object.values(file.sidecars ?? {}).join('\0') });
     if (file.refusedPictures) this.#refusedPictures.set(path, file.refusedPictures);
     else this.#refusedPictures.delete(path);
     if (cue?.problems.length) this.#cueProblems.set(path, cue.problems);

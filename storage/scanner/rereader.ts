@@ -8,6 +8,7 @@ export interface RereaderOptions {
   readonly whenIdle: () => Promise<unknown>;
   /** Never rejects. */
   readonly read: (files: readonly SeenFile[]) => Promise<void>;
+  readonly onDone: () => void;
 }
 
 export class Rereader {
@@ -53,7 +54,7 @@ export class Rereader {
     for (;;) {
       await this.#options.whenIdle();
       const [device] = this.#waiting.devices();
-      if (device === undefined) return;
+      if (device === undefined) return this.#options.onDone();
       const files = this.#waiting.take(device);
       this.#reading = files.length;
       await this.#options.read(files);

@@ -9,5 +9,6 @@ import './app-parts/recovery.ts';
 import './app-parts/empty-trash.ts';
 import './app-parts/put-back.ts';
 import './app-parts/backup-disk.ts';
+import './app-parts/other-files.ts';
 import './app-parts/allow-phone.ts';
 import './app-parts/replacement.ts';

@@ -135,6 +135,7 @@ export class OwnMusic implements MachineMusic {
         void this.foldersInBackups.prune();
         this.onLook(looked);
       },
+      onOtherFiles: () => onChange('scan'),
       onProgress: (progress) => {
         this.#announcer.setScanning(progress.scanning);
         log('scan', { ...progress });
@@ -194,6 +195,10 @@ export class OwnMusic implements MachineMusic {
   /** Files and folders that cannot be shared, and why. */
   get problems(): readonly Problem[] {
     return [...this.#scanner.folderProblems, ...this.#scanner.problems()];
+  }
+
+  get otherFiles(): readonly string[] {
+    return this.#scanner.otherFiles;
   }
 
   /** Looks for changes in the music folders now. */

@@ -30,6 +30,7 @@ export const statusHandlers: Handlers<typeof statusRoutes> = {
   'GET /api/work': async ({ core }) => ({ busy: await core.backgroundWork() }),
 
   'GET /api/files': ({ core }) => core.files(),
+  'GET /api/files/other': ({ core }) => core.otherFiles(),
 
   'GET /api/openapi.json': ({ version }) => openapiOf(version),
 };

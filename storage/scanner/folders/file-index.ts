@@ -1,6 +1,6 @@
 // The files that are known, by folder. The index holds enough to see what changed without asking the store, and nothing more,
 // because a library of a million files is held in memory here.
-import { basename, dirname, sep } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import type { SeenFile } from './folder.ts';
 import { FolderMap } from './folder-map.ts';
 
@@ -17,6 +17,8 @@ export interface Stamp {
   readonly companionStamp?: number | undefined;
   /** `GuestFiles.stamp` when the song was read. Missing if it has no guests. */
   readonly guestStamp?: number | undefined;
+  /** The paths in `KnownFile.sidecars`, separated by NUL. */
+  readonly sidecarPaths?: string;
 }
 
 /** The companion stamp that is recorded for a folder without pictures and lyrics. */
@@ -69,6 +71,8 @@ export class FileIndex {
   /** For each folder, the offsets in `#stamps` by file name. */
   readonly #folders = new FolderMap<Map<string, number>>();
   readonly #stamps: number[] = [];
+  /** One for each stamp. Neighbours share their string, as the songs of an album usually can. */
+  readonly #sidecarPaths: string[] = [];
   readonly #freeOffsets: number[] = [];
   /** Stamps refer to a disk by its position here. */
   readonly #disks: { readonly disk: string; files: number }[] = [];
@@ -84,6 +88,7 @@ export class FileIndex {
     if (at === undefined) return undefined;
     const stamps = this.#stamps;
     const diskAndSong = stamps[at + 5]!;
+    const sidecarPaths = this.#sidecarPaths[at / STAMP_NUMBERS];
     return {
       sizeBytes: stamps[at]!,
       mtimeMs: stamps[at + 1]!,
@@ -92,13 +97,14 @@ export class FileIndex {
       sheetStamp: Number.isNaN(stamps[at + 4]) ? undefined : stamps[at + 4],
       companionStamp: Number.isNaN(stamps[at + 6]) ? undefined : stamps[at + 6],
       ...(!Number.isNaN(stamps[at + 7]) && { guestStamp: stamps[at + 7] }),
+      ...(sidecarPaths && { sidecarPaths }),
       disk: this.#disks[diskAndSong >> 1]!.disk,
       song: (diskAndSong & 1) === 1,
     };
   }
 
   set(path: string, { sizeBytes, mtimeMs, ctimeMs, inode, disk, song, ...sidecars }: Stamp): void {
-    const { sheetStamp = Number.NaN, companionStamp = Number.NaN, guestStamp = Number.NaN } = sidecars;
+    const { sheetStamp = Number.NaN, companionStamp = Number.NaN, guestStamp = Number.NaN, sidecarPaths = '' } = sidecars;
     const [folder, name] = [dirname(path), basename(path)];
     let files = this.#folders.get(folder);
     if (files === undefined) this.#folders.set(detached(folder), (files = new Map()));
@@ -109,6 +115,8 @@ export class FileIndex {
     const diskAndSong = 2 * diskNumber + Number(song);
     const numbers = [sizeBytes, mtimeMs, ctimeMs, inode, sheetStamp, diskAndSong, companionStamp, guestStamp];
     for (let i = 0; i < STAMP_NUMBERS; i++) this.#stamps[at + i] = numbers[i]!;
+    const previous = this.#sidecarPaths[at / STAMP_NUMBERS - 1];
+    this.#sidecarPaths[at / STAMP_NUMBERS] = previous === sidecarPaths ? previous : sidecarPaths;
     files.set(detached(name), at);
     this.#count(at, 1);
   }
@@ -151,6 +159,16 @@ export class FileIndex {
   /** Disks below the music folders that hold known files, as `KnownFile.disk` names them. */
   disks(): string[] {
     return this.#disks.filter(({ disk, files }) => disk !== '' && files > 0).map(({ disk }) => disk);
+  }
+
+  /** The full paths of all songs' sidecars. */
+  sidecars(): Set<string> {
+    const all = new Set<string>();
+    for (const folder of this.#folders.keys()) {
+      const lists = new Set(Array.from(this.#folders.get(folder)!.values(), (at) => this.#sidecarPaths[at / STAMP_NUMBERS]));
+      for (const list of lists) for (const path of list ? list.split('\0') : []) all.add(join(folder, path));
+    }
+    return all;
   }
 
   filesIn(folder: string): string[] {

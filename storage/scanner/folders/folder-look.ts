@@ -94,7 +94,7 @@ const isEmpty = ({ files, folders, deadLinks, unreadable, leftOut }: Listing): b
 /** The listing of a folder that is left out. One without audio or subfolders is not worth a mention. */
 function withoutContent(path: string, listing: Listing, exclusion: string | undefined): Listing {
   const leftOut: LeftOut[] = exclusion === undefined || isEmpty(listing) ? [] : [{ kind: 'folder', path, reason: exclusion }];
-  const nothing = { files: [], folders: [], artistFiles: [], loneSheets: [], deadLinks: [], unreadable: [] };
+  const nothing = { files: [], folders: [], artistFiles: [], unscanned: [], loneSheets: [], deadLinks: [], unreadable: [] };
   return { ...listing, ...nothing, leftOut };
 }
 
@@ -240,7 +240,7 @@ export class FolderLook {
     const artistFiles = withInherited(listing.artistFiles, this.#folders.artistFilesOf(dirname(path)));
     const hasOtherPictures = !isDeepStrictEqual(artistFiles, this.#folders.artistFilesOf(path));
     const guestFiles = listing.files.length + listing.folders.length === 0 ? listing.artistFiles : [];
-    this.#folders.add(place, { isExcluded, rules, leftOut: listing.leftOut, artistFiles, guestFiles });
+    this.#folders.add(place, { isExcluded, rules, leftOut: listing.leftOut, unscanned: listing.unscanned, artistFiles, guestFiles });
     this.#options.held.record(path, listing.leftOut.filter(({ kind }) => kind === 'held').map((song) => song.path));
     this.#takeIn(path, { ...listing, files: withArtistFiles(listing.files, artistFiles) });
     this.#problems.push(...listing.loneSheets);

@@ -56,6 +56,10 @@ export class FolderTree {
     return this.#folders.get(folder) !== undefined;
   }
 
+  get unscanned(): ReadonlyMap<string, readonly string[]> {
+    return this.#folders.unscanned;
+  }
+
   foundAs(folder: string): Promise<string | undefined> {
     return this.#stat(folder).then(
       (stats) => this.#folders.ownerOf(identityOf(stats)),

@@ -37,6 +37,9 @@ const SYSTEM_FOLDERS: ReadonlySet<string> = new Set([
   ...['lost+found', 'LOST.DIR'],
 ]);
 
+/** What Windows, its Media Player and the Finder leave in folders. Their other files have hidden names. */
+const LITTER = /^(?:(?:eh)?thumbs(?:_vista)?\.db(?::encryptable)?|desktop\.ini|albumart(?:small|_\{.*)\.jpg|icon\r)$/i;
+
 export const IGNORE_FILE_NAMES: readonly string[] = ['.ndignore', '.mpdignore'];
 
 export const LYRICS = /\.(lrc|txt)$/i;
@@ -88,6 +91,8 @@ export interface Listing {
   readonly files: readonly SeenFile[];
   readonly folders: readonly SeenFolder[];
   readonly artistFiles: readonly ArtistFile[];
+  /** The names of the visible files that are not among `files`, such as covers and booklets. */
+  readonly unscanned: readonly string[];
   /** Cue sheets in a folder without audio files. */
   readonly loneSheets: readonly Problem[];
   /** Links that dangle or loop. */
@@ -270,7 +275,12 @@ export async function listFolder({ path: folder, disk }: Place, entries: readonl
     .map((entry) => ({ name: entry.name, isFile: entry.isFile(), isLink: entry.isSymbolicLink() }));
   const artistFiles = await artistFilesIn(folder, entries.map(({ name }) => name), statOf);
   const rules = { exclusion: exclusionOf(folder, entries), ignoreFiles };
-  return { files: shared, folders, artistFiles, loneSheets, deadLinks, unreadable, leftOut, ...rules, hidden };
+  const listed = new Set([...shared, ...folders, ...deadLinks, ...unreadable].map(({ path }) => basename(path)));
+  const unscanned = entries
+    .filter((entry) => entry.isFile() || entry.isSymbolicLink())
+    .map(({ name }) => name)
+    .filter((name) => !listed.has(name) && !isHidden(name) && !LITTER.test(name));
+  return { files: shared, folders, artistFiles, unscanned, loneSheets, deadLinks, unreadable, leftOut, ...rules, hidden };
 }
 
 /** The lyrics and pictures that a folder's songs may use: also those in a folder of scans, and those of a box set. */

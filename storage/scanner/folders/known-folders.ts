@@ -9,6 +9,7 @@ import type { LeftOut } from './left-out.ts';
 interface Findings {
   readonly isExcluded: boolean;
   readonly leftOut: readonly LeftOut[];
+  readonly unscanned: readonly string[];
   readonly rules: IgnoreRules;
   readonly artistFiles: readonly ArtistFile[];
   /** Its own artist pictures, if it has no songs or subfolders. */
@@ -25,6 +26,8 @@ export class KnownFolders {
   readonly #excluded = new Set<string>();
   /** What was left out, by the folder whose listing showed it. */
   readonly #leftOut = new Map<string, readonly LeftOut[]>();
+  /** `Listing.unscanned` of each folder. */
+  readonly unscanned = new Map<string, readonly string[]>();
   readonly #rules = new Map<string, IgnoreRules>();
   readonly #artistFiles = new Map<string, readonly ArtistFile[]>();
   readonly #guestFiles = new Map<string, readonly ArtistFile[]>();
@@ -38,10 +41,11 @@ export class KnownFolders {
     return this.#places.get(path);
   }
 
-  add(place: Place, { isExcluded, leftOut, rules, artistFiles, guestFiles }: Findings): void {
+  add(place: Place, { isExcluded, leftOut, unscanned, rules, artistFiles, guestFiles }: Findings): void {
     this.#disown(place.path);
     this.#places.set(place.path, place);
     if (leftOut.length > 0) this.#leftOut.set(place.path, leftOut);
+    if (unscanned.length > 0) this.unscanned.set(place.path, unscanned);
     if (rules.length > 0) this.#rules.set(place.path, rules);
     if (artistFiles.length > 0) this.#artistFiles.set(place.path, artistFiles);
     if (guestFiles?.length) this.#guestFiles.set(place.path, guestFiles);
@@ -79,6 +83,7 @@ export class KnownFolders {
   #disown(path: string): void {
     this.#excluded.delete(path);
     this.#leftOut.delete(path);
+    this.unscanned.delete(path);
     this.#rules.delete(path);
     this.#guestFiles.delete(path);
     this.#artistFiles.delete(path);

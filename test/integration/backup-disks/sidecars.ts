@@ -1,5 +1,5 @@
 // Covers and the other files beside the music: which of them a backup has, and when they are read.
-import { rename } from 'node:fs/promises';
+import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Gate } from '../../../storage/gate/gate.ts';
@@ -58,4 +58,26 @@ t.test("another computer's cover is backed up and restored, although its song ha
   const to = (await home(t)).music;
   t.match(await laptop.run('restore', '--from', disk, '--to', to), { code: 0 });
   t.strictSame(await hashesIn(to), await hashesIn(desk.music));
+});
+
+t.test('the files that the disk lacks are counted and listed, apart from litter and ignored files', async (t) => {
+  const others = ['Kites/Scans/back.jpg', 'Kites/booklet.pdf', 'Kites/bought.m4p', 'Kites/notes.txt', 'gym.m3u'];
+  const uncounted = ['Kites/Thumbs.db', 'desktop.ini', '.DS_Store', '@eaDir/a.jpg', 'work/tax.pdf', 'Kites/a.tmp'];
+  const { laptop, disk } = await laptopWithDisk(t, {
+    ...MUSIC,
+    ...Object.fromEntries([...others, ...uncounted].map((name) => [name, name])),
+    '.ndignore': 'work/\n*.tmp\n',
+  });
+  const at = (name: string): string => join(laptop.music, name);
+  t.strictSame(Object.keys(await musicOn(disk)).sort(), Object.keys(MUSIC).sort());
+  t.equal((await laptop.run('status', '--other-files')).stdout, `${others.map(at).join('\n')}\n`);
+  for (const command of ['status', 'storage'])
+    t.match((await laptop.run(command)).stdout, /5 other files in this computer's music folders aren't backed up/);
+
+  await rm(at('Kites/Scans'), { recursive: true });
+  await rm(at('Kites/bought.m4p'));
+  await rename(at('Kites/notes.txt'), at('Kites/3.txt'));
+  await rm(at('Reeds/Marsh/1.flac'));
+  await caughtUp(laptop);
+  t.strictSame(await laptop.api.get('files/other'), ['Kites/booklet.pdf', 'Reeds/Marsh/1.lrc', 'gym.m3u'].map(at));
 });

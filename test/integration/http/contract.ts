@@ -111,6 +111,7 @@ async function useBackupDisk(t: Test): Promise<void> {
   await fresh.api.post('backup-disk/restore', { from, backup: onDisk.path });
   await fresh.api.post('backup-disk/setup', { from, to: fresh.music });
   await fresh.api.get('storage/drives');
+  await fresh.api.get('files/other');
   const { id } = await fresh.api.post('storage/disks', { folder: from, beside: true });
   await fresh.api.post('storage/disks/separate', { id });
   await fresh.api.get(`storage/disks/data?id=${id}`);

@@ -73,6 +73,7 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/pins': ['owner'],
   'POST /api/pins': ['owner', DRY],
   'GET /api/files': ['owner'],
+  'GET /api/files/other': ['machine'],
   'GET /api/pins/collections': ['owner'],
   'POST /api/pins/collections': ['owner', DRY],
   'GET /api/storage': ['owner'],

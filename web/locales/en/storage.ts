@@ -71,6 +71,8 @@ export const copies = {
 };
 
 export const folders = {
+  notBackedUp: (files: number, computer: string): string =>
+    `${number(files)} other ${files === 1 ? 'file' : 'files'} in the music folders on ${computer} ${files === 1 ? 'isn’t' : 'aren’t'} backed up`,
   title: 'Music folders',
   shared: (computer: string, songs: number): string => `${computer} shares ${common.songs(songs)}.`,
   reading: (done: string, total: string): string =>

@@ -68,6 +68,8 @@ export const copies: Texts['copies'] = {
 };
 
 export const folders: Texts['folders'] = {
+  notBackedUp: (files, computer) =>
+    `Hay ${number(files)} ${files === 1 ? 'archivo' : 'archivos'} más sin respaldo en las carpetas de música de ${computer}`,
   title: 'Carpetas de música',
   shared: (computer, songs) => `${computer} comparte ${common.songs(songs)}.`,
   reading: (done, total) => `Analizando: ${done} de unos ${total} archivos. Ya puedes empezar a escuchar.`,

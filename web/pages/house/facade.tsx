@@ -2,6 +2,7 @@
 import type { Room, Wire } from '../../api/rooms.ts';
 import { status } from '../../api/status.ts';
 import { BackupDisks } from '../../widgets/backup-disks/disk-list.tsx';
+import { OtherFiles } from '../../widgets/backup-disks/other-files.tsx';
 import { RoomWindow } from './window.tsx';
 import { rowsOf, Wires } from './wires.tsx';
 import { house as words } from '../../locales/later-texts.ts';
@@ -48,6 +49,7 @@ export function Facade({
         <Wires wires={inOrder} rooms={rooms} isMany={isMany} />
       </div>
       <BackupDisks />
+      <OtherFiles />
     </div>
   );
 }

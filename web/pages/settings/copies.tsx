@@ -12,6 +12,7 @@ import { Meter } from '../../components/forms/meter.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
 import { Pinned } from './pinned.tsx';
 import { BackupDisks } from '../../widgets/backup-disks/disk-list.tsx';
+import { OtherFiles } from '../../widgets/backup-disks/other-files.tsx';
 import { pendingCopies, Protection } from '../../widgets/shortfall.tsx';
 import { Storage } from './storage.tsx';
 
@@ -56,6 +57,7 @@ export function Copies(): VNode | null {
         </>
       )}
       <BackupDisks />
+      <OtherFiles />
       <h3>{words.on(peer.name)}</h3>
       <Meter label={words.space} value={cache.bytes} max={cache.bytesMax} />
       <p class="soft small">{words.used(size(cache.bytes), size(cache.bytesMax))}</p>

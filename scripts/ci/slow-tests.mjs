@@ -31,6 +31,7 @@ export const CI_TESTS = [
   'test/integration/backup-disks/removed-folder.ts',
   'test/integration/backup-disks/repairing.ts',
   'test/integration/backup-disks/shared-as-music.ts',
+  'test/integration/backup-disks/sidecars.ts',
   'test/integration/backup-disks/taking-turns.ts',
   'test/integration/backup-disks/unknown-disks.ts',
   'test/integration/copies/copies-here.ts',

@@ -57,7 +57,7 @@ function userDataLines({ userData, dataSavedAtMs, computer }: DiskJson, warn: Pa
     outranked: `a restore would choose earlier ones. To combine them, ${run} restore --from DISK --with-data`,
     unknown: dataSavedAtMs ? `last saved on ${dateOf(dataSavedAtMs)}` : 'recent changes may be missing',
     off: 'not included',
-    nowhere: `no backup on any disk or other computer. To include them, ${run} storage --with-data`,
+    nowhere: `no current backup on any disk or other computer. To include them, ${run} storage --with-data`,
   }[userData];
   const line = `  Playlists and likes: ${text}`;
   return [['failed', 'outranked', 'nowhere'].includes(userData) ? warn(line) : line];

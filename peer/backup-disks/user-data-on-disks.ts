@@ -327,6 +327,7 @@ export class UserDataOnDisks {
     if (!this.#due.delete(id) && summary === attempt.summary) return;
     this.#attempts.set(id, Object.assign(attempt, { summary, withData, isOutdated: false, isEdited: false }));
     this.#isSaving = true;
+    const startedAt = performance.now();
     const why = await save(attempt).then(
       () => undefined,
       (error: unknown) => failureText(error, root),
@@ -335,6 +336,8 @@ export class UserDataOnDisks {
     if (this.#task.isStopped) return;
     if (why && why !== attempt.error) log('trouble', { what: FAILURE, why });
     attempt.error = why;
+    // Nothing announces that a disk is writable again.
+    if (why) this.#afterEdits.runWithin(saveDelayMs(performance.now() - startedAt));
     onChange();
   }
 

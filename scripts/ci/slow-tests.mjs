@@ -34,6 +34,7 @@ export const CI_TESTS = [
   'test/integration/backup-disks/sidecars.ts',
   'test/integration/backup-disks/taking-turns.ts',
   'test/integration/backup-disks/unknown-disks.ts',
+  'test/integration/backup-disks/up-to-date.ts',
   'test/integration/copies/copies-here.ts',
   'test/integration/copies/shared-originals.ts',
   'test/integration/copies/switched-off.ts',

@@ -110,7 +110,7 @@ appTest('playlists without a backup can be included, and going private asks abou
   const dialog = page.getByRole('dialog');
   await visit(page, peer.loginLink(), 'Anna');
   await page.getByRole('link', { name: 'House', exact: true }).tap();
-  await page.getByText('No backup on any disk or other computer').waitFor();
+  await page.getByText('No current backup on any disk or other computer').waitFor();
   for (const within of [page, dialog]) await within.getByRole('button', { name: 'Include playlists' }).tap();
   await page.getByText('Playlists and likes: Up to date').waitFor();
 

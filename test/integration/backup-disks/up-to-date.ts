@@ -20,7 +20,7 @@ const itemsOn = async (disk: string) => (await readBackupDisk(disk)).backups[0]?
 t.test('an edit is pending until it is saved, by itself or from another computer', async (t) => {
   const { laptop, disk, clock } = await laptopWithDisk(t, MUSIC);
   const { id } = await cardOn(laptop);
-  t.match((await laptop.run('status')).stdout, /Playlists and likes: no backup on any disk.*--with-data/);
+  t.match((await laptop.run('status')).stdout, /Playlists and likes: no current backup on any disk.*--with-data/);
   const songs = (await laptop.api.get('search?q=Song')).songs.map((one: { id: string }) => one.id);
   await laptop.api.post('storage/disks/data', { id, withData: true });
   await laptop.api.post('playlists', { profile: 'Guest', name: 'Marsh' });
@@ -48,20 +48,21 @@ t.test('an edit is pending until it is saved, by itself or from another computer
 });
 
 t.test('user data is not written through a link, and the disk fails until the link is gone', async (t) => {
-  const { laptop, disk } = await laptopWithDisk(t, MUSIC);
+  const { laptop, disk, clock } = await laptopWithDisk(t, MUSIC);
   const outside = (await home(t)).music;
   await symlink(outside, onDisk(disk, USER_DATA), 'junction');
   await laptop.api.act('playlists', { name: 'Marsh' });
   t.match(await laptop.api.post('storage/data', { withData: true }), { error: /is a link/ });
+  await clock.skip(60_000);
   await settled(laptop);
   const card = await cardOn(laptop);
   t.has(card, { state: 'failing', userData: 'failed' });
   t.strictSame(await readdir(outside), []);
 
   await rename(onDisk(disk, USER_DATA), join(disk, 'link'));
-  await laptop.api.post('storage/disks/data/save', { id: card.id });
+  await clock.skip(120_000);
   await settled(laptop);
-  t.has(await cardOn(laptop), SAVED);
+  t.has(await cardOn(laptop), SAVED, 'it tries again by itself');
 });
 
 t.test('going private warns about a disk that gets user data, and says how to stop that', async (t) => {

@@ -41,7 +41,7 @@ export const backupDisks = {
     outranked: 'A restore would choose earlier ones. See Settings on its computer.',
     unknown: 'Recent changes may be missing',
     off: 'Not included',
-    nowhere: 'No backup on any disk or other computer',
+    nowhere: 'No current backup on any disk or other computer',
   },
   savedAt: (time: string): string => `Last backup: ${time}`,
   saveNow: 'Save now',

@@ -34,6 +34,8 @@ const TITLES = [
   'Jetty',
   'Keel',
   'Lagoon',
+  'Mooring',
+  'Narrows',
 ];
 const PASSWORD = 'seven red boats';
 const QUEUE_PATH = `queues/Anna/${'7'.repeat(32)}`;

@@ -40,7 +40,7 @@ export const backupDisks: Texts['backupDisks'] = {
     outranked: 'Al restaurar se usarían los anteriores. Consulta los ajustes de su ordenador.',
     unknown: 'Pueden faltar los últimos cambios',
     off: 'No incluidos',
-    nowhere: 'Sin respaldo en ningún disco ni en otro ordenador',
+    nowhere: 'Sin respaldo actual en ningún disco ni en otro ordenador',
   },
   savedAt: (time) => `Último respaldo: ${time}`,
   saveNow: 'Guardar ahora',

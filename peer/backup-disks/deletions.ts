@@ -23,7 +23,7 @@ export function liveFilesOf(song: SongId, library: Library): Holding<HeldFile>[]
 }
 
 /** The ever longer songs that an unfinished file grew into. There are none if anybody has deleted such a file. */
-export function longerSongsOf({ song, file }: IndexedSong, library: Library): SongId[] {
+export function longerSongsOf({ song, file }: Pick<IndexedSong, 'file' | 'song'>, library: Library): SongId[] {
   const { holders } = library;
   const records = holders
     .deletedFilesOf(song)

@@ -6,12 +6,15 @@ import { decodeSharedBackups, encodeSharedBackups, type SharedBackup } from '../
 import { birthOf, readIdentity } from '../../storage/backup-disk/layout.ts';
 import { type Database, section, type Section, written } from '../../storage/database.ts';
 import { skipIfSlow } from '../../storage/files/first-to-read.ts';
+import type { Original } from '../../storage/files/verify-original.ts';
 import { realpath } from '../../storage/gate/fs.ts';
+import type { Library } from '../../storage/library/library.ts';
 import { isBelow } from '../../storage/scanner/folders/is-below.ts';
 import type { LossCause } from '../../storage/scanner/known-files.ts';
 import type { Scanner } from '../../storage/scanner/scanner.ts';
 import { isWithin } from '../recovery/writable-folder.ts';
 import { readable } from '../user-data/base/merge.ts';
+import { FlawedFiles, type SharedFolder } from './flawed-files.ts';
 
 export interface FoldersInBackupsOptions {
   readonly database: Database;
@@ -20,11 +23,12 @@ export interface FoldersInBackupsOptions {
   readonly onError: (error: unknown) => void;
 }
 
-async function backupAbove(realPath: string): Promise<SharedBackup | undefined> {
-  for (let folder = realPath; ; folder = dirname(folder)) {
-    const identity = await readIdentity(folder);
-    if (identity) return { id: identity.id, birthMs: Math.max(0, await birthOf(folder)) };
-    if (folder === dirname(folder)) return undefined;
+async function backupAbove(folder: string): Promise<(SharedFolder & SharedBackup) | undefined> {
+  const realPath = await realpath(folder);
+  for (let backupRoot = realPath; ; backupRoot = dirname(backupRoot)) {
+    const id = (await readIdentity(backupRoot))?.id;
+    if (id) return { folder, realPath, backupRoot, id, birthMs: Math.max(0, await birthOf(backupRoot)) };
+    if (backupRoot === dirname(backupRoot)) return undefined;
   }
 }
 
@@ -33,6 +37,7 @@ export class FoldersInBackups {
   readonly #options: FoldersInBackupsOptions;
   readonly #rows: Section;
   readonly #backups = new Map<string, SharedBackup>();
+  readonly #flawed = new Map<string, FlawedFiles>();
 
   constructor(options: FoldersInBackupsOptions) {
     this.#options = options;
@@ -57,16 +62,22 @@ export class FoldersInBackups {
   /** Call this before a folder is scanned. Finding no backup changes nothing, because its disk may be unplugged. */
   async check(folder: string): Promise<void> {
     await this.loaded;
-    const backup = await realpath(folder)
-      .then(backupAbove)
-      .catch(() => undefined);
-    if (backup && !isDeepStrictEqual(backup, this.#backups.get(folder))) await this.#set(folder, backup);
+    const found = await backupAbove(folder).catch(() => undefined);
+    if (!found) return;
+    this.#flawed.set(folder, new FlawedFiles(found));
+    const backup = { id: found.id, birthMs: found.birthMs };
+    if (!isDeepStrictEqual(backup, this.#backups.get(folder))) await this.#set(folder, backup);
   }
 
   /** Call this before a backup is first written to: the scan may not have begun, or the backup's id may be new. */
   async checkAll(): Promise<void> {
     const folders = new Set([...this.#options.scanner.folders, ...this.#backups.keys()]);
     await Promise.all([...folders].map((folder) => skipIfSlow(folder, this.check(folder))));
+  }
+
+  /** Why a new file isn't shared, if it is a backup's and is flawed. */
+  flawOf(file: Original, library: Library | undefined): Promise<string | undefined> | undefined {
+    return [...this.#flawed].find(([folder]) => isBelow(file.path, folder))?.[1].flawOf(file, library);
   }
 
   /** Whether a file that has left the library is still in its backup, and is only no longer shared. */
@@ -96,7 +107,7 @@ export class FoldersInBackups {
   async #set(folder: string, backup: SharedBackup | undefined): Promise<void> {
     const { database, onChange, onError } = this.#options;
     if (backup) this.#backups.set(folder, backup);
-    else this.#backups.delete(folder);
+    else for (const map of [this.#backups, this.#flawed]) map.delete(folder);
     const saving = written(database, () =>
       backup ? this.#rows.put(folder, encodeSharedBackups([backup])) : this.#rows.del(folder),
     );

@@ -50,6 +50,8 @@ export interface FileListener {
 export interface KnownFilesOptions extends IdSources {
   /** Chooses the date added of a new file. Default: its creation time. */
   readonly dateAdded?: ((path: string, description: FileDescription) => Promise<number>) | undefined;
+  /** May give a reason why a new song isn't shared. */
+  readonly flawOf?: ((file: Original) => Promise<string | undefined> | undefined) | undefined;
   readonly store: FileStore;
   readonly listener: FileListener;
   /** Identifies the current way of reading tags. */
@@ -254,7 +256,14 @@ export class KnownFiles {
   #keep(found: KnownFile, manifest: Uint8Array | null, { isAccepted = false }: Acceptance = {}): void {
     this.#remember(found);
     const plan = async (before: KnownFile | undefined): Promise<Plan> => {
-      const { store } = this.#options;
+      const { store, flawOf } = this.#options;
+      const problem = !isOriginal(before) && isOriginal(found) && (await flawOf?.(found));
+      if (problem) {
+        const { path, sizeBytes, mtimeMs, ctimeMs, inode, disk, readAs } = found;
+        const refused = { path, sizeBytes, mtimeMs, ctimeMs, inode, disk, readAs, description: null, problem };
+        if (this.index.get(path)) this.#remember(refused);
+        return { writes: [{ path, file: refused }] };
+      }
       const file = await withKeptId(isOriginal(before) ? found : await this.#dated(found), before, this.#options);
       // Growth is checked first, because `recordToKeep` discards the scan if the file has changed again meanwhile.
       const fragment = await this.#fragmentOf(file, before);

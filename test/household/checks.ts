@@ -99,7 +99,6 @@ async function viewOf({ house }: World, computer: string): Promise<View> {
     stations: (await client.api('GET /api/stations')).map(({ name }) => name),
     trash: trash.songs.map(({ id }) => id),
     deletedPlaylists: deleted.map(({ name }) => name),
-    unlistedVersions: Math.max(0, (safe.protection?.total ?? 0) - songs.length),
     protectedSongs: safe.protection?.songs ?? 0,
     protectedOnline: safe.protected ?? 0,
     backupDisks: safe.protection?.backupDisks ?? [],

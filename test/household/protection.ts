@@ -37,13 +37,11 @@ export function overstatedProtection(model: Model, viewer: string, view: View, h
   const present = holdings.filter((each) => model.isReachable(each, viewer) && model.seemsIntact(each));
   const known = [...present, ...recentlySeen(model, viewer, holdings)];
   const titles = new Map([...model.songs.values()].map(({ id, title }) => [id, title]));
-  // Sharing a backup turns its rotten and unfinished files into further versions, which the model doesn't follow.
-  const versions = model.backupDisks.some(({ sharing }) => sharing) ? (view.unlistedVersions ?? 0) : 0;
   const check = (claimed: number, claim: string, holds: (song: string) => boolean): Breach[] => {
     // A damaged file without any good copy may have become a song of its own, which the model doesn't follow.
     const actual = view.songs.filter(({ id }) => !titles.has(id) || holds(titles.get(id) as string)).length;
     const text = `On ${viewer}, safe counts ${claimed} ${claim}, but only ${actual} have a spare and two disks.`;
-    return claimed > actual + versions ? [{ rule: 'protection', text }] : [];
+    return claimed > actual ? [{ rule: 'protection', text }] : [];
   };
   const isOnTwoComputers = (song: string): boolean =>
     new Set(present.flatMap((each) => (each.song === song ? each.computer : []))).size >= 2;

@@ -12,8 +12,6 @@ export interface View {
   readonly stations: readonly string[];
   readonly trash: readonly string[];
   readonly deletedPlaylists: readonly string[];
-  /** The versions that `safe` counts, but that lists fold into another song. */
-  readonly unlistedVersions?: number;
   readonly protectedSongs: number;
   /** Those that are protected by two computers that are online. */
   readonly protectedOnline: number;

@@ -120,6 +120,7 @@ export class OwnMusic implements MachineMusic {
       cloudFiles,
       songInLibrary: (payload) => latest()?.catalog.audiosOf(payload)[0],
       dateAdded: (path, file) => dates.of(path, file),
+      flawOf: (file) => this.foldersInBackups.flawOf(file, latest()?.catalog.current),
       onFound: (file) => this.#share({ after: file }),
       onChanged: (before, after, _manifest, cause) => this.#share({ before, after, ...cause }),
       onLost: (file, cause) =>

@@ -61,9 +61,7 @@ export async function checkBackups(world: World, views: ReadonlyMap<string, View
         disk,
         backupDisks.find(({ id }) => id === disk.id),
       );
-    // A rotten file in a shared backup has another id, but keeps its title.
-    const library =
-      view?.songs.map(({ id, title }) => (model.songs.has(model.titleOf(id)) ? model.titleOf(id) : title)) ?? [];
+    const library = view?.songs.map(({ id }) => model.titleOf(id)) ?? [];
     const contents = house.contentsOf(disk);
     if (view && !disk.sharing) noticeDeletions(model, disk, contents, library);
     const [loss] = lostFromDisk(model, disk, contents);

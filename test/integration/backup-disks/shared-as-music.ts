@@ -1,5 +1,5 @@
 // A music folder inside a backup: its songs play, and nothing in the backup changes.
-import { cp, rename, rm, symlink, utimes } from 'node:fs/promises';
+import { cp, readFile, rename, rm, stat, symlink, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { caughtUp, fill, laptopWithDisk, musicOn, onDisk, song, withMusic } from '../../fixtures/backup-disks.ts';
@@ -133,6 +133,19 @@ t.test('forgetting the computer that played from a backup moves none of its file
   t.match(await laptop.run('forget', 'desk'), { code: 0 });
   await emptyTrash(laptop);
   t.strictSame(await musicOn(disk), before);
+});
+
+t.test('a file that rotted in the backup is reported instead of shared, unlike an edited one', async (t) => {
+  const { disk, fresh } = await diskOfLostLaptop(t);
+  const path = onDisk(disk, 'Music', 'loose.flac');
+  const [bytes, { mtimeMs }] = [await readFile(path), await stat(path)];
+  bytes[bytes.length - 100]! ^= 1;
+  await fill(onDisk(disk, 'Music'), { 'loose.flac': bytes, 'Kites/3.flac': song(9) });
+  await utimes(path, new Date(), mtimeMs / 1_000);
+  await fresh.api.post('folders/add', { path: onDisk(disk, 'Music') });
+  await caughtUp(fresh);
+  t.equal(await songsOf(fresh), 3);
+  t.match((await fresh.run('status', '--files')).stdout, /loose\.flac.*was damaged/);
 });
 
 t.test('music beside the backup, or in a copy of it, is backed up as usual', async (t) => {

@@ -155,8 +155,10 @@ t.test('nobody else sees a wishlist, in responses, events or the log', async (t)
     t.equal((await as[profile].ask('POST /api/wishlist/dismiss', { body })).status, 200);
   }
   const changeOf = (profile: string): string => JSON.stringify({ kind: 'wishlist', profile });
-  await eventually(async () => own().includes(changeOf('anna')) && others().includes(changeOf('ben')), true);
-  t.notMatch(others(), changeOf('anna'));
+  // Once a later change has arrived, the earlier ones would have too.
+  const later = await as.Nora.ask('POST /api/playlists', { body: { profile: 'Nora', name: 'Later' } });
+  await eventually(async () => own().includes(changeOf('anna')) && others().includes(JSON.parse(later.text).id), true);
+  for (const profile of ['anna', 'ben']) t.notMatch(others(), changeOf(profile));
   const log = await as.Nora.ask('GET /api/log', { query: { last: 100 } });
   t.equal(log.status, 200);
   t.notMatch(log.text + others(), /Tides|Wren|dismissed/);

@@ -4,6 +4,7 @@ import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
+import { countGarbage } from '../../lib/system/young-garbage.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import { firstToRead, diskSource, type Race } from '../../storage/files/first-to-read.ts';
 import type { LocalSongs } from '../../storage/local-files.ts';
@@ -102,6 +103,7 @@ export function chunkHandlers({
     try {
       // A chunk that waits for its disk gives up its place, which songs on other disks need.
       const bytes = await unlessAborted(read(request, { stalled: leave, isOver: () => signal.aborted }), signal);
+      if (urgency === 'background') countGarbage(bytes.byteLength);
       return counted(bytes, { to: peer, isCopy: urgency === 'background' }, leave);
     } catch (error) {
       leave();

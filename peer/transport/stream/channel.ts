@@ -8,7 +8,6 @@ import { decode, encode } from '../../../lib/codec.ts';
 import { type ErrorCode, PeerError } from '../../../lib/errors.ts';
 import type { Keyring, NetworkKeys } from '../../../lib/crypto/keyring.ts';
 import { HELLO_BYTES_MAX, SEND_QUEUE_BYTES_MAX } from '../../../lib/limits.ts';
-import { countGarbage } from '../../../lib/system/young-garbage.ts';
 import { FRAME, type Frame, frameHeader, FrameReader, type FrameType } from './frame.ts';
 import { bindingOf, clientSide, dialError, isKeyed, serverSide } from './psk.ts';
 
@@ -120,7 +119,6 @@ export class Channel {
   #read(bytes: number, parse: () => void): void {
     if (this.#error) return;
     this.bytesIn += bytes;
-    countGarbage(bytes);
     try {
       parse();
     } catch (error) {
@@ -142,7 +140,6 @@ export class Channel {
       });
     }
     const bytes = body?.byteLength ?? 0;
-    countGarbage(bytes);
     const header = frameHeader(type, id, bytes);
     if (body === undefined || bytes === 0) this.#socket.write(header, sent);
     else if (bytes <= COPIED_BYTES_MAX) this.#socket.write(Buffer.concat([header, body]), sent);

@@ -143,8 +143,9 @@ async function compareFirstByte(): Promise<void> {
   const current: Millis[] = [];
   const released: Millis[] = [];
   for (let turn = 0; turn < TURNS; turn++) {
-    current.push(...(await timeCurrent()));
+    if (turn % 2 === 0) current.push(...(await timeCurrent()));
     released.push(...(await timeReleased()));
+    if (turn % 2 === 1) current.push(...(await timeCurrent()));
   }
   console.log(`first byte, ms: ${summary(current)}`);
   console.log(`first byte with release ${SIXTH}, ms: ${summary(released)}`);

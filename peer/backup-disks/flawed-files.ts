@@ -2,7 +2,7 @@
 // so they would become songs of their own, which other disks would then back up and restore.
 import { join, relative, sep } from 'node:path';
 import { foldedPath } from '../../storage/backup-disk/backup-index.ts';
-import type { IndexedSong } from '../../storage/backup-disk/entry.ts';
+import type { IndexedSong, IndexEntry } from '../../storage/backup-disk/entry.ts';
 import { IndexFile } from '../../storage/backup-disk/index-file.ts';
 import type { Original } from '../../storage/files/verify-original.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -38,7 +38,7 @@ export class FlawedFiles {
   }
 
   async #readIndex(): Promise<Map<string, Written>> {
-    const entries = await new IndexFile(this.#shared.backupRoot).read().catch(() => []);
+    const entries: IndexEntry[] = await new IndexFile(this.#shared.backupRoot).read().catch(() => []);
     const songs = entries.filter((entry) => entry.kind === 'song');
     return new Map(songs.map(({ path, bytes, mtimeMs, payload }) => [foldedPath(path), { bytes, mtimeMs, payload }]));
   }

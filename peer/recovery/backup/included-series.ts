@@ -44,3 +44,7 @@ export async function inclusionsOf(file: BackupFile, store: UserData['store']): 
     .filter(([name, number]) => SERIES_NAME.test(name) && number > (known[name] ?? 0))
     .map(([name, number]) => inclusion(name, number));
 }
+
+/** Whether the house saved or restored a backup, or a later one. Unlike the ranking, this leaves out LATER_BACKUPS. */
+export const hasDataOf = ({ backup, included }: Readonly<Record<'backup' | 'included', number>>): boolean =>
+  included >= backup && included % LATER_BACKUPS >= backup % LATER_BACKUPS;

@@ -6,6 +6,7 @@ import { USER_DATA } from '../../../storage/backup-disk/layout.ts';
 import { syncFolder } from '../../../storage/files/durable.ts';
 import { rm } from '../../../storage/gate/fs.ts';
 import { datedAmong, numberOf, UNFINISHED } from '../backup/automatic.ts';
+import { hasDataOf } from '../backup/included-series.ts';
 import { readBackupDisk } from './on-disk.ts';
 import { SeriesReader } from './series.ts';
 
@@ -31,7 +32,9 @@ export async function describeSavedData(root: string, included: Record<string, n
     folder: join(root, USER_DATA),
     backups: paths.length,
     people: [...new Set(backups.flatMap(({ path, people }) => (folders.has(dirname(path)) ? people : [])))].sort(),
-    hasUnrestored: paths.some((path) => (included[basename(dirname(path))] ?? -1) < numberOf(path)),
+    hasUnrestored: paths.some(
+      (path) => !hasDataOf({ backup: numberOf(path), included: included[basename(dirname(path))] ?? -1 }),
+    ),
     otherFolders: backups.map(({ path }) => dirname(path)).filter((folder) => !folders.has(folder)),
   };
 }

@@ -1,10 +1,11 @@
 // Previewing a backup, restoring part of one, and the user data on a backup disk. These are routes of their own,
 // because an older release would ignore a new field and restore everything.
 import { QUERY_CHARACTERS_MAX } from '../limits.ts';
-import { count, diskPath, id, profile, text, time } from './fields.ts';
+import { count, diskPath, id, personName, profile, text, time } from './fields.ts';
 import { MergedSchema, restoreChoiceFields, RestoreSchema } from './recovery.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
+import { password } from './users.ts';
 
 const PreviewSchema = object({
   createdAtMs: time,
@@ -51,6 +52,18 @@ const BackupDiskSchema = object({
 });
 export type BackupDiskJson = Infer<typeof BackupDiskSchema>;
 
+const RebuiltSchema = object({
+  question: {
+    ...nullable(oneOf(['goPrivate', 'owner', 'samePeople'])),
+    description: 'If set, nothing was restored yet. Ask the person, and repeat the request with this field.',
+  },
+  people: array(text, { description: "The backup's people. With a question, its accounts or the namesakes here." }),
+  data: { ...nullable(MergedSchema), description: 'Null if no user data was merged' },
+  music: nullable(RestoreSchema),
+  invitations: array(object({ name: text, path: text }), { description: 'As from POST /api/invitations' }),
+});
+export type RebuiltJson = Infer<typeof RebuiltSchema>;
+
 const name = string({ minLength: 1, maxLength: QUERY_CHARACTERS_MAX });
 const automatic = input({ automatic: { ...name, description: 'The name of an automatic backup' } });
 const backup = { ...diskPath, description: 'The `path` of one of the backups on the disk' };
@@ -62,6 +75,20 @@ const part = input(
     playlist: { ...name, description: 'Only the playlist with this name or ID' },
   },
 );
+
+const rebuild = input(
+  { from: diskPath },
+  {
+    to: { ...diskPath, description: 'Where to restore and share the music. Without it, only user data is restored.' },
+    house: string({ maxLength: 64, description: "Which library on the disk. Default: the backup's." }),
+    backup,
+    onlyMissing: { ...flag, description: 'Skip songs with a readable original, and a backup that was merged before' },
+    goPrivate: { ...flag, description: 'Make an open house private if the backup is from a private one' },
+    owner: input({ name: personName, password }),
+    samePeople: { ...flag, description: 'Confirms that namesakes here may get private data' },
+  },
+);
+export type RebuildRequest = Infer<typeof rebuild>;
 
 export const backupRoutes = {
   'POST /api/backup/upload/preview': {
@@ -113,6 +140,12 @@ export const backupRoutes = {
     query: part,
     body: input({ from: diskPath, backup }),
     response: MergedSchema,
+  },
+  'POST /api/backup-disk/rebuild': {
+    summary: 'Restore data and music from a backup disk. Only a house without accounts gets `owner` and invitations.',
+    audience: 'machine',
+    body: rebuild,
+    response: RebuiltSchema,
   },
   'POST /api/backup-disk/setup': {
     summary:

@@ -279,7 +279,7 @@ export class Core {
       onChange: () => this.emit('cache'),
     });
     shutdown.add(() => this.userDataOnDisks.stop());
-    this.diskSetup = new DiskSetup(this);
+    this.diskSetup = new DiskSetup(this, music.caches.data);
     const playlistPaths = (): Promise<string[]> => this.playlistFiles.offered();
     this.followedFiles = openFollowedFiles(this, options);
     this.imports = new Imports({

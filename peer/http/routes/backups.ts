@@ -37,5 +37,7 @@ export const backupHandlers: Handlers<typeof backupRoutes> = {
   'POST /api/backup-disk/restore': async ({ body, query, core }) =>
     withTypedFolders([body.from], async () => core.backups.merge((await backupOnDisk(body)).path, query)),
 
-  'POST /api/backup-disk/setup': ({ body, core }) => core.diskSetup.run(body),
+  'POST /api/backup-disk/rebuild': ({ body, core }) => core.diskSetup.rebuild(body),
+
+  'POST /api/backup-disk/setup': ({ body, core }) => core.diskSetup.withPasswords(body),
 };

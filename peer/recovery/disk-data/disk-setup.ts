@@ -1,56 +1,142 @@
-// Sets up a new installation from a backup disk: privacy and accounts first, then the user data, then the music.
-import type { DiskBackupJson } from '../../../lib/api/backups.ts';
-import type { RestoreJson } from '../../../lib/api/recovery.ts';
+// Rebuilds a house from a backup disk: privacy and accounts first, then the user data, then the music. In this order,
+// private data is never visible to others, and repeating an interrupted call finishes it.
+import type { DiskBackupJson, RebuildRequest, RebuiltJson } from '../../../lib/api/backups.ts';
+import type { MergedJson, RestoreJson } from '../../../lib/api/recovery.ts';
 import { command } from '../../../lib/system/command.ts';
 import { checkPassword } from '../../../lib/crypto/passwords.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
+import { INVITATION_PAGE } from '../../../lib/text/http-address.ts';
+import type { Account } from '../../user-data/accounts/account.ts';
+import type { Logins } from '../../user-data/logins.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { planDiskRestore } from '../disk/disk-restore.ts';
+import { rememberRestored } from '../disk/restored-libraries.ts';
 import type { Restore } from '../restore.ts';
 import type { Backups } from '../backup/backups.ts';
+import { includedSeries } from '../backup/included-series.ts';
 import { withTypedFolders } from '../writable-folder.ts';
 import { backupOnDisk } from './on-disk.ts';
+import { isIncluded } from './saved-data.ts';
 
 interface Installation {
-  readonly backups: Pick<Backups, 'merge'>;
+  readonly open: boolean;
+  readonly backups: Pick<Backups, 'merge' | 'target'>;
+  readonly logins: Pick<Logins, 'invitations'>;
   readonly restore: Pick<Restore, 'start'>;
   readonly folders: { readonly paths: readonly string[]; add(path: string): Promise<unknown> };
-  readonly network: { close(options: { newKey: boolean }): Promise<unknown> };
+  readonly network: { close(options: { newKey: boolean }): Promise<{ heldBack?: unknown }> };
   people<T>(work: (people: People) => T | Promise<T>): Promise<T>;
 }
 
-interface SetupRequest {
-  readonly from: string;
+interface SetupRequest extends RebuildRequest {
   readonly to: string;
-  readonly backup?: string | undefined;
   readonly passwords?: readonly { readonly name: string; readonly password: string }[] | undefined;
 }
 
+const NOTHING: RebuiltJson = { question: null, people: [], data: null, music: null, invitations: [] };
+
+const hasAccounts = ({ accounts }: People): boolean => accounts.all().length > 0;
+
+const backupFor = async ({ from, backup }: RebuildRequest): Promise<DiskBackupJson | undefined> =>
+  backup === undefined ? undefined : backupOnDisk({ from, backup });
+
 export class DiskSetup {
   readonly #core: Installation;
+  readonly #dataFolder: string;
   readonly #queue = new SerialQueue();
   /** The accounts that an earlier attempt created, which must not prevent another attempt. */
   readonly #created = new Set<string>();
 
-  constructor(core: Installation) {
+  constructor(core: Installation, dataFolder: string) {
     this.#core = core;
+    this.#dataFolder = dataFolder;
   }
 
-  /** Resolves once the music is being restored. @throws PeerError BAD_USAGE, FORBIDDEN, NOT_FOUND */
-  run({ from, to, backup: path, passwords }: SetupRequest): Promise<RestoreJson> {
-    const { folders, restore } = this.#core;
+  /** Resolves with a question, or once the music is being restored. @throws PeerError BAD_USAGE, BUSY, NOT_FOUND */
+  rebuild(request: RebuildRequest): Promise<RebuiltJson> {
+    const { from, to } = request;
     return this.#queue.run(async () => {
-      const backup = path === undefined ? undefined : await backupOnDisk({ from, backup: path });
-      const music = { from, to, house: backup?.hasMusic ? backup.house : undefined };
-      const plan = await planDiskRestore(music, folders.paths);
-      if (backup) await withTypedFolders([from], () => this.#restoreData(backup, passwords));
-      if (!plan.isShared) await folders.add(plan.to);
-      return restore.start(music);
+      const backup = await backupFor(request);
+      if (!backup && to === undefined) throw new PeerError('BAD_USAGE', 'specify to, backup or both');
+      const startMusic = to === undefined ? undefined : await this.#prepareMusic({ ...request, to }, backup);
+      const result = backup ? await withTypedFolders([from], () => this.#restoreData(backup, request)) : NOTHING;
+      return startMusic && !result.question ? { ...result, music: await startMusic() } : result;
     });
   }
 
-  async #restoreData(backup: DiskBackupJson, passwords: SetupRequest['passwords']): Promise<void> {
+  /** Creates every account instead of inviting people. @throws PeerError BAD_USAGE, FORBIDDEN, NOT_FOUND */
+  withPasswords(request: SetupRequest): Promise<RestoreJson> {
+    return this.#queue.run(async () => {
+      const backup = await backupFor(request);
+      const startMusic = await this.#prepareMusic(request, backup);
+      if (backup) await withTypedFolders([request.from], () => this.#restoreWithAccounts(backup, request.passwords));
+      return startMusic();
+    });
+  }
+
+  /** Checks the folders. @returns a function that starts restoring the music */
+  async #prepareMusic(request: SetupRequest, backup?: DiskBackupJson): Promise<() => Promise<RestoreJson>> {
+    const { folders, restore } = this.#core;
+    const { from, to, onlyMissing, house = backup?.hasMusic ? backup.house : undefined } = request;
+    const music = { from, to, house, onlyMissing };
+    const plan = await planDiskRestore(music, folders.paths);
+    return async () => {
+      // The job records this too, but the disk may be added before it gets that far.
+      await rememberRestored(this.#dataFolder, [plan.house.id]).catch(() => undefined);
+      if (!plan.isShared) await folders.add(plan.to);
+      return restore.start(music);
+    };
+  }
+
+  async #restoreData(backup: DiskBackupJson, request: RebuildRequest): Promise<RebuiltJson> {
+    const core = this.#core;
+    const { people, store } = await core.backups.target();
+    // Merging again would bring back what people have deleted since.
+    if (request.onlyMissing && isIncluded(backup.path, await includedSeries(store)))
+      return { ...NOTHING, people: backup.people.map((name) => people.profiles.named(name).name) };
+
+    const names = backup.accounts.map(({ name }) => name);
+    const mustGoPrivate = backup.isPrivate && core.open;
+    const needsOwner = names.length > 0 && !hasAccounts(people);
+    const login = needsOwner ? request.owner : undefined;
+    if (mustGoPrivate && !request.goPrivate) return { ...NOTHING, question: 'goPrivate', people: names };
+    if (needsOwner && !login) return { ...NOTHING, question: 'owner', people: names };
+    if (login) {
+      checkPassword(login.password);
+      people.accounts.checkFree(login.name);
+    }
+    if (mustGoPrivate && (await core.network.close({ newKey: false })).heldBack)
+      throw new PeerError(
+        'FORBIDDEN',
+        "nothing was restored, because this house's earlier accounts haven't returned; " +
+          `run \`${command()} network close --restore-private\` if you want them, and then restore again`,
+      );
+    // Going private may have brought earlier accounts back.
+    const hadAccounts = await core.people(hasAccounts);
+    const owner = login && !hadAccounts && (await core.people((now) => now.accounts.add({ ...login, rank: 'owner' })));
+
+    const data = await core.backups.merge(backup.path, { ask: hadAccounts && !request.samePeople });
+    if (data.question) return { ...NOTHING, question: 'samePeople', people: data.privateAccounts };
+    const invitations = owner ? await this.#inviteOthers(owner, backup, data) : [];
+    return { ...NOTHING, data, invitations, people: data.people.map(({ profile }) => profile) };
+  }
+
+  #inviteOthers(owner: Account, backup: DiskBackupJson, merged: MergedJson): Promise<RebuiltJson['invitations']> {
+    const namesHere = new Map(merged.people.map(({ name, profile }) => [name, profile]));
+    return this.#core.people(async (people) => {
+      const invitations = [];
+      for (const { name: savedName, rank } of backup.accounts) {
+        const name = namesHere.get(savedName) ?? savedName;
+        if (people.accounts.named(name)) continue;
+        const { secret } = await this.#core.logins.invitations(people).create({ name, rank, owner });
+        invitations.push({ name, path: `${INVITATION_PAGE}#${secret}` });
+      }
+      return invitations;
+    });
+  }
+
+  async #restoreWithAccounts(backup: DiskBackupJson, passwords: SetupRequest['passwords']): Promise<void> {
     const core = this.#core;
     const wanted = backup.accounts.map((account) => {
       const password = passwords?.find(({ name }) => name === account.name)?.password;

@@ -23,6 +23,9 @@ async function savedFiles(root: string): Promise<string[]> {
   return paths;
 }
 
+export const isIncluded = (path: string, included: Record<string, number>): boolean =>
+  hasDataOf({ backup: numberOf(path), included: included[basename(dirname(path))] ?? -1 });
+
 /** @param included the number of each series' latest backup that the house's data includes */
 export async function describeSavedData(root: string, included: Record<string, number>): Promise<SavedDataJson> {
   const paths = await savedFiles(root);
@@ -32,9 +35,7 @@ export async function describeSavedData(root: string, included: Record<string, n
     folder: join(root, USER_DATA),
     backups: paths.length,
     people: [...new Set(backups.flatMap(({ path, people }) => (folders.has(dirname(path)) ? people : [])))].sort(),
-    hasUnrestored: paths.some(
-      (path) => !hasDataOf({ backup: numberOf(path), included: included[basename(dirname(path))] ?? -1 }),
-    ),
+    hasUnrestored: paths.some((path) => !isIncluded(path, included)),
     otherFolders: backups.map(({ path }) => dirname(path)).filter((folder) => !folders.has(folder)),
   };
 }

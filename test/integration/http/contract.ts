@@ -109,6 +109,7 @@ async function useBackupDisk(t: Test): Promise<void> {
   const fresh = await computer(t, 'fresh', undefined, { listDrives: async () => [from] });
   const [onDisk] = (await fresh.api.post('backup-disk/list', { from })).backups;
   await fresh.api.post('backup-disk/restore', { from, backup: onDisk.path });
+  await fresh.api.post('backup-disk/rebuild', { from, backup: onDisk.path });
   await fresh.api.post('backup-disk/setup', { from, to: fresh.music });
   await fresh.api.get('storage/drives');
   await fresh.api.get('files/other');

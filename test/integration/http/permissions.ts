@@ -132,6 +132,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/storage/data': ['machine', DRY],
   'POST /api/backup-disk/list': ['machine', DRY],
   'POST /api/backup-disk/restore': ['machine', DRY],
+  'POST /api/backup-disk/rebuild': ['machine', DRY],
   'POST /api/backup-disk/setup': ['machine', DRY],
   'GET /api/playlists/files': ['owner'],
   'POST /api/songs/paths': ['owner', { body: { songs } }],

@@ -1,0 +1,116 @@
+// The call behind the app's Restore, in each state that a house can be in.
+import { cp, readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import type { RebuildRequest, RebuiltJson } from '../../../lib/api/backups.ts';
+import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
+import { MUSIC } from '../../../storage/backup-disk/layout.ts';
+import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
+import { dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
+
+const SONGS = 4;
+const ROOT = 'spotify-peer backup';
+const loginOf = (name: string) => ({ name, password: PASSWORD });
+const names = (list: readonly { name: string }[]): string[] => list.map(({ name }) => name).sort();
+
+async function start({ api, music }: Computer, from: string, more?: Partial<RebuildRequest>): Promise<RebuiltJson> {
+  const backup = (await readBackupDisk(from)).backups[0]?.path;
+  return api.post('backup-disk/rebuild', { from, to: music, backup, onlyMissing: true, ...more });
+}
+
+async function rebuild(laptop: Computer, from: string, more?: Partial<RebuildRequest>): Promise<RebuiltJson> {
+  const result = await start(laptop, from, more);
+  await laptop.peer.core.restore.finished();
+  await hasSongs(laptop, SONGS);
+  return result;
+}
+
+async function restarted(t: Test, laptop: Computer): Promise<Computer> {
+  await laptop.peer.stop();
+  return computer(t, 'laptop', laptop);
+}
+
+async function seenBy({ api, peer }: Computer, name: string): Promise<string> {
+  const { user, pass } = await api.post('login', loginOf(name));
+  const response = await fetch(`${peer.httpUrl}/api/playlists`, { headers: { authorization: `Bearer ${pass}` } });
+  return `${user.rank}: ${names((await response.json()) as { name: string }[])}`;
+}
+
+t.test("an open house's disk", async (t) => {
+  const { disk, files, data } = await lostHouse(t, { songs: SONGS, isPrivate: false });
+
+  await t.test('adds the data to music that was copied by hand, and leaves later deletions alone', async (t) => {
+    let laptop = await computer(t, 'laptop');
+    await cp(join(disk, ROOT, MUSIC), laptop.music, { recursive: true });
+    await laptop.peer.core.folders.rescan();
+    await hasSongs(laptop, SONGS);
+    const copied = await hashesIn(laptop.music);
+    const result = await rebuild(laptop, disk, { goPrivate: true, owner: loginOf('Anna') });
+    t.has(result, { question: null, people: ['Anna', 'Benji'], data: { added: { playlists: 2 } } });
+    t.strictSame([laptop.peer.core.open, await dataOn(laptop), await hashesIn(laptop.music)], [true, data, copied]);
+
+    await laptop.api.post(`playlists/${(await laptop.api.get('playlists'))[0].id}/delete`, {});
+    laptop = await restarted(t, laptop);
+    t.has(await rebuild(laptop, disk), { people: ['Anna', 'Benji'], data: null });
+    t.equal((await laptop.api.get('playlists')).length, 1);
+    await rebuild(laptop, disk, { onlyMissing: false });
+    t.strictSame(await dataOn(laptop), data, 'a full restore brings the playlist back, once');
+  });
+
+  await t.test('carries on in the same backup before the music is back', async (t) => {
+    let laptop = await computer(t, 'laptop');
+    await start(laptop, disk);
+    await laptop.api.post('restore/cancel', {});
+    t.has(await laptop.api.post('storage/disks', { folder: disk, withData: true }), { withData: true });
+    t.notOk((await laptop.api.get('storage/data')).isOutranked);
+    laptop = await restarted(t, laptop);
+    await rebuild(laptop, disk);
+    t.strictSame([await dataOn(laptop), await hashesIn(laptop.music), await readdir(disk)], [data, files, [ROOT]]);
+  });
+});
+
+t.test("a private house's disk", async (t) => {
+  const { disk, data } = await lostHouse(t, { songs: SONGS, isPrivate: true });
+  const owner = loginOf('Anna');
+
+  await t.test('makes an open house private once someone agrees, and invites the others', async (t) => {
+    const laptop = await computer(t, 'laptop');
+    t.has(await start(laptop, disk, { owner }), { question: 'goPrivate', people: ['Benji', 'Anna'], music: null });
+    t.has(await start(laptop, disk, { goPrivate: true }), { question: 'owner', music: null });
+    await t.rejects(start(laptop, disk, { goPrivate: true, owner: { ...owner, password: 'x' } }), /at least/);
+    await t.rejects(start(laptop, disk, { goPrivate: true, owner, to: disk }), /never writes/);
+    t.strictSame([laptop.peer.core.open, await dataOn(laptop)], [true, []], 'nothing has changed so far');
+
+    const { invitations } = await rebuild(laptop, disk, { goPrivate: true, owner });
+    t.strictSame([names(invitations), names(await laptop.api.get('users'))], [['Benji'], ['Anna']]);
+    t.equal(await seenBy(laptop, 'Anna'), 'owner: For Anna');
+    t.has(await rebuild(laptop, disk), { question: null });
+    await laptop.api.post('invitations/accept', { secret: invitations[0]?.path.split('#')[1], password: PASSWORD });
+    t.equal(await seenBy(laptop, 'Benji'), 'member: For Ben');
+    t.strictSame(await dataOn(laptop), data);
+  });
+
+  await t.test('is finished after a restart between the account and the data', async (t) => {
+    let laptop = await computer(t, 'laptop');
+    await laptop.api.post('network/close', {});
+    laptop.peer.core.backups.merge = () => Promise.reject(new Error('the disk was unplugged'));
+    await t.rejects(start(laptop, disk, { owner: loginOf('Benji') }));
+    laptop = await restarted(t, laptop);
+    await rebuild(laptop, disk, { samePeople: true });
+    t.equal(await seenBy(laptop, 'Benji'), 'owner: For Ben');
+    t.strictSame(await dataOn(laptop), data);
+  });
+
+  await t.test('adds only data to a house with accounts, after asking about namesakes', async (t) => {
+    const laptop = await computer(t, 'laptop');
+    const { api } = laptop;
+    await api.post('network/close', { owner });
+    t.has(await start(laptop, disk), { question: 'samePeople', people: ['Anna'], music: null });
+    t.strictSame(await api.get('playlists'), []);
+    await rebuild(laptop, disk, { samePeople: true, owner: loginOf('Benji') });
+    t.strictSame([names(await api.get('users')), await api.get('invitations')], [['Anna'], []]);
+    t.equal(await seenBy(laptop, 'Anna'), 'owner: For Anna');
+    t.strictSame(await dataOn(laptop), data);
+  });
+});

@@ -45,7 +45,8 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
   const plan = await planStart(options, settings.start, new FileStore(database));
   const isFirstStart = settings.network === undefined;
   const network = await chooseNetwork(options, settings);
-  const former = new FormerNetworks({ database, clock, self: () => settings.identity.peer });
+  const known = await Known.open(database);
+  const former = new FormerNetworks({ database, clock, known, self: () => settings.identity.peer });
   if (!settings.lookedBack) await lookBack(settings, former);
   await settings.saveNetwork(network);
   const unicast = await openPort({ wanted: port, remembered: settings.port });
@@ -53,7 +54,6 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
   if (port === undefined && settings.port !== unicast.port) await settings.savePort(unicast.port);
   if (tagEncoding !== undefined) await settings.saveTagEncoding(tagEncoding === 'auto' ? undefined : tagEncoding);
   const cacheBytes = plan.settings.cacheBytes ?? (await defaultCacheBytes(data));
-  const known = await Known.open(database);
   return { database, health, settings, known, former, network, unicast, plan, cacheBytes, isFirstStart };
 }
 

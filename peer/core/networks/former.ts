@@ -27,6 +27,7 @@ import { Replica } from '../../replication/replica.ts';
 import { TRUE } from '../../replication/replication.ts';
 import { pullBeside } from '../../replication/sync.ts';
 import type { Exposed, NetworkMove } from '../settings/pending-migrations.ts';
+import type { Known } from '../../transport/known-peers.ts';
 import { planArrivals } from './people/arrivals.ts';
 import { type NetworkData, readPeople } from './people/stored-people.ts';
 import { keepStrictest, privacySettingsIn } from './people/strictest.ts';
@@ -39,6 +40,7 @@ export interface FormerNetworksOptions {
   readonly clock: Clock;
   /** Present id of this machine, which may take a new identity. */
   readonly self: () => PeerId;
+  readonly known: Pick<Known, 'members'>;
 }
 
 /** The state of a former network. */
@@ -181,11 +183,13 @@ export class FormerNetworks {
     return accounts.size;
   }
 
-  /** States under other keys that belong to the same network as `here`: both have a network id in common. */
-  async ofOneNetwork(here: string): Promise<readonly FoundState[]> {
-    const current = await this.#look(here);
-    const related = (await this.#all({ except: [here] })).filter((former) =>
-      intersects(former.networks, current.networks),
+  /** States under other keys that belong to the same network as `here`: both have a network id in common.
+   *  @param open the key that this house had while it was open */
+  async ofOneNetwork(here: string, open?: string): Promise<readonly FoundState[]> {
+    const current = await this.#withMembers(await this.#look(here), open);
+    const all = await this.#all({ except: [here] });
+    const related = await Promise.all(
+      all.filter((former) => intersects(former.networks, current.networks)).map((former) => this.#withMembers(former)),
     );
     return Promise.all(
       related.map(async (former) => ({
@@ -193,6 +197,11 @@ export class FormerNetworks {
         atRisk: await peopleAtRisk(former, [current, ...related.filter((other) => other !== former)]),
       })),
     );
+  }
+
+  /** A computer without music may have joined a network without ever writing to it. */
+  async #withMembers(state: Former, key: string = state.key): Promise<Former> {
+    return { ...state, others: new Set([...state.others, ...(await this.#options.known.members(key))]) };
   }
 
   /** How much people made under a key; undefined when they made nothing. */

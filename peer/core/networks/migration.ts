@@ -76,7 +76,10 @@ export class NetworkMigration {
   async ofOneNetwork(network: Network): Promise<readonly NetworkMove[]> {
     const { settings, former } = this.#options;
     const pending = new Set(settings.moves.map(({ from }) => from));
-    const all = network.open ? [] : await former.ofOneNetwork(storeOf(network));
+    const here = storeOf(network);
+    const openKeys = settings.openNetworks(network.name).map(storeOf);
+    const open = openKeys.find((key) => settings.areOneHouse(key, here));
+    const all = network.open ? [] : await former.ofOneNetwork(here, open);
     const found = all.filter(({ move }) => !pending.has(move.from));
     this.heldBack = found.filter(({ atRisk }) => atRisk.length > 0);
     return found.flatMap(({ move, atRisk }) => (atRisk.length > 0 ? [] : move));

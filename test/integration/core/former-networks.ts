@@ -6,11 +6,14 @@ import { hex, type NetworkId, type PeerId, type PlaylistId, randomId, type SongI
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import { encodeCopies, COPIES_SETTING } from '../../../lib/protocol/setting.ts';
 import { systemClock } from '../../../lib/time.ts';
+import { Known } from '../../../peer/transport/known-peers.ts';
 import { FormerNetworks } from '../../../peer/core/networks/former.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import { encodePlay, playKey } from '../../../peer/user-data/play.ts';
 import { encodePlaylist, GONE, goneKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
-import { encodeProfile, profileKey, profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { encodeProfile, profileKey, profileNamed, profilePart } from '../../../peer/user-data/base/profile.ts';
+import { encodeChoice } from '../../../peer/user-data/base/privacy-choice.ts';
+import { SWITCH_SCALE } from '../../../peer/user-data/privacy.ts';
 import { Replica } from '../../../peer/replication/replica.ts';
 import type { Change } from '../../../peer/replication/transaction.ts';
 import { type Database, openDatabase } from '../../../storage/database.ts';
@@ -78,7 +81,8 @@ class Disk {
   }
 
   get former(): FormerNetworks {
-    return new FormerNetworks({ database: this.database, clock: systemClock, self: () => ME });
+    const known = { members: async (key: string) => (await Known.open(this.database)).members(key) };
+    return new FormerNetworks({ database: this.database, clock: systemClock, known, self: () => ME });
   }
 
   async store(key: string): Promise<OperationStore> {
@@ -284,6 +288,20 @@ t.test('accounts are found again if the house was opened before it had an id', a
   await disk.former.merge({ from: CLOSED, to: OPEN }, KEYS);
   await disk.former.merge({ from: OPEN, to: closedAgain }, KEYS);
   t.strictSame(await disk.former.ofOneNetwork(closedAgain), [{ move: { from: CLOSED, to: closedAgain }, atRisk: [] }]);
+});
+
+t.test('private data is held back from a computer that joined the open house but wrote nothing', async (t) => {
+  const disk = await Disk.make(t);
+  const closedAgain = '0c0c0c0c';
+  const account = { key: 'account/1234567890abcdef', value: Buffer.from('Anna') };
+  const value = encodeChoice(undefined, { self: ME, scale: SWITCH_SCALE, setting: true });
+  await disk.write(CLOSED, HOUSE, [ME, [account, PROFILE, star(), { key: `privacy/${profilePart(profile)}`, value }]]);
+  await disk.former.merge({ from: CLOSED, to: OPEN }, KEYS);
+  const atRisk = async () => (await disk.former.ofOneNetwork(closedAgain, OPEN)).flatMap((state) => state.atRisk);
+  await disk.former.merge({ from: OPEN, to: closedAgain }, KEYS);
+  t.strictSame(await atRisk(), []);
+  await (await Known.open(disk.database)).rememberMembers(OPEN, [BEN]);
+  t.strictSame(await atRisk(), ['Nora']);
 });
 
 t.test('accounts cross no border of an open network, and what crosses claims nothing of them', async (t) => {

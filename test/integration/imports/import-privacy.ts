@@ -148,8 +148,8 @@ t.test('a wishlist that was left out is held back if another computer joined the
   const { attic, dataOf } = await houseWithWishlists(t);
   await attic.api.post('network/open', { self: 'Anna' });
   const flatmate = await computer(t, 'flatmate');
-  const hasWritten = async () => (await attic.peer.core.session()).replica.origins.has(flatmate.peer.core.id);
-  await eventually(hasWritten, true);
+  const { household } = await attic.peer.core.session();
+  await eventually(async () => household.remembered, [flatmate.peer.core.id]);
   await settled(attic.peer, flatmate.peer);
   t.strictSame((await attic.api.post('network/close', {})).heldBack, ['Anna', 'Max']);
   t.strictSame(await dataOf('Max'), NOTHING);

@@ -10,7 +10,7 @@ import { privacySettingsIn } from './strictest.ts';
 
 interface State {
   readonly store: OperationStore;
-  /** The other computers that have written to it. */
+  /** The other computers that have joined its network. */
   readonly others: ReadonlySet<PeerId>;
 }
 

@@ -7,7 +7,7 @@ type CountLabel = readonly [one: string, many?: string];
 export interface KindDeclaration<Register extends string = string> {
   /** The first parts of its register keys. */
   readonly registers: readonly Register[];
-  /** Who may see it on a network with accounts. Events and moves follow this, and routes must ask a `Viewer`.
+  /** The data's audience on a network with accounts. Events and moves respect it, and routes must ask a `Viewer`.
    *  - `public`: all members and guests.
    *  - `listening`: those who may see the person's listening. The second part of each key must be the profile.
    *  - `personal`: only that person, even if their listening is shared. Keys are as for `listening`.

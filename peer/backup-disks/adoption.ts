@@ -45,7 +45,7 @@ export class Adoption {
     this.#catalog = catalog;
   }
 
-  /** @param placements for the whole library @returns the same, with the entries that they have now */
+  /** Takes the whole library's placements, and returns them with the index entries that they have adopted. */
   async run(placements: readonly Placement[]): Promise<Placement[]> {
     const { backup, writer, signal } = this.#bench;
     const live = placements.filter(({ existing }) => !existing);
@@ -145,7 +145,7 @@ export class Adoption {
       const hashes = await backup.hash(path, layout);
       if (!hashes) continue;
       const naming = pathKey(path) === pathKey(inMusic(name)) ? { name, names } : { names: [] };
-      // Only the placer knows whether these are all of its sidecars.
+      // Only the placer knows whether the song has more sidecars than the adopted ones.
       const sidecars = [...(await this.#adoptSidecars(placement, posix.dirname(path))), MISSING];
       const entry: IndexedSong = { ...facts, ...layout, ...naming, song, sidecars, hashesAt: 0 };
       this.#adopted.set(placement, entry.key);

@@ -12,7 +12,7 @@ import type { Nesting } from '../recovery/nesting.ts';
 
 const WEEK_MS: Millis = 7 * 86_400_000;
 
-/** What the library says about a file on the disk. `nested`: only release 0.6 took it for deleted. */
+/** A backed-up file's state in the library. A `nested` file was mistaken for deleted by release 0.6. */
 export type Verdict = 'stays' | 'nested' | 'retagged' | 'deleted' | 'emptied';
 
 /** The files that a song has now. Those of forgotten computers only count if there are no others. */
@@ -47,7 +47,7 @@ export function judgeOf(
   const waiting = index.songs.filter((entry) => entry.wantedPath && isInMusic(entry) && isLive(entry));
   const successors = new Map(waiting.map((entry) => [entry.wantedPath, entry]));
 
-  /** A fragment makes way for its longer song like a retagged file. Until that is on the disk, it stands in for it. */
+  /** A fragment stays until its finished song is on the disk, and is then replaced like a retagged file. */
   const judgeFragment = (longer: readonly SongId[]): Verdict => {
     if (longer.some((song) => index.songsWith(song).some(isInMusic))) return 'retagged';
     const deletions = longer.flatMap((song) =>

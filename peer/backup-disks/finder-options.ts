@@ -1,4 +1,4 @@
-// What finding and recognising a backup needs from the peer.
+// The parts of the peer that are needed to find and recognise a backup.
 import type { NetworkCacheOptions } from '../../storage/cache/network-cache.ts';
 import type { DiskOf } from '../../storage/disks/disk.ts';
 import type { ListDrives } from '../../storage/disks/drives.ts';

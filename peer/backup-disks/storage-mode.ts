@@ -13,7 +13,7 @@ export interface StoredMode {
   /** The id of the disk that was last chosen or plugged in. */
   readonly lastDisk?: string | undefined;
   readonly areDisksPaused?: boolean | undefined;
-  /** Where this computer kept a full copy in the format of release 0.5, and whether with user data. */
+  /** The folder of this computer's full copy in the format of release 0.5, and whether it had user data. */
   readonly formerCopy?: { readonly folder: string; readonly withData: boolean } | undefined;
 }
 
@@ -35,7 +35,7 @@ export function cacheModeOf(stored: StoredMode): StorageMode['cache'] {
   return { folder, isFull: stored.full === true, savesData: folder !== undefined && stored.withDataIn === folder };
 }
 
-/** @param stored with the house's latest decision about each disk */
+/** @param stored the settings, with the house's latest decision about each disk */
 export function storageModeOf(stored: StoredMode): StorageMode {
   const disks = (stored.disks ?? []).filter(({ isForgotten }) => !isForgotten);
   const whenPaused = disks.some(({ id }) => id === stored.lastDisk) ? 'paused' : 'retired';

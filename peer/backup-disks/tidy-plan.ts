@@ -131,7 +131,7 @@ export function outgrown(index: BackupIndex, longerSongsOf: (entry: IndexedSong)
   });
 }
 
-/** What is kept of a file. @param index as it is after the successor was read back */
+/** The part of a replaced file to keep. Call this after its successor was read back from the disk. */
 export function partToKeep(index: BackupIndex, { entry, successor }: Succession): 'all' | 'tags' | 'nothing' {
   const readBack = index.entries.get(successor.key);
   if (!readBack || readBack.fault) return 'all';

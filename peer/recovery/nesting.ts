@@ -14,7 +14,7 @@ const REPEATED_BACKUP = /^(.*?spotify-peer backup(?: \(\d+\))?\/Music\/)\1/;
 /** Sharing a backup's root also brought back its deleted files. */
 const IN_DELETED = /^(?:.*spotify-peer backup(?: \(\d+\))?\/)?Deleted\/\d{4}-\d\d-\d\d\//;
 
-/** @param step what each round of nesting put in front of the path */
+/** @param step the prefix that each round of nesting added to the path */
 export function unnest(path: string, step: string | undefined): string {
   if (!step) return path;
   const rest = path.startsWith(step) ? path.slice(step.length) : path.replace(IN_DELETED, '');
@@ -48,7 +48,7 @@ export class Nesting {
     return names.some((name) => name.folderId === sharedFolder || this.stepOf(name) !== undefined);
   }
 
-  /** What each round put in front of a name. @param twins the same file's names, of which a deeper one may show that */
+  /** The prefix that each round added. @param twins the file's names, of which a deeper one may reveal the prefix */
   stepOf(name: FileName, twins: readonly FileName[] = [name]): string | undefined {
     const known = this.#pathsToMusic.find(([id, path]) => id === name.folderId && name.path.startsWith(path));
     if (known) return withFolder({ ...name, path: known[1] }).path;

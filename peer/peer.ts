@@ -14,7 +14,7 @@ import { eachStep, Shutdown } from '../lib/async/shutdown.ts';
 import { type Clock, systemClock } from '../lib/time.ts';
 import { damageBehind, invalidRow } from '../storage/stores/database-damage.ts';
 import { reopenIfFailed } from '../storage/database.ts';
-import { systemDrives } from '../storage/disks/drives.ts';
+import { drivesToSearch, systemDrives } from '../storage/disks/drives.ts';
 import { systemDisks } from '../storage/disks/system.ts';
 import { unlink, writeFile } from '../storage/gate/fs.ts';
 import { exemptFromGates } from '../storage/gate/gates.ts';
@@ -153,6 +153,7 @@ export class Peer {
       log,
       shutdown: this.#services,
       tasks: this.#tasks.within(this.#services),
+      drivesToSearch: options.listDrives ?? drivesToSearch,
       defaultFolder: options.defaultFolder ?? (async () => undefined),
       isOnBattery: options.isOnBattery ?? createBatteryCheck(),
       isInAppMenu: options.isInAppMenu === true,

@@ -6,6 +6,7 @@ import { USER_DATA } from '../../storage/backup-disk/layout.ts';
 import type { Client } from '../client.ts';
 import { agrees, confirm } from '../confirm.ts';
 import { onlyThereText } from '../output/backup-disks.ts';
+import { missingText } from '../output/restore-offers.ts';
 import { printable, quoted } from '../output/text.ts';
 import { program } from '../program.ts';
 import { isMeant } from '../resolve/peer.ts';
@@ -77,6 +78,9 @@ async function askAboutData(client: Client, { id, name }: DiskJson, { yes }: Ans
 export async function forgetDiskNamed(client: Client, asked: string, answers: Answers): Promise<void> {
   const disk = await findDisk(client, asked);
   const { id, name, onlyThere } = disk;
+  const list = await client.api('GET /api/restore/disks', { query: {} }).catch(() => undefined);
+  const missing = list?.disks.find((one) => one.id === id)?.missing;
+  if (missing && missingText(missing)) note(`${name} has ${missingText(missing)} that this library lacks.`);
   if (onlyThere > 0) {
     note(onlyThereText(onlyThere, name));
     await confirm('Forget it anyway?', answers);

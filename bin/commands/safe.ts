@@ -5,6 +5,7 @@ import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { isSafe, safeText } from '../output/copies.ts';
 import { COPIES_DISK_MISSING } from '../output/recovery.ts';
+import { offerLines } from '../output/restore-offers.ts';
 import { findComputer } from '../resolve/peer.ts';
 
 export interface SafeOptions extends DataOptions {
@@ -15,7 +16,8 @@ export async function safe(words: readonly string[], { json, ...options }: SafeO
   const client = await Client.any(dataFolder(options));
   const peer = words.length > 0 ? await findComputer(client, words.join(' '), [({ forgotten }) => !forgotten]) : undefined;
   const answer = await client.api('GET /api/safe', { query: { peer: peer?.id } });
-  process.stdout.write(`${json ? JSON.stringify(answer) : safeText(answer, peer && (peer.name || shortId(peer.id)))}\n`);
+  const [name, offers] = [peer && (peer.name || shortId(peer.id)), json || peer ? [] : await offerLines(client)];
+  process.stdout.write(`${json ? JSON.stringify(answer) : safeText(answer, name, offers)}\n`);
   const status = peer && !json ? await client.status() : undefined;
   if (status?.copiesDiskMissing && status.peer.id === peer?.id) {
     process.stdout.write(`That doesn't include the songs on a disk that is missing. ${COPIES_DISK_MISSING}\n`);

@@ -2,6 +2,7 @@ import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { APPLY_IGNORE, heldSongsIn, SHARE_LEFT_OUT } from '../output/left-out.ts';
 import { warnOfLockedPeople } from '../output/locked-people.ts';
+import { offerLines } from '../output/restore-offers.ts';
 import { statusText } from '../output/status.ts';
 import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
@@ -35,7 +36,9 @@ export async function status({ files, otherFiles, json, ...options }: StatusOpti
   const current = await client.status();
   // Releases before 0.3 don't list their addresses.
   const addresses = json ? [] : await client.api('GET /api/addresses').catch(() => []);
-  const text = json ? JSON.stringify(current) : statusText(current, lookOf(process.stdout), addresses.map(({ url }) => url));
+  const urls = addresses.map(({ url }) => url);
+  const offers = json ? [] : await offerLines(client);
+  const text = json ? JSON.stringify(current) : statusText(current, lookOf(process.stdout), urls, offers);
   process.stdout.write(`${text}\n`);
   if (!json) warnOfLockedPeople(await client.api('GET /api/profiles').catch(() => []));
 }

@@ -41,9 +41,12 @@ function stateText(disk: DiskJson): string {
   }[disk.state];
 }
 
-function progressText({ state, songs, songsLeft, completeAtMs, canUnplug }: DiskJson): string {
+function progressText({ state, songs, songsLeft, onlyThere, completeAtMs, canUnplug }: DiskJson): string {
   const lastComplete = completeAtMs === null ? 'not complete yet' : `last complete on ${dateOf(completeAtMs)}`;
-  const progress = `${songs.toLocaleString('en')} of ${plural(songs + songsLeft, 'song')}, ${lastComplete}`;
+  const total = plural(songs + songsLeft, 'song');
+  const share =
+    onlyThere > 0 && songsLeft === 0 ? `this library's ${total}` : `${songs.toLocaleString('en')} of ${total}`;
+  const progress = `${share}, ${lastComplete}`;
   return `${state === 'unrecognised' ? 'not recognised' : progress}${canUnplug ? '; can be unplugged' : ''}`;
 }
 

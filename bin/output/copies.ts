@@ -69,7 +69,7 @@ export function elsewhereLines({ wanted, songs, toDo, elsewhere = [] }: Counted)
 const pendingIn = ({ toDo, shortfall }: Pick<Counted, 'shortfall' | 'toDo'>): number => Math.max(0, toDo - (shortfall?.songs ?? 0));
 
 /** Lines of status: how many songs are on as many machines as is wanted, and what is to be done. */
-export function copiesLines(counted: Counted, colors: Colors): string[] {
+export function copiesLines(counted: Counted, colors: Colors, offers: readonly string[] = []): string[] {
   const { wanted, songs, missing, shortfall, protection } = counted;
   const toDo = pendingIn(counted);
   const on = Object.entries(songs).map(([machines, count]) => ({ machines: Number(machines), count }));
@@ -82,7 +82,7 @@ export function copiesLines(counted: Counted, colors: Colors): string[] {
     ...(missing > 0 ? [colors.yellow(`${missing.toLocaleString('en')} unavailable`)] : []),
   ];
   return [
-    ...protectionLines(protection, colors.yellow),
+    ...protectionLines(protection, colors.yellow, offers.length > 0),
     on.length === 0 ? 'no songs' : `${plural(sum(enough), 'song')} on ${machines(wanted)}${more}${fewer > 0 ? `, ${fewer.toLocaleString('en')} on fewer` : ''}`,
     ...(left.length > 0 ? [left.join(', ')] : []),
     ...(counted.unreadable ?? []).map((computer) => colors.yellow(unreadableText(computer))),
@@ -149,7 +149,7 @@ function vanishingLines(vanishing: NonNullable<SafeJson['vanishing']>, name: str
 }
 
 /** @param name of the machine that was asked about */
-export function safeText(safe: SafeJson, name?: string): string {
+export function safeText(safe: SafeJson, name?: string, offers: readonly string[] = []): string {
   const { wanted, missing, vanishing, shortfall } = safe;
   const toDo = pendingIn(safe);
   if (vanishing && name !== undefined) {
@@ -160,7 +160,8 @@ export function safeText(safe: SafeJson, name?: string): string {
   }
   const elsewhere = elsewhereLines(safe);
   const lines = [
-    ...protectionLines(safe.protection),
+    ...offers,
+    ...protectionLines(safe.protection, String, offers.length > 0),
     songsByMachines(safe),
     `Target: each song on ${machines(wanted)}${wanted === 1 ? ' (no extra copies)' : toDo > 0 ? ` (${toDo.toLocaleString('en')} still to copy)` : shortfall || elsewhere.length > 0 || Object.keys(safe.songs).every((count) => Number(count) >= wanted) ? '' : ', if there are enough computers'}`,
     ...(shortfall ? shortfallLines(shortfall) : []),

@@ -18,13 +18,16 @@ const willCatchUp = ({ backupDisks, backupDisk }: ProtectionJson): boolean =>
     : backupDisk !== null;
 
 /** Empty for a running peer that is older than this command. */
-export function protectionLines(protection: ProtectionJson | undefined, warn?: Paint): string[] {
+export function protectionLines(protection: ProtectionJson | undefined, warn?: Paint, hasOffers = false): string[] {
   if (!protection) return [];
   const { songs, total, playable, withoutSpare, sameDisk, offline } = protection;
   if (total === 0) return backupDiskLines(protection, warn);
   const needsDisk = songs < total && !willCatchUp(protection);
+  const count = hasOffers
+    ? `${plural(songs, 'song')} backed up among those here so far`
+    : `${songs.toLocaleString('en')} of ${plural(total, 'song')} safe`;
   return [
-    `${songs.toLocaleString('en')} of ${plural(total, 'song')} safe, ${playable.toLocaleString('en')} playable right now`,
+    `${count}, ${playable.toLocaleString('en')} playable right now`,
     ...offline.map((computer) => `That counts ${offlineText(computer)}.`),
     ...(withoutSpare > 0
       ? [

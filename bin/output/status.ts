@@ -195,7 +195,12 @@ const unreachableLines = ({ unreachable = [] }: StatusJson, { width, colors }: P
   ]);
 
 /** @param addresses at which other devices reach this one computer */
-export function statusText(status: StatusJson, { width, colors }: { readonly width: number; readonly colors: Colors }, addresses: readonly string[] = []): string {
+export function statusText(
+  status: StatusJson,
+  { width, colors }: Pick<Printed, 'width' | 'colors'>,
+  addresses: readonly string[] = [],
+  offers: readonly string[] = [],
+): string {
   const { peer, network, members, catalog, cache, replication, gatewayName } = status;
   const label = (text: string): string => colors.dim(fit(text, LABEL_COLUMNS));
   const nameOf = (id: string): string => printable(id === peer.id ? peer.name : (members.find((member) => member.id === id)?.name ?? shortId(id)));
@@ -223,8 +228,10 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...(catalog.scanning && catalog.indexingPercent == null ? [shown('', colors.cyan(scan))] : []),
     ...(catalog.rereading ? [shown('', `rereading tags for ${plural(catalog.rereading, 'song')}`)] : []),
     ...(catalog.problems ? [shown('', `${plural(catalog.problems, 'file')} can't be shared; for details, run: ${program} status --files`)] : []),
+    ...offers.map((line, i) => shown(i === 0 ? 'missing' : '', colors.yellow(line))),
     ...soundLines(status).map((line) => shown('analysis', line)),
-    ...(status.copies ? copiesLines(status.copies, colors) : status.copies === null ? ['not counted yet'] : []).map((line, i) => shown(i === 0 ? 'copies' : '', line)),
+    ...(status.copies ? copiesLines(status.copies, colors, offers) : status.copies === null ? ['not counted yet'] : [])
+      .map((line, i) => shown(i === 0 ? 'copies' : '', line)),
     ...(status.copies?.protection?.backupDisks?.length ? otherFilesLines(catalog.otherFiles) : []).map((line) => shown('', line)),
     ...copyOnlyLines(status).map((line) => shown('', colors.yellow(line))),
     ...verificationLines(status, { columns: width - LABEL_COLUMNS, colors }).map((line, i) => shown(i === 0 ? 'verified' : '', line)),

@@ -25,6 +25,7 @@ import { recommendationRoutes } from './recommendations.ts';
 import { backupRoutes } from './backups.ts';
 import { recoveryRoutes } from './recovery.ts';
 import { replacementRoutes } from './replacement.ts';
+import { restoreOfferRoutes } from './restore-offers.ts';
 import { scrobblingRoutes } from './scrobbling.ts';
 import { searchRoutes } from './search.ts';
 import { sessionRoutes } from './session.ts';
@@ -65,6 +66,7 @@ export const routes = {
   ...recommendationRoutes,
   ...recoveryRoutes,
   ...replacementRoutes,
+  ...restoreOfferRoutes,
   ...backupRoutes,
   ...backupDiskRoutes,
   ...rendererRoutes,

@@ -70,6 +70,7 @@ import { PutBack } from '../recovery/put-back.ts';
 import { repairOriginal } from '../recovery/repair.ts';
 import { DiskRestore, planDiskRestore } from '../recovery/disk/disk-restore.ts';
 import { Restore } from '../recovery/restore.ts';
+import { type OffersOptions, RestoreOffers } from '../recovery/offers/offers.ts';
 import type { CacheLocation } from './settings/cache-location.ts';
 import { computersOf } from './computers.ts';
 import type { LeftBehind } from './networks/left-behind.ts';
@@ -88,6 +89,7 @@ export interface CoreOptions {
   readonly inhibitSleep: Inhibit | undefined;
   readonly machine: Pick<Machine, 'database' | 'settings' | 'known' | 'former' | 'plan' | 'health'>;
   readonly defaultFolder: () => Promise<string | undefined>;
+  readonly drivesToSearch: OffersOptions['listDrives'];
   readonly lanUrls: () => readonly string[];
   readonly speakerExchanges: () => readonly SpeakerLogJson[];
   readonly onStopRequest: () => void;
@@ -138,6 +140,7 @@ export class Core {
   readonly internet: Internet;
   readonly stations: StationRelay;
   readonly restore: Restore;
+  readonly restoreOffers: RestoreOffers;
   readonly replacement: Replacement;
   readonly putBack: PutBack = new PutBack(this);
   readonly verification: Verification;
@@ -226,6 +229,14 @@ export class Core {
       rescan: () => music.rescan(),
     });
     shutdown.add(() => this.restore.cancel());
+    this.restoreOffers = new RestoreOffers({
+      data: music.caches.data,
+      clock,
+      session,
+      listDrives: options.drivesToSearch,
+      musicFolders: folders,
+      backgroundWork: () => this.backgroundWork(),
+    });
     this.replacement = new Replacement({ ...machine, core: this, music });
     shutdown.add(() => this.replacement.stop());
     const uploads = new Uploads(music.caches.data);

@@ -52,6 +52,12 @@ async function eachLine(path: string, take: (line: Buffer) => boolean): Promise<
   return isIntact;
 }
 
+/** A text that changes whenever the index does. */
+export async function indexStamp(root: string): Promise<string> {
+  const copies = await Promise.all(COPIES.map((path) => lstat(join(root, path)).catch(ignoreUnlessAway)));
+  return copies.map((stats) => `${stats?.size} ${stats?.mtimeMs}`).join();
+}
+
 function entryIn(json: string): IndexEntry | undefined {
   try {
     return parseEntry(JSON.parse(json));

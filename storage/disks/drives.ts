@@ -23,3 +23,7 @@ export const systemDrives: ListDrives = async () => {
     (folder) => folder !== data && !SYSTEM_FOLDER.test(folder) && !SERVICE_FOLDER.test(folder),
   );
 };
+
+/** The simulated computers of the demo and the tests must not find the real computer's backups. */
+export const drivesToSearch: ListDrives = async () =>
+  process.env['SPOTIFY_PEER_SIMULATED_COMPUTER'] ? [] : systemDrives();

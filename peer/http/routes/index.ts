@@ -30,6 +30,7 @@ import { backupHandlers } from './backups.ts';
 import { recoveryHandlers } from './recovery.ts';
 import { replacementHandlers } from './replacement.ts';
 import { rendererHandlers } from './renderers.ts';
+import { restoreOfferHandlers } from './restore-offers.ts';
 import { scrobblingHandlers } from './scrobbling.ts';
 import { searchHandlers } from './search.ts';
 import { sessionHandlers } from './session.ts';
@@ -70,6 +71,7 @@ export const handlers: Handlers<Api> = {
   ...recommendationHandlers,
   ...recoveryHandlers,
   ...replacementHandlers,
+  ...restoreOfferHandlers,
   ...backupHandlers,
   ...backupDiskHandlers,
   ...rendererHandlers,

@@ -178,9 +178,8 @@ const hasDetailsOf = (playlist: Playlist, { name, comment, cover, rules }: Playl
   [playlist.cover, ''].includes(cover) &&
   isDeepStrictEqual(playlist.rules, rules);
 
-function playlistMerger(context: MergeContext<People>): (record: PlaylistRecord) => Promise<readonly Change[]> {
-  const { people, count, skip } = context;
-  const ofNamesake = visibilityByName(people.playlists);
+/** Returns a function that gives a saved playlist the id that it has here. */
+function localIdFinder(people: People): (saved: PlaylistRecord) => PlaylistRecord {
   const known = people.playlists.records();
   const twinOf = twinFinder(known);
   const movedTo = movedFinder(known);
@@ -188,10 +187,34 @@ function playlistMerger(context: MergeContext<People>): (record: PlaylistRecord)
     const moved = formerProfile && movedTo({ id, profile: formerProfile, createdAt: createdAtMs });
     return moved && known.get(moved)?.profile === profile ? moved : undefined;
   };
-  return async (saved) => {
+  return (saved) => {
     const isKnown = known.get(saved.id)?.profile === saved.profile;
     const twin = isKnown ? undefined : (afterMove(saved) ?? twinOf({ ...saved, createdAt: saved.createdAtMs }));
-    const record = { ...saved, id: twin ?? saved.id };
+    return { ...saved, id: twin ?? saved.id };
+  };
+}
+
+/** Returns a function that counts the songs that a playlist never had here, or says 'all' if it never existed. */
+export function unseenCounter(target: MergeTarget<People>): (saved: PlaylistRecord) => number | 'all' {
+  const { people } = target;
+  const withLocalId = localIdFinder(people);
+  return (saved) => {
+    const record = withLocalId(saved);
+    const id = firstIdOf(record, people);
+    const wasDeleted = people.playlists.currentId(id) !== id;
+    if (wasDeleted) return 0;
+    if (!people.playlists.find(id)) return 'all';
+    const items = record.items.filter((item) => !people.playlists.isRemoved(id, item.id));
+    return mergePlaylist({ ...record, items }, target).songs;
+  };
+}
+
+function playlistMerger(context: MergeContext<People>): (record: PlaylistRecord) => Promise<readonly Change[]> {
+  const { people, count, skip } = context;
+  const ofNamesake = visibilityByName(people.playlists);
+  const withLocalId = localIdFinder(people);
+  return async (saved) => {
+    const record = withLocalId(saved);
     // A new playlist's register names the logical time at which it is written.
     await context.flush();
     const merged = mergePlaylist({ ...record, visibility: strictest(record.visibility, ofNamesake(record)) }, context);

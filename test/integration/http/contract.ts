@@ -113,6 +113,8 @@ async function useBackupDisk(t: Test): Promise<void> {
   await fresh.api.post('backup-disk/setup', { from, to: fresh.music });
   await fresh.api.get('storage/drives');
   await fresh.api.get('files/other');
+  await fresh.api.get('restore/disks');
+  await fresh.api.post('restore/disks/dismiss', { from });
   const { id } = await fresh.api.post('storage/disks', { folder: from, beside: true });
   await fresh.api.post('storage/disks/separate', { id });
   await fresh.api.get(`storage/disks/data?id=${id}`);

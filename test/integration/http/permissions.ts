@@ -99,6 +99,8 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/addresses': ['guest'],
   'POST /api/stop': ['machine', DRY],
   'POST /api/storage/folder': ['machine', DRY],
+  'GET /api/restore/disks': ['machine'],
+  'POST /api/restore/disks/dismiss': ['machine', DRY],
   'GET /api/storage/drives': ['machine'],
   'POST /api/storage/disks': ['machine', DRY],
   'POST /api/storage/disks/separate': ['machine', DRY],

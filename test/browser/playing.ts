@@ -9,4 +9,5 @@ import './app-parts/explicit.ts';
 import './app-parts/hidden-genres.ts';
 import './app-parts/artist-pictures.ts';
 import './app-parts/downloads.ts';
+import './app-parts/rebuilt-house.ts';
 import './app-parts/offline-pages.ts';

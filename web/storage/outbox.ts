@@ -5,14 +5,14 @@ import type { SongJson } from '../../lib/api/songs.ts';
 /** Each song has its own addition, so that a song that has left the library doesn't take others with it. */
 export interface Addition {
   readonly kind: 'addition';
-  readonly playlist: { readonly id: string; readonly name: string };
+  readonly playlist: { readonly id: string; readonly name: string; readonly createdAtMs?: number };
   /** The id of the new item, by which computers recognise a repeat. */
   readonly item: string;
   readonly track: SongJson;
   readonly at: number;
 }
 
-export type Report =
+type Change =
   | Addition
   | { readonly kind: 'plays' | 'skips'; readonly song: string; readonly listenedMs: number; readonly at: number }
   | {
@@ -21,6 +21,9 @@ export type Report =
       readonly starred: boolean;
       readonly at: number;
     };
+
+/** A report from before a rebuild is marked as taken over, and waits until its song or playlist is restored. */
+export type Report = Change & { readonly isTakenOver?: boolean };
 
 export class Outbox {
   readonly #prefix: string;
@@ -56,6 +59,26 @@ export class Outbox {
 
   additions(): Addition[] {
     return this.all().filter((report) => report.kind === 'addition');
+  }
+
+  /** Marks every report as taken over, after moving in those of `other`. */
+  takeOver(other: Outbox, playlists: readonly Addition['playlist'][]): void {
+    const created = new Map(playlists.map(({ id, createdAtMs }) => [id, createdAtMs]));
+    const likes = new Map<string, Report>();
+    for (const original of [...this.all(), ...other.all()]) {
+      const report = { ...original, isTakenOver: true };
+      if (report.kind === 'addition')
+        report.playlist = { createdAtMs: created.get(report.playlist.id), ...report.playlist };
+      if (!('ids' in report)) this.add(report);
+      // Songs come back one by one, so each gets its own report, with only its latest like or unlike.
+      for (const id of 'ids' in report ? [...report.ids].reverse() : []) {
+        const [earlier, like] = [likes.get(id), { ...report, ids: [id] }];
+        if (earlier) this.remove(earlier);
+        this.add(like);
+        likes.set(id, like);
+      }
+      other.remove(original);
+    }
   }
 
   #keyOf(report: Report): string {

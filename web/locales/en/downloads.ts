@@ -21,6 +21,10 @@ export const downloads = {
   noLauncher: 'The app may not open offline. Reload this page at home to fix that.',
   none: 'No downloads yet',
   noneMore: 'Download an album, a playlist or Liked Songs to listen away from home.',
+  rebuilt: 'Is this your house, rebuilt from a backup?',
+  rebuiltMore: 'This device still has your downloads or unsent likes and plays from an earlier house at this address.',
+  takeOver: 'Yes, use them here',
+  otherHouse: 'No',
   quality: 'Quality of new downloads',
   caveat: (host: string) =>
     `Keep this app open while it downloads. Away from home, open ${host}. Browsers may delete downloads, so check here before a trip.`,

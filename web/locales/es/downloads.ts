@@ -21,6 +21,10 @@ export const downloads: typeof english.downloads = {
   noLauncher: 'Puede que la aplicación no se abra sin conexión. Recarga esta página en casa para solucionarlo.',
   none: 'Todavía no hay descargas',
   noneMore: 'Descarga un álbum, una lista o tus canciones favoritas para escucharlos fuera de casa.',
+  rebuilt: '¿Es esta tu casa, restaurada desde una copia de seguridad?',
+  rebuiltMore: 'Este dispositivo conserva tus descargas o cambios sin enviar de una casa anterior en esta dirección.',
+  takeOver: 'Sí, usarlos aquí',
+  otherHouse: 'No',
   quality: 'Calidad de las nuevas descargas',
   caveat: (host) =>
     `Deja la aplicación abierta mientras descarga. Fuera de casa, abre ${host}. Los navegadores pueden borrar las descargas, así que compruébalas antes de un viaje.`,

@@ -13,9 +13,10 @@ import { BITRATES } from '../engine/quality.ts';
 import { current, isPlaying } from '../player/now.ts';
 import { isStreamHungry, songsAhead } from './ahead.ts';
 import { picturesOf, storeSong, type Wanted } from './fetch-song.ts';
-import { currentList, followRestore, rememberListener } from './lists.ts';
+import { currentList, rememberListener } from './lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
 import { fetchPendingLyrics } from './pending-lyrics.ts';
+import { followRestore } from './restored-playlists.ts';
 
 /** One song arrives while another is being written. */
 const TRANSFERS = 2;

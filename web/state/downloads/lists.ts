@@ -1,6 +1,5 @@
 // Fetches a download's current songs. They must come from a computer, since songs missing from the list are deleted.
 import type { HiddenJson } from '../../../lib/api/hidden.ts';
-import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX as limit } from '../../../lib/limits.ts';
 import { allowedVersions } from '../../../lib/playback/allowed-versions.ts';
@@ -46,14 +45,12 @@ async function pageOf({ href, name }: Download, offset: number): Promise<Page> {
   return { about: { name: album.name, album }, rows: tracks.slice(offset, offset + limit).map((song) => ({ song })) };
 }
 
-/** A playlist that was put back from the trash has a new id, but the same name, owner and time of creation. */
-export function followRestore(download: Download, playlists: readonly PlaylistJson[] = []): Download {
-  const { playlist: old } = download;
-  if (!old || playlists.some(({ id }) => id === old.id)) return download;
-  const restored = playlists.find(
-    ({ name, owner, createdAtMs }) => name === old.name && owner === old.owner && createdAtMs === old.createdAtMs,
-  );
-  return restored ? { ...download, href: `/playlists/${restored.id}` } : download;
+function awaitedRows({ songs, items, awaited, mix }: Download, listed: readonly Row[]): Row[] {
+  // A mix has other songs every day, so it only keeps its old ones until there are new ones.
+  const ids = new Set(mix && listed.length > 0 ? [] : awaited);
+  const back = new Set(listed.flatMap(({ song }) => (song ? [song.id, recordingOf(song)] : [])));
+  for (const { songId } of listed) if (songId) back.add(songId);
+  return songs.flatMap((song, i) => (isAmong(song, ids) && !isAmong(song, back) ? { song, item: items?.[i] } : []));
 }
 
 /** A stored song that has left the library stays while the list names it, because this may be its last copy. */
@@ -64,8 +61,9 @@ export async function currentList(download: Download, hidden: HiddenJson): Promi
   const hiddenIds = new Set(hidden.songs);
   const stored = new Map<string | undefined, SongJson>();
   for (const song of download.songs) if (isStored(song.id)) stored.set(song.id, song).set(recordingOf(song), song);
-  const rows = pages
-    .flatMap((page) => page.rows)
+  const listed = pages.flatMap((page) => page.rows);
+  const awaited = awaitedRows(download, listed);
+  const rows = [...listed, ...awaited]
     .map(({ song, songId, item }) => ({ song: song ?? stored.get(songId), item }))
     .flatMap(({ song, item }) => (song && !isAmong(song, hiddenIds) ? { song, item } : []));
   const songs = rows.map(({ song }) => song);
@@ -77,6 +75,7 @@ export async function currentList(download: Download, hidden: HiddenJson): Promi
   return {
     href: download.href,
     ...first.about,
+    ...(awaited.length > 0 && { awaited: awaited.flatMap(({ song }) => song?.id ?? []) }),
     songs: allowed.filter((song) => song !== null),
     items: rows.flatMap(({ item }, i) => (allowed[i] && item) ?? []),
   };

@@ -25,8 +25,9 @@ export const owner = signal<Owner | undefined>(undefined);
 
 export const allKnown = (): readonly Known[] => storedJson(OWNERS) ?? [];
 
-export const knownHere = (): readonly Known[] =>
-  allKnown().filter(({ networkTag }) => session.peek()?.networkTags?.includes(networkTag));
+const isHere = ({ networkTag }: Known): boolean => session.peek()?.networkTags?.includes(networkTag) ?? false;
+
+export const knownHere = (): readonly Known[] => allKnown().filter(isHere);
 
 function recordOf(person: string, networkTag: string): Known {
   const named = (name: string): Known | undefined =>
@@ -43,7 +44,7 @@ function recordOf(person: string, networkTag: string): Known {
 
 let person = '';
 
-effect(() => {
+function chooseOwner(): void {
   const [tag] = session.value?.networkTags ?? [];
   const isAtOlderComputer = tag === undefined && machines.peek()[0]?.url !== location.origin;
   const before = person;
@@ -56,7 +57,23 @@ effect(() => {
       store: new DownloadStore(known.store),
       outbox: new Outbox(known.store),
     };
-});
+}
+effect(chooseOwner);
+
+/** The listener's stores from other houses at this address. As in `recordOf`, one without a name counts as theirs. */
+export const storesElsewhere = (): string[] =>
+  allKnown()
+    .filter((one) => !isHere(one) && one.store !== owner.peek()?.store.name)
+    .filter((one) => [person, NOBODY].map(profileIdOf).includes(profileIdOf(one.person)))
+    .map((one) => one.store);
+
+/** The two stores swap houses, so that whatever another tab still writes to the current one is offered later. */
+export function switchStore({ store: { name: current } }: Owner, next: string): void {
+  const swapped = { [current]: next, [next]: current };
+  const all = allKnown().map((one) => ({ ...one, store: swapped[one.store] ?? one.store }));
+  localStorage.setItem(OWNERS, JSON.stringify(all));
+  chooseOwner();
+}
 
 /** Asks the computer that answers now, since the phone may have been carried to another house. */
 export async function isAtHome(expected: Owner): Promise<boolean> {

@@ -1,6 +1,6 @@
 // Sends plays, likes and playlist additions, and keeps them until a computer of their own network has them.
 import { effect, signal } from '@preact/signals';
-import { api, ApiError } from '../../api/client.ts';
+import { api, ApiError, askComputer, isNotFound } from '../../api/client.ts';
 import { isConnected, isUnreachable } from '../../api/connection.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { NoResponseError } from '../../api/machines.ts';
@@ -9,6 +9,7 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { profile, session } from '../../api/session.ts';
 import type { Addition, Report } from '../../storage/outbox.ts';
 import { isAtHome, type Owner, owner } from './owner.ts';
+import { restoredId } from './restored-playlists.ts';
 
 const RETRY_MS = 30_000;
 const TOO_MANY_REQUESTS = 429;
@@ -45,19 +46,44 @@ const canSend = async (who: Owner): Promise<boolean> => (await isAtHome(who)) &&
 const sending = new Set<string>();
 let lastAttempt: Promise<unknown> = Promise.resolve();
 
-const waitingOf = ({ outbox }: Owner): Report[] => outbox.all().filter((one) => !sending.has(JSON.stringify(one)));
+/** The reports that a rebuilt house can't take yet, as JSON. They are tried again once it has changed. */
+let postponed = new Set<string>();
+effect(() => {
+  void [owner.value, reconnections.value, changes.catalog.value, changes.playlists.value, changes.ownStars.value];
+  postponed = new Set();
+});
 
-const sendWaiting = oneAtATime(async () => {
+const waitingOf = ({ outbox }: Owner): Report[] =>
+  outbox.all().filter((one) => ![sending, postponed].some((set) => set.has(JSON.stringify(one))));
+
+/** @returns the report as a rebuilt house needs it, or undefined for an unlike that a later restore would undo */
+async function forRebuiltHouse(report: Report): Promise<Report | undefined> {
+  if (report.kind === 'addition') {
+    const playlists = await askComputer('GET /api/playlists', { query: { countSmart: false } });
+    return { ...report, playlist: { ...report.playlist, id: restoredId(report.playlist, playlists) } };
+  }
+  if ('song' in report || report.starred) return report;
+  const liked = await askComputer('GET /api/stars/ids', { query: { profile: profile.peek() } });
+  return liked[report.kind].some((id) => report.ids.includes(id)) ? report : undefined;
+}
+
+export const sendWaiting = oneAtATime(async () => {
   const who = owner.peek();
   if (!who || waitingOf(who).length === 0 || !isConnected.peek() || !(await canSend(who))) return;
   const waiting = waitingOf(who);
+  const tooEarly = postponed;
   let takesAdditions = true;
   for (const report of waiting) {
     if (owner.peek() !== who) return;
     const isAddition = report.kind === 'addition';
     if (!who.outbox.has(report) || (isAddition && !takesAdditions)) continue;
     try {
-      await send(report, who, true);
+      const ready = report.isTakenOver ? await forRebuiltHouse(report) : report;
+      if (!ready || owner.peek() !== who) {
+        tooEarly.add(JSON.stringify(report));
+        continue;
+      }
+      await send(ready, who, true);
     } catch (error) {
       // Releases before 0.6 can't recognise a repeated addition, so additions wait for a newer computer.
       if (isAddition && isUnsupported(error)) {
@@ -66,18 +92,22 @@ const sendWaiting = oneAtATime(async () => {
       }
       // What the right network refuses, such as a like of a deleted song, must not hold up the rest.
       const isRefused = error instanceof ApiError && error.status < TOO_MANY_REQUESTS;
+      if (isRefused && report.isTakenOver && (!isAddition || isNotFound(error))) {
+        tooEarly.add(JSON.stringify(report));
+        continue;
+      }
       if (!isRefused || !(await canSend(who))) throw error;
       if (isAddition) refusedAddition.value = report;
     }
     who.outbox.remove(report);
   }
   // The computer ignores a report that is older than the last change, and then announces no change.
-  if (waiting.some((report) => 'ids' in report)) changes.ownStars.value += 1;
+  if (waiting.some((report) => 'ids' in report && !who.outbox.has(report))) changes.ownStars.value += 1;
 });
 
 /** @throws if a like is refused */
 async function attempt(report: Report, who: Owner): Promise<'sent' | 'later' | 'unsupported'> {
-  const wouldOvertake = waitingOf(who).some(({ kind }) => kind !== 'addition');
+  const wouldOvertake = waitingOf(who).some(({ kind, isTakenOver }) => kind !== 'addition' && !isTakenOver);
   if (owner.peek() !== who || isUnreachable.peek() || isOlderComputer() || wouldOvertake) return 'later';
   try {
     await send(report, who, false);
@@ -98,6 +128,10 @@ offline.report = async (report) => {
     // The browser's storage is full.
     return false;
   }
+  // A like or unlike replaces the one from before a rebuild, which might otherwise arrive after it.
+  const ids = new Set('ids' in report ? report.ids : []);
+  for (const old of who.outbox.all())
+    if (old.isTakenOver && 'ids' in old && old.ids.some((id) => ids.has(id))) who.outbox.remove(old);
   sending.add(JSON.stringify(report));
   // Reports are sent one at a time, so that a delayed like can't arrive after the unlike that followed it.
   const result = lastAttempt.then(async () => {

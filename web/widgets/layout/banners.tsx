@@ -1,4 +1,5 @@
 // The notices above every page.
+import { signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ErrorBoundary, lazy } from 'preact-iso';
@@ -18,6 +19,12 @@ import { UnrestrictedBanner } from './unrestricted-banner.tsx';
 
 const loadReplacement = lazyModule(() => import('../setup/replacement.tsx'));
 const Replacement = lazy(() => loadReplacement().then((module) => module.Replacement));
+
+const takeOverOffer = signal<VNode | null>(null);
+lazyModule(async () => {
+  const { TakeOverOffer } = await import('./take-over-offer.tsx');
+  takeOverOffer.value = <TakeOverOffer />;
+});
 
 /** Being offline is nothing to worry about for someone who has brought music along. */
 function OfflineBanner(): VNode | null {
@@ -46,6 +53,7 @@ export const Banners = (): VNode =>
       <UnrestrictedBanner />
       <StorageBanner />
       <IndexingBanner />
+      {takeOverOffer.value}
       <ErrorBoundary>{session.value?.machine && status.value?.mayReplace && <Replacement />}</ErrorBoundary>
     </>
   ) : (

@@ -34,11 +34,13 @@ export function listenerOf(
 /** The liked recordings without duplicates, most recently liked first where the order is known. */
 export function likedSongs(library: StoredLibrary, { liked, changedAt, hidden }: Listener): SongJson[] {
   const listed = new Set(library.lists.get('/liked')?.songs);
+  const awaited = new Set(library.lists.get('/liked')?.awaited);
   const found = new Map<string, SongJson>();
   for (const song of [...listed, ...library.songs.values()]) {
     const id = song.recordingId ?? song.id;
     // A clean version stands in for a liked song without being liked itself. Release 0.4 didn't store that setting.
-    const mayStandIn = (!hidden || hidden.explicitOff) && listed.has(song) && !changedAt.has(id);
+    const mayStandIn =
+      (!hidden || hidden.explicitOff || awaited.has(song.id)) && listed.has(song) && !changedAt.has(id);
     if ((liked.has(id) || mayStandIn) && !found.has(id)) found.set(id, song);
   }
   return [...found].sort(([a], [b]) => (changedAt.get(b) ?? 0) - (changedAt.get(a) ?? 0)).map(([, song]) => song);

@@ -5,7 +5,7 @@ import { RESTORE_COUNTS } from '../../lib/user-data/kinds.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { program } from '../program.ts';
 import { type Colors, type Column, table } from './table.ts';
-import { formatAge, formatBytes, plural, printable } from './text.ts';
+import { formatAge, formatBytes, plural, printable, timeLeft } from './text.ts';
 
 const COPIES = { online: 'yes', offline: 'offline', none: 'no' } as const;
 
@@ -69,9 +69,12 @@ export function deletedSongsText(
   return table(columns, rows, look).join('\n');
 }
 
-export const progressText = ({ songs, bytes, doneBytes, restored, existing, missing }: RestoreJson): string =>
+export const progressText = ({ songs, bytes, doneBytes, restored, existing, missing, ...rest }: RestoreJson): string =>
   `Restoring: ${(restored + existing + missing).toLocaleString('en')} of ${plural(songs, 'song')}, ` +
-  `${formatBytes(doneBytes)} of ${formatBytes(bytes)}`;
+  `${formatBytes(doneBytes)} of ${formatBytes(bytes)}${timeLeft(rest)}`;
+
+export const isIncomplete = ({ state, missing, problems }: RestoreJson): boolean =>
+  state !== 'done' || missing > 0 || problems.some(({ reason }) => reason === 'unwritable' || reason === 'changed');
 
 function problemLines(problems: readonly RestoreProblemJson[]): string[] {
   const section = (reason: RestoreProblemJson['reason'], heading: (computers: string) => string): string[] => {
@@ -87,7 +90,10 @@ function problemLines(problems: readonly RestoreProblemJson[]): string[] {
   };
   return [
     ...section('other-tags', () => "Restored with the tags of another computer's file (the audio is identical):"),
-    ...section('edited', () => 'Restored with changes that were made on the disk:'),
+    ...section('unlisted', () => "Copied without a check, because the disk's index doesn't list them:"),
+    ...section('earlier', () => 'Earlier versions of songs that were later replaced under the same name:'),
+    ...section('edited', () => 'Restored with tags that were changed on the disk (the audio is intact):'),
+    ...section('changed', () => 'Copied, but they differ from what was backed up and may be damaged:'),
     ...section('unwritable', () => "Not restored, because they couldn't be written:"),
     ...section('offline', (computers) => `Not restored yet. Turn on ${computers}, then run this command again:`),
     ...section(

@@ -22,7 +22,7 @@ import {
   WrittenSchema,
 } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
+import { array, flag, type Infer, input, nullable, object, oneOf, type Parsed, string } from './schema.ts';
 import { TrashOutcomeSchema } from './trash-outcome.ts';
 
 /** Whoever may delete songs for good may also put them back. */
@@ -95,12 +95,26 @@ const RestoreProblemSchema = object(
   {
     path: { ...text, description: 'Relative to the target folder' },
     reason: {
-      ...oneOf(['no-copy', 'offline', 'other-tags', 'damaged', 'elsewhere', 'unwritable', 'edited']),
+      ...oneOf([
+        'no-copy',
+        'offline',
+        'other-tags',
+        'damaged',
+        'elsewhere',
+        'unwritable',
+        'edited',
+        'changed',
+        'unlisted',
+        'earlier',
+      ]),
       description:
         'no-copy: no computer has a copy. offline: only computers that could not be reached have one. ' +
         'damaged: its copy on the backup disk is damaged or missing. ' +
         'unwritable: the target folder refused it. ' +
-        'edited: it was changed on the backup disk, and was restored as it is there. ' +
+        'edited: its tags were changed on the backup disk, and its audio is intact. ' +
+        'changed: it differs from what was backed up. It was written as it is, but counts as missing. ' +
+        "unlisted: it was copied unverified, because the disk's index doesn't list it. " +
+        'earlier: it was restored, and the disk also has a later version with the same name. ' +
         "elsewhere: with inPlace, it wasn't in any of this computer's connected music folders. " +
         "other-tags: the audio was restored exactly, but with the tags of another computer's file.",
     },
@@ -135,9 +149,37 @@ export const RestoreSchema = object(
       ...count,
       description: "Files from a backup disk that its index doesn't list, or that were edited there",
     },
+    secondsLeft: { ...count, description: 'An estimate, while it is running and once its speed is known' },
   },
 );
 export type RestoreJson = Infer<typeof RestoreSchema>;
+
+const restoreRequest = input(
+  {},
+  {
+    to: { ...diskPath, description: 'The target folder. Required, except with `inPlace`.' },
+    inPlace: { ...flag, description: "Put deleted songs back where they were in this computer's music folders" },
+    originalNames: { ...flag, description: 'Use the stored file and folder names' },
+    from: { ...diskPath, description: 'Restore from this backup disk, with the stored names' },
+    house: string({
+      maxLength: 64,
+      description: 'With `from`, which library on the disk. Default: the latest state of the largest.',
+    }),
+    withDeleted: { ...flag, description: 'With `from`, also restore deleted songs' },
+    onlyMissing: { ...flag, description: 'With `from`, skip songs that have a readable original or were deleted' },
+    machine: { ...peerId, description: 'The lost computer. Without it, recently deleted songs are restored.' },
+    songs: array(songId, { maxItems: RESTORE_SONGS_MAX, description: 'Restore only these deleted songs' }),
+    copyOnly: { ...flag, description: 'Restore the songs that exist only as copies, also from previous networks' },
+  },
+);
+export type RestoreRequest = Parsed<typeof restoreRequest>;
+
+const RestorePreviewSchema = object({
+  songs: count,
+  bytes: count,
+  free: { ...count, description: "Free bytes on the target's disk" },
+});
+export type RestorePreviewJson = Infer<typeof RestorePreviewSchema>;
 
 const AddedSchema = object(forEachCount(count));
 export type AddedJson = Infer<typeof AddedSchema>;
@@ -255,25 +297,16 @@ export const recoveryRoutes = {
   'POST /api/restore': {
     summary: "Start writing recently deleted songs, or a lost computer's songs, into a folder on this computer",
     audience: 'machine',
-    body: input(
-      {},
-      {
-        to: { ...diskPath, description: 'The target folder. Required, except with `inPlace`.' },
-        inPlace: { ...flag, description: "Put deleted songs back where they were in this computer's music folders" },
-        originalNames: { ...flag, description: 'Use the stored file and folder names' },
-        from: { ...diskPath, description: 'Restore from this backup disk, with the stored names' },
-        house: string({
-          maxLength: 64,
-          description: 'With `from`, which library on the disk. Default: the latest state of the largest.',
-        }),
-        withDeleted: { ...flag, description: 'With `from`, also restore deleted songs' },
-        machine: { ...peerId, description: 'The lost computer. Without it, recently deleted songs are restored.' },
-        songs: array(songId, { maxItems: RESTORE_SONGS_MAX, description: 'Restore only these deleted songs' }),
-        copyOnly: { ...flag, description: 'Restore the songs that exist only as copies, also from previous networks' },
-      },
-    ),
+    body: restoreRequest,
     bodyBytesMax: 40 * RESTORE_SONGS_MAX,
     response: RestoreSchema,
+  },
+  'POST /api/restore/preview': {
+    summary: 'Count what POST /api/restore would restore, without writing anything',
+    audience: 'machine',
+    body: restoreRequest,
+    bodyBytesMax: 40 * RESTORE_SONGS_MAX,
+    response: RestorePreviewSchema,
   },
   'POST /api/restore/cancel': {
     summary: 'Stop the running restore. Files that are complete stay.',

@@ -21,7 +21,7 @@ import { Inventories, whileAway } from './inventory.ts';
 import type { KnownDisks } from './known-disks.ts';
 import { separationOf } from './separation.ts';
 import type { SharedBackups } from './shared-backups.ts';
-import { TimeLeft } from './time-left.ts';
+import { TimeLeft } from '../../lib/time-left.ts';
 import type { UserDataStates } from './user-data-states.ts';
 
 export interface DiskReportsOptions {

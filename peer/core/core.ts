@@ -68,7 +68,7 @@ import { UserDataOnDisks } from '../backup-disks/user-data-on-disks.ts';
 import { DiskSetup } from '../recovery/disk-data/disk-setup.ts';
 import { PutBack } from '../recovery/put-back.ts';
 import { repairOriginal } from '../recovery/repair.ts';
-import { DiskRestore, planDiskRestore } from '../recovery/disk/disk-restore.ts';
+import { DiskRestore, planDiskRestore, previewDiskRestore } from '../recovery/disk/disk-restore.ts';
 import { Restore } from '../recovery/restore.ts';
 import { type OffersOptions, RestoreOffers } from '../recovery/offers/offers.ts';
 import type { CacheLocation } from './settings/cache-location.ts';
@@ -212,10 +212,9 @@ export class Core {
       catalog: async () => (await session()).catalog,
     });
     this.restore = new Restore({
-      prepareFromDisk: async (request) => {
-        const plan = await planDiskRestore(request, folders());
-        return () => new DiskRestore(plan, music.caches.data);
-      },
+      openDisk: async (request, need) =>
+        new DiskRestore(await planDiskRestore(request, folders()), music.caches.data, need),
+      previewDisk: previewDiskRestore,
       awake: this.awake,
       session,
       self: () => this.id,

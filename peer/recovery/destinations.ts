@@ -1,24 +1,12 @@
-// Decides where a song goes when its stored names are used, and writes it there with its sidecars.
+// Decides where a song goes when its stored names are used.
 import type { PeerId } from '../../lib/ids.ts';
 import type { FileName, SidecarName } from '../../storage/cache/file-name.ts';
-import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { folderIdOf } from '../copies/names/own-names.ts';
-import { NamedFolder } from './named-folder.ts';
-import { type SidecarFacts, Sidecars } from './sidecars.ts';
-import type { Contents, Place } from './target-folder.ts';
 
 export interface Destination {
   readonly root: string;
   /** Without one, the song is named after its tags. */
   readonly name?: FileName;
-}
-
-export interface NamedSong extends SidecarFacts {
-  readonly layout: StoredLayout;
-  readonly pathFromTags: string;
-  readonly changedMs: number;
-  readonly open: () => Contents;
-  readonly readCompanion: (id: string) => Promise<Uint8Array>;
 }
 
 export function withFolder(name: FileName): FileName {
@@ -53,23 +41,4 @@ export function destinationsInPlace(
   const own = names.filter(({ computer }) => computer === self);
   if (own.length === 0) return wasHere ? roots.slice(0, 1).map((root) => ({ root })) : [];
   return own.flatMap((name) => roots.flatMap((root) => (folderIdOf(root) === name.folderId ? { root, name } : [])));
-}
-
-export class NamedWriter {
-  readonly #targets = new Map<string, { readonly folder: NamedFolder; readonly sidecars: Sidecars }>();
-
-  get missingSidecars(): string[] {
-    return [...this.#targets.values()].flatMap(({ sidecars }) => [...sidecars.missing]);
-  }
-
-  /** @throws PeerError SONG_UNAVAILABLE, and whatever the disk throws */
-  async write(song: NamedSong, { root, name }: Destination): Promise<Place> {
-    const folder = this.#targets.get(root)?.folder ?? new NamedFolder(root);
-    const sidecars = this.#targets.get(root)?.sidecars ?? new Sidecars(folder);
-    this.#targets.set(root, { folder, sidecars });
-    const { changedMs } = name ?? song;
-    const place = await folder.put(name?.path ?? song.pathFromTags, song.layout, { open: song.open, changedMs });
-    await sidecars.restore(place.path, { ...song, name }, song.readCompanion);
-    return place;
-  }
 }

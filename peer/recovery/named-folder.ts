@@ -1,15 +1,18 @@
-// Writes restored files under stored paths, which are untrusted. It follows no link and replaces nothing: a file or
-// folder whose name is taken by something else gets a number.
+// Writes every restored file. Paths are untrusted, and nothing is replaced: a file or folder whose name is taken by
+// something else gets a number. If the folder refuses a file, that is reported and the result is undefined.
 import { dirname, join, posix } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import { KeyedQueue } from '../../lib/async/keyed-queue.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import { displayPath, pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
+import { ignoreUnlessAway } from '../../storage/disks/away.ts';
 import { syncFolder } from '../../storage/files/durable.ts';
-import { lstat, mkdir } from '../../storage/gate/fs.ts';
-import { isWindowsName, safeName } from './file-names.ts';
-import { type Contents, hasContentsOf, type Place, sizeAt, writeNewFile } from './target-folder.ts';
+import { lstat, mkdir, stat } from '../../storage/gate/fs.ts';
+import { isWindowsName, safeName, type SongPath } from './file-names.ts';
+import type { Problems } from './problems.ts';
+import type { Sidecar } from './sidecars.ts';
+import { type Contents, hasContentsOf, type Place, removePartial, sizeAt, writeNewFile } from './target-folder.ts';
 
 /** How file systems refuse a name. Some FAT drivers report a missing file. */
 const BAD_NAME = ['EINVAL', 'EILSEQ', 'ENAMETOOLONG', 'ENOENT'];
@@ -19,12 +22,12 @@ const FOLDER_BYTES_MAX = (process.platform === 'darwin' ? 1_024 : 4_096) - 160;
 
 const numbered = (name: string, number: number): string => (number === 1 ? name : `${name} (${number})`);
 
-/** Equal for paths that may compete for one file, also where case and accents are ignored. */
+/** Equal for paths that may compete for one file, whatever their case, accents, number and extension. */
 const keyOf = (path: string): string =>
   path
     .normalize('NFC')
     .toLowerCase()
-    .replace(/ \(\d+\)|[^\p{L}\p{N}]/gu, '');
+    .replace(/\.\w+$| \(\d+\)|[^\p{L}\p{N}]/gu, '');
 
 /** Tries a name as it is, and then in a form that every file system takes. */
 async function withName<T>(name: string, extension: string, use: (name: string) => Promise<T>): Promise<T> {
@@ -36,69 +39,138 @@ async function withName<T>(name: string, extension: string, use: (name: string) 
   return use(safeName(displayPath(name), '_'));
 }
 
+interface FolderOptions {
+  /** A folder that nothing may be written into, even if it is below the root. */
+  readonly forbidden?: string;
+  /** Only paths from tags may lead through linked folders. */
+  readonly followsLinks?: boolean;
+}
+
 export class NamedFolder {
   readonly #root: string;
-  readonly #forbidden: string | undefined;
+  readonly #problems: Problems;
+  readonly #options: FolderOptions;
   readonly #turns = new KeyedQueue();
+  /** Names that differ only in case are the same on Windows and macOS, so the first spelling of a folder is kept. */
+  readonly #spellings = new Map<string, string>();
+  /** The reserved paths, in lower case. */
+  readonly #reserved = new Set<string>();
 
-  /** @param options.forbidden a folder that nothing may be written into, even if it is below `root` */
-  constructor(root: string, { forbidden }: { readonly forbidden?: string } = {}) {
+  constructor(root: string, problems: Problems, options: FolderOptions = {}) {
     this.#root = root;
-    this.#forbidden = forbidden?.toLowerCase();
+    this.#problems = problems;
+    this.#options = options;
   }
 
-  /** Writes a song, unless it is there already. @throws whatever `open` or the disk throws */
+  /** Chooses a path from tags. Call this for one song at a time, in the same order in every run. */
+  async reserve({ folders, stem, extension }: SongPath, file: StoredLayout): Promise<Place | undefined> {
+    const wanted = `${this.#spelled(`${this.#spelled(folders[0])}/${folders[1]}`)}/${stem}`;
+    const choice = this.#choose(wanted, `.${extension}`, file, this.#reserved);
+    const place = await this.#attempt(`${wanted}.${extension}`, choice);
+    if (place) this.#reserved.add(place.path.toLowerCase());
+    return place;
+  }
+
+  /** Writes a file, unless it is there already. @throws whatever `open` throws, and the failure of the whole disk */
   put(
     wanted: string,
     file: StoredLayout,
-    { open, changedMs }: { open: () => Contents; changedMs: number },
-  ): Promise<Place> {
-    return this.#at(wanted, async (stem, extension) => {
+    from: { open: () => Contents; changedMs: number },
+  ): Promise<Place | undefined> {
+    const writing = this.#at(wanted, async (stem, extension) => {
+      const place = await this.#choose(stem, extension, file);
+      if (!place.exists) await writeNewFile(join(this.#root, place.path), from.open(), from.changedMs);
+      return place;
+    });
+    return this.#attempt(wanted, writing);
+  }
+
+  /** Finds where an earlier restore put a file of this size, without reading it or creating folders. */
+  find(wanted: string, bytes: number): Promise<string | undefined> {
+    const search = async (stem: string, extension: string): Promise<string> => {
       for (let number = 1; ; number++) {
         const path = numbered(stem, number) + extension;
-        const whole = join(this.#root, path);
-        const size = await sizeAt(whole);
-        if (size === sizeOf(file) && (await hasContentsOf(whole, file))) return { path, exists: true };
-        if (size !== undefined) continue;
-        await writeNewFile(whole, open(), changedMs);
-        return { path, exists: false };
+        await removePartial(join(this.#root, path));
+        if ((await lstat(pathOnDisk(join(this.#root, path)))).size === bytes) return path;
       }
-    });
+    };
+    return this.#at(wanted, search, { creates: false }).catch(ignoreUnlessAway);
   }
 
-  has(path: string): Promise<boolean> {
-    return this.#at(path, async (stem, extension) => (await sizeAt(join(this.#root, stem + extension))) !== undefined);
+  isFree(path: string): Promise<boolean | undefined> {
+    const check = this.#at(path, async (stem, extension) => (await this.#sizeAt(stem + extension)) === undefined);
+    return this.#attempt(path, check);
   }
 
-  /** Writes a sidecar, unless its name is taken. */
-  write(path: string, contents: readonly Uint8Array[]): Promise<void> {
-    return this.#at(path, async (stem, extension) => {
-      const whole = join(this.#root, stem + extension);
-      if ((await sizeAt(whole)) === undefined) await writeNewFile(whole, contents);
-    });
+  /** Keeps existing sidecars, in any format. @param reason is reported for one that can't be read */
+  async putSidecars(sidecars: readonly Sidecar[], reason: 'damaged' | 'no-copy'): Promise<void> {
+    for (const { stem, extensions, read, extensionOf } of sidecars) {
+      const path = `${stem}.${extensions[0]}`;
+      const writing = this.#at(path, async (usable) => {
+        for (const each of extensions) if ((await this.#sizeAt(`${usable}.${each}`)) !== undefined) return;
+        const bytes = await read();
+        await writeNewFile(join(this.#root, `${usable}.${extensionOf?.(bytes) ?? extensions[0]}`), [bytes]);
+        // An earlier song of the album may have failed to bring this cover.
+        this.#problems.delete(path, reason);
+      });
+      await this.#attempt(path, writing).catch((error: unknown) => {
+        if (codeOf(error) !== 'SONG_UNAVAILABLE') throw error;
+        this.#problems.add(path, reason);
+      });
+    }
   }
 
-  #at<T>(path: string, use: (stem: string, extension: string) => Promise<T>): Promise<T> {
+  #attempt<T>(path: string, work: Promise<T>): Promise<T | undefined> {
+    return work.catch((error: unknown) => this.#problems.addUnwritable(path, error, this.#root));
+  }
+
+  async #choose(stem: string, extension: string, file: StoredLayout, taken?: ReadonlySet<string>): Promise<Place> {
+    for (let number = 1; ; number++) {
+      const path = numbered(stem, number) + extension;
+      if (taken?.has(path.toLowerCase())) continue;
+      const size = await this.#sizeAt(path);
+      const exists = size === sizeOf(file) && (await hasContentsOf(join(this.#root, path), file));
+      if (exists || size === undefined) return { path, exists };
+    }
+  }
+
+  /** Also removes the partial file that a killed restore may have left beside a complete one. */
+  async #sizeAt(path: string): Promise<number | undefined> {
+    const size = await sizeAt(join(this.#root, path));
+    if (size !== undefined) await removePartial(join(this.#root, path));
+    return size;
+  }
+
+  #spelled(path: string): string {
+    const spelling = this.#spellings.get(path.toLowerCase()) ?? path;
+    this.#spellings.set(path.toLowerCase(), spelling);
+    return spelling;
+  }
+
+  #at<T>(path: string, use: (stem: string, extension: string) => Promise<T>, { creates = true } = {}): Promise<T> {
     return this.#turns.run(keyOf(path), async () => {
       const { name, ext } = posix.parse(path);
       let folder = '';
       const parts = path.split('/').slice(0, -1);
       // The album's own folder is the last to be left out of a path that is too long.
       while (parts.length > 0 && Buffer.byteLength(join(this.#root, ...parts)) > FOLDER_BYTES_MAX) parts.splice(-2, 1);
-      for (const part of parts) folder = await withName(part, '', (usable) => this.#enter(posix.join(folder, usable)));
+      for (const part of parts)
+        folder = await withName(part, '', (usable) => this.#enter(posix.join(folder, usable), creates));
       return withName(name, ext, (usable) => use(folder === '' ? usable : `${folder}/${usable}`, ext));
     });
   }
 
-  async #enter(wanted: string): Promise<string> {
+  async #enter(wanted: string, creates: boolean): Promise<string> {
+    const inspect = this.#options.followsLinks ? stat : lstat;
     for (let number = 1; ; number++) {
       const folder = numbered(wanted, number);
       const whole = join(this.#root, folder);
-      if (whole.toLowerCase() === this.#forbidden) continue;
-      const stats = await lstat(pathOnDisk(whole)).catch(async () => {
+      if (whole.toLowerCase() === this.#options.forbidden?.toLowerCase()) continue;
+      const stats = await inspect(pathOnDisk(whole)).catch(async (absence: unknown) => {
+        if (!creates) throw absence;
         await mkdir(pathOnDisk(whole)).catch((error: unknown) => codeOf(error) === 'EEXIST' || Promise.reject(error));
         await syncFolder(pathOnDisk(dirname(whole)));
-        return lstat(pathOnDisk(whole));
+        return inspect(pathOnDisk(whole));
       });
       if (stats.isDirectory()) return folder;
     }

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { type PeerId, shortId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { Obstacle } from './outcome.ts';
-import type { RestoreJobOptions } from './restore-job.ts';
+import type { LibraryRestoreOptions } from './library-restore.ts';
 import { type Plan, type PlannedFile, sourceOf } from './restore-plan.ts';
 import { checkWritable } from './writable-folder.ts';
 
@@ -20,7 +20,7 @@ export async function ownFilesIn(plan: Plan, self: PeerId, catalog: Pick<Catalog
 }
 
 /** A song without a copy doesn't prevent the others from being put back. @throws Obstacle, and the system's errors */
-export async function checkPutBack({ plan, session, destinationsOf, nameOf }: RestoreJobOptions): Promise<void> {
+export async function checkPutBack({ plan, session, destinationsOf, nameOf }: LibraryRestoreOptions): Promise<void> {
   const { catalog, sharing } = await session();
   const folders = new Map<string, string>();
   for (const planned of plan.files) {

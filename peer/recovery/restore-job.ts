@@ -1,80 +1,64 @@
-// One run of a restore: fetches the planned files from their copies, and writes them into a folder.
-import type { RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
-import { codeOf } from '../../lib/errors.ts';
-import { type PeerId, shortId } from '../../lib/ids.ts';
-import { sizeOf } from '../../lib/music/song.ts';
-import type { FileIds } from '../../lib/protocol/unreadable.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
-import { type Destination, NamedWriter } from './destinations.ts';
-import { pathText, songPathOf } from './file-names.ts';
-import { type Plan, type PlannedFile, type Readers, type Source, sourceOf } from './restore-plan.ts';
-import { sidecarFactsOf, Sidecars } from './sidecars.ts';
-import { type Contents, failureText, type Place, TargetFolder } from './target-folder.ts';
+// One run of a restore, from the library's copies or from a backup disk.
+import type { RestoreJson } from '../../lib/api/recovery.ts';
+import { type Clock, systemClock } from '../../lib/time.ts';
+import { TimeLeft } from '../../lib/time-left.ts';
+import { eachAtOnce } from './disk-contents.ts';
+import type { Problems } from './problems.ts';
+import { failureText } from './target-folder.ts';
+import { withTypedFolders } from './writable-folder.ts';
 
-/** Each file begins with two round trips and ends with a sync, during which the others keep the network busy. */
+/** Each file begins with a wait for its source and ends with a sync, during which the others keep the source busy. */
 const FILES_AT_ONCE = 6;
 
-export interface RestoreJobOptions {
-  readonly plan: Plan;
-  readonly to: string;
-  readonly isShared: boolean;
-  /** Whether a music folder has this file. It is not written into a music folder again. */
-  readonly isOnDisk: (file: FileIds) => Promise<boolean>;
-  /** The parts of the current session, which may change during a long restore. */
-  readonly session: () => Promise<{
-    readonly catalog: Pick<Catalog, 'holdingsOf' | 'library'>;
-    readonly sharing: Readers;
-  }>;
-  /** Only if stored names are used. Resolves to undefined if the computers that have the names don't answer. */
-  readonly destinationsOf?: ((source: Source) => Promise<readonly Destination[] | undefined>) | undefined;
-  readonly nameOf: (peer: PeerId) => string;
+/** `skipped`: the file turned out not to belong in the restore. A function is a second try, which runs at the end. */
+export type FileResult = 'restored' | 'existing' | 'missing' | 'skipped' | (() => Promise<FileResult>);
+
+export interface RestoreFile {
+  readonly bytes: number;
+  readonly isSong: boolean;
+  readonly restore: () => Promise<FileResult>;
 }
 
-interface Task extends Place {
-  readonly planned: PlannedFile;
-  readonly source: Source;
+export interface RestoreSource {
+  /** Its `songs` and `bytes` are only used until the files are listed. */
+  readonly summary: Pick<RestoreJson, 'to' | 'shared' | 'songs' | 'bytes' | 'unverified'>;
+  /** The folders whose disks may hang. */
+  readonly folders: readonly string[];
+  readonly problems: Problems;
+  /** Files are started in order, and each group is finished before the next one starts. */
+  list(signal: AbortSignal): Promise<RestoreFile[][]>;
 }
+
+export const totalsOf = (files: readonly { bytes: number; isSong?: boolean }[]): { songs: number; bytes: number } => ({
+  songs: files.filter(({ isSong = true }) => isSong).length,
+  bytes: files.reduce((sum, { bytes }) => sum + bytes, 0),
+});
 
 export class RestoreJob {
   /** Never rejects. */
   readonly finished: Promise<void>;
-  readonly #options: RestoreJobOptions;
-  readonly #target: TargetFolder;
-  readonly #sidecars: Sidecars;
-  readonly #named = new NamedWriter();
+  readonly #source: RestoreSource;
+  readonly #clock: Clock;
   readonly #stop = new AbortController();
-  readonly #bytes: number;
-  readonly #counts = { doneBytes: 0, restored: 0, existing: 0, missing: 0 };
-  readonly #problems: RestoreProblemJson[] = [];
-  /** Files whose computers could not be reached. They get a second try at the end. */
-  readonly #postponed: Task[] = [];
+  readonly #timeLeft = new TimeLeft();
+  readonly #counts = { songs: 0, bytes: 0, doneBytes: 0, restored: 0, existing: 0, missing: 0 };
+  readonly #postponed: RestoreFile[] = [];
   #state: RestoreJson['state'] = 'running';
   #error: string | null = null;
 
-  constructor(options: RestoreJobOptions) {
-    this.#options = options;
-    this.#target = new TargetFolder(options.to);
-    this.#sidecars = new Sidecars(this.#target);
-    this.#bytes = options.plan.files.reduce((sum, { bytes }) => sum + bytes, 0);
-    this.finished = this.#run();
+  constructor(source: RestoreSource, clock: Clock = systemClock) {
+    this.#source = source;
+    this.#clock = clock;
+    this.#counts.songs = source.summary.songs;
+    this.#counts.bytes = source.summary.bytes;
+    this.finished = withTypedFolders(source.folders, () => this.#run());
   }
 
   get progress(): RestoreJson {
-    const { plan, to, isShared } = this.#options;
-    const sidecars = [...this.#sidecars.missing, ...this.#named.missingSidecars].map(
-      (path) => ({ path, reason: 'no-copy', computers: [] }) as const,
-    );
-    const problems = this.#state === 'running' ? [] : [...this.#problems, ...sidecars];
-    return {
-      state: this.#state,
-      error: this.#error,
-      to,
-      shared: isShared,
-      songs: plan.files.length,
-      bytes: this.#bytes,
-      ...this.#counts,
-      problems: problems.sort((a, b) => (a.path < b.path ? -1 : 1)),
-    };
+    const progress = { state: this.#state, error: this.#error, ...this.#source.summary, ...this.#counts };
+    if (this.#state !== 'running') return { ...progress, problems: this.#source.problems.sorted };
+    const secondsLeft = this.#timeLeft.seconds;
+    return { ...progress, problems: [], ...(secondsLeft !== undefined && { secondsLeft }) };
   }
 
   cancel(): Promise<void> {
@@ -83,118 +67,25 @@ export class RestoreJob {
   }
 
   async #run(): Promise<void> {
-    await this.#each(this.#tasks(), async (task) => {
-      if (!(await this.#restore(task))) this.#postponed.push(task);
-    });
-    await this.#each(this.#retries(), async (task) => {
-      if (!(await this.#restore(task))) this.#skip(task, task.source.readers ? 'no-copy' : 'offline');
-    });
+    const fail = (error: unknown): void => {
+      if (!this.#stop.signal.aborted) this.#error = failureText(error, this.#source.summary.to);
+      this.#stop.abort();
+    };
+    const groups = (await this.#source.list(this.#stop.signal).catch(fail)) ?? [];
+    Object.assign(this.#counts, totalsOf(groups.flat()));
+    this.#timeLeft.update(this.#clock.now(), this.#counts.bytes);
+    for (const files of [...groups, this.#postponed])
+      await eachAtOnce(files, (file) => this.#restore(file).catch(fail), FILES_AT_ONCE);
     this.#state = this.#error !== null ? 'failed' : this.#stop.signal.aborted ? 'cancelled' : 'done';
   }
 
-  /** The workers share one generator, so the places are chosen in order. */
-  async #each(tasks: AsyncGenerator<Task>, work: (task: Task) => Promise<void>): Promise<void> {
-    const worker = async (): Promise<void> => {
-      try {
-        for (let next = await tasks.next(); !next.done && !this.#stop.signal.aborted; next = await tasks.next())
-          await work(next.value);
-      } catch (error) {
-        if (this.#stop.signal.aborted) return;
-        this.#error = failureText(error, this.#options.to);
-        this.#stop.abort();
-      }
-    };
-    await Promise.all(Array.from({ length: FILES_AT_ONCE }, worker));
-  }
-
-  async #sourceOf(planned: PlannedFile): Promise<Source | undefined> {
-    const { plan, session } = this.#options;
-    return planned.source ?? sourceOf(planned, plan, (await session()).catalog);
-  }
-
-  async *#tasks(): AsyncGenerator<Task> {
-    const { plan, isShared, isOnDisk, destinationsOf } = this.#options;
-    for (const planned of plan.files) {
-      const source = await this.#sourceOf(planned);
-      const name = source && songPathOf({ ...source.planned, suffix: source.description.suffix }, source.cueTracks);
-      const place =
-        name &&
-        (destinationsOf
-          ? { path: pathText(name), exists: false }
-          : await this.#target.placeOf(name, source.description));
-      if (place && (place.exists || !isShared || !(await isOnDisk(source.description)))) {
-        yield { planned, source, ...place };
-      } else {
-        this.#counts[source ? 'existing' : 'missing'] += 1;
-        this.#counts.doneBytes += planned.bytes;
-      }
-    }
-  }
-
-  /** Copies may have been made meanwhile. */
-  async *#retries(): AsyncGenerator<Task> {
-    for (const task of this.#postponed) {
-      const source = await this.#sourceOf(task.planned);
-      yield source?.description.file === task.source.description.file ? { ...task, source } : task;
-    }
-  }
-
-  /** @returns false if the computers that have a copy could not be reached */
-  async #restore(task: Task): Promise<boolean> {
-    const { planned, source, exists } = task;
-    const readers = source.readers ?? (await this.#options.session()).sharing;
-    if (!exists && source.providers.length === 0) {
-      this.#skip(task, 'no-copy');
-      return true;
-    }
-    if (!exists && !source.providers.some((peer) => readers.sources.reaches(peer))) return false;
-    const { destinationsOf } = this.#options;
-    const destinations = await destinationsOf?.(source);
-    if (destinationsOf && !destinations) return false;
-    if (destinations?.length === 0) {
-      this.#skip(task, 'elsewhere');
-      return true;
-    }
-    const release = readers.sources.use(source);
-    try {
-      const places = await this.#write(task, readers, destinations);
-      this.#counts[places.every((place) => place.exists) ? 'existing' : 'restored'] += 1;
-      this.#counts.doneBytes += planned.bytes;
-      if (source.description.file !== planned.file)
-        for (const { path } of places) this.#problems.push({ path, reason: 'other-tags', computers: [] });
-      return true;
-    } catch (error) {
-      if (codeOf(error) === 'SONG_UNAVAILABLE') return false;
-      throw error;
-    } finally {
-      release();
-    }
-  }
-
-  async #write(task: Task, readers: Readers, destinations: readonly Destination[] | undefined): Promise<Place[]> {
-    const { source, path, exists } = task;
-    const { description: file } = source;
-    const { changedMs } = file.details;
-    const { signal } = this.#stop;
-    const open = (): Contents => readers.files.open({ file, start: 0, end: sizeOf(file), isUncached: true, signal });
-    const readCompanion = (id: string): Promise<Uint8Array> => readers.companions.read(id, source.planned, signal);
-    if (!destinations) {
-      if (!exists) await this.#target.write(path, open(), changedMs);
-      await this.#sidecars.restore(path, sidecarFactsOf(source), readCompanion);
-      return [task];
-    }
-    const song = { ...sidecarFactsOf(source), layout: file, pathFromTags: path, changedMs, open, readCompanion };
-    const places: Place[] = [];
-    for (const destination of destinations) places.push(await this.#named.write(song, destination));
-    return places;
-  }
-
-  #skip({ planned, source, path }: Task, reason: 'no-copy' | 'offline' | 'elsewhere'): void {
-    const computers = (reason === 'offline' ? source.providers : []).map(
-      (peer) => this.#options.nameOf(peer) || shortId(peer),
-    );
-    this.#problems.push({ path, reason, computers });
-    this.#counts.missing += 1;
-    this.#counts.doneBytes += planned.bytes;
+  async #restore(file: RestoreFile): Promise<void> {
+    if (this.#stop.signal.aborted) return;
+    const result = await file.restore();
+    if (typeof result === 'function') return void this.#postponed.push({ ...file, restore: result });
+    if (result === 'skipped') this.#counts.songs -= Number(file.isSong);
+    else this.#counts[result] += Number(file.isSong);
+    this.#counts.doneBytes += file.bytes;
+    this.#timeLeft.update(this.#clock.now(), this.#counts.bytes - this.#counts.doneBytes);
   }
 }

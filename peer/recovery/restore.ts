@@ -1,9 +1,7 @@
 // Starts and stops restores on this computer, one at a time. A restore goes on when its page is closed.
-import { resolve } from 'node:path';
-import type { RestoreJson } from '../../lib/api/recovery.ts';
+import type { RestoreJson, RestorePreviewJson, RestoreRequest } from '../../lib/api/recovery.ts';
 import { command } from '../../lib/system/command.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { expandHome } from '../../lib/system/home-path.ts';
 import { type PeerId, shortId, type SongId } from '../../lib/ids.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { FileIds } from '../../lib/protocol/unreadable.ts';
@@ -11,17 +9,19 @@ import type { StayAwake } from '../../lib/system/stay-awake.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
 import { isReachable } from '../../storage/files/durable.ts';
 import type { FileStore } from '../../storage/file-store.ts';
-import { gateOf, holdGate } from '../../storage/gate/gates.ts';
+import { statfs } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { namesInCache, type StoredNames } from '../copies/names/stored-names.ts';
 import type { Trash } from '../copies/trash/trash.ts';
 import { type Destination, destinationsIn, destinationsInPlace } from './destinations.ts';
+import { type Need, needIn } from './need.ts';
+import { LibraryRestore, type LibraryRestoreOptions } from './library-restore.ts';
 import { Nesting } from './nesting.ts';
 import { missingFolderHint } from './missing-folder.ts';
 import { done, Obstacle, type Outcome, stopped, sumOf } from './outcome.ts';
 import { checkPutBack, ownFilesIn } from './put-back-check.ts';
-import { RestoreJob, type RestoreJobOptions } from './restore-job.ts';
+import { RestoreJob, type RestoreSource, totalsOf } from './restore-job.ts';
 import {
   type Plan,
   planForComputer,
@@ -31,35 +31,22 @@ import {
   type Source,
 } from './restore-plan.ts';
 import { type StoredFile, storedSource } from './stored-files.ts';
-import { isSharedIn, withTypedFolders, writableFolder } from './writable-folder.ts';
+import { failureText } from './target-folder.ts';
+import { fullPathOf, isSharedIn, nearestExisting, withTypedFolders, writableFolder } from './writable-folder.ts';
 
-export interface RestoreRequest {
-  /** Required, except with `inPlace`. */
-  readonly to?: string | undefined;
-  readonly inPlace?: boolean | undefined;
-  readonly originalNames?: boolean | undefined;
-  /** A backup disk. */
-  readonly from?: string | undefined;
-  readonly house?: string | undefined;
-  readonly withDeleted?: boolean | undefined;
-  /** The lost computer. Without it, recently deleted songs are restored. */
-  readonly machine?: PeerId | undefined;
-  readonly songs?: readonly SongId[] | undefined;
-  readonly copyOnly?: boolean | undefined;
-}
-
-type Job = Pick<RestoreJob, 'cancel' | 'finished' | 'progress'>;
+type FromDisk = RestoreRequest & { readonly from: string; readonly to: string };
 
 export interface RestoreOptions {
   readonly session: () => Promise<{
     readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'leaves' | 'library'>;
     readonly backupDisks: { readonly connected: readonly { readonly root: string }[] };
+    readonly members: { readonly isOnline: (peer: PeerId) => boolean };
     readonly sharing: Readers;
     readonly storedNames: Pick<StoredNames, 'find'>;
     readonly trash: Pick<Trash, 'isRestorable' | 'settled' | 'songs'>;
   }>;
-  /** Checks a restore from a backup disk. @returns a function that starts it */
-  readonly prepareFromDisk: (request: RestoreRequest & { from: string; to: string }) => Promise<() => Job>;
+  readonly openDisk: (request: FromDisk, need?: Need) => Promise<RestoreSource>;
+  readonly previewDisk: (request: FromDisk, need?: Need) => Promise<{ bytes: number; isSong: boolean }[]>;
   readonly self: () => PeerId;
   readonly musicFolders: () => readonly string[];
   /** The real paths of the music folders that are connected. */
@@ -75,9 +62,10 @@ export interface RestoreOptions {
   readonly awake: StayAwake;
 }
 
-type Target = Pick<RestoreJobOptions, 'to' | 'isShared' | 'destinationsOf'>;
+type Target = Pick<LibraryRestoreOptions, 'to' | 'isShared' | 'destinationsOf'>;
 
-function checkRequest({ to, inPlace, from, house, withDeleted, machine, songs, copyOnly }: RestoreRequest): void {
+function checkRequest(request: RestoreRequest): void {
+  const { to, inPlace, from, house, withDeleted, onlyMissing, machine, songs, copyOnly } = request;
   const fail = (message: string): never => {
     throw new PeerError('BAD_USAGE', message);
   };
@@ -85,11 +73,12 @@ function checkRequest({ to, inPlace, from, house, withDeleted, machine, songs, c
   if (inPlace && (from !== undefined || machine || copyOnly)) fail('inPlace only works for songs in the trash');
   if (from !== undefined && (machine || songs || copyOnly)) fail('from takes no computer, songs or copyOnly');
   if (from === undefined && (house !== undefined || withDeleted)) fail('house and withDeleted only work with from');
+  if (onlyMissing && (from === undefined || withDeleted)) fail('onlyMissing needs from, and takes no withDeleted');
 }
 
 export class Restore {
   readonly #options: RestoreOptions;
-  #job: Job | undefined;
+  #job: RestoreJob | undefined;
 
   constructor(options: RestoreOptions) {
     this.#options = options;
@@ -104,14 +93,34 @@ export class Restore {
     checkRequest(request);
     const { from, to } = request;
     if (from !== undefined && to !== undefined)
-      return this.#begin([], await this.#options.prepareFromDisk({ ...request, from, to }));
+      return this.#begin(await this.#options.openDisk({ ...request, from, to }, await this.#need(request))).progress;
     const plan = await this.#plan(request);
     const target =
       to === undefined ? await this.#inPlace() : await withTypedFolders([to], () => this.#into(to, request));
-    return this.#begin(
-      to === undefined ? [] : [to],
-      () => new RestoreJob({ ...this.#options, ...target, plan, isOnDisk: (file) => this.#isOnDisk(file) }),
-    );
+    const options = { ...this.#options, ...target, plan, findOriginal: (file: FileIds) => this.#findOriginal(file) };
+    return this.#begin(new LibraryRestore(options, to === undefined ? [] : [to])).progress;
+  }
+
+  /** Writes nothing, not even the target folder. @throws PeerError BAD_USAGE, NOT_FOUND */
+  async preview(request: RestoreRequest): Promise<RestorePreviewJson> {
+    checkRequest(request);
+    const { from } = request;
+    const to = fullPathOf(request.to ?? (await this.#presentRoots())[0] ?? '');
+    const files =
+      from === undefined
+        ? (await this.#plan(request)).files
+        : await this.#options.previewDisk({ ...request, from, to }, await this.#need(request));
+    const disk = await withTypedFolders([to], async () => statfs(await nearestExisting(to))).catch((cause: unknown) => {
+      throw new PeerError('BAD_USAGE', `${failureText(cause, to)}; choose another folder`, { cause });
+    });
+    return { ...totalsOf(files), free: disk.bavail * disk.bsize };
+  }
+
+  async #need({ onlyMissing }: RestoreRequest): Promise<Need | undefined> {
+    if (!onlyMissing) return undefined;
+    const { catalog, members } = await this.#options.session();
+    await catalog.complete();
+    return needIn(await catalog.library(), members.isOnline);
   }
 
   /** Checks that these deleted songs can return to their folders here. @returns the work itself
@@ -128,19 +137,19 @@ export class Restore {
     const target = await this.#inPlace().catch((error: unknown) => {
       throw codeOf(error) === 'BAD_USAGE' ? new Obstacle('folder-missing') : error;
     });
-    const options = { ...this.#options, ...target, plan, isOnDisk: (file: FileIds) => this.#isOnDisk(file) };
+    const options = { ...this.#options, ...target, plan, findOriginal: (file: FileIds) => this.#findOriginal(file) };
     await checkPutBack(options);
     const unlisted = songs.filter((song) => !listed.has(song) && !library.entry(song)?.exists).length;
     return async () => {
-      this.#begin([], () => new RestoreJob(options));
-      const job = this.#job as RestoreJob;
+      const job = this.#begin(new LibraryRestore(options));
       await job.finished;
       // The job is cleared because the caller gets its outcome. Otherwise the app would keep showing it.
       if (this.#job === job) this.#job = undefined;
       const { state, restored, existing, missing, problems } = job.progress;
       const counts = done(restored + existing, missing + unlisted);
       const offline = problems.find(({ reason }) => reason === 'offline')?.computers[0];
-      if (state === 'done' && offline === undefined) return counts;
+      const isWritten = state === 'done' && !problems.some(({ reason }) => reason === 'unwritable');
+      if (isWritten && offline === undefined) return counts;
       const here = this.#options.nameOf(this.#options.self());
       return sumOf(counts, offline === undefined ? stopped('failed', here) : stopped('offline', offline));
     };
@@ -166,13 +175,17 @@ export class Restore {
     };
   }
 
+  async #presentRoots(): Promise<readonly string[]> {
+    const roots = await this.#options.presentRoots();
+    if (roots.length > 0) return roots;
+    throw new PeerError(
+      'BAD_USAGE',
+      "this computer's music folders are empty or missing; choose a folder with --to DIR",
+    );
+  }
+
   async #inPlace(): Promise<Target> {
-    const [self, roots] = [this.#options.self(), await this.#options.presentRoots()];
-    if (roots.length === 0)
-      throw new PeerError(
-        'BAD_USAGE',
-        "this computer's music folders are empty or missing; choose a folder with --to DIR",
-      );
+    const [self, roots] = [this.#options.self(), await this.#presentRoots()];
     const destinationsOf = async (source: Source): Promise<Destination[] | undefined> => {
       const names = await this.#namesOf(source, roots);
       const holdings = await (await this.#options.session()).catalog.holdingsOf(source.planned.song);
@@ -194,19 +207,17 @@ export class Restore {
     return names && nesting.trueNames(names, roots);
   }
 
-  #begin(folders: readonly string[], create: () => Job): RestoreJson {
+  #begin(source: RestoreSource): RestoreJob {
     const running = this.latest;
     if (running?.state === 'running')
       throw new PeerError(
         'BUSY',
         `a restore into ${running.to} is still running; wait for it, or run: ${command()} restore --cancel`,
       );
-    const gates = folders.map((folder) => resolve(expandHome(folder))).map((path) => holdGate(path, gateOf(path)));
-    this.#job = create();
-    void this.#job.finished.then(() => gates.forEach(({ release }) => release()));
+    this.#job = new RestoreJob(source);
     void this.#job.finished.then(this.#options.awake.hold());
     if (this.#job.progress.shared) void this.#job.finished.then(this.#options.rescan);
-    return this.#job.progress;
+    return this.#job;
   }
 
   /** Waits for the end of the latest restore. */
@@ -222,11 +233,11 @@ export class Restore {
   }
 
   /** The scanner also remembers damaged files, and those of a disk that has failed. */
-  async #isOnDisk(ids: FileIds): Promise<boolean> {
+  async #findOriginal(ids: FileIds): Promise<string | undefined> {
     const { session, self, files } = this.#options;
-    if ((await (await session()).catalog.library()).holders.unreadable.has(self(), ids)) return false;
-    for (const { path } of await files.pathsOfFile(ids.file)) if (await isReachable(pathOnDisk(path))) return true;
-    return false;
+    if ((await (await session()).catalog.library()).holders.unreadable.has(self(), ids)) return undefined;
+    for (const { path } of await files.pathsOfFile(ids.file)) if (await isReachable(pathOnDisk(path))) return path;
+    return undefined;
   }
 
   async #plan({ machine, songs, copyOnly }: RestoreRequest): Promise<Plan> {

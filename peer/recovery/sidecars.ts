@@ -1,9 +1,6 @@
-// Restores the files that lay beside a song: its cover, its artist's picture, its lyrics and its cue sheet. Existing
-// ones are kept.
+// Lists the files that lay beside a song: its cover, its artist's picture, its lyrics and its cue sheet.
 import { basename, extname } from 'node:path';
-import { codeOf } from '../../lib/errors.ts';
 import { sidecarIdsOf, lyricsId as textId } from '../../lib/music/sidecars.ts';
-import { KeyedQueue } from '../../lib/async/keyed-queue.ts';
 import type { ArtistPicture } from '../../lib/music/file-details.ts';
 import type { FileName, SidecarName } from '../../storage/cache/file-name.ts';
 import { parseLyrics } from '../../storage/scanner/tags/lyrics.ts';
@@ -29,11 +26,6 @@ export interface SidecarFacts extends Pick<Source, 'cueTracks'> {
   readonly lyricsId: string;
   readonly artistPicture?: ArtistPicture | null;
   readonly name?: FileName | undefined;
-}
-
-interface Target {
-  has(path: string): Promise<boolean>;
-  write(path: string, contents: readonly Uint8Array[]): Promise<void>;
 }
 
 type ReadCompanion = (id: string) => Promise<Uint8Array>;
@@ -108,35 +100,3 @@ export const sidecarsBeside = (path: string, facts: SidecarFacts, read: ReadComp
   ...sidecarsOf(path, facts, read),
   ...artistPictureOf(path, facts, read),
 ];
-
-export class Sidecars {
-  readonly #target: Target;
-  /** The songs of an album are restored at the same time, and take turns with its cover. */
-  readonly #turns = new KeyedQueue();
-  /** The paths of those that no computer supplied. A later song of the album may still bring the cover. */
-  readonly missing = new Set<string>();
-
-  constructor(target: Target) {
-    this.#target = target;
-  }
-
-  /** @param path of the song @param read fetches a cover or lyrics by id */
-  async restore(path: string, facts: SidecarFacts, read: ReadCompanion): Promise<void> {
-    for (const sidecar of sidecarsBeside(path, facts, read)) {
-      const key = `${sidecar.stem}.${sidecar.extensions[0]}`;
-      await this.#turns.run(key, () => this.#write(key, sidecar));
-    }
-  }
-
-  async #write(key: string, { stem, extensions, read, extensionOf }: Sidecar): Promise<void> {
-    for (const extension of extensions) if (await this.#target.has(`${stem}.${extension}`)) return;
-    try {
-      const bytes = await read();
-      await this.#target.write(`${stem}.${extensionOf?.(bytes) ?? extensions[0]}`, [bytes]);
-      this.missing.delete(key);
-    } catch (error) {
-      if (codeOf(error) !== 'SONG_UNAVAILABLE') throw error;
-      this.missing.add(key);
-    }
-  }
-}

@@ -1,17 +1,15 @@
-// The folder that a restore writes into. A file appears under its name only when it is complete, and no existing
+// The files in a restore's target. A file appears under its name only when it is complete, and no existing
 // file is ever replaced. Running a restore again finds its files by their contents.
 import { basename, dirname, join } from 'node:path';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import { contentId } from '../../lib/ids.ts';
 import { fileIdOf, payloadIdOf } from '../../lib/music/content.ts';
-import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { diskProblem } from '../../storage/disks/disk-error.ts';
-import { makeFolder, putInPlace } from '../../storage/files/durable.ts';
+import { putInPlace } from '../../storage/files/durable.ts';
 import { lstat, open, rm } from '../../storage/gate/fs.ts';
 import { hashOfPart, isFileError, manifestOfPart } from '../../storage/files/read-hashes.ts';
-import type { SongPath } from './file-names.ts';
 
 export interface Place {
   /** Relative to the target folder. */
@@ -46,11 +44,15 @@ export async function hasContentsOf(path: string, file: StoredLayout): Promise<b
   }
 }
 
+/** The name is the same in every run, so that the next one removes what a kill has left. */
+const partialOf = (path: string): string | Buffer =>
+  pathOnDisk(join(dirname(path), `.spotify-peer-${contentId('name', basename(path)).slice(0, 16)}.part`));
+
+export const removePartial = (path: string): Promise<void> => rm(partialOf(path)).catch(() => undefined);
+
 /** @throws PeerError EXISTS, and whatever `contents` or the disk throws */
 export async function writeNewFile(path: string, contents: Contents, changedMs = 0): Promise<void> {
-  // The name is the same in every run, so that the next one removes what a kill has left.
-  const name = `.spotify-peer-${contentId('name', basename(path)).slice(0, 16)}.part`;
-  const [temporary, whole] = [pathOnDisk(join(dirname(path), name)), pathOnDisk(path)];
+  const [temporary, whole] = [partialOf(path), pathOnDisk(path)];
   await rm(temporary, { force: true });
   try {
     const handle = await open(temporary, 'wx');
@@ -63,48 +65,5 @@ export async function writeNewFile(path: string, contents: Contents, changedMs =
     await putInPlace(temporary, whole, { replace: false });
   } finally {
     await rm(temporary, { force: true });
-  }
-}
-
-export class TargetFolder {
-  readonly #root: string;
-  /** Names that differ only in case are the same on Windows and macOS, so the first spelling of a folder is kept. */
-  readonly #spellings = new Map<string, string>();
-  /** The paths of this run's songs, in lower case. */
-  readonly #taken = new Set<string>();
-
-  constructor(root: string) {
-    this.#root = root;
-  }
-
-  /** Chooses the path of a song. Call this for one song at a time, in the same order in every run. */
-  async placeOf({ folders: [artist, album], stem, extension }: SongPath, file: FileDescription): Promise<Place> {
-    const folder = this.#spelled(join(this.#spelled(artist), album));
-    for (let number = 1; ; number++) {
-      const path = join(folder, `${stem}${number === 1 ? '' : ` (${number})`}.${extension}`);
-      if (this.#taken.has(path.toLowerCase())) continue;
-      const size = await sizeAt(join(this.#root, path));
-      const exists = size === sizeOf(file) && (await hasContentsOf(join(this.#root, path), file));
-      if (size !== undefined && !exists) continue;
-      this.#taken.add(path.toLowerCase());
-      return { path, exists };
-    }
-  }
-
-  async has(path: string): Promise<boolean> {
-    return (await sizeAt(join(this.#root, path))) !== undefined;
-  }
-
-  /** @throws PeerError EXISTS, and whatever `contents` or the disk throws */
-  async write(path: string, contents: Contents, changedMs = 0): Promise<void> {
-    const whole = join(this.#root, path);
-    await makeFolder(dirname(whole), 0o777);
-    await writeNewFile(whole, contents, changedMs);
-  }
-
-  #spelled(path: string): string {
-    const spelling = this.#spellings.get(path.toLowerCase()) ?? path;
-    this.#spellings.set(path.toLowerCase(), spelling);
-    return spelling;
   }
 }

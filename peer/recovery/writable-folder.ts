@@ -15,11 +15,20 @@ export function withTypedFolders<T>([typed, ...others]: readonly string[], work:
   return isAbsolute(folder) ? withGate(resolve(folder), rest) : rest();
 }
 
+/** @throws PeerError BAD_USAGE */
+export function fullPathOf(typed: string): string {
+  if (isAbsolute(expandHome(typed))) return resolve(expandHome(typed));
+  throw new PeerError('BAD_USAGE', `'${typed}' is not a full path; use one such as ${expandHome('~/Music')}`);
+}
+
+export async function nearestExisting(path: string): Promise<string> {
+  const isLast = dirname(path) === path || (await exists(path).catch(() => true));
+  return isLast ? path : nearestExisting(dirname(path));
+}
+
 /** Creates the folder if necessary. @returns its full path @throws PeerError BAD_USAGE */
 export async function writableFolder(typed: string): Promise<string> {
-  if (!isAbsolute(expandHome(typed)))
-    throw new PeerError('BAD_USAGE', `'${typed}' is not a full path; use one such as ${expandHome('~/Music')}`);
-  const folder = resolve(expandHome(typed));
+  const folder = fullPathOf(typed);
   try {
     await makeFolder(folder, 0o777);
     await rmdir(await mkdtemp(join(folder, '.spotify-peer-')));

@@ -7,6 +7,7 @@ import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import { DiskAway, readFromDisk } from '../disks/away.ts';
 import { lstat, open, readFile } from '../gate/fs.ts';
+import type { Range } from '../scanner/byte-source.ts';
 import { inTurn } from './in-turn.ts';
 
 export type StoredLayout = Pick<FileDescription, 'file' | 'payload' | 'prefixBytes' | 'payloadBytes' | 'suffixBytes'>;
@@ -85,12 +86,12 @@ async function* readParts(parts: SongParts, layout: StoredLayout, signal?: Abort
   if (fileIdOf({ payload, prefixHash: prefix.digest(), suffixHash: suffix.digest() }) !== file) throw unavailable();
 }
 
-/** Describes any file as if it were all audio, so that it can be copied and recognised like a song. */
-export async function layoutAsItIs(path: string, signal?: AbortSignal): Promise<StoredLayout> {
-  const { size } = await statRegular(path);
+/** Describes any file, or part of one, as if it were all audio, so that it is copied and recognised like a song. */
+export async function layoutAsItIs(path: string, signal?: AbortSignal, part?: Range): Promise<StoredLayout> {
+  const size = part ? part.end - part.start : (await statRegular(path)).size;
   const hashes: Buffer[] = [];
   let payloadBytes = 0;
-  const pieces = readPart([path, 0], size, (chunk) => hashes.push(sha256(chunk)), signal);
+  const pieces = readPart([path, part?.start ?? 0], size, (chunk) => hashes.push(sha256(chunk)), signal);
   for await (const piece of inTurn(path, size, pieces)) payloadBytes += piece.byteLength;
   const [payload, empty] = [payloadIdOf(Buffer.concat(hashes)), sha256(Buffer.alloc(0))];
   const file = fileIdOf({ payload, prefixHash: empty, suffixHash: empty });

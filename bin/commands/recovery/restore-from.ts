@@ -5,12 +5,13 @@ import { inhibitSleep } from '../../../lib/system/stay-awake.ts';
 import { DiskRestore, planDiskRestore } from '../../../peer/recovery/disk/disk-restore.ts';
 import { countDeleted, filesOf, pathsFor } from '../../../peer/recovery/disk/house-files.ts';
 import { chooseHouse, type DiskHouse, housesOn } from '../../../peer/recovery/disk/houses.ts';
+import { RestoreJob } from '../../../peer/recovery/restore-job.ts';
 import { withTypedFolders } from '../../../peer/recovery/writable-folder.ts';
 import { allGates, withGate } from '../../../storage/gate/gates.ts';
 import { FAILED } from '../../exit.ts';
 import { followJob } from '../../follow-job.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
-import { progressText, restoredText } from '../../output/recovery.ts';
+import { isIncomplete, progressText, restoredText } from '../../output/recovery.ts';
 import { formatBytes, plural, printable } from '../../output/text.ts';
 
 export interface RestoreFromOptions extends DataOptions {
@@ -56,7 +57,8 @@ export async function restoreFrom(typed: string, options: RestoreFromOptions, mo
   const from = resolve(typed);
   if (to === undefined) return withGate(from, () => list(from, options));
   const plan = await planDiskRestore({ from, to: resolve(to), house, withDeleted: deleted }, []);
-  const job = new DiskRestore(plan, dataFolder(options));
+  const disk = new DiskRestore(plan, dataFolder(options));
+  const job = new RestoreJob(disk);
   void job.finished.then(inhibitSleep());
   const result = await followJob(job.progress, {
     read: async () => job.progress,
@@ -70,7 +72,6 @@ export async function restoreFrom(typed: string, options: RestoreFromOptions, mo
   });
   // Without a peer the music folders are unknown, so the advice about them is left out.
   print(json ? JSON.stringify({ ...result, ...more }) : restoredText({ ...result, shared: true }));
-  const isIncomplete = result.missing > 0 || result.problems.some(({ reason }) => reason === 'unwritable');
-  if (result.state !== 'done' || isIncomplete) process.exitCode = FAILED;
-  if (!json && result.state === 'done') await withGate(from, () => printLeftOut(from, plan.house, job.skippedDeleted));
+  if (isIncomplete(result)) process.exitCode = FAILED;
+  if (!json && result.state === 'done') await withGate(from, () => printLeftOut(from, plan.house, disk.skippedDeleted));
 }

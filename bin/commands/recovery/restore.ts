@@ -13,6 +13,7 @@ import { checkOutcome } from '../../output/obstacles.ts';
 import {
   COPIES_DISK_MISSING,
   deletedSongsText,
+  isIncomplete,
   progressText,
   REST_IN_TRASH,
   restoredText,
@@ -138,7 +139,7 @@ export async function restore(words: readonly string[], options: RestoreOptions)
     const isUnfinished = result.missing > 0 || result.state !== 'done' || (trash?.songs ?? 0) > 0;
     if (lost?.id === peer.id && result.shared && isUnfinished) print(`\n${REST_IN_TRASH}`);
   }
-  if (result.state !== 'done' || result.missing > 0) process.exitCode = FAILED;
+  if (isIncomplete(result)) process.exitCode = FAILED;
 }
 
 function listDeleted(songs: readonly DeletedSongJson[], words: readonly string[], { json }: RestoreOptions): void {

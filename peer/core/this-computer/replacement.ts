@@ -137,7 +137,8 @@ export class Replacement {
       signal.throwIfAborted();
       await core.restore.start({ machine: peer, to, originalNames: true });
       const restore = await core.restore.finished();
-      if (restore?.state !== 'done') return void (this.#progress = STOPPED);
+      const isRefused = restore?.problems.some(({ reason }) => reason === 'unwritable');
+      if (restore?.state !== 'done' || isRefused) return void (this.#progress = STOPPED);
     }
     this.#progress = { ...STOPPED, state: 'verifying' };
     await core.folders.rescan();

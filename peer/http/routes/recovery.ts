@@ -63,6 +63,8 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
     return core.restore.start(body);
   },
 
+  'POST /api/restore/preview': ({ body, core }) => core.restore.preview(body),
+
   'POST /api/restore/cancel': ({ core }) => core.restore.cancel(),
 
   'GET /api/backup': async ({ core, reply }) =>

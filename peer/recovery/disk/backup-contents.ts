@@ -25,7 +25,9 @@ import {
   statRegular,
   unavailable,
 } from '../../../storage/files/read-verified.ts';
-import { entriesOf, isAudioName, isSkippedName } from '../../../storage/scanner/folders/folder.ts';
+import { findLayout } from '../../../storage/scanner/formats/layout.ts';
+import { withSource } from '../../../storage/scanner/loaded-source.ts';
+import { entriesOf, isAudioName, isSkippedName, LITTER } from '../../../storage/scanner/folders/folder.ts';
 import { type DiskCopy, type DiskFile, type DiskSidecar, type FindCopy } from './disk-file.ts';
 import { Nesting, repeatedStepIn, unnest } from '../nesting.ts';
 
@@ -54,6 +56,12 @@ export async function* pathsIn(root: string, folder = ''): AsyncGenerator<string
 async function copyAsItIs(path: string, signal: AbortSignal): Promise<DiskCopy> {
   const [layout, start] = [await layoutAsItIs(path, signal), [path, 0] as const];
   return { layout, open: () => readVerified({ prefix: start, audio: start, suffix: start }, layout, signal) };
+}
+
+/** Hashes a file's audio, wherever its tags have moved it. @returns undefined if it has none @throws DiskAway */
+export async function payloadIn(path: string, signal: AbortSignal): Promise<string | undefined> {
+  const layout = await withSource(path, async (source) => findLayout(source)).catch(ignoreUnlessAway);
+  return layout && (await layoutAsItIs(path, signal, layout.payload).catch(ignoreUnlessAway))?.payload;
 }
 
 /** An index is untrusted, so a name must stay inside the target and suit its kind of file. */
@@ -114,10 +122,14 @@ export class BackupContents {
         name,
         names: entry.names,
         changedMs: entry.names[0]?.changedMs || entry.mtimeMs,
+        siblings: this.songsWith(entry.payload).flatMap((other) =>
+          other.file !== entry.file && isInMusic(other) ? other.file : [],
+        ),
         dateAdded: [entry.file, entry.addedMs ?? 0],
         bytes: sizeOf(entry),
         isSong: true,
         isDeleted: !isInMusic(entry) && (step === undefined || isTagsOnly(entry)),
+        untilMs: entry.state === 'current' ? undefined : (entry.sinceMs ?? 0),
         isInPlace: Boolean(step) || posix.dirname(entry.path) === posix.dirname(`${MUSIC}/${name}`),
         copies: () => [...this.#intactCopies(entry, twins), ...sparesOf(entry.file), ...this.#editedCopies(twins)],
         sidecars: () =>
@@ -139,7 +151,7 @@ export class BackupContents {
     const listed = new Set([...this.#entries.values()].flatMap((entry) => this.#placesOf(entry)));
     for (const path of [...this.#paths.values()].flat()) {
       const whole = join(this.#root, path);
-      if (listed.has(whole) || path.split('/').some(isSkippedName)) continue;
+      if (listed.has(whole) || path.split('/').some(isSkippedName) || LITTER.test(posix.basename(path))) continue;
       const stats = await statRegular(whole).catch(ignoreUnlessAway);
       const name = path.replace(TOP_FOLDER, '');
       const step = path.endsWith('/') ? undefined : repeatedStepIn(name);
@@ -181,15 +193,18 @@ export class BackupContents {
     ];
   }
 
-  /** An edit since the last catch-up shows in the file's time, which damage leaves alone. */
+  /** A file that kept its time has rotted. One that was rewritten is only called edited if its audio is intact. */
   #editedCopies(entries: readonly IndexEntry[]): FindCopy[] {
     const copy =
       (entry: IndexEntry, path: string): FindCopy =>
       async (signal) => {
         const shiftMs = Math.trunc((await statRegular(path)).mtimeMs - entry.mtimeMs);
-        const isEdited = entry.fault ? entry.fault === 'edited' : !entry.movingTo && shiftMs % TIME_ZONE_STEP_MS !== 0;
-        if (!isEdited || isTagsOnly(entry)) throw unavailable();
-        return { ...(await copyAsItIs(path, signal)), doubt: 'edited' };
+        const isRewritten = entry.fault
+          ? entry.fault === 'edited'
+          : !entry.movingTo && shiftMs % TIME_ZONE_STEP_MS !== 0;
+        if (!isRewritten || isTagsOnly(entry)) throw unavailable();
+        const hasItsAudio = entry.kind === 'song' && (await payloadIn(path, signal)) === entry.payload;
+        return { ...(await copyAsItIs(path, signal)), doubt: hasItsAudio ? 'edited' : 'changed' };
       };
     return entries.flatMap((entry) => this.#placesOf(entry).map((path) => copy(entry, path)));
   }

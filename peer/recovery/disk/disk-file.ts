@@ -11,7 +11,7 @@ export interface DiskCopy {
   readonly layout: StoredLayout;
   readonly open: () => Contents;
   /** Why it can't be verified. */
-  readonly doubt?: 'edited' | 'unlisted';
+  readonly doubt?: 'edited' | 'changed' | 'unlisted';
 }
 
 /** @throws PeerError SONG_UNAVAILABLE, as does reading the copy */
@@ -27,8 +27,12 @@ export interface DiskSidecar {
 export interface DiskFile extends DiskSidecar, FolderMember {
   readonly bytes: number;
   readonly isSong: boolean;
+  /** The other current files with its audio, such as on a compilation. */
+  readonly siblings?: readonly FileId[];
   readonly dateAdded?: readonly [FileId, WallClock] | undefined;
   readonly isDeleted: boolean;
+  /** When it stopped being current, if it has and the index says so. */
+  readonly untilMs?: WallClock | undefined;
   /** Whether the disk has it in its true folder, which no other album can then take. */
   readonly isInPlace?: boolean;
   /** Its full path on the disk, if the index doesn't list it. */

@@ -38,7 +38,8 @@ const SYSTEM_FOLDERS: ReadonlySet<string> = new Set([
 ]);
 
 /** What Windows, its Media Player and the Finder leave in folders. Their other files have hidden names. */
-const LITTER = /^(?:(?:eh)?thumbs(?:_vista)?\.db(?::encryptable)?|desktop\.ini|albumart(?:small|_\{.*)\.jpg|icon\r)$/i;
+export const LITTER =
+  /^(?:(?:eh)?thumbs(?:_vista)?\.db(?::encryptable)?|desktop\.ini|albumart(?:small|_\{.*)\.jpg|icon\r)$/i;
 
 export const IGNORE_FILE_NAMES: readonly string[] = ['.ndignore', '.mpdignore'];
 

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import t from 'tap';
 import { DiskRestore, planDiskRestore } from '../../../peer/recovery/disk/disk-restore.ts';
+import { RestoreJob } from '../../../peer/recovery/restore-job.ts';
 import { callInPool } from '../../../storage/gate/calls.ts';
 import { BLOCK_BYTES_MAX, routeCalls } from '../../../storage/gate/fs.ts';
 import { gateOf } from '../../../storage/gate/gates.ts';
@@ -33,7 +34,7 @@ t.test('a backup and a restore read each large song to its end before the next',
   t.equal(turns.splice(0).length, songs.length);
 
   const { music, data } = await home(t);
-  await new DiskRestore(await planDiskRestore({ from: disk, to: music }, []), data).finished;
+  await new RestoreJob(new DiskRestore(await planDiskRestore({ from: disk, to: music }, []), data)).finished;
   t.equal(turns.length, songs.length);
   t.strictSame(await hashesIn(music), await hashesIn(laptop.music));
 });

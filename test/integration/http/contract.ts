@@ -322,6 +322,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/pins/collections', { body: { kind: 'likes', id: profile, pinned: true } });
   await api('POST /api/storage', { body: { cacheBytes: 1e9 } });
   await api('POST /api/storage/folder', { body: { folder: null } });
+  await api('POST /api/restore/preview', { body: { machine: peer.core.id, to: t.testdirName } });
   await api('POST /api/restore', { body: { machine: peer.core.id, to: t.testdir() } });
   const folder = { body: { path: (await home(t)).music } };
   for (const action of ['browse', 'add', 'remove'] as const) await api(`POST /api/folders/${action}`, folder);

@@ -116,6 +116,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/verify/cancel': ['machine'],
   'GET /api/restore': ['machine'],
   'POST /api/restore': ['machine', DRY],
+  'POST /api/restore/preview': ['machine', DRY],
   'POST /api/restore/cancel': ['machine'],
   'GET /api/replacement': ['machine'],
   'POST /api/replacement': ['machine', DRY],

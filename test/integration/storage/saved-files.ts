@@ -3,7 +3,9 @@ import fs from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
-import { TargetFolder } from '../../../peer/recovery/target-folder.ts';
+import { NamedFolder } from '../../../peer/recovery/named-folder.ts';
+import { Problems } from '../../../peer/recovery/problems.ts';
+import { describeFile } from '../../fixtures/description.ts';
 import type { Result } from '../../../peer/uploads/records.ts';
 import { carryOut } from '../../../peer/uploads/store.ts';
 import { moveCache, moveCaches } from '../../../storage/cache/move-caches.ts';
@@ -75,7 +77,8 @@ t.test('a move to a disk that fails to save deletes nothing', async (t) => {
 t.test('restored and uploaded songs are on the disk, with their new folders', async (t) => {
   const root = t.testdir({ staged: 'uploaded' });
   const { risks } = fatDisk(t);
-  await new TargetFolder(root).write(join('Ida', 'Reeds', 'Heron.mp3'), [Buffer.from('restored')]);
+  const contents = { open: () => [Buffer.from('restored')], changedMs: 0 };
+  t.ok(await new NamedFolder(root, new Problems()).put('Ida/Reeds/Heron.mp3', describeFile(), contents));
   t.strictSame(risks(), []);
   const json = { outcome: 'added', storedAs: 'Nora/Blue/Boats.mp3' };
   await carryOut(root, [{ staged: join(root, 'staged'), json } as Result]);

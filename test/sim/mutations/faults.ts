@@ -20,7 +20,7 @@ import { PROTECTION } from './protection.ts';
 
 const TRASH = 'peer/copies/trash/trash.js';
 const EMPTYINGS = 'peer/copies/trash/emptyings.js';
-const TARGET_FOLDER = 'peer/recovery/target-folder.js';
+const NAMED_FOLDER = 'peer/recovery/named-folder.js';
 const VIEWER = 'peer/user-data/viewer.js';
 
 const RECOVERY: readonly Mutation[] = [
@@ -128,7 +128,7 @@ const RECOVERY: readonly Mutation[] = [
   {
     name: 'same-size-is-restored',
     why: 'A restore skips a song because a different file has its name and size.',
-    patches: [{ file: TARGET_FOLDER, find: ' && (await hasContentsOf(join(this.#root, path), file))', replace: '' }],
+    patches: [{ file: NAMED_FOLDER, find: ' && (await hasContentsOf(join(this.#root, path), file))', replace: '' }],
     trace: { file: 'recovery/target-folder', claim: 'a different file of the same size does not count as restored' },
   },
   {

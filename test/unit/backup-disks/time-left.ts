@@ -2,7 +2,7 @@
 import t from 'tap';
 import { backupDiskLines } from '../../../bin/output/backup-disks.ts';
 import { NO_REPORT, parseReport } from '../../../peer/backup-disks/disk-record.ts';
-import { TimeLeft } from '../../../peer/backup-disks/time-left.ts';
+import { TimeLeft } from '../../../lib/time-left.ts';
 
 t.test('the estimate follows the speed, and leaves out scans and pauses', async (t) => {
   const estimate = new TimeLeft();

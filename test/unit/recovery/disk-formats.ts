@@ -53,7 +53,7 @@ t.test('deleted songs come last and on request, and retagged ones never', async 
   });
 });
 
-t.test('an intact file is preferred, an edited one is the last resort, and a damaged one is left out', async (t) => {
+t.test('an intact file is preferred, a changed one is the last resort, and a damaged one is left out', async (t) => {
   const { backup, restore, restored } = await writtenDisk(t);
   const { root, song, sidecar } = await backup();
   await song('1.mp3', 'one', { fault: 'edited', stored: 'mine' });
@@ -66,10 +66,10 @@ t.test('an intact file is preferred, an edited one is the last resort, and a dam
   await song('5.mp3', 'five', { stored: 'f?ve' });
   await song('6.mp3', 'five');
   const { problems, ...counts } = await restore();
-  t.match(counts, { songs: 6, restored: 5, missing: 1, unverified: 2 });
+  t.match(counts, { songs: 6, restored: 3, missing: 3, unverified: 2 });
   t.strictSame(
     problems.map(({ path, reason }) => `${path} ${reason}`),
-    ['1.lrc damaged', '2.mp3 edited', '3.mp3 edited', '4.mp3 damaged'],
+    ['1.lrc damaged', '2.mp3 changed', '3.mp3 changed', '4.mp3 damaged'],
   );
   await restore();
   t.strictSame(await restored(), {
@@ -87,7 +87,12 @@ t.test('files that no index lists are copied, and counted as unverified', async 
   await song('1.mp3', 'one');
   await song('3.mp3', 'three', { state: 'deleted', path: 'Deleted/2026-01-01/3.mp3' });
   const added = { 'A/2.mp3': 'two', 'A/empty.txt': '' };
-  for (const [path, text] of Object.entries({ ...added, '._1.mp3': 'junk' }))
+  for (const [path, text] of Object.entries({
+    ...added,
+    '._1.mp3': 'junk',
+    'A/Thumbs.db': 'junk',
+    'desktop.ini': 'junk',
+  }))
     await put(join(root, 'Music', path), text);
   t.match(await restore(), { songs: 2, restored: 2, unverified: 2 });
   await rm(join(root, OURS), { recursive: true });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { type FileId, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import { type DiskRequest, DiskRestore, planDiskRestore } from '../../../peer/recovery/disk/disk-restore.ts';
+import { RestoreJob } from '../../../peer/recovery/restore-job.ts';
 import { writeLabel } from '../../../storage/cache/labels.ts';
 import { scanFile } from '../../../storage/scanner/scan-file.ts';
 import { hashesIn } from '../../fixtures/computer.ts';
@@ -21,7 +22,9 @@ async function setUp(t: Test) {
   const edges = (await readdir(cache)).filter((name) => name.endsWith('.edges')).sort();
   const ids = edges.map((name) => name.split('.') as [PayloadId, FileId]);
   const restore = async (request: Partial<DiskRequest> = {}) => {
-    const job = new DiskRestore(await planDiskRestore({ from, to, ...request }, []), join(root, 'data'));
+    const job = new RestoreJob(
+      new DiskRestore(await planDiskRestore({ from, to, ...request }, []), join(root, 'data')),
+    );
     await job.finished;
     return job.progress;
   };

@@ -6,8 +6,9 @@ import { NO_DETAILS } from '../../../lib/music/file-details.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import type { SongPath } from '../../../peer/recovery/file-names.ts';
 import type { Source } from '../../../peer/recovery/restore-plan.ts';
-import { sidecarFactsOf, Sidecars } from '../../../peer/recovery/sidecars.ts';
-import { TargetFolder } from '../../../peer/recovery/target-folder.ts';
+import { sidecarFactsOf, sidecarsBeside } from '../../../peer/recovery/sidecars.ts';
+import { NamedFolder } from '../../../peer/recovery/named-folder.ts';
+import { Problems } from '../../../peer/recovery/problems.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { madeSong, noise, tagged } from '../../fixtures/made-song.ts';
 
@@ -17,7 +18,8 @@ const BYTES = Buffer.concat([prefix, audio.bytes, suffix]);
 const HERON = describeFile({ file, payload: audio.payload });
 const NAME: SongPath = { folders: ['Ida', 'Reeds'], stem: 'Heron', extension: 'mp3' };
 
-const inAlbum = (name: string): string => join('Ida', 'Reeds', name);
+const inAlbum = (name: string): string => `Ida/Reeds/${name}`;
+const folderAt = (root: string): NamedFolder => new NamedFolder(root, new Problems());
 
 async function textsIn(folder: string): Promise<Record<string, string>> {
   const read = async (name: string) => [name, await readFile(join(folder, name), 'utf8')];
@@ -26,7 +28,7 @@ async function textsIn(folder: string): Promise<Record<string, string>> {
 
 t.test('a different file of the same size does not count as restored', async (t) => {
   const root = t.testdir({ Ida: { Reeds: { 'Heron.mp3': BYTES } } });
-  const place = () => new TargetFolder(root).placeOf(NAME, HERON);
+  const place = () => folderAt(root).reserve(NAME, HERON);
   t.strictSame(await place(), { path: inAlbum('Heron.mp3'), exists: true }, 'the same file does');
   for (const [part, at] of Object.entries({ 'leading tags': 0, audio: 50, 'trailing tags': 99 })) {
     await writeFile(join(root, inAlbum('Heron.mp3')), BYTES.with(at, BYTES.readUInt8(at) ^ 1));
@@ -35,8 +37,8 @@ t.test('a different file of the same size does not count as restored', async (t)
 });
 
 t.test('a folder with the name of a song is left alone', async (t) => {
-  const target = new TargetFolder(t.testdir({ Ida: { Reeds: { 'Heron.mp3': {} } } }));
-  t.strictSame(await target.placeOf(NAME, HERON), { path: inAlbum('Heron (2).mp3'), exists: false });
+  const target = folderAt(t.testdir({ Ida: { Reeds: { 'Heron.mp3': {} } } }));
+  t.strictSame(await target.reserve(NAME, HERON), { path: inAlbum('Heron (2).mp3'), exists: false });
 });
 
 t.test('a file that appears while a song is being restored is not overwritten', async (t) => {
@@ -46,7 +48,9 @@ t.test('a file that appears while a song is being restored is not overwritten', 
     await writeFile(join(root, 'Heron.mp3'), 'mine', { flag: 'wx' });
     yield suffix;
   }
-  await t.rejects(new TargetFolder(root).write('Heron.mp3', contents()), { code: 'EXISTS' });
+  const problems = new Problems();
+  await new NamedFolder(root, problems).put('Heron.mp3', HERON, { open: contents, changedMs: 0 });
+  t.match(problems.sorted, [{ path: 'Heron.mp3', reason: 'unwritable' }]);
   t.strictSame(await textsIn(root), { 'Heron.mp3': 'mine' });
 });
 
@@ -65,11 +69,9 @@ t.test('an existing cover, lyrics file or cue sheet is kept, even in another for
     files: [{ description: planned, owners: [], providers: [] }],
     copies: new Map(),
   };
-  const sidecars = new Sidecars(new TargetFolder(root));
+  const read = async () => Buffer.from('[00:01.00]Grey');
   for (const folder of ['mine', 'empty'])
-    await sidecars.restore(join(folder, 'Heron.mp3'), sidecarFactsOf(source), async () =>
-      Buffer.from('[00:01.00]Grey'),
-    );
+    await folderAt(root).putSidecars(sidecarsBeside(`${folder}/Heron.mp3`, sidecarFactsOf(source), read), 'no-copy');
   t.strictSame(await textsIn(join(root, 'mine')), mine);
   t.strictSame((await readdir(join(root, 'empty'))).sort(), ['Heron.cue', 'Heron.lrc', 'cover.jpg']);
 });

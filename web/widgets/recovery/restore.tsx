@@ -138,11 +138,9 @@ export function RestoreProgress({ isExpected }: { readonly isExpected?: boolean 
           {state !== 'done' && <p class="setting-fault">{error === null ? words.cancelled : words.failed(error)}</p>}
           {unverified > 0 && <p>{words.unverified(unverified)}</p>}
           {!shared && done > 0 && <p>{words.notShared}</p>}
-          {(['offline', 'no-copy', 'damaged', 'unwritable', 'elsewhere', 'edited', 'other-tags'] as const).map(
-            (reason) => (
-              <Problems key={reason} reason={reason} all={problems} />
-            ),
-          )}
+          {(Object.keys(words.problems) as RestoreProblemJson['reason'][]).map((reason) => (
+            <Problems key={reason} reason={reason} all={problems} />
+          ))}
         </>
       )}
     </section>

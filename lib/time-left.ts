@@ -1,5 +1,5 @@
-// Estimates how long a backup will take, from its speed since the work last grew.
-import type { Millis } from '../../lib/time.ts';
+// Estimates how long a backup or restore will take, from its speed since the work last grew.
+import type { Millis } from './time.ts';
 
 export class TimeLeft {
   #start = { atMs: 0, bytesLeft: 0 };

@@ -1,0 +1,139 @@
+// The library as the source of a restore: fetches the planned files from their copies.
+import { SerialQueue } from '../../lib/async/serial-queue.ts';
+import { codeOf } from '../../lib/errors.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import { sizeOf } from '../../lib/music/song.ts';
+import type { FileIds } from '../../lib/protocol/unreadable.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Destination } from './destinations.ts';
+import { pathText, songPathOf } from './file-names.ts';
+import { NamedFolder } from './named-folder.ts';
+import { shownName } from './outcome.ts';
+import { Problems } from './problems.ts';
+import { type FileResult, type RestoreFile, type RestoreSource, totalsOf } from './restore-job.ts';
+import { type Plan, type PlannedFile, type Readers, type Source, sourceOf } from './restore-plan.ts';
+import { sidecarFactsOf, sidecarsBeside } from './sidecars.ts';
+import { type Contents, type Place, removePartial } from './target-folder.ts';
+
+export interface LibraryRestoreOptions {
+  readonly plan: Plan;
+  readonly to: string;
+  readonly isShared: boolean;
+  /** Where a music folder has this file. It is not written into a music folder again. */
+  readonly findOriginal: (file: FileIds) => Promise<string | undefined>;
+  /** The parts of the current session, which may change during a long restore. */
+  readonly session: () => Promise<{
+    readonly catalog: Pick<Catalog, 'holdingsOf' | 'library'>;
+    readonly sharing: Readers;
+  }>;
+  /** Only if stored names are used. Resolves to undefined if the computers that have the names don't answer. */
+  readonly destinationsOf?: ((source: Source) => Promise<readonly Destination[] | undefined>) | undefined;
+  readonly nameOf: (peer: PeerId) => string;
+}
+
+interface Task extends Place {
+  readonly source: Source;
+  readonly signal: AbortSignal;
+}
+
+export class LibraryRestore implements RestoreSource {
+  readonly summary: RestoreSource['summary'];
+  readonly folders: readonly string[];
+  readonly problems = new Problems();
+  readonly #options: LibraryRestoreOptions;
+  readonly #targets = new Map<string, NamedFolder>();
+  readonly #placing = new SerialQueue();
+
+  constructor(options: LibraryRestoreOptions, folders: readonly string[] = []) {
+    this.#options = options;
+    this.folders = folders;
+    this.summary = { to: options.to, shared: options.isShared, ...totalsOf(options.plan.files) };
+  }
+
+  async list(signal: AbortSignal): Promise<RestoreFile[][]> {
+    const { files } = this.#options.plan;
+    return [files.map((file) => ({ bytes: file.bytes, isSong: true, restore: () => this.#restore(file, signal) }))];
+  }
+
+  #target(root: string): NamedFolder {
+    const followsLinks = !this.#options.destinationsOf;
+    const target = this.#targets.get(root) ?? new NamedFolder(root, this.problems, { followsLinks });
+    this.#targets.set(root, target);
+    return target;
+  }
+
+  async #sourceOf(planned: PlannedFile): Promise<Source | undefined> {
+    const { plan, session } = this.#options;
+    return planned.source ?? sourceOf(planned, plan, (await session()).catalog);
+  }
+
+  async #place(planned: PlannedFile, signal: AbortSignal): Promise<Task | undefined> {
+    const source = await this.#sourceOf(planned);
+    if (!source) return undefined;
+    const name = songPathOf({ ...source.planned, suffix: source.description.suffix }, source.cueTracks);
+    const place = this.#options.destinationsOf
+      ? { path: pathText(name), exists: false }
+      : await this.#target(this.#options.to).reserve(name, source.description);
+    return place && { ...place, source, signal };
+  }
+
+  async #restore(planned: PlannedFile, signal: AbortSignal): Promise<FileResult> {
+    const { isShared, findOriginal } = this.#options;
+    const task = await this.#placing.run(() => this.#place(planned, signal));
+    if (!task) return 'missing';
+    const original = isShared && !task.exists && (await findOriginal(task.source.description));
+    if (original) return removePartial(original).then(() => 'existing');
+    return (await this.#fetch(task)) ?? (() => this.#retry(planned, task));
+  }
+
+  async #retry(planned: PlannedFile, first: Task): Promise<FileResult> {
+    // Copies may have been made since the first try.
+    const source = await this.#sourceOf(planned);
+    const task = source?.description.file === first.source.description.file ? { ...first, source } : first;
+    return (await this.#fetch(task)) ?? this.#leaveOut(task, task.source.readers ? 'no-copy' : 'offline');
+  }
+
+  /** @returns undefined if the computers that have a copy could not be reached */
+  async #fetch(task: Task): Promise<FileResult | undefined> {
+    const { source, exists } = task;
+    const { to, session, destinationsOf } = this.#options;
+    const readers = source.readers ?? (await session()).sharing;
+    if (!exists && source.providers.length === 0) return this.#leaveOut(task, 'no-copy');
+    if (!exists && !source.providers.some((peer) => readers.sources.reaches(peer))) return undefined;
+    const destinations = destinationsOf ? await destinationsOf(source) : [{ root: to }];
+    if (!destinations) return undefined;
+    if (destinations.length === 0) return this.#leaveOut(task, 'elsewhere');
+    const release = readers.sources.use(source);
+    try {
+      const places: (Place | undefined)[] = [];
+      for (const destination of destinations) places.push(await this.#write(task, readers, destination));
+      if (places.includes(undefined)) return 'missing';
+      return places.every((place) => place?.exists) ? 'existing' : 'restored';
+    } catch (error) {
+      if (codeOf(error) === 'SONG_UNAVAILABLE') return undefined;
+      throw error;
+    } finally {
+      release();
+    }
+  }
+
+  async #write(task: Task, readers: Readers, { root, name }: Destination): Promise<Place | undefined> {
+    const { source, signal } = task;
+    const { description: file, planned } = source;
+    const { changedMs } = name ?? file.details;
+    const target = this.#target(root);
+    const open = (): Contents => readers.files.open({ file, start: 0, end: sizeOf(file), isUncached: true, signal });
+    const place = task.exists ? task : await target.put(name?.path ?? task.path, file, { open, changedMs });
+    if (!place) return undefined;
+    const read = (id: string): Promise<Uint8Array> => readers.companions.read(id, planned, signal);
+    await target.putSidecars(sidecarsBeside(place.path, { ...sidecarFactsOf(source), name }, read), 'no-copy');
+    if (file.file !== planned.file) this.problems.add(place.path, 'other-tags');
+    return place;
+  }
+
+  #leaveOut({ source, path }: Task, reason: 'no-copy' | 'offline' | 'elsewhere'): FileResult {
+    const computers = reason === 'offline' ? source.providers.map((peer) => shownName(this.#options, peer)) : [];
+    this.problems.add(path, reason, { computers });
+    return 'missing';
+  }
+}

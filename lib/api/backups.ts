@@ -82,7 +82,7 @@ const rebuild = input(
     to: { ...diskPath, description: 'Where to restore and share the music. Without it, only user data is restored.' },
     house: string({ maxLength: 64, description: "Which library on the disk. Default: the backup's." }),
     backup,
-    onlyMissing: { ...flag, description: 'Skip songs with a readable original, and a backup that was merged before' },
+    onlyMissing: { ...flag, description: 'Skip songs with a readable original, and deleted playlists and likes' },
     goPrivate: { ...flag, description: 'Make an open house private if the backup is from a private one' },
     owner: input({ name: personName, password }),
     samePeople: { ...flag, description: 'Confirms that namesakes here may get private data' },

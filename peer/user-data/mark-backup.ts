@@ -1,7 +1,7 @@
 // Backs up likes, ratings and hidden things, whose records have the same fields.
 import type { SongId } from '../../lib/ids.ts';
 import type { RestoreCount } from '../../lib/user-data/kinds.ts';
-import { type Backup, type Fields, type MergeTarget, parse } from './base/backup.ts';
+import { type Backup, type Fields, type MergeTarget, parse, winnersByKey } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
 import { checkProfile, type Profile } from './base/profile.ts';
 import type { hidden } from './hidden.ts';
@@ -80,7 +80,8 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
     },
     merger: (context) => {
       const exists = existing(context);
-      return (record) => {
+      let stored: Set<string> | undefined;
+      return async (record) => {
         const { profile, what, name, value } = record;
         const id = what === 'song' ? context.idOf(record.id as SongId) : record.id;
         if (exists({ ...record, id })) {
@@ -88,6 +89,12 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
           return [];
         }
         const key = markKey(register, { profile, what, id });
+        if (context.onlyMissing && !stored) {
+          // A removed mark leaves its key in the store.
+          stored = new Set();
+          for await (const [one] of winnersByKey(context.store, register)) stored.add(one);
+        }
+        if (stored?.has(key)) return [];
         if (!context.isPending(key)) context.count(countedAs);
         return [
           { key, value: encodeMark({ number: value, rest: what === 'song' && type !== 'hidden' ? [] : [name] }) },

@@ -96,7 +96,7 @@ export class Backups {
   }
 
   /** @throws PeerError BAD_FILE, BAD_USAGE, DISK_FULL, EXISTS, FORBIDDEN, NOT_FOUND */
-  merge(file: BackupFile, { profile, ask, only, playlist }: RestoreChoices = {}): Promise<MergedJson> {
+  merge(file: BackupFile, { profile, ask, only, playlist, onlyMissing }: RestoreChoices = {}): Promise<MergedJson> {
     const { match } = this.#options;
     return this.#merges.run(async () => {
       const session = await this.#options.session();
@@ -105,7 +105,8 @@ export class Backups {
       const canRename = household.lacking('renames', members.online()).length === 0;
       const target = await targetIn(session);
       const inclusions = (only ?? playlist) === undefined ? await inclusionsOf(file, target.store) : [];
-      const merged = await restoreBackup(file, { ...target, match, canRename, profile, ask, only, playlist });
+      const choices = { profile, ask, only, playlist, onlyMissing };
+      const merged = await restoreBackup(file, { ...target, ...choices, match, canRename });
       if (inclusions.length > 0 && !merged.question && merged.skipped.unsupported === 0)
         await session.replica.write(inclusions);
       return merged;

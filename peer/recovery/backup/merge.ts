@@ -34,7 +34,7 @@ export class Merge {
   /** The merger's report on the current record. */
   #current = { isCounted: false, isWritten: false };
 
-  constructor(target: MergeTarget<People> & Pick<MergeOptions, 'write' | 'match'>) {
+  constructor(target: MergeTarget<People> & MergeOptions & Pick<MergeContext<People>, 'onlyMissing' | 'store'>) {
     this.#target = target;
     const context: MergeContext<People> = {
       ...target,

@@ -27,6 +27,7 @@ export interface RestoreChoices extends Selection {
   readonly profile?: string | undefined;
   /** Return a question, and write nothing, if data may go to a namesake or become public. */
   readonly ask?: boolean | undefined;
+  readonly onlyMissing?: boolean | undefined;
 }
 
 type RestoreOptions = MergeOptions & UserData & RestoreChoices & { readonly canRename: boolean };

@@ -92,8 +92,8 @@ export class DiskSetup {
   async #restoreData(backup: DiskBackupJson, request: RebuildRequest): Promise<RebuiltJson> {
     const core = this.#core;
     const { people, store } = await core.backups.target();
-    // Merging again would bring back what people have deleted since.
-    if (request.onlyMissing && isIncluded(backup.path, await includedSeries(store)))
+    const { onlyMissing, samePeople } = request;
+    if (onlyMissing && isIncluded(backup.path, await includedSeries(store)))
       return { ...NOTHING, people: backup.people.map((name) => people.profiles.named(name).name) };
 
     const names = backup.accounts.map(({ name }) => name);
@@ -116,7 +116,7 @@ export class DiskSetup {
     const hadAccounts = await core.people(hasAccounts);
     const owner = login && !hadAccounts && (await core.people((now) => now.accounts.add({ ...login, rank: 'owner' })));
 
-    const data = await core.backups.merge(backup.path, { ask: hadAccounts && !request.samePeople });
+    const data = await core.backups.merge(backup.path, { ask: hadAccounts && !samePeople, onlyMissing });
     if (data.question) return { ...NOTHING, question: 'samePeople', people: data.privateAccounts };
     const invitations = owner ? await this.#inviteOthers(owner, backup, data) : [];
     return { ...NOTHING, data, invitations, people: data.people.map(({ profile }) => profile) };

@@ -72,6 +72,9 @@ export interface MergeTarget<People> {
 }
 
 export interface MergeContext<People> extends MergeTarget<People> {
+  readonly store: Pick<OperationStore, 'registers'>;
+  /** Whether to leave out the playlists, playlist songs and marks that people have deleted here. */
+  readonly onlyMissing?: boolean | undefined;
   /** The ids that the backup's playlists have in this library, once they are merged. */
   readonly playlistIds: Map<string, PlaylistId>;
   /** Finds songs by their tags. Each call may go through the whole library. */

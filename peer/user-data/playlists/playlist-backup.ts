@@ -194,18 +194,21 @@ function localIdFinder(people: People): (saved: PlaylistRecord) => PlaylistRecor
   };
 }
 
+/** A saved playlist without the songs that were removed here, or undefined if it was deleted. */
+function withoutDeleted(record: PlaylistRecord, people: People): PlaylistRecord | undefined {
+  const id = firstIdOf(record, people);
+  if (people.playlists.currentId(id) !== id) return undefined;
+  return { ...record, items: record.items.filter((item) => !people.playlists.isRemoved(id, item.id)) };
+}
+
 /** Returns a function that counts the songs that a playlist never had here, or says 'all' if it never existed. */
 export function unseenCounter(target: MergeTarget<People>): (saved: PlaylistRecord) => number | 'all' {
   const { people } = target;
   const withLocalId = localIdFinder(people);
   return (saved) => {
-    const record = withLocalId(saved);
-    const id = firstIdOf(record, people);
-    const wasDeleted = people.playlists.currentId(id) !== id;
-    if (wasDeleted) return 0;
-    if (!people.playlists.find(id)) return 'all';
-    const items = record.items.filter((item) => !people.playlists.isRemoved(id, item.id));
-    return mergePlaylist({ ...record, items }, target).songs;
+    const record = withoutDeleted(withLocalId(saved), people);
+    if (!record) return 0;
+    return people.playlists.find(firstIdOf(record, people)) ? mergePlaylist(record, target).songs : 'all';
   };
 }
 
@@ -214,7 +217,8 @@ function playlistMerger(context: MergeContext<People>): (record: PlaylistRecord)
   const ofNamesake = visibilityByName(people.playlists);
   const withLocalId = localIdFinder(people);
   return async (saved) => {
-    const record = withLocalId(saved);
+    const record = context.onlyMissing ? withoutDeleted(withLocalId(saved), people) : withLocalId(saved);
+    if (!record) return [];
     // A new playlist's register names the logical time at which it is written.
     await context.flush();
     const merged = mergePlaylist({ ...record, visibility: strictest(record.visibility, ofNamesake(record)) }, context);

@@ -58,6 +58,19 @@ t.test("an open house's disk", async (t) => {
     t.strictSame(await dataOn(laptop), data, 'a full restore brings the playlist back, once');
   });
 
+  await t.test("doesn't undo deletions when it adds the rest of a backup", async (t) => {
+    const laptop = await computer(t, 'laptop');
+    const { api } = laptop;
+    await rebuild(laptop, disk, { backup: undefined });
+    const backup = (await readBackupDisk(disk)).backups[0]?.path;
+    await api.post('backup-disk/restore?only=Anna', { from: disk, backup });
+    await api.post(`playlists/${(await api.get('playlists'))[0].id}/delete`, {});
+    const songs = (await api.get('songs')).songs.map(({ id }: { id: string }) => id);
+    await api.post('stars', { profile: 'Anna', starred: false, songs });
+    t.has((await rebuild(laptop, disk)).data?.added, { playlists: 1, likes: 1 });
+    t.strictSame(names(await api.get('playlists')), ['For Ben']);
+  });
+
   await t.test('carries on in the same backup before the music is back', async (t) => {
     let laptop = await computer(t, 'laptop');
     await start(laptop, disk);

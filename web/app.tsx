@@ -75,6 +75,7 @@ const Similar = page(() => import('./pages/recommendations/similar.tsx'), 'Simil
 const Settings = page(() => import('./pages/settings/settings.tsx'), 'Settings', WORKS_OFFLINE);
 const MusicApp = page(() => import('./pages/settings/music-app.tsx'), 'MusicApp');
 const Recovery = page(() => import('./pages/recovery/recovery.tsx'), 'Recovery');
+const Restore = page(() => import('./pages/restore/restore-page.tsx'), 'RestorePage');
 const Import = page(() => import('./pages/imports/import-page.tsx'), 'ImportPage');
 const Upload = page(() => import('./pages/uploads/upload-page.tsx'), 'UploadPage');
 
@@ -162,6 +163,7 @@ function Page() {
           <Route path="/settings/advanced" component={Settings} />
           <Route path="/music-app" component={MusicApp} />
           <Route path="/recovery" component={Recovery} />
+          <Route path="/restore" component={Restore} />
           <Route path="/import" component={Import} />
           <Route path="/upload" component={Upload} />
           <Route default component={NoPage} />

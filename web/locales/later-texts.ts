@@ -45,6 +45,7 @@ export const {
   privacy,
   recovery,
   replacement,
+  restore,
   scrobbling,
   settings,
   smart,

@@ -6,12 +6,14 @@ import { useLinkedId } from '../components/forms/linked-section.ts';
 export const SETTINGS_PAGES = { you: '/settings', house: '/house', advanced: '/settings/advanced' } as const;
 
 const HOUSE = new Set(['people', 'add', 'network-speakers', 'music', 'recovery']);
-const ONCE_IN_RECOVERY = new Set(['damaged', 'copy-only', 'computers', 'backups']);
+const RESTORE = new Set(['computers', 'backups']);
+const ONCE_IN_RECOVERY = new Set(['damaged', 'copy-only']);
 const ADVANCED = new Set(['logins', 'computer', 'folders', 'lookup', 'copies', 'network', ...ONCE_IN_RECOVERY]);
 
 export function sectionAddress(id: string): string {
   // The folder for uploads had a section of its own.
   if (id === 'uploads') return sectionAddress('folders');
+  if (RESTORE.has(id)) return `/restore#${id}`;
   return `${SETTINGS_PAGES[ADVANCED.has(id) ? 'advanced' : HOUSE.has(id) ? 'house' : 'you']}#${id}`;
 }
 
@@ -22,6 +24,6 @@ export function useMovedSections(): void {
   useEffect(() => {
     if (path === '/settings/house') return route(id === '' ? '/house' : `/house#${id}`, true);
     const mayHaveMoved = path === '/settings' ? id !== '' : path === '/recovery' && ONCE_IN_RECOVERY.has(id);
-    if (mayHaveMoved && sectionAddress(id) !== `${path}#${id}`) route(sectionAddress(id), true);
+    if ((mayHaveMoved || RESTORE.has(id)) && sectionAddress(id) !== `${path}#${id}`) route(sectionAddress(id), true);
   }, [path, id]);
 }

@@ -30,7 +30,7 @@ appTest('a person exports their data, and another house asks whose it is', async
   const owners = async (): Promise<string[]> => (await flat.api.get('playlists')).map(({ owner }: any) => owner);
   const page = await watch.open();
   await page.goto(flat.peer.loginLink());
-  await page.goto(`${flat.peer.httpUrl}/settings/advanced#backups`);
+  await page.goto(`${flat.peer.httpUrl}/restore`);
   const restore = page.getByRole('dialog').getByRole('button', { name: 'Restore' });
   await page.locator('input[type=file]').setInputFiles(own);
   await restore.click();

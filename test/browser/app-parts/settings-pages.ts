@@ -110,7 +110,7 @@ appTest('Settings shows people only what they can use and the house has', async 
   t.notMatch(await page.locator('main').innerText(), /another location|this computer/i);
 
   await page.goto(peer.loginLink());
-  t.strictSame(await seenOn('/settings/advanced'), [...forOwners, 'damaged', 'backups']);
+  t.strictSame(await seenOn('/settings/advanced'), [...forOwners, 'damaged']);
   await page.locator('#folders').getByRole('button', { name: 'Accept uploads' }).waitFor();
 });
 
@@ -145,8 +145,11 @@ appTest('links to the old places of sections open the right page, with the secti
   const peer = await machineWith(t, [WINDOW]);
   const page = await watch.open(SMALL_PHONE);
   await visit(page, peer.loginLink(), 'Ben');
+  for (const from of ['/recovery#computers', '/settings/advanced#backups']) {
+    await page.goto(peer.httpUrl + from);
+    await page.locator(`.restore-page ${new URL(page.url()).hash}`).waitFor();
+  }
   const moved = {
-    '/recovery#backups': '/settings/advanced#backups',
     '/settings#history': '/settings#history',
     '/settings#network': '/settings/advanced#network',
     '/settings#apps': '/settings#apps',
@@ -156,7 +159,7 @@ appTest('links to the old places of sections open the right page, with the secti
     '/settings#network-speakers': '/house#network-speakers',
     '/recovery#damaged': '/settings/advanced#damaged',
     '/settings#copies': '/settings/advanced#copies',
-    '/recovery#computers': '/settings/advanced#computers',
+    '/settings#lookup': '/settings/advanced#lookup',
   };
   for (const [from, to] of Object.entries(moved)) {
     await page.goto(peer.httpUrl + from);

@@ -43,6 +43,14 @@ t.test('music is only called safe once all of it has been counted and has copies
   t.match(notes.join(), /counts laptop, last seen on 3 Mar/);
 });
 
+t.test("music isn't called safe while a backup has more to restore", async (t) => {
+  const answer = (offered: boolean, isBusy: boolean): string =>
+    assess(statusWith(), { isBusy, disks: [{ offered, missing: { songs: 248 } }] }).answer;
+  t.equal(answer(true, false), 'There’s more to restore.');
+  t.equal(answer(false, true), 'There’s more to restore.', 'nor during the restore');
+  t.equal(answer(false, false), 'Your music is safe.', 'a dismissed offer no longer counts');
+});
+
 t.test('each problem is one item, whose button leads to the computer that can fix it', async (t) => {
   const on = (computer: object, section: string) => ({ kind: 'settings', computer, section });
   const disk = (changes: Partial<DiskJson>, songs = 7) => ({ protection: { songs, backupDisks: [diskJson(changes)] } });

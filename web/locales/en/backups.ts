@@ -8,7 +8,6 @@ const files = counted({ one: 'file', other: 'files' });
 
 export const backups = {
   restore: 'Restore',
-  restoreTitle: (what: string): string => `Restore ${what}`,
   cancel: 'Cancel',
   files,
 
@@ -19,7 +18,7 @@ export const backups = {
   leftBehind: (songs: number): string => `From a previous house, and not shared here: ${common.songs(songs)}.`,
   restoreAsFiles: 'Restore as files',
 
-  computers: 'Restore a computer',
+  computers: 'Lost computers',
   computersMore: 'Rebuild the music of a lost computer or disk from its copies.',
   noComputers: 'No computer with music is offline.',
   failedDisk: 'Has a music disk failed?',
@@ -68,23 +67,9 @@ export const backups = {
     label: 'Save playlists, likes and history on this disk',
     unencrypted:
       'The backups are unencrypted, so anyone who has the disk can read everyone’s data, including what is private. They contain no passwords, and stay on the disk if you turn this off.',
-    outranked: 'A restore would choose this disk’s earlier playlists instead. To combine them with yours, run:',
+    outranked: 'A restore would choose this disk’s earlier playlists instead. You can combine them with yours:',
     saved: (date: string): string => `Last saved: ${date}.`,
     failed: (why: string): string => `Couldn’t save the backup (${why}).`,
-  },
-  fromDisk: {
-    title: 'Restore from a backup disk',
-    choose: 'Choose backup disk',
-    next: 'Continue',
-    notFound: 'There’s no backup in that folder. Choose the one that contains “spotify-peer backup”.',
-    to: 'Folder for the restored music',
-    withData: (names: string, date: string): string =>
-      `Music, and the playlists, likes and history of ${names} (${date})`,
-    onlyMusic: 'Only music',
-    unreadable: 'Some backups on this disk are damaged or can’t be read, so they aren’t listed.',
-    wasPrivate:
-      'This backup is from a private house, so yours will be made private first. The disk holds no passwords.',
-    password: (name: string): string => `New password for ${name}`,
   },
 
   whoseTitle: 'Whose data is this?',

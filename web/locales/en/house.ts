@@ -29,6 +29,7 @@ export const jobs = {
 export const house = {
   counting: 'Checking your music…',
   empty: 'There’s no music in your house yet.',
+  notRestored: 'There’s more to restore.',
   allSafe: 'Your music is safe.',
   noneSafe: 'Your music isn’t safe yet.',
   someSafe: (safe: number, songs: number): string =>

@@ -58,6 +58,7 @@ export const recovery = {
   folderMore: 'Songs are saved as Artist/Album/Title. Existing files are never overwritten.',
   running: 'Restoring…',
   progress: (done: number, songs: number): string => `${number(done)} of ${common.songs(songs)}`,
+  timeLeft: (seconds: number): string => `About ${common.length(seconds * 1_000)} left.`,
   canClose: 'You can close this page; the restore will continue.',
   cancel: 'Cancel',
   done: (done: number, songs: number, folder: string): string =>

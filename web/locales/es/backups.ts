@@ -6,7 +6,6 @@ const files = counted({ one: 'archivo', other: 'archivos' });
 
 export const backups: Texts['backups'] = {
   restore: 'Restaurar',
-  restoreTitle: (what) => `Restaurar ${what}`,
   cancel: 'Cancelar',
   files,
 
@@ -17,7 +16,7 @@ export const backups: Texts['backups'] = {
   leftBehind: (songs) => `De una casa anterior, sin compartir aquí: ${common.songs(songs)}.`,
   restoreAsFiles: 'Restaurar como archivos',
 
-  computers: 'Restaurar un ordenador',
+  computers: 'Ordenadores perdidos',
   computersMore: 'Recupera la música de un ordenador o un disco perdido a partir de sus copias.',
   noComputers: 'No hay ningún ordenador con música sin conexión.',
   failedDisk: '¿Ha fallado un disco de música?',
@@ -67,22 +66,9 @@ export const backups: Texts['backups'] = {
     label: 'Guardar listas, me gusta e historial en este disco',
     unencrypted:
       'Las copias no están cifradas: quien tenga el disco podrá leer los datos de todos, incluidos los privados. No contienen contraseñas y permanecen en el disco si desactivas esta opción.',
-    outranked: 'Al restaurar se usarían las listas anteriores de este disco. Para combinarlas con las tuyas, ejecuta:',
+    outranked: 'Al restaurar se usarían las listas anteriores de este disco. Puedes combinarlas con las tuyas:',
     saved: (date) => `Última copia: ${date}.`,
     failed: (why) => `No se ha podido guardar la copia (${why}).`,
-  },
-  fromDisk: {
-    title: 'Restaurar desde un disco de respaldo',
-    choose: 'Elegir disco de respaldo',
-    next: 'Continuar',
-    notFound: 'No hay ningún respaldo en esa carpeta. Elige la que contiene «spotify-peer backup».',
-    to: 'Carpeta para la música restaurada',
-    withData: (names, date) => `La música, y las listas, los me gusta y el historial de ${names} (${date})`,
-    onlyMusic: 'Solo la música',
-    unreadable: 'Algunas copias de este disco están dañadas o no se pueden leer, por lo que no aparecen.',
-    wasPrivate:
-      'Esta copia procede de una casa privada, así que antes se hará privada la tuya. El disco no contiene contraseñas.',
-    password: (name) => `Nueva contraseña de ${name}`,
   },
 
   whoseTitle: '¿De quién son estos datos?',

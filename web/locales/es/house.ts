@@ -17,6 +17,7 @@ export const jobs: Texts['jobs'] = {
 export const house: Texts['house'] = {
   counting: 'Comprobando tu música…',
   empty: 'Todavía no hay música en tu casa.',
+  notRestored: 'Aún queda algo por restaurar.',
   allSafe: 'Tu música está a salvo.',
   noneSafe: 'Tu música aún no está a salvo.',
   someSafe: (safe, songs) =>

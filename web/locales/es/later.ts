@@ -22,6 +22,7 @@ export * from './playback/stations-page.ts';
 export * from './playback/station-problems.ts';
 export * from './playlists.ts';
 export * from './recovery.ts';
+export * from './restore.ts';
 export * from './settings.ts';
 export * from './setup.ts';
 export * from './smart-rules.ts';

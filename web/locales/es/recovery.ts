@@ -61,6 +61,7 @@ export const recovery: Texts['recovery'] = {
   folderMore: 'Las canciones se guardan como Artista/Álbum/Título. Nunca se sobrescribe ningún archivo.',
   running: 'Restaurando…',
   progress: (done, songs) => `${number(done)} de ${common.songs(songs)}`,
+  timeLeft: (seconds) => `Tiempo restante: ${common.length(seconds * 1_000)}.`,
   canClose: 'Puedes cerrar esta página; la restauración continuará.',
   cancel: 'Cancelar',
   done: (done, songs, folder) => `Restauración en ${folder}: ${number(done)} de ${common.songs(songs)}.`,

@@ -4,7 +4,7 @@ import type { AlbumJson } from '../../../lib/api/library.ts';
 import type { QueryOf } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { isFromDownloads } from '../../api/offline.ts';
-import { profile } from '../../api/session.ts';
+import { profile, session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { Favourites } from './favourites.tsx';
@@ -84,6 +84,8 @@ function RecentlyPlayed({ sources }: { readonly sources: readonly RecentSourceJs
 
 const loadWelcome = lazyModule(() => import('./welcome.tsx'));
 const Welcome = lazy(() => loadWelcome().then((module) => module.Welcome));
+const loadRestoreCard = lazyModule(() => import('../../widgets/recovery/restore-card.tsx'));
+const RestoreCard = lazy(() => loadRestoreCard().then((module) => module.HomeRestoreCard));
 
 /** Time in which a page that opens may still move. */
 const OPENING_MS = 1_500;
@@ -114,6 +116,7 @@ export function Home() {
     );
   return (
     <>
+      <ErrorBoundary>{session.value?.machine && <RestoreCard />}</ErrorBoundary>
       <JoinBanner />
       <Shortcuts recent={recent?.sources ?? []} />
       <ContinueListening key={profile.value} recent={played} />

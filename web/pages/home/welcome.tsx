@@ -2,7 +2,6 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { useLocation } from 'preact-iso';
 import { api, urlOf } from '../../api/client.ts';
 import { setProfile, hasName, profile, session } from '../../api/session.ts';
 import { computerName, computers, privateNearby, status } from '../../api/status.ts';
@@ -17,9 +16,9 @@ import { playWhenLoaded } from '../../state/player/player.ts';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
 import { finishFirstRun } from '../../state/first-run.ts';
 import { FolderList, ScanProgress } from '../../widgets/setup/folder-list.tsx';
-import { openRestoreDisk } from '../../widgets/backup-disks/restore-disk-sheet.tsx';
+import { HomeRestoreCard } from '../../widgets/recovery/restore-card.tsx';
 import './welcome.css';
-import { backups, welcome as words } from '../../locales/later-texts.ts';
+import { restore, welcome as words } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 import { currentAddress } from '../../storage/address.ts';
@@ -72,19 +71,6 @@ function PrivateNetwork(): VNode | null {
   );
 }
 
-function RestoreDisk(): VNode {
-  const { route } = useLocation();
-  const showProgress = (): void => {
-    finishFirstRun();
-    route('/settings/advanced');
-  };
-  return (
-    <div class="line">
-      <Button onClick={() => openRestoreDisk(showProgress)}>{backups.fromDisk.title}</Button>
-    </div>
-  );
-}
-
 function NoSongs(): VNode | null {
   const { value: folders = [] } = useQuery('GET /api/folders', session.value?.machine ? {} : null, ['scan']).value;
   const { ownSongs, scanning } = status.value?.catalog ?? {};
@@ -125,6 +111,7 @@ export function Welcome(): VNode {
         </h1>
         <p class="first-intro">{words.intro}</p>
         <PrivateNetwork />
+        <HomeRestoreCard />
         {transfer != null && <p role="status">{words.syncing(number(transfer.done), number(transfer.total))}</p>}
         <ol class="first-steps">
           <li>
@@ -134,7 +121,9 @@ export function Welcome(): VNode {
             </span>
             <LoginGate needs="machine" to="folders">
               <FolderList />
-              <RestoreDisk />
+              <p>
+                <a href="/restore">{restore.fromBackup}</a>
+              </p>
             </LoginGate>
             <ScanProgress />
             <NoSongs />

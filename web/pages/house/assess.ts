@@ -1,5 +1,6 @@
 // Answers "is my music safe?" and lists what needs attention. Every figure comes from the status.
 import type { DiskJson } from '../../../lib/api/backup-disks.ts';
+import type { RestoreDisksJson } from '../../../lib/api/restore-offers.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { command } from '../../../lib/system/command.ts';
 import { date, size } from '../../locales/format.ts';
@@ -49,7 +50,9 @@ const openTrash: Action = { kind: 'page', label: words.openTrash, path: '/recove
 
 const advice = (text: string, run?: string): Action => ({ kind: 'advice', label: words.howToFix, text, command: run });
 
-function answerOf({ copies, catalog }: StatusJson): string {
+function answerOf({ copies, catalog }: StatusJson, backups?: RestoreDisksJson): string {
+  if (backups?.disks.some(({ offered, missing }) => offered || (backups.isBusy && missing.songs > 0)))
+    return house.notRestored;
   // Files that the scan hasn't reached are missing from the total.
   if (!copies?.protection || catalog.scanning || catalog.indexingPercent != null) return house.counting;
   const { songs, total } = copies.protection;
@@ -182,8 +185,8 @@ function* connections({ network, peer, unreachable: cutOff = [] }: StatusJson): 
 // Reconnecting a folder brings its originals back, so that advice comes before restoring them.
 const CHECKS = [vanishedSongs, badFiles, songsWithoutOriginal, offlineSongs, disks, missingCopies, connections];
 
-export const assess = (status: StatusJson): Assessment => ({
-  answer: answerOf(status),
+export const assess = (status: StatusJson, backups?: RestoreDisksJson): Assessment => ({
+  answer: answerOf(status, backups),
   notes: status.copies?.protection?.offline.map((one) => house.reliesOn(nameOf(one), date(one.seenAtMs))) ?? [],
   items: CHECKS.flatMap((check) => [...check(status)]),
 });

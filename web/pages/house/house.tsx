@@ -5,12 +5,14 @@ import { useEffect } from 'preact/hooks';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { useActivityPolling } from '../../api/activity.ts';
 import { type Room, rooms, wires } from '../../api/rooms.ts';
-import { isGuest } from '../../api/session.ts';
+import { isGuest, session } from '../../api/session.ts';
 import { refreshStatus, status } from '../../api/status.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
 import { Person } from '../../components/person.tsx';
 import { house as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
+import { useRestoreDisks } from '../../state/restore.ts';
+import { RestoreCard } from '../../widgets/recovery/restore-card.tsx';
 import { assess } from './assess.ts';
 import { Attention } from './attention.tsx';
 import { Demo, useDemo } from './demo.tsx';
@@ -27,15 +29,18 @@ const RECHECK_MS = 30_000;
 const ACTIVITY_MS = 1_000;
 
 function Safety({ now }: { readonly now: StatusJson }): VNode {
-  const { answer, notes, items } = assess(now);
+  const backups = useRestoreDisks();
+  const isLoading = session.value?.machine && !backups.value && !backups.error;
+  const { answer, notes, items } = assess(now, backups.value);
   return (
     <>
-      <h1>{answer}</h1>
+      <h1>{isLoading ? words.counting : answer}</h1>
       {notes.length > 0 && (
         <p class="house-notes soft" dir="auto">
           {notes.join(' ')}
         </p>
       )}
+      <RestoreCard {...backups} />
       <Attention items={items} />
     </>
   );

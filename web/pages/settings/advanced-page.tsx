@@ -6,12 +6,11 @@ import { CollapsedSection, LinkSection } from '../../components/forms/section.ts
 import { settings as words } from '../../locales/later-texts.ts';
 import { LookupSetting } from '../../widgets/lookup/setting.tsx';
 import { RestoreProgress } from '../../widgets/recovery/restore.tsx';
-import { Backups } from './backups.tsx';
 import { Copies } from './copies.tsx';
 import { DamagedFiles } from './damaged-files.tsx';
 import { Folders } from './folders.tsx';
 import { ComputerLogin } from './logins.tsx';
-import { CopyOnlySongs, LostComputers } from './lost-music.tsx';
+import { CopyOnlySongs } from './copy-only-songs.tsx';
 import { Network } from './network.tsx';
 import { ThisComputer } from './this-computer.tsx';
 
@@ -34,8 +33,6 @@ export function AdvancedPage(): VNode {
       {/* A damaged song also exists only as copies. Repairing it is better than restoring it, so that comes first. */}
       <DamagedFiles />
       <CopyOnlySongs />
-      {machine && <LostComputers />}
-      {machine && <Backups />}
       {gatewayName && (
         <CollapsedSection id="address" title={words.sharedAddress} about={words.sharedAddressMore}>
           <code>{`http://${gatewayName}:7700`}</code>

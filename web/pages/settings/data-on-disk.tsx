@@ -1,6 +1,5 @@
 // Whether the backup disk also gets everyone's playlists, likes and history.
 import type { VNode } from 'preact';
-import { command } from '../../../lib/system/command.ts';
 import { apiHere } from '../../api/client.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Switch } from '../../components/forms/switch.tsx';
@@ -19,7 +18,7 @@ export function DataOnDisk(): VNode | null {
       <Switch label={words.label} hint={`${words.unencrypted} ${saved}`} isOn={state.withData} save={set} />
       {state.isOutranked && (
         <p class="setting-fault">
-          {words.outranked} <code>{command()} restore --from DISK --with-data</code>
+          {words.outranked} <a href="/restore">{backups.restore}</a>
         </p>
       )}
       {state.error !== null && <p class="setting-fault">{words.failed(state.error)}</p>}

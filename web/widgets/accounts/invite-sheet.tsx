@@ -125,9 +125,11 @@ function InviteSheet({ name }: { readonly name: string }): VNode {
 
 export const openInvite = (name = ''): void => openSheet(<InviteSheet name={name} />);
 
-export const openAddress = (): void =>
+export const openLink = (title: string, path: string, about: string): void =>
   openSheet(
-    <Sheet title={words.invite} onClose={closeSheet}>
-      <Link path="" about={words.openHouse} />
+    <Sheet title={title} onClose={closeSheet}>
+      <Link path={path} about={about} />
     </Sheet>,
   );
+
+export const openAddress = (): void => openLink(words.invite, '', words.openHouse);

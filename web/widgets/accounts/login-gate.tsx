@@ -8,6 +8,7 @@ import { SettingsLink } from '../settings/settings-link.tsx';
 /** The section of Advanced for each purpose. */
 const SECTIONS = {
   scrobbling: 'logins',
+  restore: 'logins',
   folders: 'folders',
   inbox: 'folders',
   network: 'network',

@@ -11,11 +11,10 @@ import { pollWhileVisible } from '../../api/visibility.ts';
 import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Switch } from '../../components/forms/switch.tsx';
-import { navigate } from '../../components/navigate.ts';
+import { navigate, withQuery } from '../../components/navigate.ts';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { size } from '../../locales/format.ts';
 import { backupDisks as words, backups } from '../../locales/later-texts.ts';
-import { restoreSheetFor } from './restore-disk-sheet.tsx';
 import { UserDataQuestion } from '../accounts/user-data-question.tsx';
 
 /** People often connect the disk after opening the dialog, and no event announces it. */
@@ -50,11 +49,11 @@ function AddDiskSheet(): VNode {
       taken.value = folder;
     }
   };
-  const restore = async (): Promise<void> =>
-    openSheet(await restoreSheetFor(folder, () => navigate('/settings/advanced')));
   const submit = (event: Event): void => {
     event.preventDefault();
-    void attempt(() => (isTaken ? restore() : add(false)));
+    if (!isTaken) return void attempt(() => add(false));
+    closeSheet();
+    navigate(withQuery('/restore', { from: folder }));
   };
 
   return (

@@ -9,11 +9,13 @@ import { session } from '../../api/session.ts';
 import { AskSheet } from '../../components/forms/confirm-sheet.tsx';
 import { Switch } from '../../components/forms/switch.tsx';
 import { openSheet } from '../../components/sheet.tsx';
-import { backupDisks as words } from '../../locales/later-texts.ts';
+import { backupDisks as words, restore } from '../../locales/later-texts.ts';
+import { useRestoreDisks } from '../../state/restore.ts';
 
 function ForgetSheet({ id, name, onlyThere }: DiskJson): VNode {
   const saved = useSignal<SavedDataJson | null>(null);
   const deletesData = useSignal(false);
+  const missing = useRestoreDisks().value?.disks.find((disk) => disk.id === id)?.missing;
   useEffect(() => {
     if (session.value?.machine)
       apiHere('GET /api/storage/disks/data', { query: { id } }).then((found) => (saved.value = found), console.warn);
@@ -28,6 +30,7 @@ function ForgetSheet({ id, name, onlyThere }: DiskJson): VNode {
   const text = onlyThere > 0 ? `${words.onlyThere(onlyThere)} ${words.forgetMore}` : words.forgetMore;
   return (
     <AskSheet title={words.forgetTitle(name)} text={text} action={words.forget} act={forget}>
+      {missing && Object.values(missing).some(Boolean) && <b>{restore.offer(name, missing)}</b>}
       {!data && <p>{words.mayHaveData}</p>}
       {data && data.backups > 0 && (
         <>

@@ -23,6 +23,7 @@ const OWN_PAGES: Readonly<Record<string, Tab>> = {
   '/search': 'search',
   '/genres': 'search',
   '/house': 'house',
+  '/restore': 'house',
   '/recovery': 'house',
 };
 

@@ -18,7 +18,7 @@ lazyModule(() => import('./move-guest-activity.ts'));
 
 const STORED = 'asked-name';
 /** Pages that ask for a name themselves, or that fill the screen. */
-const NOT_ON = /^\/(party|playing|settings|music-app)(\/|$)/;
+const NOT_ON = /^\/(party|playing|restore|settings|music-app)(\/|$)/;
 
 const isDismissed = signal(stored(STORED) !== null);
 

@@ -1,81 +1,50 @@
 // Starting a restore on the computer that serves this page, and following its progress.
-import { signal, useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { RestoreJson, RestoreProblemJson } from '../../../lib/api/recovery.ts';
-import { apiHere, type BodyOf } from '../../api/client.ts';
-import { status } from '../../api/status.ts';
-import { useQuery } from '../../api/use-query.ts';
+import type { RestoreProblemJson } from '../../../lib/api/recovery.ts';
+import { apiHere } from '../../api/client.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
 import { Button } from '../../components/controls.tsx';
-import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
+import { closeSheet, openSheet } from '../../components/sheet.tsx';
 import { showError } from '../../components/toast.tsx';
 import { size } from '../../locales/format.ts';
-import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
+import { latestRestore as latest, setDiskRestore } from '../../state/restore.ts';
+import { ChangeSheet } from '../accounts/network-sheets.tsx';
+import { TargetFolder, type TargetProps } from './target-folder.tsx';
 import './restore.css';
 
 const POLL_MS = 500;
 const PROBLEMS_SHOWN = 200;
 
-type Selection = Omit<BodyOf<'POST /api/restore'>, 'to'>;
-
-const latest = signal<RestoreJson | null>(null);
-
-interface FolderQuestion {
+interface FolderQuestion extends TargetProps {
   readonly name: string;
   readonly hint: string;
-  /** Default: the first music folder. */
-  readonly folder?: string | null;
   readonly start: (to: string) => Promise<unknown>;
 }
 
-function RestoreSheet({ name, hint, folder, start }: FolderQuestion): VNode {
-  const folders = useQuery('GET /api/folders', {}, []).value.value ?? [];
-  const typed = useSignal<string | undefined>(undefined);
-  const { isBusy, attempt, fault } = useAttempt();
-  const to = typed.value ?? folder ?? folders[0]?.path ?? '~/Music';
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
-    if (!(await attempt(() => start(to)))) return;
+function RestoreSheet({ name, hint, start, ...target }: FolderQuestion): VNode {
+  const restore = async (_: string, form: FormData): Promise<void> => {
+    await start(String(form.get('to')).trim());
+    setDiskRestore(null);
     closeSheet();
     document.getElementById('main')?.scrollIntoView();
   };
   return (
-    <Sheet title={words.restoreTitle(name)} onClose={closeSheet}>
-      <form class="setting-form" onSubmit={(event) => void submit(event)}>
-        <label class="setting-field">
-          {words.folder(status.value?.peer.name ?? '')}
-          <span class="field">
-            <input
-              required
-              list="music-folders"
-              value={to}
-              onInput={(event) => (typed.value = event.currentTarget.value)}
-            />
-          </span>
-        </label>
-        <datalist id="music-folders">
-          {folders.map(({ path }) => (
-            <option key={path} value={path} />
-          ))}
-        </datalist>
-        <p class="soft small">{hint}</p>
-        {fault}
-        <Button type="submit" class="main" aria-disabled={isBusy}>
-          {words.restore}
-        </Button>
-      </form>
-    </Sheet>
+    <ChangeSheet title={words.restoreTitle(name)} action={words.restore} onSend={restore}>
+      <TargetFolder {...target} />
+      <p class="soft small">{hint}</p>
+    </ChangeSheet>
   );
 }
 
 export const askForFolder = (question: FolderQuestion): void => openSheet(<RestoreSheet {...question} />);
 
-export const askWhereToRestore = (name: string, selection: Selection): void =>
+export const askWhereToRestore = (name: string, selection: TargetProps['selection']): void =>
   askForFolder({
     name,
+    selection,
     hint: words.folderMore,
     start: async (to) => (latest.value = await apiHere('POST /api/restore', { body: { ...selection, to } })),
   });
@@ -117,8 +86,8 @@ export function RestoreProgress({ isExpected }: { readonly isExpected?: boolean 
     poll();
     return isRunning || isExpected ? pollWhileVisible(poll, POLL_MS) : undefined;
   }, [isRunning, isExpected]);
-  if (restore === null) return null;
-  const { state, error, to, shared, songs, bytes, doneBytes, missing, unverified = 0, problems } = restore;
+  if (restore === null || (restore.songs === 0 && restore.problems.length === 0)) return null;
+  const { state, error, to, shared, songs, bytes, doneBytes, secondsLeft, missing, unverified = 0, problems } = restore;
   const done = restore.restored + restore.existing;
   const cancel = (): void => void apiHere('POST /api/restore/cancel').then((now) => (latest.value = now), showError);
   return (
@@ -128,8 +97,10 @@ export function RestoreProgress({ isExpected }: { readonly isExpected?: boolean 
           <b>{words.running}</b>
           <Meter label={words.running} value={doneBytes} max={bytes} />
           <p>
-            {words.progress(done + missing, songs)}, {size(doneBytes)}. <span class="soft">{words.canClose}</span>
+            {words.progress(done + missing, songs)}, {size(doneBytes)}.{' '}
+            {secondsLeft != null && words.timeLeft(secondsLeft)}
           </p>
+          <p class="soft">{words.canClose}</p>
           <Button onClick={cancel}>{words.cancel}</Button>
         </>
       ) : (

@@ -21,6 +21,7 @@ const start = ({ peer, name, to: folder }: ReplacementJson): void =>
   askForFolder({
     name,
     folder,
+    selection: { machine: peer },
     hint: `${words.folderMore} ${session.value?.user ? words.ownAlarms : ''}`,
     start: (to) => apiHere('POST /api/replacement', { body: { peer, to } }),
   });

@@ -12,9 +12,10 @@ import { Button } from '../../components/controls.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { date, number, size } from '../../locales/format.ts';
 import { openSheet } from '../../components/sheet.tsx';
-import { CollapsedSection } from '../../components/forms/section.tsx';
+import { Section } from '../../components/forms/section.tsx';
 import { backups as words } from '../../locales/later-texts.ts';
 import { RestoreBackupSheet, type BackupSource } from './restore-backup-sheet.tsx';
+import { SourceRow } from './source-row.tsx';
 
 const fromFile = (file: File): BackupSource => ({
   preview: () => uploadHere('POST /api/backup/upload/preview', {}, file),
@@ -28,7 +29,7 @@ const fromAutomatic = (automatic: string): BackupSource => ({
   restorePart: (query) => apiHere('POST /api/backups/part', { query, body: { automatic } }),
 });
 
-function Merged({ merged }: { readonly merged: MergedJson }): VNode {
+export function Merged({ merged }: { readonly merged: MergedJson }): VNode {
   const { added, addedOther, skipped, hadEverything, unknownSongs, exposed, people, privateAccounts } = merged;
   // A number without a translated label gets the English name from the table of kinds.
   const labels: Readonly<Record<string, string>> = words.added;
@@ -56,7 +57,7 @@ function Merged({ merged }: { readonly merged: MergedJson }): VNode {
   );
 }
 
-function BackupFiles(): VNode {
+export function Backups(): VNode {
   const automatic = useQuery('GET /api/backups', {}, []).value.value;
   const merged = useSignal<MergedJson | undefined>(undefined);
   const picker = useRef<HTMLInputElement>(null);
@@ -69,7 +70,7 @@ function BackupFiles(): VNode {
     else if (file) restore(fromFile(file));
   };
   return (
-    <>
+    <Section id="backups" title={words.backups} about={words.backupsMore}>
       <div class="line wrap">
         <a class="button" href={urlOf('GET /api/backup')} download>
           {words.download}
@@ -82,23 +83,14 @@ function BackupFiles(): VNode {
       {automatic?.length === 0 && <p class="soft">{words.noAutomatic}</p>}
       <ul>
         {automatic?.map(({ name, createdAtMs, bytes }) => (
-          <li key={name} class="setting">
-            <span class="setting-text">
-              <b>{date(createdAtMs)}</b>
-              <span class="small soft">{size(bytes)}</span>
-            </span>
-            <Button aria-label={words.restoreTitle(date(createdAtMs))} onClick={() => restore(fromAutomatic(name))}>
-              {words.restore}
-            </Button>
-          </li>
+          <SourceRow
+            key={name}
+            name={date(createdAtMs)}
+            details={size(bytes)}
+            onRestore={() => restore(fromAutomatic(name))}
+          />
         ))}
       </ul>
-    </>
+    </Section>
   );
 }
-
-export const Backups = (): VNode => (
-  <CollapsedSection id="backups" title={words.backups} about={words.backupsMore}>
-    <BackupFiles />
-  </CollapsedSection>
-);

@@ -1,0 +1,117 @@
+// The only computer of a house has died, and a new one is rebuilt from the backup disk.
+import { rename } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import type { Test } from 'tap';
+import { PASSWORD } from '../fixtures/closed-house.ts';
+import { computer, hashesIn } from '../fixtures/computer.ts';
+import { stall } from '../fixtures/faulty-disk.ts';
+import { dataOn, hasSongs, lostHouse } from '../fixtures/lost-house.ts';
+import { recordCalls } from '../fixtures/replace.ts';
+import { SOON_MS } from '../fixtures/whole-peer.ts';
+import { until } from '../lab/until.ts';
+import { faultsOf } from './app-parts/accessibility.ts';
+import { appTest } from './app-parts/app-test.ts';
+import { PHONE } from './app-parts/visitor.ts';
+
+const press = (within: Page | Locator, name: string): Promise<void> =>
+  within.getByRole('button', { name, exact: true }).click();
+
+async function newComputerWithDisk(t: Test, house: Parameters<typeof lostHouse>[1]) {
+  const lost = await lostHouse(t, house);
+  const disk = join(dirname(lost.disk), 'Elements');
+  await rename(lost.disk, disk);
+  const listDrives = async (): Promise<string[]> => [disk];
+  return { ...lost, disk, listDrives, fresh: await computer(t, 'fresh', undefined, { listDrives }) };
+}
+
+appTest('a rebuild that a restart interrupts is offered again, and brings everything back', async (t, watch) => {
+  const { disk, files, data, listDrives, fresh } = await newComputerWithDisk(t, { songs: 24, isPrivate: false });
+  const onDisk = await hashesIn(disk);
+  const page = await watch.open();
+  const [card, dialog] = [page.locator('.restore-card'), page.getByRole('dialog')];
+  await page.goto(fresh.peer.loginLink());
+  await card.getByText('Elements has 24 songs, 2 playlists, 2 likes and 2 plays that aren’t here.').waitFor();
+  await press(card, 'Restore');
+  await dialog.getByText(/24 songs · .+B · .+B free/).waitFor();
+  t.strictSame(await faultsOf(page), []);
+  // This folder has more songs than are written at once, so the restore can't get past it.
+  const slowFolder = stall(join(fresh.music, 'Música', 'box 1'));
+  t.teardown(slowFolder.resume);
+  await press(dialog, 'Restore');
+  await page.getByText(/^[1-9]\d? of 24 songs/).waitFor();
+
+  await page.goto('about:blank');
+  const cancels = recordCalls(t, fresh.peer.core.restore, 'cancel');
+  const stopped = fresh.peer.stop();
+  await until('the shutdown ends the restore', SOON_MS, () => cancels.length, Boolean);
+  slowFolder.resume();
+  await stopped;
+  const left = 24 - Object.keys(await hashesIn(fresh.music)).length;
+  const restarted = await computer(t, 'fresh', fresh, { listDrives });
+
+  await page.goto(restarted.peer.loginLink());
+  await card.getByText(`Elements has ${left} songs that aren’t here.`).waitFor();
+  await page.goto(`${restarted.peer.httpUrl}/house`);
+  await page.getByRole('heading', { name: 'There’s more to restore.' }).waitFor();
+  for (const within of [card, dialog]) await press(within, 'Restore');
+  await page.getByText(`Restored ${left} of ${left} songs`).waitFor();
+  await page.reload();
+  await page.getByRole('heading', { name: 'Who are you?' }).waitFor();
+  t.strictSame(await faultsOf(page), []);
+  t.strictSame(await hashesIn(disk), onDisk, 'nothing has been written to the disk so far');
+  await press(page, 'Continue as Anna');
+  await page.getByRole('button', { name: 'Anna: settings and more' }).waitFor();
+  await hasSongs(restarted, 24);
+  t.strictSame([await hashesIn(fresh.music), await dataOn(restarted)], [files, data]);
+  await page.goto(`${restarted.peer.httpUrl}/house`);
+  await page.getByRole('heading', { name: 'Your music is safe.' }).waitFor();
+  await page.getByText('Playlists and likes: Up to date').waitFor();
+  t.equal(await card.count(), 0);
+});
+
+appTest('an open house is rebuilt with three clicks and no typing', async (t, watch) => {
+  const { files, data, fresh } = await newComputerWithDisk(t, { songs: 2, isPrivate: false });
+  const page = await watch.open(PHONE);
+  await page.goto(fresh.peer.loginLink());
+  await press(page, 'Restore');
+  await press(page.getByRole('dialog'), 'Restore');
+  await page.getByText('Playlists: 2').waitFor();
+  await press(page, 'Continue as Benji');
+  await page.getByRole('button', { name: 'Benji: settings and more' }).waitFor();
+  await hasSongs(fresh, 2);
+  t.strictSame([await hashesIn(fresh.music), await dataOn(fresh)], [files, data]);
+  t.equal((await fresh.api.get('storage/data')).withData, true);
+});
+
+appTest('a house that is already private is asked about namesakes', async (t, watch) => {
+  const { fresh } = await newComputerWithDisk(t, { songs: 2, isPrivate: true });
+  await fresh.api.post('network/close', { owner: { name: 'Anna', password: PASSWORD } });
+  const page = await watch.open(PHONE);
+  const dialog = page.getByRole('dialog');
+  await page.goto(fresh.peer.loginLink());
+  for (const within of [page, dialog]) await press(within, 'Restore');
+  await dialog.getByLabel('They’re the same people').check();
+  t.strictSame(await fresh.api.get('playlists'), []);
+  await press(dialog, 'Restore');
+  await page.getByText('because their names match: Anna.').waitFor();
+  await hasSongs(fresh, 2);
+});
+
+appTest('the card can be dismissed, and forgetting the disk still says what only it holds', async (t, watch) => {
+  const { fresh } = await newComputerWithDisk(t, { songs: 2, isPrivate: false });
+  const page = await watch.open(PHONE);
+  const dialog = page.getByRole('dialog');
+  await page.goto(fresh.peer.loginLink());
+  await press(page, 'Restore');
+  await dialog.getByLabel('Include playlists, likes and history').uncheck();
+  await press(dialog, 'Restore');
+  await press(page, 'Done');
+  await page.getByText('Elements has 2 playlists').waitFor();
+  await page.getByRole('link', { name: 'House', exact: true }).click();
+  await page.getByRole('heading', { name: 'There’s more to restore.' }).waitFor();
+  await press(page.locator('.restore-card'), 'Dismiss');
+  await page.getByRole('heading', { name: 'Your music is safe.' }).waitFor();
+  await press(page, 'Forget Elements');
+  await dialog.getByText('Elements has 2 playlists, 2 likes and 2 plays that aren’t here.').waitFor();
+});

@@ -1,0 +1,44 @@
+// Texts of the Restore page, and of the card that offers a restore.
+import { type Missing, missingList } from '../shared/missing.ts';
+import { common } from './common.ts';
+import { counted } from './intl.ts';
+
+const list = missingList('en-GB', {
+  songs: common.songs,
+  playlists: counted({ one: 'playlist', other: 'playlists' }),
+  playlistSongs: counted({ one: 'playlist entry', other: 'playlist entries' }),
+  likes: counted({ one: 'like', other: 'likes' }),
+  plays: counted({ one: 'play', other: 'plays' }),
+});
+
+const isOne = ({ songs, playlists, playlistSongs, likes, plays }: Missing): boolean =>
+  songs + playlists + playlistSongs + likes + plays === 1;
+
+export const restore = {
+  offer: (disk: string, missing: Missing): string =>
+    `${disk} has ${list(missing)} that ${isOne(missing) ? 'isn’t' : 'aren’t'} here.`,
+  title: 'Restore',
+  fromBackup: 'Restore from a backup',
+  dismiss: 'Dismiss',
+  everything: 'Restore everything',
+  look: 'Find backup',
+  looking: 'Looking for backups…',
+  notFound: 'There’s no backup in that folder. Enter the one that contains “spotify-peer backup”.',
+  from: (disk: string): string => `Restore from ${disk}`,
+  amount: (songs: number, size: string): string => `${common.songs(songs)} · ${size}`,
+  free: (size: string): string => `${size} free`,
+  mayNotFit: 'The music may not fit. Free up some space, or choose another folder.',
+  onlyMissing: 'Only what’s missing is added. Nothing is overwritten or deleted.',
+  wasPrivate: 'This backup is from a private house, so yours has to become private first.',
+  goPrivate: 'Make private and restore',
+  who: 'Who are you?',
+  ownerMore: 'You’ll be an owner. The disk holds no passwords, so choose a new one.',
+  inviteOthers: 'Send the others their invitations now, so that they can choose new passwords.',
+  send: (name: string): string => `Send this link only to ${name}. It works once.`,
+  finish: 'Finish restoring',
+  keepBackingUp: (disk: string): string => `Keep backing up to ${disk}`,
+  keepMore: 'Includes playlists, likes and history, which anyone who has the disk can read.',
+  continueAs: (name: string): string => `Continue as ${name}`,
+  someoneElse: 'Someone else',
+  done: 'Done',
+};

@@ -1,0 +1,60 @@
+// The latest restore on the computer that serves this page, and the backups that it could restore from.
+import { computed, signal, useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import type { RebuiltJson } from '../../lib/api/backups.ts';
+import type { RestoreJson } from '../../lib/api/recovery.ts';
+import type { RestoreDiskJson, RestoreDisksJson } from '../../lib/api/restore-offers.ts';
+import { apiHere } from '../api/client.ts';
+import { isConnected } from '../api/connection.ts';
+import { oneAtATime } from '../api/one-at-a-time.ts';
+import { session } from '../api/session.ts';
+import { store, storedJson } from '../api/stored.ts';
+import type { QueryResult } from '../api/use-query.ts';
+import { pollWhileVisible } from '../api/visibility.ts';
+
+/** No event announces a disk that has been plugged in. */
+const DISKS_MS = 3_000;
+const STORED = 'disk-restore';
+
+export interface DiskRestore extends Pick<RebuiltJson, 'data' | 'invitations'> {
+  readonly disk: RestoreDiskJson;
+  readonly hasMusic: boolean;
+}
+
+export const latestRestore = signal<RestoreJson | null>(null);
+
+/** The restore from a disk whose closing questions are still unanswered. It survives closing the page. */
+export const diskRestore = signal<DiskRestore | null>(storedJson<DiskRestore>(STORED) ?? null);
+
+export const isDiskRestored = computed(
+  () => diskRestore.value !== null && (!diskRestore.value.hasMusic || latestRestore.value?.state === 'done'),
+);
+
+export function setDiskRestore(restore: DiskRestore | null): void {
+  diskRestore.value = restore;
+  // Invitations aren't stored, because they would let the browser's next user log in as someone else.
+  store(STORED, JSON.stringify(restore && { ...restore, invitations: [] }));
+}
+
+export interface RestoreDisks extends QueryResult<RestoreDisksJson> {
+  readonly refresh: () => void;
+}
+
+/** Lists the backups on connected disks, or in one folder. It stays empty without the computer's login. */
+export function useRestoreDisks(from?: string): RestoreDisks {
+  const result = useSignal<QueryResult<RestoreDisksJson>>({});
+  const refreshes = useSignal(0);
+  const mayAsk = session.value?.machine && isConnected.value;
+  useEffect(() => {
+    if (!mayAsk) return;
+    const refresh = oneAtATime(async () => {
+      result.value = await apiHere('GET /api/restore/disks', { query: { from } }).then(
+        (value) => ({ value }),
+        (error: Error) => ({ error }),
+      );
+    });
+    refresh();
+    return pollWhileVisible(refresh, DISKS_MS);
+  }, [from, mayAsk, refreshes.value, latestRestore.value?.state, diskRestore.value]);
+  return { ...(mayAsk && result.value), refresh: () => void refreshes.value++ };
+}

@@ -1,0 +1,98 @@
+// The dialog that starts a restore from a backup disk, and asks about privacy and namesakes where that is needed.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import type { RebuiltJson } from '../../../lib/api/backups.ts';
+import type { RestoreDiskJson } from '../../../lib/api/restore-offers.ts';
+import { apiHere } from '../../api/client.ts';
+import { changes, reconnections } from '../../api/live.ts';
+import { openSession, session } from '../../api/session.ts';
+import { navigate } from '../../components/navigate.ts';
+import { closeSheet, openSheet } from '../../components/sheet.tsx';
+import { showError } from '../../components/toast.tsx';
+import { backupDisks, backups, network, restore as words } from '../../locales/later-texts.ts';
+import { finishFirstRun } from '../../state/first-run.ts';
+import { diskRestore, latestRestore, setDiskRestore } from '../../state/restore.ts';
+import { ChangeSheet, others } from '../accounts/network-sheets.tsx';
+import { enter, loginIn, PasswordInput } from '../accounts/person-sheets.tsx';
+import { TargetFolder } from './target-folder.tsx';
+
+interface Props {
+  readonly disk: RestoreDiskJson;
+  readonly folder: string;
+  readonly onlyMissing: boolean;
+}
+
+const Namesakes = ({ people }: RebuiltJson): VNode => (
+  <>
+    <p role="alert">{backups.accountsMore(people.join(', '))}</p>
+    <label class="line">
+      <input type="checkbox" name="samePeople" required />
+      {backups.samePeople}
+    </label>
+  </>
+);
+
+const Owner = ({ people }: RebuiltJson): VNode => (
+  <>
+    <div class="setting-note" role="radiogroup" aria-label={words.who}>
+      <b role="alert">{words.who}</b>
+      <p class="small soft">{words.ownerMore}</p>
+      {people.map((name) => (
+        <label key={name} class="line">
+          <input type="radio" name="name" value={name} required />
+          {name}
+        </label>
+      ))}
+    </div>
+    <PasswordInput isOwn isFirst={false} />
+  </>
+);
+
+function RestoreDiskSheet({ disk, folder, onlyMissing }: Props): VNode {
+  const { from, house } = disk;
+  const withData = useSignal(disk.backup !== null);
+  const asked = useSignal<RebuiltJson | undefined>(undefined);
+  const hasMusic = (onlyMissing ? disk.missing : disk).songs > 0;
+  const goPrivate = withData.value && disk.isPrivate && session.value?.open;
+  const restore = async (_: string, form: FormData): Promise<void> => {
+    const to = disk.songs > 0 ? String(form.get('to') ?? folder).trim() : undefined;
+    const backup = (withData.value && disk.backup) || undefined;
+    const owner = form.has('password') ? loginIn(form) : undefined;
+    const body = { from, house, to, backup, onlyMissing, goPrivate, owner, samePeople: form.has('samePeople') };
+    // The house may have become private even if a later step failed.
+    const result = await apiHere('POST /api/backup-disk/rebuild', { body }).finally(openSession);
+    if (result.question) return void (asked.value = result);
+    // A restore that continues an interrupted one also reports what that one brought back.
+    const earlier = diskRestore.value?.disk.from === from ? diskRestore.value : undefined;
+    const invitations = [...(earlier?.invitations ?? []), ...result.invitations];
+    latestRestore.value = result.music;
+    setDiskRestore({ disk, hasMusic, invitations, data: result.data ?? earlier?.data ?? null });
+    if (owner) await enter(owner.name, owner.password).catch(showError);
+    reconnections.value += 1;
+    changes.network.value += 1;
+    closeSheet();
+    finishFirstRun();
+    navigate('/restore');
+  };
+  const Question = asked.value?.question === 'samePeople' ? Namesakes : Owner;
+  return (
+    <ChangeSheet title={words.from(disk.name)} action={goPrivate ? words.goPrivate : words.title} onSend={restore}>
+      {hasMusic && <TargetFolder folder={folder} selection={{ from, house, onlyMissing }} />}
+      {hasMusic && disk.backup !== null && (
+        <label class="line">
+          <input type="checkbox" checked={withData.value} onChange={() => (withData.value = !withData.value)} />
+          {backupDisks.withData}
+        </label>
+      )}
+      <p class="soft small">{onlyMissing ? words.onlyMissing : backups.mergeMore}</p>
+      {goPrivate && (
+        <p>
+          {words.wasPrivate} {others() > 0 && network.outside(others())}
+        </p>
+      )}
+      {withData.value && asked.value && <Question {...asked.value} />}
+    </ChangeSheet>
+  );
+}
+
+export const openRestoreDisk = (props: Props): void => openSheet(<RestoreDiskSheet {...props} />);

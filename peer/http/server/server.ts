@@ -175,7 +175,10 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
   const checkParams = route.params && compileInput(route.params, { texts: true });
   const checkQuery = route.query && compileInput(route.query, { texts: true });
   const checkBody = route.body && compileInput(route.body, { texts: false });
-  const maySwitchNetwork = name.startsWith('POST /api/network/') || name === 'POST /api/backup-disk/setup';
+  const maySwitchNetwork =
+    name.startsWith('POST /api/network/') ||
+    name === 'POST /api/backup-disk/setup' ||
+    name === 'POST /api/backup-disk/rebuild';
   app.route({
     method,
     url: path,

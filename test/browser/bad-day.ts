@@ -84,6 +84,25 @@ appTest('an open house is rebuilt with three clicks and no typing', async (t, wa
   t.equal((await fresh.api.get('storage/data')).withData, true);
 });
 
+appTest('the last step is still offered if the computer restarts after the music has arrived', async (t, watch) => {
+  const { fresh, listDrives } = await newComputerWithDisk(t, { songs: 2, isPrivate: false });
+  const page = await watch.open();
+  await page.goto(fresh.peer.loginLink());
+  for (const within of [page, page.getByRole('dialog')]) await press(within, 'Restore');
+  await page.getByText('Restored 2 of 2 songs').waitFor();
+  // The restarted peer has another port, so the browser's storage is carried over.
+  const storage = await page.evaluate('JSON.stringify(localStorage)');
+  await page.goto('about:blank');
+  await fresh.peer.stop();
+  const { peer } = await computer(t, 'fresh', fresh, { listDrives });
+  await page.goto(`${peer.httpUrl}/icon.svg`);
+  await page.evaluate(`localStorage.setItem('disk-restore', (${storage})['disk-restore'])`);
+  await page.goto(peer.loginLink());
+  await page.getByRole('link', { name: 'Finish restoring' }).click();
+  await page.getByText('Playlists: 2').waitFor();
+  t.ok(await page.getByLabel('Keep backing up to Elements').isChecked());
+});
+
 appTest('a house that is already private is asked about namesakes', async (t, watch) => {
   const { fresh } = await newComputerWithDisk(t, { songs: 2, isPrivate: true });
   await fresh.api.post('network/close', { owner: { name: 'Anna', password: PASSWORD } });

@@ -18,7 +18,7 @@ const STORED = 'disk-restore';
 
 export interface DiskRestore extends Pick<RebuiltJson, 'data' | 'invitations'> {
   readonly disk: RestoreDiskJson;
-  readonly hasMusic: boolean;
+  readonly awaitsMusic: boolean;
 }
 
 export const latestRestore = signal<RestoreJson | null>(null);
@@ -27,13 +27,21 @@ export const latestRestore = signal<RestoreJson | null>(null);
 export const diskRestore = signal<DiskRestore | null>(storedJson<DiskRestore>(STORED) ?? null);
 
 export const isDiskRestored = computed(
-  () => diskRestore.value !== null && (!diskRestore.value.hasMusic || latestRestore.value?.state === 'done'),
+  () => diskRestore.value !== null && (!diskRestore.value.awaitsMusic || latestRestore.value?.state === 'done'),
 );
 
 export function setDiskRestore(restore: DiskRestore | null): void {
   diskRestore.value = restore;
   // Invitations aren't stored, because they would let the browser's next user log in as someone else.
   store(STORED, JSON.stringify(restore && { ...restore, invitations: [] }));
+}
+
+/** A computer forgets its latest restore when it restarts, so only the disk can tell that all of the music arrived. */
+function noticeArrival({ disks, isBusy }: RestoreDisksJson): void {
+  const restore = diskRestore.value;
+  if (!restore?.awaitsMusic || isBusy || latestRestore.value !== null) return;
+  if (disks.some(({ id, missing }) => id === restore.disk.id && missing.songs === 0))
+    setDiskRestore({ ...restore, awaitsMusic: false });
 }
 
 export interface RestoreDisks extends QueryResult<RestoreDisksJson> {
@@ -52,6 +60,7 @@ export function useRestoreDisks(from?: string): RestoreDisks {
         (value) => ({ value }),
         (error: Error) => ({ error }),
       );
+      if (result.value.value) noticeArrival(result.value.value);
     });
     refresh();
     return pollWhileVisible(refresh, DISKS_MS);

@@ -59,10 +59,9 @@ function LastStep({ disk }: Pick<DiskRestore, 'disk'>): VNode {
   );
 }
 
-export const RestoreResult = ({ disk, data, hasMusic, invitations: invited }: DiskRestore): VNode => (
+export const RestoreResult = ({ disk, data, invitations: invited }: DiskRestore): VNode => (
   <>
-    {/* The user data is merged before the music arrives, when its songs are still unknown. */}
-    {data && <Merged merged={hasMusic ? { ...data, unknownSongs: 0 } : data} />}
+    {data && <Merged merged={data} />}
     {invited.length > 0 && (
       <div class="setting-note">
         <p>{words.inviteOthers}</p>

@@ -1,20 +1,28 @@
 // The card that offers what a connected backup has and the library never had.
 import type { VNode } from 'preact';
-import type { RestoreDiskJson } from '../../../lib/api/restore-offers.ts';
 import { apiHere } from '../../api/client.ts';
 import { Button } from '../../components/controls.tsx';
 import '../../components/forms/forms.css';
 import { showError } from '../../components/toast.tsx';
 import { restore as words } from '../../locales/later-texts.ts';
-import { diskRestore, isDiskRestored, type RestoreDisks, useRestoreDisks } from '../../state/restore.ts';
+import {
+  diskRestore,
+  isDiskRestored,
+  type RestoreDisks,
+  setDiskRestore,
+  useRestoreDisks,
+} from '../../state/restore.ts';
 import { openRestoreDisk } from './restore-disk-sheet.tsx';
 import { RestoreProgress } from './restore.tsx';
 
 export function RestoreOffers({ value, refresh }: RestoreDisks): VNode | null {
   const disk = value?.disks.find(({ offered }) => offered);
   if (!value || !disk) return null;
-  const dismiss = ({ from }: RestoreDiskJson): void =>
-    void apiHere('POST /api/restore/disks/dismiss', { body: { from } }).then(refresh, showError);
+  const dismiss = async (): Promise<void> => {
+    await apiHere('POST /api/restore/disks/dismiss', { body: { from: disk.from } });
+    if (!isDiskRestored.value) setDiskRestore(null);
+    refresh();
+  };
   return (
     <div class="setting-note restore-card" role="status">
       <b dir="auto">{words.offer(disk.name, disk.missing)}</b>
@@ -22,7 +30,7 @@ export function RestoreOffers({ value, refresh }: RestoreDisks): VNode | null {
         <Button class="main" onClick={() => openRestoreDisk({ disk, folder: value.to, onlyMissing: true })}>
           {words.title}
         </Button>
-        <Button onClick={() => dismiss(disk)}>{words.dismiss}</Button>
+        <Button onClick={() => void dismiss().catch(showError)}>{words.dismiss}</Button>
       </div>
     </div>
   );

@@ -6,6 +6,7 @@ import type { RestoreDiskJson } from '../../../lib/api/restore-offers.ts';
 import { apiHere } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { openSession, session } from '../../api/session.ts';
+import { houseDisks } from '../../api/status.ts';
 import { navigate } from '../../components/navigate.ts';
 import { closeSheet, openSheet } from '../../components/sheet.tsx';
 import { showError } from '../../components/toast.tsx';
@@ -14,6 +15,7 @@ import { finishFirstRun } from '../../state/first-run.ts';
 import { diskRestore, latestRestore, setDiskRestore } from '../../state/restore.ts';
 import { ChangeSheet, others } from '../accounts/network-sheets.tsx';
 import { enter, loginIn, PasswordInput } from '../accounts/person-sheets.tsx';
+import { setWithData, UserDataQuestion } from '../accounts/user-data-question.tsx';
 import { TargetFolder } from './target-folder.tsx';
 
 interface Props {
@@ -54,19 +56,24 @@ function RestoreDiskSheet({ disk, folder, onlyMissing }: Props): VNode {
   const asked = useSignal<RebuiltJson | undefined>(undefined);
   const hasMusic = (onlyMissing ? disk.missing : disk).songs > 0;
   const goPrivate = withData.value && disk.isPrivate && session.value?.open;
+  const savingDisks = goPrivate ? houseDisks.value.filter((one) => one.withData) : [];
+  const keepsSaving = useSignal(true);
   const restore = async (_: string, form: FormData): Promise<void> => {
     const to = disk.songs > 0 ? String(form.get('to') ?? folder).trim() : undefined;
     const backup = (withData.value && disk.backup) || undefined;
     const owner = form.has('password') ? loginIn(form) : undefined;
     const body = { from, house, to, backup, onlyMissing, goPrivate, owner, samePeople: form.has('samePeople') };
+    if (!keepsSaving.value) for (const one of savingDisks) await setWithData(one, false);
     // The house may have become private even if a later step failed.
     const result = await apiHere('POST /api/backup-disk/rebuild', { body }).finally(openSession);
     if (result.question) return void (asked.value = result);
     // A restore that continues an interrupted one also reports what that one brought back.
     const earlier = diskRestore.value?.disk.from === from ? diskRestore.value : undefined;
     const invitations = [...(earlier?.invitations ?? []), ...result.invitations];
+    // The user data is merged before the music arrives, when its songs are still unknown.
+    const data = result.data && hasMusic ? { ...result.data, unknownSongs: 0 } : result.data;
     latestRestore.value = result.music;
-    setDiskRestore({ disk, hasMusic, invitations, data: result.data ?? earlier?.data ?? null });
+    setDiskRestore({ disk, awaitsMusic: hasMusic, invitations, data: data ?? earlier?.data ?? null });
     if (owner) await enter(owner.name, owner.password).catch(showError);
     reconnections.value += 1;
     changes.network.value += 1;
@@ -89,6 +96,12 @@ function RestoreDiskSheet({ disk, folder, onlyMissing }: Props): VNode {
         <p>
           {words.wasPrivate} {others() > 0 && network.outside(others())}
         </p>
+      )}
+      {savingDisks.length > 0 && (
+        <UserDataQuestion
+          question={backupDisks.keepSaving(savingDisks.map(({ name }) => name))}
+          onAnswer={(answer) => (keepsSaving.value = answer)}
+        />
       )}
       {withData.value && asked.value && <Question {...asked.value} />}
     </ChangeSheet>

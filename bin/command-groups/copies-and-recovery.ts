@@ -118,6 +118,7 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--copy-only', 'Songs that exist only as copies, also from previous houses')
     .option('--from <disk>', 'Songs on a backup disk, with their own names (without --to, list them)', filePath)
     .option('--house <id>', 'With --from, choose one of several libraries on the disk')
+    .option('--only-missing', 'With --from, skip what the library has or has deleted')
     .option('--to <dir>', 'Folder to write the songs to, as Artist/Album/NN Title', filePath)
     .option('--original-names', 'With --to, use the stored file and folder names')
     .option('--in-place', 'With --deleted, put the songs back where they were')

@@ -16,19 +16,31 @@ export function missingText({ songs, playlists, playlistSongs, likes, plays }: R
   return new Intl.ListFormat('en-GB').format(counts.flatMap(([what, count]) => (count > 0 ? plural(count, what) : [])));
 }
 
+/** Without their accounts, people's private playlists would be open to the whole house. */
+async function privacyCommands(client: Client, from: string, house: string): Promise<string[]> {
+  const { open, appPassword } = (await client.status()).network;
+  const hasAccounts = !open && appPassword === null;
+  if (hasAccounts) return [];
+  const { backups } = await client.api('POST /api/backup-disk/list', { body: { from } });
+  const accounts = backups.find((one) => one.house === house && one.isPrivate)?.accounts ?? [];
+  const additions = accounts.map(({ name, rank }) => `user add ${quoted(name)}${rank === 'owner' ? ' --owner' : ''}`);
+  return open ? ['network close', ...additions] : additions;
+}
+
 export async function offerLines(client: Client): Promise<string[]> {
   // Only a computer's login may ask, and a running release 0.6 lacks the route.
   const list = await client.api('GET /api/restore/disks', { query: {} }).catch(() => undefined);
   const offers = list?.disks.filter(({ offered }) => offered) ?? [];
   if (!list || offers.length === 0) return [];
-  const [{ network }, folders] = await Promise.all([client.status(), client.api('GET /api/folders')]);
+  const folders = await client.api('GET /api/folders');
   const to = quoted(list.to);
-  return offers.flatMap(({ name, from, house, missing, backup, isPrivate }) => {
+  const lines = offers.map(async ({ name, from, house, missing, isPrivate }) => {
     const choice = list.disks.filter((disk) => disk.from === from).length > 1 ? ` --house ${house}` : '';
+    const music = missing.songs > 0 ? ` --to ${to}` : '';
+    const data = missingText({ ...missing, songs: 0 }) ? ' --with-data' : '';
     const commands = [
-      isPrivate && network.open && 'network close',
-      backup && missingText({ ...missing, songs: 0 }) && `restore --backup ${quoted(backup)}`,
-      missing.songs > 0 && `restore --from ${quoted(from)}${choice} --to ${to} --only-missing`,
+      ...(isPrivate ? await privacyCommands(client, from, house) : []),
+      `restore --from ${quoted(from)}${choice}${music}${data} --only-missing`,
       missing.songs > 0 && folders.length === 0 && `folders add ${to}`,
     ];
     return [
@@ -36,4 +48,5 @@ export async function offerLines(client: Client): Promise<string[]> {
       ...commands.flatMap((command) => (command ? `  ${program} ${command}` : [])),
     ].map(printable);
   });
+  return (await Promise.all(lines)).flat();
 }

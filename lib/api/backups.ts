@@ -138,7 +138,7 @@ export const backupRoutes = {
     summary: "Restore user data from a backup disk. An open network refuses a private network's data.",
     audience: 'machine',
     query: part,
-    body: input({ from: diskPath, backup }),
+    body: input({ from: diskPath, backup }, { onlyMissing: { ...flag, description: 'Skip what was deleted here' } }),
     response: MergedSchema,
   },
   'POST /api/backup-disk/rebuild': {

@@ -2,6 +2,7 @@
 //
 //     <id>            JSON: [when it was last complete, when it was last seen, drive, whether that has the music too, or null]
 //     <id> payloads   the ids of its audio, joined
+//     <id> unknown    the ids of its songs that the library never had, joined
 import { dirname } from 'node:path';
 import { checker } from '../../lib/check.ts';
 import { hex } from '../../lib/ids.ts';
@@ -21,6 +22,7 @@ export interface Inventory {
   readonly seenAtMs: WallClock;
   readonly completeAtMs: WallClock | null;
   readonly payloads: ReadonlySet<string>;
+  readonly unknown?: readonly string[] | undefined;
 }
 
 const check = checker('BAD_FILE');
@@ -54,6 +56,7 @@ export class Inventories {
     const isFormer = isUnconverted(disk);
     const [record, ids] = await this.#rows.getMany(isFormer ? ['disk', 'payloads'] : [id, `${id} payloads`]);
     if (!record || !ids) return;
+    const [unknown] = await this.#rows.getMany([`${id} unknown`]);
     const inventory = readable(record, (value): Inventory | undefined => {
       const [completeAtMs, seenAtMs, drive, isSameDisk] = check.list(JSON.parse(Buffer.from(value).toString()), 4);
       // Release 0.5 put the folder in the first field, and its rows outlived the choice of another disk.
@@ -64,6 +67,7 @@ export class Inventories {
         seenAtMs: check.count(seenAtMs),
         completeAtMs: typeof completeAtMs === 'number' ? completeAtMs : null,
         payloads: new Set(hex(ids).match(/.{32}/g)),
+        unknown: (unknown && hex(unknown).match(/.{32}/g)) ?? [],
       };
     });
     if (inventory) for (const map of [this.#loaded, this.#saved]) map.set(id, inventory);
@@ -73,12 +77,14 @@ export class Inventories {
     for (const [id, inventory] of this.#loaded) {
       const saved = this.#saved.get(id);
       if (saved === inventory) continue;
-      const { completeAtMs, seenAtMs, drive, separation, payloads } = inventory;
+      const { completeAtMs, seenAtMs, drive, separation, payloads, unknown } = inventory;
       const isSameDisk = separation === 'unknown' ? null : separation === 'same';
       const record = [completeAtMs, seenAtMs, diskTuple(whileAway(id, drive)), isSameDisk];
       await written(this.#database, async () => {
         if (saved?.payloads !== payloads)
           await this.#rows.put(`${id} payloads`, Buffer.from([...payloads].join(''), 'hex'));
+        if (unknown && saved?.unknown !== unknown)
+          await this.#rows.put(`${id} unknown`, Buffer.from(unknown.join(''), 'hex'));
         await this.#rows.put(id, Buffer.from(JSON.stringify(record)));
       });
       this.#saved.set(id, inventory);

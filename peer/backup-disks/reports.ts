@@ -173,7 +173,7 @@ export class DiskReports {
   saw(disk: ConnectedDisk): void {
     const { clock } = this.#options;
     const { drive, separation } = separationOf(disk, this.#options);
-    const { payloads = new Set<string>(), completeAtMs = null } = this.inventories.get(disk.id) ?? {};
+    const { payloads = new Set<string>(), completeAtMs = null, unknown } = this.inventories.get(disk.id) ?? {};
     const seenAtMs = Math.round(clock.wall());
     this.inventories.set(disk.id, {
       drive: opaqueDisk(drive),
@@ -181,6 +181,7 @@ export class DiskReports {
       seenAtMs,
       completeAtMs: disk.state === 'complete' ? seenAtMs : completeAtMs,
       payloads,
+      unknown,
     });
   }
 
@@ -250,11 +251,15 @@ export class DiskReports {
         onlyThere += 1;
     }
     const [held, unknown] = [new Set<SongId>(), new Set<SongId>()];
-    for (const { song, state } of connected.get(id)?.backup.index.songs.filter(isInMusic) ?? []) {
+    const inventory = this.inventories.get(id);
+    const remembered = inventory?.unknown?.map((song) => ({ song: song as SongId, state: 'current' }));
+    for (const { song, state } of connected.get(id)?.backup.index.songs.filter(isInMusic) ?? remembered ?? []) {
       if (holders.filesOf(song).length > 0) continue;
       if (holders.deletedFilesOf(song).length === 0) unknown.add(song);
       else if (state === 'held') held.add(song);
     }
+    if (inventory && [...unknown].join() !== (inventory.unknown ?? []).join())
+      this.inventories.set(id, { ...inventory, unknown: [...unknown] });
     return { songs: 0, songsLeft: 0, bytesLeft: 0, onlyThere: onlyThere + unknown.size, heldSongs: held.size };
   }
 

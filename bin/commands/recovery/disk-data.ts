@@ -48,10 +48,10 @@ export async function restoreDisk(
   typed: string,
   options: BackupOptions & RestoreFromOptions & { readonly withData?: boolean },
 ): Promise<void> {
-  const { withData, house, to, json } = options;
+  const { withData, house, to, json, onlyMissing } = options;
   const from = resolve(typed);
   if (!withData) await restoreFrom(from, options);
-  if (!withData && json) return;
+  if (!withData && (json || onlyMissing)) return;
   const { backups, unreadable } = await readBackupDisk(from);
   // After a conversion, only the names of its series still have a library's old id.
   const named =
@@ -69,7 +69,9 @@ export async function restoreDisk(
 
   // The data goes first, so that a refusal comes before a private house's music is shared.
   const client = await Client.local(dataFolder(options));
-  const body = { from, backup: backup.path };
+  const compared = onlyMissing ? (await client.api('GET /api/restore/disks', { query: { from } })).disks : [];
+  const offered = compared.find((disk) => disk.house === backup.house)?.backup;
+  const body = { from, backup: offered ?? backup.path, onlyMissing };
   const data = await mergeAfterAsking(
     (query) => needsNewRoute(client.api('POST /api/backup-disk/restore', { query, body })),
     options,
@@ -77,7 +79,7 @@ export async function restoreDisk(
   if (!json) {
     // Songs get their data as they return, and the music's own report follows.
     print(mergedText(backup.hasMusic ? { ...data, unknownSongs: 0 } : data));
-    for (const other of backups.filter((one) => one !== backup))
+    for (const other of backups.filter((one) => one.path !== body.backup))
       print(
         `The disk also has ${diskBackupText(other)}. See: ${program} restore --list --backup ${printable(quoted(other.path))}`,
       );

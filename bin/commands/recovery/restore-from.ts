@@ -8,15 +8,18 @@ import { chooseHouse, type DiskHouse, housesOn } from '../../../peer/recovery/di
 import { RestoreJob } from '../../../peer/recovery/restore-job.ts';
 import { withTypedFolders } from '../../../peer/recovery/writable-folder.ts';
 import { allGates, withGate } from '../../../storage/gate/gates.ts';
+import { Client } from '../../client.ts';
 import { FAILED } from '../../exit.ts';
 import { followJob } from '../../follow-job.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { isIncomplete, progressText, restoredText } from '../../output/recovery.ts';
 import { formatBytes, plural, printable } from '../../output/text.ts';
+import { followRestore } from './follow-restore.ts';
 
 export interface RestoreFromOptions extends DataOptions {
   readonly to?: string;
   readonly house?: string;
+  readonly onlyMissing?: boolean;
   readonly deleted?: boolean;
   readonly json?: boolean;
 }
@@ -56,6 +59,14 @@ export async function restoreFrom(typed: string, options: RestoreFromOptions, mo
   const { to, house, deleted, json } = options;
   const from = resolve(typed);
   if (to === undefined) return withGate(from, () => list(from, options));
+  if (options.onlyMissing) {
+    // Only the running peer knows what the library has.
+    const client = await Client.local(dataFolder(options));
+    const body = { from, to: resolve(to), house, onlyMissing: true };
+    const result = await followRestore(client, await client.api('POST /api/restore', { body }), json);
+    if (isIncomplete(result)) process.exitCode = FAILED;
+    return print(json ? JSON.stringify({ ...result, ...more }) : restoredText(result));
+  }
   const plan = await planDiskRestore({ from, to: resolve(to), house, withDeleted: deleted }, []);
   const disk = new DiskRestore(plan, dataFolder(options));
   const job = new RestoreJob(disk);

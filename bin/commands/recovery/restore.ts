@@ -7,14 +7,12 @@ import { RESTORE_SONGS_MAX } from '../../../lib/limits.ts';
 import { missingFolderHint } from '../../../peer/recovery/missing-folder.ts';
 import { Client } from '../../client.ts';
 import { FAILED } from '../../exit.ts';
-import { followJob } from '../../follow-job.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { checkOutcome } from '../../output/obstacles.ts';
 import {
   COPIES_DISK_MISSING,
   deletedSongsText,
   isIncomplete,
-  progressText,
   REST_IN_TRASH,
   restoredText,
 } from '../../output/recovery.ts';
@@ -22,6 +20,7 @@ import { lookOf } from '../../output/table.ts';
 import { plural, printable, quoted } from '../../output/text.ts';
 import { program } from '../../program.ts';
 import { findComputer } from '../../resolve/peer.ts';
+import { followRestore } from './follow-restore.ts';
 import { deletedSongs } from './trash.ts';
 
 export interface RestoreOptions extends DataOptions {
@@ -30,6 +29,7 @@ export interface RestoreOptions extends DataOptions {
   readonly copyOnly?: boolean;
   readonly from?: string;
   readonly house?: string;
+  readonly onlyMissing?: boolean;
   readonly inPlace?: boolean;
   readonly originalNames?: boolean;
   readonly backup?: string;
@@ -66,6 +66,8 @@ function checkUsage(words: readonly string[], options: RestoreOptions): void {
   if (from === '') fail("specify the backup disk's folder with --from DISK");
   if (from !== undefined && words.length > 0) fail('--from takes no search terms; put quotes around names with spaces');
   if (house !== undefined && from === undefined) fail('--house only works with --from');
+  if (options.onlyMissing && (from === undefined || deleted || !(to ?? options.withData)))
+    fail('--only-missing needs --from with --to or --with-data, and takes no --deleted');
   if (inPlace && (!deleted || (from ?? to) !== undefined))
     fail('--in-place only works with --deleted, and without --to or --from');
   if (originalNames && !inPlace && to === undefined) fail('--original-names needs a folder; add --to DIR');
@@ -124,13 +126,7 @@ export async function restore(words: readonly string[], options: RestoreOptions)
       `more than ${plural(RESTORE_SONGS_MAX, 'song')} match; add search terms, or leave them out`,
     );
   const body = { to: to && resolve(to), machine: lost?.id, songs, copyOnly, inPlace, originalNames };
-  const started = await client.api('POST /api/restore', { body });
-  const result = await followJob(started, {
-    read: () => client.api('GET /api/restore'),
-    cancel: () => client.api('POST /api/restore/cancel'),
-    textOf: progressText,
-    isQuiet: json === true,
-  });
+  const result = await followRestore(client, await client.api('POST /api/restore', { body }), json);
   print(json ? JSON.stringify(result) : restoredText(result));
   if (!json) {
     const { peer, trash, copiesDiskMissing } = await client.status();

@@ -35,7 +35,9 @@ export const backupHandlers: Handlers<typeof backupRoutes> = {
   'POST /api/backup-disk/list': ({ body }) => readBackupDisk(body.from),
 
   'POST /api/backup-disk/restore': async ({ body, query, core }) =>
-    withTypedFolders([body.from], async () => core.backups.merge((await backupOnDisk(body)).path, query)),
+    withTypedFolders([body.from], async () =>
+      core.backups.merge((await backupOnDisk(body)).path, { ...query, onlyMissing: body.onlyMissing }),
+    ),
 
   'POST /api/backup-disk/rebuild': ({ body, core }) => core.diskSetup.rebuild(body),
 

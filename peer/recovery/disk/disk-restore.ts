@@ -15,6 +15,7 @@ import { chooseHouse, type DiskHouse } from './houses.ts';
 import type { Need } from '../need.ts';
 import { rememberDates } from './restored-dates.ts';
 import { libraryOfCache, rememberRestored } from './restored-libraries.ts';
+import { noteRestore } from './notes.ts';
 import { NamedFolder } from '../named-folder.ts';
 import { Problems } from '../problems.ts';
 import type { FileResult, RestoreFile, RestoreSource } from '../restore-job.ts';
@@ -119,6 +120,7 @@ export class DiskRestore implements RestoreSource {
     const libraries = [...(house.root ? [house.id] : []), ...house.folders.map(libraryOfCache)];
     // If this fails, the disk is still recognised by its songs.
     await rememberRestored(this.#data, libraries).catch(() => undefined);
+    await noteRestore(this.#data, { ...this.#plan, house: house.id }).catch(() => undefined);
     const all = await filesOf(house, signal);
     const dates = all.flatMap(({ dateAdded }) => (dateAdded?.[1] ? [dateAdded] : []));
     // The songs matter more than their dates.

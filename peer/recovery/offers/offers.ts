@@ -13,7 +13,7 @@ import { NO_ANSWER, unlessStalled } from '../../../storage/gate/look-up.ts';
 import { unreadableDisk } from '../disk-contents.ts';
 import { isSharedIn } from '../writable-folder.ts';
 import { type Compared, type ComparedSession, Comparison, hasAny } from './comparison.ts';
-import { dismiss, isDismissed, latestRestore } from './notes.ts';
+import { dismiss, isDismissed, latestRestore } from '../disk/notes.ts';
 
 /** A list waits this long for a large disk. The reading then goes on, for a later list. */
 const PATIENCE_MS = 5_000;

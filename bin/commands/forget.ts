@@ -27,10 +27,10 @@ export async function forget(words: readonly string[], options: ForgetOptions): 
   await asked(options, (caller) =>
     caller.api('POST /api/forget', { body: { peer: computer.id, successor: successor?.id } }),
   );
-  const restore = `${program} restore --machine ${shortId(computer.id)} --to DIR`;
+  const restore = `${program} restore --machine ${shortId(computer.id)} --to DIR --original-names`;
   const needsRestore = computer.files > 0 && (await client.status()).copyOnly?.songs !== 0;
   const hint = needsRestore ? `Songs that have a copy still play. To turn them back into files, run: ${restore}\n` : '';
-  process.stdout.write(`Removed the songs that only ${name} had. They will reappear if it comes back online.\n${hint}`);
+  process.stdout.write(`Removed any songs that only ${name} had. They will reappear if it comes back online.\n${hint}`);
   if (successor) process.stdout.write(await successorLine(client, successor));
   const people = await peopleResetOn(client, computer.id);
   if (people !== '')

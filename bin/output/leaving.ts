@@ -19,7 +19,7 @@ export function handedOverText(leaving: LeavingJson, status: Pick<StatusJson, 'c
   return [
     songs > 0 &&
       `The other computers keep ${plural(songs, 'song')} as copies. ` +
-        `To turn them into files, run this on one of them: ${RESTORE_COPIES}`,
+        `To turn them into files, stop this computer and run this on one of them: ${RESTORE_COPIES}`,
     deleted > 0 &&
       `Not handed over: the last copies of ${plural(deleted, 'deleted song')}. ` +
         `To keep them, run this on another computer while this one is on: ${program} restore --deleted --to DIR`,

@@ -31,7 +31,7 @@ export const wipedTagsText = (songs: number): string =>
 export const trashAtRiskText = (songs: number): string =>
   `The last copies of ${plural(songs, 'deleted song')} will be removed if songs in your library need the space`;
 
-export const RESTORE_COPIES = `${program} restore --copy-only --to DIR`;
+export const RESTORE_COPIES = `${program} restore --copy-only --to DIR --original-names`;
 
 /** Offers to turn songs that exist only as copies into files. */
 export function copyOnlyLines({ copyOnly }: Pick<StatusJson, 'copyOnly'>): string[] {

@@ -33,7 +33,7 @@ t.test('of two machines with one name forget takes the one that is gone', async 
   replace(t, core, 'forget', async (id) => void forgotten.push(id));
   t.match(await quickly('forget', 'studio', '--data', data), {
     code: 0,
-    stdout: /^Removed the songs that only studio had/,
+    stdout: /^Removed any songs that only studio had/,
   });
   t.same(forgotten, [gone]);
   const other = 'beef5678'.repeat(4);

@@ -11,7 +11,9 @@ import { askWhereToRestore } from '../../widgets/recovery/restore.tsx';
 export function CopyOnlySongs(): VNode | null {
   const { songs = 0, leftBehind = 0 } = status.value?.copyOnly ?? {};
   if (songs + leftBehind === 0) return null;
-  const restore = (): void => askWhereToRestore(common.songs(songs + leftBehind), { copyOnly: true });
+  // A retiring computer's file names aren't passed on while it is online.
+  const originalNames = !status.value?.copies?.machines?.some(({ leaving }) => leaving);
+  const restore = (): void => askWhereToRestore(common.songs(songs + leftBehind), { copyOnly: true, originalNames });
   return (
     <CollapsedSection id="copy-only" title={words.copyOnly} about={words.copyOnlyMore} isExpanded>
       {songs > 0 && <p>{words.withoutOriginal(songs)}</p>}

@@ -32,8 +32,9 @@ export const isDiskRestored = computed(
 
 export function setDiskRestore(restore: DiskRestore | null): void {
   diskRestore.value = restore;
-  // Invitations aren't stored, because they would let the browser's next user log in as someone else.
-  store(STORED, JSON.stringify(restore && { ...restore, invitations: [] }));
+  // Invitation links aren't stored, because they would let the browser's next user log in as someone else.
+  const invitations = restore?.invitations.map(({ name }) => ({ name, path: '' }));
+  store(STORED, JSON.stringify(restore && { ...restore, invitations }));
 }
 
 /** A computer forgets its latest restore when it restarts, so only the disk can tell that all of the music arrived. */

@@ -34,6 +34,10 @@ appTest('the first run restores a private house from its backup disk', async (t,
 
   await page.getByRole('button', { name: /Invit.* Benji/ }).click();
   await dialog.getByText(/\/invit\w+#./).waitFor();
+  await page.reload();
+  await page.getByRole('button', { name: /Invit.* Benji/ }).click();
+  await dialog.locator('[type=submit]').click();
+  await dialog.getByText(/\/invit\w+#./).waitFor();
   await press('Close');
   t.equal(await page.getByRole('radiogroup').getByRole('radio', { checked: true }).count(), 0);
   await page.getByRole('radio', { name: 'Yes, include them' }).check();

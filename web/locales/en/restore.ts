@@ -29,6 +29,7 @@ export const restore = {
   free: (size: string): string => `${size} free`,
   mayNotFit: 'The music may not fit. Free up some space, or choose another folder.',
   onlyMissing: 'Only what’s missing is added. Nothing is overwritten or deleted.',
+  unreadable: 'Some backups on this disk are damaged or can’t be read, so recent changes may be missing.',
   wasPrivate: 'This backup is from a private house, so yours has to become private first.',
   goPrivate: 'Make private and restore',
   who: 'Who are you?',

@@ -25,6 +25,7 @@ export const restore: Texts['restore'] = {
   free: (size) => `${size} libres`,
   mayNotFit: 'Puede que la música no quepa. Libera espacio o elige otra carpeta.',
   onlyMissing: 'Solo se añade lo que falta. No se sobrescribe ni se elimina nada.',
+  unreadable: 'Algunas copias de este disco están dañadas o no se pueden leer; pueden faltar cambios recientes.',
   wasPrivate: 'Este respaldo procede de una casa privada, así que antes hay que hacer privada la tuya.',
   goPrivate: 'Hacer privada y restaurar',
   who: '¿Quién eres?',

@@ -9,7 +9,7 @@ import { useAttempt } from '../../components/forms/attempt.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { backupDisks, invitations, restore as words } from '../../locales/later-texts.ts';
 import { type DiskRestore, isDiskRestored, setDiskRestore } from '../../state/restore.ts';
-import { openLink } from '../../widgets/accounts/invite-sheet.tsx';
+import { openInvite, openLink } from '../../widgets/accounts/invite-sheet.tsx';
 import { UserDataQuestion } from '../../widgets/accounts/user-data-question.tsx';
 import { Merged } from './backups.tsx';
 
@@ -59,6 +59,10 @@ function LastStep({ disk }: Pick<DiskRestore, 'disk'>): VNode {
   );
 }
 
+/** After a reload the link is gone, so a new one is created. */
+const invite = (name: string, path: string): void =>
+  path === '' ? openInvite(name) : openLink(invitations.titleFor(name), path, words.send(name));
+
 export const RestoreResult = ({ disk, data, invitations: invited }: DiskRestore): VNode => (
   <>
     {data && <Merged merged={data} />}
@@ -66,7 +70,7 @@ export const RestoreResult = ({ disk, data, invitations: invited }: DiskRestore)
       <div class="setting-note">
         <p>{words.inviteOthers}</p>
         {invited.map(({ name, path }) => (
-          <Button key={name} icon="link" onClick={() => openLink(invitations.titleFor(name), path, words.send(name))}>
+          <Button key={name} icon="link" onClick={() => invite(name, path)}>
             {invitations.titleFor(name)}
           </Button>
         ))}

@@ -1,6 +1,7 @@
 // The dialog that starts a restore from a backup disk, and asks about privacy and namesakes where that is needed.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
 import type { RebuiltJson } from '../../../lib/api/backups.ts';
 import type { RestoreDiskJson } from '../../../lib/api/restore-offers.ts';
 import { apiHere } from '../../api/client.ts';
@@ -58,6 +59,11 @@ function RestoreDiskSheet({ disk, folder, onlyMissing }: Props): VNode {
   const goPrivate = withData.value && disk.isPrivate && session.value?.open;
   const savingDisks = goPrivate ? houseDisks.value.filter((one) => one.withData) : [];
   const keepsSaving = useSignal(true);
+  const hasUnreadable = useSignal(false);
+  useEffect(() => {
+    const listing = apiHere('POST /api/backup-disk/list', { body: { from } });
+    listing.then(({ unreadable }) => (hasUnreadable.value = unreadable.length > 0), console.warn);
+  }, [from]);
   const restore = async (_: string, form: FormData): Promise<void> => {
     const to = disk.songs > 0 ? String(form.get('to') ?? folder).trim() : undefined;
     const backup = (withData.value && disk.backup) || undefined;
@@ -92,6 +98,7 @@ function RestoreDiskSheet({ disk, folder, onlyMissing }: Props): VNode {
         </label>
       )}
       <p class="soft small">{onlyMissing ? words.onlyMissing : backups.mergeMore}</p>
+      {hasUnreadable.value && <p class="setting-fault">{words.unreadable}</p>}
       {goPrivate && (
         <p>
           {words.wasPrivate} {others() > 0 && network.outside(others())}

@@ -12,7 +12,7 @@ export function CopyOnlySongs(): VNode | null {
   const { songs = 0, leftBehind = 0 } = status.value?.copyOnly ?? {};
   if (songs + leftBehind === 0) return null;
   // A retiring computer's file names aren't passed on while it is online.
-  const originalNames = !status.value?.copies?.machines?.some(({ leaving }) => leaving);
+  const originalNames = !status.value?.members.some(({ leaving, state }) => leaving && state === 'alive');
   const restore = (): void => askWhereToRestore(common.songs(songs + leftBehind), { copyOnly: true, originalNames });
   return (
     <CollapsedSection id="copy-only" title={words.copyOnly} about={words.copyOnlyMore} isExpanded>

@@ -23,7 +23,11 @@ async function privacyCommands(client: Client, from: string, house: string): Pro
   if (hasAccounts) return [];
   const { backups } = await client.api('POST /api/backup-disk/list', { body: { from } });
   const accounts = backups.find((one) => one.house === house && one.isPrivate)?.accounts ?? [];
-  const additions = accounts.map(({ name, rank }) => `user add ${quoted(name)}${rank === 'owner' ? ' --owner' : ''}`);
+  // The first account always becomes an owner.
+  const additions = [
+    ...accounts.filter(({ rank }) => rank === 'owner').map(({ name }) => `user add ${quoted(name)} --owner`),
+    ...accounts.filter(({ rank }) => rank !== 'owner').map(({ name }) => `user add ${quoted(name)}`),
+  ];
   return open ? ['network close', ...additions] : additions;
 }
 

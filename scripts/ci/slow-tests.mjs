@@ -63,6 +63,7 @@ export const CI_TESTS = [
   'test/integration/verification/failing-disk.ts',
   'test/integration/verification/repair.ts',
   'test/integration/windows/files.ts',
+  'test/browser/bad-day.ts',
   'test/lab/scenarios/backup-disk.ts',
   'test/lab/scenarios/copies.ts',
   'test/lab/scenarios/hung-share.ts',

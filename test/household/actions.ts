@@ -14,6 +14,7 @@ import { STATION_ACTIONS } from './actions/stations.ts';
 import { TRASH_ACTIONS } from './actions/trash.ts';
 import { UPLOAD_ACTIONS } from './actions/uploads.ts';
 import { CATCHING_UP_ACTIONS } from './backups/actions/catching-up.ts';
+import { OFFER_ACTIONS } from './backups/actions/offers.ts';
 import { PLUGGING_ACTIONS } from './backups/actions/plugging.ts';
 import { RESTORE_ACTIONS } from './backups/actions/restores.ts';
 import { SHARING_ACTIONS } from './backups/actions/sharing.ts';
@@ -126,6 +127,7 @@ export const ACTIONS: Actions = {
   ...SONG_ACTIONS,
   ...FAILING_DISK_ACTIONS,
   ...OUTAGE_ACTIONS,
+  ...OFFER_ACTIONS,
   ...SHARING_ACTIONS,
   ...SLOW_WRITE_ACTIONS,
   ...PRIVACY_ACTIONS,

@@ -1,4 +1,5 @@
 // Waits until the household has come to rest after a step, and applies the rules to what it shows then.
+import type { Client } from '../../bin/client.ts';
 import type { PlaylistId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { World } from './action.ts';
@@ -77,8 +78,9 @@ export async function copied({ house, model }: World): Promise<void> {
   uncopied.set(house, left);
 }
 
-async function viewOf({ house }: World, computer: string): Promise<View> {
-  const client = house.client(computer);
+const viewOf = (world: World, computer: string): Promise<View> => viewThrough(world, world.house.client(computer));
+
+export async function viewThrough({ house }: World, client: Client): Promise<View> {
   const [{ songs }, { stars }, playlists, trash, deleted, safe] = await Promise.all([
     client.search('', 1_000),
     client.api('GET /api/stars', { query: { profile: PROFILE } }),

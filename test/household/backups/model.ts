@@ -47,6 +47,8 @@ export interface Revision {
   readonly data: UserData;
   readonly summary: string;
   readonly parent: Revision | undefined;
+  /** The backup that an offer added to the parent. */
+  readonly merged?: Revision;
   /** By when all running computers had it. */
   readonly atMs: number;
 }
@@ -94,19 +96,18 @@ export const newDisk = (given: Pick<BackupDisk, 'name' | 'place' | 'computer'>):
   leftAs: undefined,
 });
 
-/** Equal data has equal summaries. */
-export function summaryOf({ likes, playlists, stations }: UserData): string {
-  const lines = [
-    ...[...likes].map((song) => `the like of "${song}"`),
-    ...[...playlists].map(([name, songs]) => `the playlist "${name}" (${songs.join(', ')})`),
-    ...[...stations].map((name) => `the station "${name}"`),
-  ];
-  return lines.sort().join(', ') || 'nothing';
-}
+export const itemsOf = ({ likes, playlists, stations }: UserData): string[] => [
+  ...[...likes].map((song) => `the like of "${song}"`),
+  ...[...playlists].map(([name, songs]) => `the playlist "${name}" (${songs.join(', ')})`),
+  ...[...stations].map((name) => `the station "${name}"`),
+];
 
-/** A revision and those that it came from, the latest first. */
+/** Equal data has equal summaries. */
+export const summaryOf = (data: UserData): string => itemsOf(data).sort().join(', ') || 'nothing';
+
+/** A revision and those that it came from: its parents, the latest first, and then the merged ones. */
 export const historyOf = (revision: Revision | undefined): Revision[] =>
-  revision ? [revision, ...historyOf(revision.parent)] : [];
+  revision ? [revision, ...historyOf(revision.parent), ...historyOf(revision.merged)] : [];
 
 /** Only data that came from a reported revision may take its place. */
 export function reportData(disk: BackupDisk, saved: Revision): void {

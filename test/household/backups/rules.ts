@@ -7,6 +7,7 @@ import {
   type Contents,
   type DiskReport,
   historyOf,
+  itemsOf,
   type ReportedSong,
   type Revision,
 } from './model.ts';
@@ -53,8 +54,25 @@ export const successorsOf = (model: Model, reported: Revision): Revision[] =>
 /** What a restore may bring back: the latest data, but not that of a house that started without the earlier data. */
 export function restorableData(model: Model, { reportedData }: BackupDisk): Revision[] {
   const origin = historyOf(reportedData[0]).at(-1);
-  return reportedData.flatMap((one) => (historyOf(one).at(-1) === origin ? successorsOf(model, one) : []));
+  return reportedData.flatMap((one) => (origin && historyOf(one).includes(origin) ? successorsOf(model, one) : []));
 }
+
+/** The states of later houses that were rebuilt from an older backup than this disk's, and so lack some of its data. */
+export function divergedData(model: Model, { reportedData: [reported] }: BackupDisk): Revision[] {
+  if (!reported) return [];
+  const histories = model.networks.map(({ revision }) => historyOf(revision));
+  const later = histories.slice(histories.findIndex((history) => history.includes(reported)) + 1);
+  const isRelated = (revision: Revision): boolean => historyOf(reported).includes(revision);
+  return later.filter((history) => history.some(isRelated) && !history.includes(reported)).flat();
+}
+
+/** What a disk's offers have to bring back: every house's reported data, unless a person removed it afterwards. */
+export const owedItems = (model: Model, { reportedData }: BackupDisk): string[] =>
+  reportedData.flatMap((reported) =>
+    itemsOf(reported.data).filter((item) =>
+      successorsOf(model, reported).every(({ data }) => itemsOf(data).includes(item)),
+    ),
+  );
 
 /** Waiting doesn't put these right: a file that is written again was still missing in between. */
 export function lostFromDisk(model: Model, disk: BackupDisk, { files, data, stamps }: Contents): Breach[] {

@@ -1,7 +1,7 @@
 // A few stories of the household simulation. `npm run household` plays more, and shortens those that fail.
 import t from 'tap';
 import { play, storyText } from '../../household/play.ts';
-import { storyOf } from '../../household/story.ts';
+import { choose, type Step, storyOf } from '../../household/story.ts';
 
 for (const seed of [10, 0]) {
   t.test(`nothing is lost in the household's story ${seed}`, async (t) => {
@@ -38,6 +38,30 @@ t.test("songs that are added at the same time don't hide a mass deletion from a 
     outcome.told.slice(-2).map(({ index }) => story[index]?.action),
     ['deleteMostSongs', 'addAlbum'],
   );
+});
+
+/** A step that takes this disk if it can. */
+function stepWith(action: string, disk = 'RED'): Step {
+  const disks = ['BLUE', 'GREEN', 'RED'].map((name) => ({ disk: name }));
+  let taste = 1;
+  while (choose(disks, taste)?.disk !== disk) taste += 1;
+  return { action, taste, isHurried: false };
+}
+
+t.test('after a rebuild from the older of two disks, the offer brings back what only the newer one has', async (t) => {
+  const story = [
+    ...['addComputer', 'addAlbum', 'createPlaylist', 'addDiskWithData'].map((action) => stepWith(action)),
+    stepWith('addDiskWithData', 'GREEN'),
+    stepWith('pullWhenUpToDate', 'GREEN'),
+    ...['addAlbum', 'createPlaylist', 'pullWhenUpToDate'].map((action) => stepWith(action)),
+    stepWith('rebuildWithData', 'GREEN'),
+    ...['like', 'deletePlaylist', 'chooseDiskAgain', 'saveUserData'].map((action) => stepWith(action)),
+    ...['restoreFromDisk', 'followRestoreOffer', 'saveUserData', 'rebuildWithData'].map((action) => stepWith(action)),
+  ];
+  const outcome = await play(story);
+  t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });
+  t.equal(outcome.told.length, story.length);
+  t.match(storyText(outcome), /offers from RED\. It brings back \w+ 1, .*the playlist/);
 });
 
 for (const [claim, actions] of [

@@ -8,9 +8,10 @@ import { finished } from '../../actions/recovery.ts';
 import { checkAfterStep, protectedCount } from '../../checks.ts';
 import { NETWORKS } from '../../house.ts';
 import { BreachError } from '../../rules.ts';
-import type { BackupDisk, Revision } from '../model.ts';
-import { mayGo, mustBeInMusic, restorableData } from '../rules.ts';
+import { type BackupDisk, historyOf, type Revision } from '../model.ts';
+import { divergedData, mayGo, mustBeInMusic, restorableData } from '../rules.ts';
 import { caughtUp } from './catching-up.ts';
+import { rehearseOffers } from './offers.ts';
 import { chooseDisk, consentText } from './plugging.ts';
 
 /** @returns the number of songs that came back. @throws BreachError unless all reported songs do, intact */
@@ -44,17 +45,26 @@ async function restoreSongs(
   throw new BreachError({ rule: 'loss', text });
 }
 
-/** The backup of user data that a restore would take. @throws BreachError if that isn't the right one */
+/**
+ * The backup of user data that a restore would take first.
+ * @throws BreachError if that isn't the right one, or if the offers don't bring back the reported data that it lacks
+ */
 async function offeredData(
-  { house, model }: World,
+  world: World,
   disk: BackupDisk,
   computer: string,
 ): Promise<{ backup: string; revision: Revision }> {
+  const { house, model } = world;
   const body = { from: house.places.folderOf(disk) };
   const [first] = (await house.client(computer).api('POST /api/backup-disk/list', { body })).backups;
   const offered = first && house.contentsOf(disk).data.get(first.path);
-  const revision = restorableData(model, disk).find(({ summary }) => summary === offered);
-  if (first && revision) return { backup: first.path, revision };
+  const candidates = [...restorableData(model, disk), ...divergedData(model, disk)];
+  const revision = candidates.find(({ summary }) => summary === offered);
+  if (first && revision) {
+    if (disk.reportedData.some((reported) => !historyOf(revision).includes(reported)))
+      await rehearseOffers(world, disk);
+    return { backup: first.path, revision };
+  }
   const text = `${disk.name} would restore ${offered ?? 'no user data'} instead of ${disk.reportedData[0]?.summary}.`;
   throw new BreachError({ rule: 'loss', text });
 }

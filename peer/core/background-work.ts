@@ -1,6 +1,7 @@
 // Lists what a peer is still working on, so that a script or a test can wait until it has finished.
 import { setImmediate } from 'node:timers/promises';
 import type { Tasks } from '../../lib/async/tasks.ts';
+import { sleep, systemClock } from '../../lib/time.ts';
 import type { Restore } from '../recovery/restore.ts';
 import type { Verification } from '../verification/verification.ts';
 import type { Session } from './session/session.ts';
@@ -14,8 +15,19 @@ export interface Workers {
   readonly verification: Verification;
 }
 
+const SCAN_POLL_MS = 100;
+
 const isPending = (work: Promise<unknown>): Promise<boolean> =>
   Promise.race([Promise.allSettled([work]).then(() => false), setImmediate(true)]);
+
+/** Resolves when the scan has finished and its songs are in the library. */
+export async function scanned(music: OwnMusic, session: () => Promise<Session>, signal: AbortSignal): Promise<void> {
+  while ((await isPending(music.scanSettled())) || music.hasChangesToScan)
+    await sleep(systemClock, SCAN_POLL_MS, signal);
+  const { ownRegisters, catalog } = await session();
+  await ownRegisters.settled();
+  await catalog.settled();
+}
 
 /** Work that waits for a retry, for a grace period or for a pause in the music doesn't count. */
 export async function backgroundWork({ tasks, music, session, restore, verification }: Workers): Promise<string[]> {

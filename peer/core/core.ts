@@ -44,7 +44,7 @@ import type { People } from '../user-data/user-data.ts';
 import { ProgressStore } from '../verification/progress-store.ts';
 import { StoredAudio } from '../verification/stored-audio.ts';
 import { Verification } from '../verification/verification.ts';
-import { backgroundWork } from './background-work.ts';
+import { backgroundWork, scanned } from './background-work.ts';
 import { openFollowedFiles } from './followed-files.ts';
 import { EventLogApi } from './event-log.ts';
 import type { OwnMusic } from './this-computer/local-music.ts';
@@ -226,6 +226,7 @@ export class Core {
       nameOf,
       files: music.files,
       rescan: () => music.rescan(),
+      scanned: (signal) => scanned(music, session, signal),
     });
     shutdown.add(() => this.restore.cancel());
     this.restoreOffers = new RestoreOffers({

@@ -59,6 +59,8 @@ export interface RestoreOptions {
   readonly nameOf: (peer: PeerId) => string;
   /** Called when a restore into a music folder has ended. */
   readonly rescan: () => void;
+  /** Resolves when the library knows the songs in this computer's music folders. */
+  readonly scanned: (signal: AbortSignal) => Promise<void>;
   readonly awake: StayAwake;
 }
 
@@ -93,7 +95,7 @@ export class Restore {
     checkRequest(request);
     const { from, to } = request;
     if (from !== undefined && to !== undefined)
-      return this.#begin(await this.#options.openDisk({ ...request, from, to }, await this.#need(request))).progress;
+      return this.#begin(await this.#openDisk({ ...request, from, to })).progress;
     const plan = await this.#plan(request);
     const target =
       to === undefined ? await this.#inPlace() : await withTypedFolders([to], () => this.#into(to, request));
@@ -114,6 +116,15 @@ export class Restore {
       throw new PeerError('BAD_USAGE', `${failureText(cause, to)}; choose another folder`, { cause });
     });
     return { ...totalsOf(files), free: disk.bavail * disk.bsize };
+  }
+
+  /** With `onlyMissing`, the job waits for the scan, as a folder that was just shared may have some of the songs. */
+  async #openDisk(request: FromDisk): Promise<RestoreSource> {
+    const { openDisk, scanned } = this.#options;
+    const disk = await openDisk(request, await this.#need(request));
+    if (!request.onlyMissing) return disk;
+    const { summary, folders, problems } = disk;
+    return { summary, folders, problems, list: (signal) => scanned(signal).then(() => disk.list(signal)) };
   }
 
   async #need({ onlyMissing }: RestoreRequest): Promise<Need | undefined> {

@@ -14,7 +14,7 @@ import { home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 
 /** A restore writes six files at a time, so an interruption needs more than that to leave songs behind. */
 const SONGS = 16;
-const SEEDS = effort({ short: 3, long: 15 });
+const SEEDS = effort({ short: 2, long: 15 });
 const STEP_CHANCE = 0.7;
 const NEW_PLAYLIST = 'Made on the new laptop';
 
@@ -132,6 +132,10 @@ async function play(t: Test, steps: readonly Step[], lost: LostHouse): Promise<v
 for (const isPrivate of [false, true])
   t.test(`the offers bring back all of ${isPrivate ? 'a private' : 'an open'} house, in any order`, async (t) => {
     const lost = { ...(await lostHouse(t, { songs: SONGS, isPrivate })), network: networkOf(t), isPrivate };
+    await t.test('songs that were copied into a folder that is not shared yet get no second file', (t) => {
+      const files = Object.entries(lost.files).slice(0, SONGS / 2);
+      return play(t, [{ text: 'copy', run: (laptop) => laptop.copyByHand(files, 'Rescued') }], lost);
+    });
     for (let seed = firstSeed; seed < firstSeed + SEEDS; seed++) {
       const steps = drawSteps(seededRandom(2 * seed + Number(isPrivate)), lost);
       await t.test(`SEED=${seed}: ${steps.map(({ text }) => text).join(', ')}`, (t) => play(t, steps, lost));

@@ -1,0 +1,53 @@
+// Finds what is wrong with the backup disks, and why songs have no copy.
+import type { DiskJson } from '../api/backup-disks.ts';
+import type { ProtectionJson } from '../api/protection.ts';
+import type { StatusJson } from '../api/status.ts';
+import { type Detected, type DiskProblemKind, named } from './kinds.ts';
+
+/** What keeps a disk from protecting songs. A disk in a drawer is fine until the house depends on it for something. */
+function* obstaclesOf(disk: DiskJson, hasUnsafeSongs: boolean): Iterable<DiskProblemKind> {
+  const { state } = disk;
+  const isShared = Boolean(disk.sharedBy?.length);
+  if (isShared) yield disk.cannotPause ? 'disk-cannot-pause' : 'disk-shared';
+  else if (disk.mayBeSeparate) yield 'disk-unconfirmed';
+  else if (disk.isSameDisk) yield 'disk-not-separate';
+  if (state === 'full' || state === 'unrecognised' || state === 'failing' || state === 'overdue') yield `disk-${state}`;
+  if (state === 'unplugged' && (hasUnsafeSongs || disk.onlyThere > 0)) yield 'disk-unplugged';
+  if (state === 'paused' && hasUnsafeSongs && !isShared) yield 'disk-paused';
+}
+
+export function diskProblems(disk: DiskJson, hasUnsafeSongs: boolean): Detected<DiskProblemKind>[] {
+  const kinds = [...obstaclesOf(disk, hasUnsafeSongs)];
+  const data = disk.state === 'unrecognised' ? undefined : disk.userData;
+  if (data === 'failed' || data === 'outranked' || data === 'nowhere') kinds.push(`disk-data-${data}`);
+  if (disk.heldSongs > 0) kinds.push('disk-holds-deleted');
+  return kinds.map((kind) => ({ kind, disk, computer: disk.computer }));
+}
+
+function whyNoCopy(songs: number, copies: NonNullable<StatusJson['copies']>, protection: ProtectionJson): Detected[] {
+  const { backupDisks: disks = [], isOnlyComputer } = protection;
+  if (disks.some(({ state }) => state === 'copying')) return [{ kind: 'copying', songs }];
+  // The disk's own problem says what would help.
+  if (disks.some((disk) => [...obstaclesOf(disk, true)].length > 0)) return [];
+  // Release 0.5 and earlier report too little about their disk to tell what it lacks.
+  if (!protection.backupDisks && protection.backupDisk) return [];
+  if (isOnlyComputer && disks.length === 0) return [{ kind: 'no-backup', songs }];
+  if (protection.sameDisk >= songs) return [{ kind: 'copies-on-same-disk', songs }];
+  if (copies.wanted === 1 && !isOnlyComputer) return [{ kind: 'copies-off', songs }];
+  if (copies.toDo > 0) return [{ kind: 'copying', songs }];
+  if (disks.some(({ state }) => state === 'waiting')) return [{ kind: 'backup-waiting', songs }];
+  return [{ kind: 'no-copy', songs, distant: copies.elsewhere?.map(named)[0] }];
+}
+
+export function* backupProblems({ copies, copyOnly, copiesDiskMissing }: StatusJson): Iterable<Detected> {
+  const { protection, shortfall } = copies ?? {};
+  const isListedDisk = protection?.backupDisk && protection.backupDisks?.length;
+  if (copiesDiskMissing && !isListedDisk) yield { kind: 'copies-disk-missing' };
+  if (shortfall) yield { kind: 'no-space', shortfall, computer: shortfall.computers[0] };
+  if (!copies || !protection) return;
+  const unsafe = protection.total - protection.songs;
+  for (const disk of protection.backupDisks ?? []) yield* diskProblems(disk, unsafe > 0);
+  // A song that has lost its original needs restoring, rather than another disk.
+  const withoutCopy = unsafe - (copyOnly?.songs ?? 0);
+  if (withoutCopy > 0 && !shortfall) yield* whyNoCopy(withoutCopy, copies, protection);
+}

@@ -1,0 +1,81 @@
+// Decides what needs attention, for `status`, House and the banner. Older peers omit many fields of the status.
+import type { RestoreDisksJson } from '../api/restore-offers.ts';
+import type { StatusJson } from '../api/status.ts';
+import { backupProblems } from './backups.ts';
+import { type Detected, KINDS, type Named, named, type Problem } from './kinds.ts';
+import { networkProblems } from './network.ts';
+
+/** What the status doesn't include. A caller leaves out whatever its user may not see. */
+export interface Extras {
+  readonly backups?: RestoreDisksJson;
+  readonly profiles?: readonly (Named & { readonly locked?: boolean })[];
+}
+
+/** With `attention`, no song lacks a copy, but there is a critical problem. */
+export type Headline = 'not-restored' | 'counting' | 'attention' | 'empty' | 'all-safe' | 'some-safe' | 'none-safe';
+
+function* dataProblems({ database, disk = 'ok', trash, trashAtRisk }: StatusJson): Iterable<Detected> {
+  if (database?.damaged) yield { kind: 'database-damaged', backup: database.backup };
+  else if (database?.lossNoticedAtMs != null)
+    yield { kind: 'database-loss', backup: database.backup, noticedAtMs: database.lossNoticedAtMs };
+  if (disk !== 'ok') yield { kind: 'cannot-save', cause: disk };
+  if (trash?.massDeletion) yield { kind: 'mass-deletion', ...trash.massDeletion };
+  if (trash?.wipedTags) yield { kind: 'wiped-tags', songs: trash.wipedTags };
+  if (trashAtRisk) yield { kind: 'trash-at-risk', songs: trashAtRisk };
+}
+
+function* fileProblems({ peer, copies, copyOnly, verification }: StatusJson): Iterable<Detected> {
+  const { damaged = 0, damagedSongs = [], notVerifying = [] } = verification ?? {};
+  if (damaged > 0) yield { kind: 'damaged-files', songs: damaged, examples: damagedSongs };
+  for (const { songs, folders, folderNames, ...computer } of copies?.unreadable ?? []) {
+    if (folders > 0) yield { kind: 'unreadable-folders', computer, songs, folders, folderNames };
+    else if (computer.id !== peer.id || damaged === 0) yield { kind: 'unreadable-files', computer, songs };
+  }
+  // A damaged song also exists only as copies, and repairing it is better than restoring it.
+  if (copyOnly && copyOnly.songs > damaged) yield { kind: 'copy-only', songs: copyOnly.songs };
+  if (copyOnly?.leftBehind) yield { kind: 'left-behind', songs: copyOnly.leftBehind };
+  for (const { reason, ...computer } of notVerifying) yield { kind: 'not-verifying', computer, reason };
+}
+
+function* offlineSongs({ copies, members, offline = [], unreachable = [] }: StatusJson): Iterable<Detected> {
+  if (!copies?.missing) return;
+  const absent = [...offline, ...members.filter(({ state }) => state === 'dead' || state === 'left')];
+  for (const { id, only } of copies.machines ?? []) {
+    const computer = absent.find((one) => one.id === id);
+    const isUnreachable = unreachable.some((one) => one.id === id);
+    if (computer && only > 0) yield { kind: 'offline-songs', computer, songs: only, isUnreachable };
+  }
+}
+
+const CHECKS = [dataProblems, fileProblems, offlineSongs, backupProblems, networkProblems];
+const ORDER = Object.keys(KINDS);
+
+/** The most pressing problems come first. */
+export function problemsOf(status: StatusJson, { backups, profiles = [] }: Extras = {}): Problem[] {
+  const detected = CHECKS.flatMap((check) => [...check(status)]);
+  for (const offer of backups?.disks ?? []) if (offer.offered) detected.push({ kind: 'restore-offer', offer });
+  for (const person of profiles) if (person.locked) detected.push({ kind: 'locked-out', person });
+  detected.sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
+  return detected.map((problem) => {
+    const [severity, remedy] = KINDS[problem.kind];
+    return { ...problem, severity, remedy, computer: named(problem.computer ?? status.peer) };
+  });
+}
+
+/** Answers "is my music safe?". */
+export function headlineOf(status: StatusJson, { backups }: Extras = {}): Headline {
+  const { copies, catalog } = status;
+  const problems = problemsOf(status, { backups });
+  const isRestoring = backups?.isBusy && backups.disks.some(({ missing }) => missing.songs > 0);
+  if (isRestoring || problems.some(({ kind }) => kind === 'restore-offer')) return 'not-restored';
+  // Files that the scan hasn't reached are missing from the total.
+  if (!copies?.protection || catalog.scanning || catalog.indexingPercent != null) return 'counting';
+  const { songs, total } = copies.protection;
+  if (songs < total) return songs === 0 ? 'none-safe' : 'some-safe';
+  if (problems.some(({ severity }) => severity === 'critical')) return 'attention';
+  return total === 0 ? 'empty' : 'all-safe';
+}
+
+/** Whether the house has no other computer, online or offline. */
+export const isAlone = ({ members, offline = [], unreachable = [] }: StatusJson): boolean =>
+  members.length + offline.length + unreachable.length === 0;

@@ -137,13 +137,14 @@ export const isSafe = ({ vanishing }: SafeJson): boolean => vanishing === null |
 
 function vanishingLines(vanishing: NonNullable<SafeJson['vanishing']>, name: string): string[] {
   const { lost = { ...vanishing, onSecondDisk: 0 }, alsoOn = [] } = vanishing;
+  const backedUp = vanishing.lost?.backedUp ?? lost.onSecondDisk;
   const waiting = vanishing.total - lost.total;
   const lines: string[] = [];
   if (lost.total > 0) {
-    const what = lost.onSecondDisk > 0 ? `${name} and its backup disk` : name;
+    const what = backedUp > 0 ? `${name} and the backup disk` : name;
     lines.push(`Without ${what}, ${plural(lost.total, 'song')} would be lost (${formatBytes(lost.bytes)}):`, ...songLines(lost));
   }
-  if (lost.onSecondDisk > 0) lines.push(`The disk alone can restore ${lost.onSecondDisk.toLocaleString('en')} of them.`);
+  if (backedUp > 0) lines.push(`The disk alone can restore ${backedUp.toLocaleString('en')} of them.`);
   if (waiting > 0) lines.push(`Without ${name}, ${plural(waiting, lost.total > 0 ? 'more song' : 'song')} would be unavailable for now.`);
   return [...lines, ...alsoOn.map((computer) => `Also on ${offlineText(computer)}.`)];
 }

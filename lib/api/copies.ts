@@ -79,11 +79,14 @@ export const SafetySchema = object(
       description: 'Online computers with which no automatic copies are exchanged, and what is wrong with their link',
     }),
     machines: array(
-      object({
-        id,
-        songs: count,
-        only: { ...count, description: 'Songs with no complete copy on any other online computer' },
-      }),
+      object(
+        {
+          id,
+          songs: count,
+          only: { ...count, description: 'Songs with no complete copy on any other online computer' },
+        },
+        { onlyUnsafe: { ...count, description: 'Those of `only` that no backup disk or offline computer makes safe' } },
+      ),
       { description: 'Number of songs on each computer, online or not' },
     ),
   },
@@ -123,10 +126,13 @@ const SafeSchema = extend(SafetySchema, {
         },
         {
           lost: {
-            ...object({
-              ...vanishing,
-              onSecondDisk: { ...count, description: 'Those with a copy on its backup disk' },
-            }),
+            ...object(
+              {
+                ...vanishing,
+                onSecondDisk: { ...count, description: 'Those with a copy on its backup disk' },
+              },
+              { backedUp: { ...count, description: 'Those on a backup disk that counts, even if it is unplugged' } },
+            ),
             description: 'Those of the songs that no computer seen in the last 30 days has either',
           },
           alsoOn: offlineComputers,

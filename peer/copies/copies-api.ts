@@ -11,7 +11,7 @@ import type { Members } from '../members/members.ts';
 import type { DepartureCheck } from '../verification/departure-check.ts';
 import type { Copies } from './copies.ts';
 import type { OtherStores } from './protection/other-stores.ts';
-import { offlineAmong, protectionReport, type ReportOptions, withDates } from './protection/report.ts';
+import { offlineAmong, onlyUnsafeCounts, protectionReport, type ReportOptions, withDates } from './protection/report.ts';
 import { isProtected, withoutMountsOf } from './protection/rule.ts';
 import type { Counted } from './survey.ts';
 import { unreadableOf } from './holders/unreadable-json.ts';
@@ -69,19 +69,25 @@ export class CopiesApi {
 
   /** Of the songs that would be unavailable without a computer, those that no offline computer has either. */
   async #lossOf(peer: PeerId, missing: ReadonlySet<PeerId>): Promise<Pick<NonNullable<SafeJson['vanishing']>, 'alsoOn' | 'lost'>> {
-    const { copies, catalog, places } = this.#options;
+    const { copies, catalog, places, otherStores } = this.#options;
     const vanishes = (holders: Holders): boolean => isStoredOn(holders, peer) && !copies.isAvailableWithout(peer, holders, missing);
     const keepersOf = (holders: Holders): PeerId[] => offlineAmong(playersOf(withoutMountsOf(peer, holders, places.recent)), this.#options).filter((other) => other !== peer);
     const isLost = (holders: Holders): boolean => vanishes(holders) && keepersOf(holders).length === 0;
     const { total, bytes, songs } = await copies.survey.only(peer, (holders) => !isLost(holders));
     const alone = { ...places.recent, includes: (other: PeerId) => other === peer };
     const onSecondDisk = await copies.survey.count((holders) => isLost(holders) && isProtected(holders, alone));
+    const backedUp = [...(catalog.holderCounts ?? [])]
+      .filter(([holders]) => isLost(holders) && !isProtected(holders, alone))
+      .reduce((sum, [holders, count]) => sum + Math.min(count, otherStores.protectedAmong(holders)), onSecondDisk);
     const keepers = [...(catalog.holderCounts ?? [])].flatMap(([holders]) => (vanishes(holders) ? keepersOf(holders) : []));
-    return { lost: { total, bytes, songs: [...songs], onSecondDisk }, alsoOn: withDates(keepers, this.#options) };
+    const lost = { total, bytes, songs: [...songs], onSecondDisk, backedUp };
+    return { lost, alsoOn: withDates(keepers, this.#options) };
   }
 
   #toJson(counted: Counted): NonNullable<StatusJson['copies']> {
-    return { ...toJson(this.#options.copies.wanted, counted), ...protectionReport(this.#options) };
+    const unsafe = onlyUnsafeCounts(this.#options);
+    const machines = [...counted.machines].map(([id, held]) => ({ id, ...held, onlyUnsafe: unsafe.get(id) ?? 0 }));
+    return { ...toJson(this.#options.copies.wanted, counted), machines, ...protectionReport(this.#options) };
   }
 
   /** Null if the computers that are online have enough space for all copies. */
@@ -172,10 +178,9 @@ export class CopiesApi {
   }
 }
 
-const toJson = (wanted: number, { songs, toDo, missing, machines: held }: Counted): NonNullable<StatusJson['copies']> => ({
+const toJson = (wanted: number, { songs, toDo, missing }: Counted): NonNullable<StatusJson['copies']> => ({
   wanted,
   songs: Object.fromEntries([...songs].sort(([a], [b]) => a - b).map(([machines, count]) => [String(machines), count])),
   toDo,
   missing,
-  machines: [...held].map(([id, { songs: all, only }]) => ({ id, songs: all, only })),
 });

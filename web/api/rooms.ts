@@ -18,6 +18,8 @@ export interface Room extends Computer {
   readonly songs: number | undefined;
   /** Songs that no other online computer has. */
   readonly only: number;
+  /** Those of `only` that no backup disk or offline computer has either. */
+  readonly onlyUnsafe: number;
   /** When it was heard last; 0 if that is not known. */
   readonly heardAt: number;
   /** Whether it is in another location, which has its own roles. */
@@ -58,11 +60,15 @@ export const rooms = computed<readonly Room[]>(() => {
     listeners: activities.get(computer.id)?.listeners ?? [],
     songs: held.get(computer.id)?.songs,
     only: held.get(computer.id)?.only ?? 0,
+    onlyUnsafe: held.get(computer.id)?.onlyUnsafe ?? held.get(computer.id)?.only ?? 0,
     heardAt:
       now.offline?.find(({ id }) => id === computer.id)?.sinceMs ??
       statusAt - (members.get(computer.id)?.lastHeardMs ?? statusAt),
   }));
 });
+
+/** A house with one computer has no copies or roles to explain. */
+export const isOnlyComputer = computed(() => rooms.value.length === 1);
 
 /** The busiest first. */
 export const wires = computed<readonly Wire[]>(() => {

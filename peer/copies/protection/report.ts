@@ -29,6 +29,19 @@ export function isOnlyComputer({ self, catalog, members, places }: Omit<ReportOp
   return [...members.online()].length === 0 && peers.filter(places.recent.includes).every((peer) => peer === self);
 }
 
+/** For each computer, the songs that aren't safe and that no other online computer has. */
+export function onlyUnsafeCounts({ catalog, members, places, otherStores }: ReportOptions): Map<PeerId, number> {
+  const counts = new Map<PeerId, number>();
+  for (const [holders, songs] of catalog.holderCounts ?? []) {
+    const peers = [...machinesOf(holders)];
+    const online = peers.filter(members.isOnline);
+    if (online.length > 1 || isProtected(holders, places.recent)) continue;
+    const unsafe = Math.max(0, songs - otherStores.protectedAmong(holders));
+    for (const peer of online.length > 0 ? online : peers) counts.set(peer, (counts.get(peer) ?? 0) + unsafe);
+  }
+  return counts;
+}
+
 export function protectionReport(options: ReportOptions): { protected: number; protection: ProtectionJson } {
   const { catalog, members, places, otherStores } = options;
   const { recent } = places;

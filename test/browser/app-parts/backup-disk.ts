@@ -80,6 +80,8 @@ appTest('a connected disk is added from Your house, appears in the house, and ca
   await card.getByText('3 of 3 songs · Last complete').waitFor();
   await card.getByText('You can unplug it from laptop.').waitFor();
   await page.getByRole('heading', { name: 'Your music is safe.' }).waitFor();
+  t.notMatch(await page.locator('.house-page').innerText(), /cop(y|ies)|only here|Keep laptop on|Technical details/i);
+  t.equal(await page.locator('.attention').count(), 0);
   t.strictSame(await faultsOf(page), []);
   t.equal((await api.get('storage/data')).withData, true, 'an open house includes playlists by default');
 

@@ -132,7 +132,6 @@ appTest('an owner invites a person in four taps on a phone, and the link works o
   await page.goto(peer.httpUrl);
   await logIn(page, 'Nora');
   await page.getByRole('link', { name: 'House', exact: true }).tap();
-  await page.getByRole('link', { name: 'Invite a person' }).tap();
   await button(page, 'Invite a person').tap();
   await dialog.locator('[name=name]:focus').waitFor();
   await page.keyboard.type('Ben');

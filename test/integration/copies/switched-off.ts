@@ -25,6 +25,7 @@ t.test('a single computer is offered a backup disk, which counts until it has be
   t.match((await laptop.run('status')).stdout, /0 of 1 song safe.*\n.*To add a backup disk/);
   t.notMatch((await laptop.run('storage', '--full-copy', '--folder', usb)).stdout, /own disk/);
   await protectionIs(laptop, { songs: 1 });
+  t.match((await laptop.api.get('safe')).machines, [{ only: 1, onlyUnsafe: 0 }]);
   t.equal((await laptop.api.get('safe')).protected, 0, 'the older field is still about computers');
   t.match((await laptop.run('safe', 'laptop')).stdout, /The disk alone can restore 1 of them/);
 
@@ -34,7 +35,11 @@ t.test('a single computer is offered a backup disk, which counts until it has be
   await clock.skip(29 * DAY_MS);
   laptop = await computer(t, 'laptop', laptop, { clock });
   t.match((await laptop.run('safe')).stdout, /^1 of 2 songs safe.*\nThe backup disk is unplugged \(last seen \d/);
+  t.match((await laptop.api.get('safe')).machines, [{ only: 2, onlyUnsafe: 1 }], 'the unplugged disk has one song');
+  t.match((await laptop.run('safe', 'laptop')).stdout, /The disk alone can restore 1 of them/);
   await clock.skip(2 * DAY_MS);
+  t.match((await laptop.api.get('safe')).machines, [{ only: 2, onlyUnsafe: 2 }]);
+  t.notMatch((await laptop.run('safe', 'laptop')).stdout, /can restore/);
   t.match((await laptop.run('safe')).stdout, /^0 of 2 songs safe.*\nThe backup disk hasn't been seen since/);
 });
 

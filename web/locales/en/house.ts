@@ -35,7 +35,6 @@ export const house = {
   someSafe: (safe: number, songs: number): string =>
     `${number(safe)} of ${common.songs(songs)} ${plural(safe, { one: 'is', other: 'are' })} safe.`,
   reliesOn: (name: string, date: string): string => `That counts ${name}, last seen on ${date}.`,
-  invite: 'Invite a person',
   trash: 'Trash',
   uploads: 'Uploads',
   on: ({ on, off, unreachable }: Counts): string =>

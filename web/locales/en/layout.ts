@@ -49,7 +49,7 @@ export const frame = {
 
 export const expiredLink = {
   title: 'That link has expired or was already used.',
-  more: 'To get a new one, select Settings > Advanced > Allow a phone on the computer, or run this there:',
+  allowDevice: 'Allow this device',
 };
 
 export const movedBanner = {

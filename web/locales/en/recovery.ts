@@ -6,12 +6,12 @@ import { number, plural } from './intl.ts';
 export const recovery = {
   title: 'Trash',
 
-  deletedMore: 'Deleted songs that have a copy stay here for 30 days, or at least 7 if space runs out.',
+  deletedMore: 'Deleted songs that were backed up stay here for 30 days, or at least 7 if space runs out.',
   noneDeleted: 'There are no songs in the trash.',
   deletedOn: (date: string): string => `Deleted ${date}`,
   undoneOn: (date: string): string => `Upload undone ${date}`,
-  withoutCopy: (songs: number): string => `${number(songs)} without a copy`,
-  noCopy: 'No copy',
+  withoutCopy: (songs: number): string => `${number(songs)} not backed up`,
+  noCopy: 'Not backed up',
   offline: 'The copy is on an offline computer',
   replaced: 'Still in your library in another format',
   tagsOnly: 'Still in your library, but the tags were wiped',
@@ -23,7 +23,7 @@ export const recovery = {
   putBackNamed: (name: string): string => `Put back ${name}`,
   puttingBack: 'Putting back…',
   wasPutBack: (songs: number, missing: number): string =>
-    `Put back ${common.songs(songs)}.${missing > 0 ? ` No copy was found of ${common.songs(missing)}.` : ''}`,
+    `Put back ${common.songs(songs)}.${missing > 0 ? ` No backup was found of ${common.songs(missing)}.` : ''}`,
   notInTrash: 'These songs are no longer in the trash.',
   ownersOnly: 'Ask an owner to put songs back.',
   noOwnerYet: 'Anyone can use an open house, so putting songs back has to be allowed first.',
@@ -67,9 +67,9 @@ export const recovery = {
   failed: (why: string): string => `The restore stopped: ${why}. Start it again to continue.`,
   notShared: 'This isn’t one of your music folders. To share the files, move them into one.',
   problems: {
-    'no-copy': (): string => 'Not restored, because no copy was found',
+    'no-copy': (): string => 'Not restored, because no backup was found',
     offline: (computers: string): string => `Not restored yet. Turn on ${computers}, then restore again`,
-    damaged: (): string => 'Not restored, because the copy on the disk is damaged or missing',
+    damaged: (): string => 'Not restored, because the file on the disk is damaged or missing',
     elsewhere: (): string => 'Not restored, because their music folder is on another computer',
     unwritable: (): string => 'Not restored, because they couldn’t be written',
     changed: (): string => 'Copied, but they differ from what was backed up and may be damaged',

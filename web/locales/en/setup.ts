@@ -10,7 +10,7 @@ export const welcome = {
   privateFound: (names: string): string => `We found a private house (${names}).`,
   privateMore: 'If it’s yours, join it with an owner’s name and password.',
   folder: 'Where is your music?',
-  folderMore: 'Your files are never modified, and your other computers keep copies of them.',
+  folderMore: 'Your files are never modified, and any other computers in your house back them up.',
   isOpen: 'Anyone on your Wi-Fi can listen until you make your house private on the House page.',
   noSongs: 'No songs have been found in these folders yet.',
   name: 'What’s your name?',

@@ -56,7 +56,7 @@ export const uploads = {
     wait: ['Keep your copy for now.', 'Your computers are still copying and verifying the songs.'],
     keep: [
       'Keep your copy.',
-      'The songs need a copy on another disk. Check that a second computer or a backup disk is connected and has room.',
+      'The songs aren’t backed up yet. Check that a second computer or a backup disk is connected and has room.',
     ],
     songs: [
       'You can delete your copy, except for the files below.',

@@ -23,7 +23,6 @@ export const house: Texts['house'] = {
   someSafe: (safe, songs) =>
     `${number(safe)} de ${common.songs(songs)} ${plural(safe, { one: 'está', other: 'están' })} a salvo.`,
   reliesOn: (name, date) => `Se incluye ${name}, visto por última vez el ${date}.`,
-  invite: 'Invitar a una persona',
   trash: 'Papelera',
   uploads: 'Subidas',
   on: ({ on, off, unreachable }) =>

@@ -48,7 +48,7 @@ export const frame: Texts['frame'] = {
 
 export const expiredLink: Texts['expiredLink'] = {
   title: 'Ese enlace ha caducado o ya se ha usado.',
-  more: 'Para obtener otro, elige Ajustes > Avanzado > Autorizar un móvil en el ordenador, o ejecuta allí esto:',
+  allowDevice: 'Autorizar este dispositivo',
 };
 
 export const movedBanner: Texts['movedBanner'] = {

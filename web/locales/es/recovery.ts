@@ -5,12 +5,12 @@ import { number, plural } from './intl.ts';
 export const recovery: Texts['recovery'] = {
   title: 'Papelera',
 
-  deletedMore: 'Las canciones eliminadas que tienen copia se guardan aquí 30 días, o al menos 7 si falta espacio.',
+  deletedMore: 'Las canciones eliminadas que tienen respaldo se guardan aquí 30 días, o al menos 7 si falta espacio.',
   noneDeleted: 'No hay canciones en la papelera.',
   deletedOn: (date) => `Fecha de eliminación: ${date}`,
   undoneOn: (date) => `Subida deshecha el ${date}`,
-  withoutCopy: (songs) => `${number(songs)} sin copia`,
-  noCopy: 'Sin copia',
+  withoutCopy: (songs) => `${number(songs)} sin respaldo`,
+  noCopy: 'Sin respaldo',
   offline: 'La copia está en un ordenador sin conexión',
   replaced: 'Sigue en tu biblioteca en otro formato',
   tagsOnly: 'Sigue en tu biblioteca, pero se borraron las etiquetas',
@@ -22,7 +22,7 @@ export const recovery: Texts['recovery'] = {
   putBackNamed: (name) => `Recuperar ${name}`,
   puttingBack: 'Recuperando…',
   wasPutBack: (songs, missing) =>
-    `Has recuperado ${common.songs(songs)}.${missing > 0 ? ` No hay copia de ${common.songs(missing)}.` : ''}`,
+    `Has recuperado ${common.songs(songs)}.${missing > 0 ? ` No hay respaldo de ${common.songs(missing)}.` : ''}`,
   notInTrash: 'Estas canciones ya no están en la papelera.',
   ownersOnly: 'Pide a un propietario que recupere las canciones.',
   noOwnerYet: 'Cualquiera puede usar una casa abierta, así que recuperar canciones requiere autorización.',
@@ -69,9 +69,9 @@ export const recovery: Texts['recovery'] = {
   failed: (why) => `La restauración se ha detenido (${why}). Iníciala de nuevo para continuar.`,
   notShared: 'Esta no es una de tus carpetas de música. Para compartir los archivos, muévelos a una.',
   problems: {
-    'no-copy': () => 'Sin restaurar, porque no se ha encontrado ninguna copia',
+    'no-copy': () => 'Sin restaurar, porque no se ha encontrado ningún respaldo',
     offline: (computers) => `Pendientes. Enciende ${computers} y vuelve a restaurar`,
-    damaged: () => 'Sin restaurar, porque la copia del disco falta o está dañada',
+    damaged: () => 'Sin restaurar, porque el archivo del disco falta o está dañado',
     elsewhere: () => 'Sin restaurar, porque su carpeta de música está en otro ordenador',
     unwritable: () => 'Sin restaurar, porque no se han podido escribir',
     changed: () => 'Copiados, pero no coinciden con lo que se guardó y pueden estar dañados',

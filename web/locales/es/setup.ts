@@ -10,7 +10,7 @@ export const welcome: Texts['welcome'] = {
   privateFound: (names) => `Hemos encontrado una casa privada (${names}).`,
   privateMore: 'Si es tuya, únete con el nombre y la contraseña de un propietario.',
   folder: '¿Dónde está tu música?',
-  folderMore: 'Tus archivos nunca se modifican, y tus otros ordenadores guardan copias.',
+  folderMore: 'Tus archivos nunca se modifican, y si tienes otros ordenadores, los respaldan.',
   isOpen: 'Cualquiera en tu wifi puede escuchar hasta que hagas privada tu casa en la página Casa.',
   noSongs: 'Aún no se han encontrado canciones en estas carpetas.',
   name: '¿Cómo te llamas?',

@@ -55,7 +55,7 @@ export const uploads: Texts['uploads'] = {
     wait: ['Conserva tu copia por ahora.', 'Tus ordenadores aún están copiando y verificando las canciones.'],
     keep: [
       'Conserva tu copia.',
-      'Las canciones necesitan una copia en otro disco. Comprueba que hay otro ordenador o un disco de respaldo conectado y con espacio.',
+      'Las canciones aún no tienen respaldo. Comprueba que hay otro ordenador o un disco de respaldo conectado y con espacio.',
     ],
     songs: [
       'Puedes borrar tu copia, salvo los archivos siguientes.',

@@ -1,6 +1,6 @@
 // The details below the house: copies, roles and recent events.
 import type { Job, Room } from '../../api/rooms.ts';
-import { JOBS, rooms } from '../../api/rooms.ts';
+import { isOnlyComputer, JOBS, rooms } from '../../api/rooms.ts';
 import { nameOf, status } from '../../api/status.ts';
 import { LatestEvents } from '../../widgets/log/latest-events.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
@@ -36,7 +36,6 @@ function successorsOf(room: Room, { roles, coordinator }: OutageJson): readonly 
 
 function Keeps({ children }: { readonly children: VNode }) {
   const copies = status.value?.copies;
-  const apart = status.value?.members.filter((member) => member.apart != null && member.state === 'alive') ?? [];
   const counts = Object.entries(copies?.songs ?? {}).map(([on, songs]) => [Number(on), songs] as const);
   return (
     <section>
@@ -44,7 +43,11 @@ function Keeps({ children }: { readonly children: VNode }) {
       {copies != null && <p class="soft">{words.keepsMore(copies.wanted)}</p>}
       <dl class="keeps">
         {counts.reverse().map(([on, songs]) => (
-          <div key={on} class={on === 1 ? 'one' : ''} style={{ '--songs': songs }}>
+          <div
+            key={on}
+            class={on === 1 && rooms.value.some(({ onlyUnsafe }) => onlyUnsafe > 0) ? 'one' : ''}
+            style={{ '--songs': songs }}
+          >
             <dt>
               <Panes computers={on} /> {common.keptOn(on)}
             </dt>
@@ -52,11 +55,6 @@ function Keeps({ children }: { readonly children: VNode }) {
           </div>
         ))}
       </dl>
-      {apart.map(({ id, name }) => (
-        <p key={id} class="small" dir="auto">
-          {words.apart(name)}
-        </p>
-      ))}
       {children}
     </section>
   );
@@ -76,33 +74,35 @@ export function HouseDetails({ all, chosen, outage }: HouseDetailsProps) {
   });
   return (
     <div class="cellar night">
-      <Keeps>
-        <details class="house-roles">
-          <summary>{words.work}</summary>
-          <p class="soft">
-            {all.some(({ isOnline, isRemote }) => isOnline && isRemote) ? words.workHere : words.workMore}
-          </p>
-          <ul class="work">
-            {held.map(([job, holder]) => (
-              <li key={job}>
-                <Icon name={JOB_ICONS[job]} />
-                <span>
-                  <b>{jobNames[job][0]}</b>
-                  <span class="small soft">{jobNames[job][1]}</span>
-                </span>
-                <span class="push" dir="auto">
-                  {holder}
-                </span>
-              </li>
-            ))}
-          </ul>
-          {successors.length > 0 && (
-            <p class="soft" dir="auto">
-              {words.whatIf(chosen.name)} {successors.join(' ')}
+      {!isOnlyComputer.value && (
+        <Keeps>
+          <details class="house-roles">
+            <summary>{words.work}</summary>
+            <p class="soft">
+              {all.some(({ isOnline, isRemote }) => isOnline && isRemote) ? words.workHere : words.workMore}
             </p>
-          )}
-        </details>
-      </Keeps>
+            <ul class="work">
+              {held.map(([job, holder]) => (
+                <li key={job}>
+                  <Icon name={JOB_ICONS[job]} />
+                  <span>
+                    <b>{jobNames[job][0]}</b>
+                    <span class="small soft">{jobNames[job][1]}</span>
+                  </span>
+                  <span class="push" dir="auto">
+                    {holder}
+                  </span>
+                </li>
+              ))}
+            </ul>
+            {successors.length > 0 && (
+              <p class="soft" dir="auto">
+                {words.whatIf(chosen.name)} {successors.join(' ')}
+              </p>
+            )}
+          </details>
+        </Keeps>
+      )}
       <LatestEvents />
     </div>
   );

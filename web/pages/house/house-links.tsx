@@ -9,7 +9,6 @@ export function HouseLinks(): VNode | null {
   const mayManage = session.value?.open || session.value?.owner;
   return (
     <p class="house-links">
-      {mayManage && <SettingsLink section="people" text={words.invite} />}
       <SettingsLink section="add" text={addDevices.phone} />
       <a id="recovery" href="/recovery">
         {words.trash}

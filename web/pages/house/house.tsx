@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { useActivityPolling } from '../../api/activity.ts';
-import { type Room, rooms, wires } from '../../api/rooms.ts';
+import { isOnlyComputer, type Room, rooms, wires } from '../../api/rooms.ts';
 import { isGuest, session } from '../../api/session.ts';
 import { refreshStatus, status } from '../../api/status.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
@@ -49,6 +49,7 @@ function Safety({ now }: { readonly now: StatusJson }): VNode {
 function Presence({ all }: { readonly all: readonly Room[] }): VNode {
   const on = all.filter(({ isOnline }) => isOnline).length;
   const unreachable = all.filter(({ isOnline, isUnreachable }) => !isOnline && isUnreachable).length;
+  const apart = status.value?.members.filter((member) => member.apart != null && member.state === 'alive') ?? [];
   const people = [...new Set(all.flatMap(({ listeners }) => listeners.map(({ person }) => person)))];
   return (
     <>
@@ -61,6 +62,11 @@ function Presence({ all }: { readonly all: readonly Room[] }): VNode {
           <span>{words.listen(people.length)}</span>
         </p>
       )}
+      {apart.map(({ id, name }) => (
+        <p key={id} class="house-hint small" dir="auto">
+          {words.apart(name)}
+        </p>
+      ))}
       {all.length > 1 && <p class="house-hint soft small">{words.hint}</p>}
     </>
   );
@@ -85,7 +91,7 @@ function Scene({ now, serving }: { readonly now: StatusJson; readonly serving: R
           <Safety now={now} />
           <HouseLinks />
           <Presence all={all} />
-          <SwitchOff room={room} outage={outage} isDemo={demo.length > 0} />
+          {!isOnlyComputer.value && <SwitchOff room={room} outage={outage} isDemo={demo.length > 0} />}
         </div>
         <Facade rooms={all} wires={wires.value} chosen={room.id} onChoose={(id) => (chosen.value = id)} />
       </section>

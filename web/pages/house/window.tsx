@@ -1,6 +1,6 @@
 // A computer drawn as a window, with its playback and songs.
 import type { Listener, Room, Wire } from '../../api/rooms.ts';
-import { isPlayingAudio } from '../../api/rooms.ts';
+import { isOnlyComputer, isPlayingAudio } from '../../api/rooms.ts';
 import { nameOf, status } from '../../api/status.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -109,10 +109,10 @@ export function RoomWindow({ room, wires, share, isChosen, isSmall, showsVersion
           ))}
           {room.listeners.length > PEOPLE_SHOWN && <b>+{number(room.listeners.length - PEOPLE_SHOWN)}</b>}
           <span class="window-jobs">
-            {room.isOnline && room.only > 0 && (
+            {room.isOnline && room.onlyUnsafe > 0 && !isOnlyComputer.value && (
               <span class="job only">
                 <Panes computers={1} />
-                {number(room.only)} {words.onlyHere}
+                {number(room.onlyUnsafe)} {words.onlyHere}
               </span>
             )}
           </span>

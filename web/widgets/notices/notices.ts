@@ -37,11 +37,15 @@ const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 const albumsBy = async (limit: number): Promise<readonly AlbumJson[]> =>
   (await askComputer('GET /api/albums', { query: { order: 'newest', limit } })).albums;
 
+function unsafeOnOneComputer({ songs, protection }: SafeJson): number {
+  return Math.min(songs['1'] ?? 0, protection ? protection.total - protection.songs : Infinity);
+}
+
 /** The current problems, each with its grace period. */
-function troublesIn({ toDo, songs, foldersMissing }: SafeJson): ReadonlyMap<string, number> {
-  const troubles = new Map(foldersMissing.map(({ id }) => [id, 0]));
+function troublesIn(safe: SafeJson): ReadonlyMap<string, number> {
+  const troubles = new Map(safe.foldersMissing.map(({ id }) => [id, 0]));
   // Other machines that are on could hold these songs.
-  return toDo > 0 && (songs['1'] ?? 0) > 0 ? troubles.set(ALONE, COPYING_MS) : troubles;
+  return safe.toDo > 0 && unsafeOnOneComputer(safe) > 0 ? troubles.set(ALONE, COPYING_MS) : troubles;
 }
 
 /** Combines albums that arrived together into one message. */
@@ -106,7 +110,7 @@ const look = oneAtATime(async () => {
   store(STORED, JSON.stringify({ ...all, [person]: knowsAll }));
   if (nextMs !== undefined) lookWithin(nextMs);
   if (added.length > 0 && isWanted('music')) queueToast(await musicOf(added));
-  if (due.includes(ALONE) && isWanted('alone')) queueToast(words.alone(safe.songs['1'] ?? 0));
+  if (due.includes(ALONE) && isWanted('alone')) queueToast(words.alone(unsafeOnOneComputer(safe)));
   const folders = safe.foldersMissing.filter(({ id }) => due.includes(id));
   if (folders.length > 0 && isWanted('folder')) queueToast(words.folder(folders.map(({ name }) => name)));
 });

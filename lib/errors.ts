@@ -1,5 +1,6 @@
 // One class of error for everything the world does to us. A code is for programs, the message is one line for a person
 // and says what to do, the cause is for `--debug`. Our own bugs are not PeerErrors: they are assertions, and they crash.
+import type { Explanation } from './error-reasons.ts';
 
 export type ErrorCode =
   | 'ADDRESS_INVALID'
@@ -61,10 +62,14 @@ export type ErrorCode =
 export class PeerError extends Error {
   override readonly name = 'PeerError';
   readonly code: ErrorCode;
+  readonly reason: Explanation['reason'];
+  readonly values: Explanation['values'];
 
-  constructor(code: ErrorCode, message: string, options?: ErrorOptions) {
+  constructor(code: ErrorCode, message: string, options?: ErrorOptions & Explanation) {
     super(message, options);
     this.code = code;
+    this.reason = options?.reason;
+    this.values = options?.values;
   }
 }
 

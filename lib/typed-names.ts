@@ -19,10 +19,14 @@ export const folded = (text: string): string => text.normalize('NFC').trim().rep
 export function typedName(text: string, { what, charactersMax }: NameOptions): string {
   // A text that is far too long is refused as it is, because composing it would take time.
   const name = text.length > 4 * charactersMax ? text : folded(text);
-  if (name === '') throw new PeerError('BAD_USAGE', `${what} is empty`);
+  if (name === '') throw new PeerError('BAD_USAGE', `${what} is empty`, { reason: 'invalidName' });
   if (name.length > charactersMax)
-    throw new PeerError('BAD_USAGE', `${what} can have at most ${charactersMax} characters`);
-  if (REFUSED.test(name)) throw new PeerError('BAD_USAGE', `${what} can only contain printable characters`);
+    throw new PeerError('BAD_USAGE', `${what} can have at most ${charactersMax} characters`, {
+      reason: 'tooLong',
+      values: { max: charactersMax },
+    });
+  if (REFUSED.test(name))
+    throw new PeerError('BAD_USAGE', `${what} can only contain printable characters`, { reason: 'invalidName' });
   return name;
 }
 

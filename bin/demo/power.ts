@@ -42,7 +42,9 @@ export class DemoPower implements DemoControl {
     if (others.some(({ isOn }) => !isOn))
       throw new PeerError('BAD_USAGE', 'only one computer can be off at a time; switch the other one back on first');
     if (!(await others[0]?.canSpare(computer.id)))
-      throw new PeerError('BUSY', `some songs on ${computer.name} have no copy yet; try again in a moment`);
+      throw new PeerError('BUSY', `some songs on ${computer.name} have no copy yet; try again in a moment`, {
+        reason: 'noCopyYet',
+      });
     await computer.cutPower();
   }
 }

@@ -1,7 +1,18 @@
 // Fields and small schemas that several subjects share.
 import type { DeviceId, FileId, PeerId, SongId } from '../ids.ts';
 import { HTTP_PAGE_SONGS_MAX, HTTP_SONGS_MAX, PROFILE_CHARACTERS_MAX } from '../limits.ts';
-import { alwaysTrue, array, type Infer, integer, nullable, object, oneOf, type Schema, string } from './schema.ts';
+import {
+  alwaysTrue,
+  anyObject,
+  array,
+  type Infer,
+  integer,
+  nullable,
+  object,
+  oneOf,
+  type Schema,
+  string,
+} from './schema.ts';
 
 export const text = string();
 export const count = integer({ minimum: 0 });
@@ -49,7 +60,9 @@ export type WrittenJson = Infer<typeof WrittenSchema>;
 
 export const OkSchema = object({ ok: alwaysTrue });
 
-export const ErrorSchema = object({ error: object({ code: text, message: text }) });
+export const ErrorSchema = object({
+  error: object({ code: text, message: text }, { reason: text, values: anyObject }),
+});
 export type ErrorJson = Infer<typeof ErrorSchema>;
 
 export const networkTag = {

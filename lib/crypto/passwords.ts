@@ -21,9 +21,15 @@ const normalize = (password: string): Buffer => Buffer.from(password.normalize('
 /** @throws PeerError BAD_USAGE for a password that is too short or too long */
 export function checkPassword(password: string): void {
   if (password.length < PASSWORD_CHARACTERS_MIN)
-    throw new PeerError('BAD_USAGE', `a password must have at least ${PASSWORD_CHARACTERS_MIN} characters`);
+    throw new PeerError('BAD_USAGE', `a password must have at least ${PASSWORD_CHARACTERS_MIN} characters`, {
+      reason: 'passwordTooShort',
+      values: { min: PASSWORD_CHARACTERS_MIN },
+    });
   if (password.length > CHARACTERS_MAX)
-    throw new PeerError('BAD_USAGE', `a password can have at most ${CHARACTERS_MAX} characters`);
+    throw new PeerError('BAD_USAGE', `a password can have at most ${CHARACTERS_MAX} characters`, {
+      reason: 'tooLong',
+      values: { max: CHARACTERS_MAX },
+    });
 }
 
 /** @throws PeerError BAD_USAGE */

@@ -266,9 +266,12 @@ export class BackupDisks extends EventEmitter<Events> {
     const { places } = this.#options;
     await this.#looking.runNow();
     const { isSameDisk, mayBeSeparate } = this.reports.of(id);
-    if (!this.#connected.has(id)) throw new PeerError('BAD_USAGE', "that disk isn't connected to this computer");
+    if (!this.#connected.has(id))
+      throw new PeerError('BAD_USAGE', "that disk isn't connected to this computer", { reason: 'diskNotConnected' });
     if (isSameDisk && !mayBeSeparate)
-      throw new PeerError('BAD_USAGE', "that backup is on the music's own disk; choose another disk");
+      throw new PeerError('BAD_USAGE', "that backup is on the music's own disk; choose another disk", {
+        reason: 'sameDisk',
+      });
     await this.known.save(id, { separateFrom: places.measured?.folders?.join('\0') ?? '' });
     await this.#looking.runNow();
   }

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
+import { DISK_FAILURES } from '../../lib/disk-failures.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
@@ -339,7 +340,7 @@ export class ConnectedDisk {
 
   #report(error: unknown): void {
     // The reason is shown to the whole house, so it names no path.
-    const reason = reasonOf(error) ?? 'the disk could not be written to';
+    const reason = reasonOf(error) ?? DISK_FAILURES.unknown;
     if (reason !== this.error) this.#options.log('trouble', { what: diskProblem('back up to', this.root, error) });
     this.error = reason;
   }

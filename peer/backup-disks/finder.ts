@@ -99,6 +99,7 @@ export class DiskFinder {
       throw new PeerError(
         'BUSY',
         `cannot tell yet whether the backup in ${folder} is yours; try again when the scan has finished`,
+        { reason: 'stillScanning' },
       );
     if (isForeign && !beside)
       throw new PeerError(

@@ -252,7 +252,8 @@ export class UserDataOnDisks {
   async deleteFrom(id: string): Promise<void> {
     const { backupDisks } = await this.#options.session();
     const disk = backupDisks.connected.find((one) => one.id === id);
-    if (!disk) throw new PeerError('BAD_USAGE', "that disk isn't connected to this computer");
+    if (!disk)
+      throw new PeerError('BAD_USAGE', "that disk isn't connected to this computer", { reason: 'diskNotConnected' });
     const check = (): Promise<void> => disk.check();
     try {
       await check();

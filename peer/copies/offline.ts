@@ -146,6 +146,7 @@ export class Offline {
       'TOO_LARGE',
       `these songs need ${formatBytes(neededBytes)}, but only ${formatBytes(Math.max(0, roomBytes))} of this computer's ` +
         `${formatBytes(cache.bytesMax)} for copies is available; stop keeping something, or raise that limit`,
+      { reason: 'noSpaceForCopies' },
     );
   }
 

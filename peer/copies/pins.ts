@@ -17,6 +17,12 @@ import { command } from '../../lib/system/command.ts';
 
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
 
+function noSpace(bytes: number, why: string): PeerError {
+  const advice = `raise the limit with: ${command()} storage --cache SIZE`;
+  const message = `the song needs ${megabytes(bytes)}, but ${why} ${advice}`;
+  return new PeerError('TOO_LARGE', message, { reason: 'noSpaceForCopies' });
+}
+
 /** In a music folder of this machine, whole in its cache, to be fetched, tried in vain and tried again, or deleted by all who had the file. */
 export type PinState = 'own' | 'here' | 'coming' | 'waiting' | 'gone';
 
@@ -186,7 +192,8 @@ export class Pins {
     const { payload } = description;
     const bytes = diskBytesOf(description);
     if (this.all.size >= PINS_MAX) throw new PeerError('TOO_LARGE', `a computer can be asked to keep at most ${PINS_MAX} songs`);
-    if (bytes > bytesMax) throw new PeerError('TOO_LARGE', `the song needs ${megabytes(bytes)}, but this computer's space for copies is limited to ${megabytes(bytesMax)}; raise the limit with: ${command()} storage --cache SIZE`);
+    if (bytes > bytesMax)
+      throw noSpace(bytes, `this computer's space for copies is limited to ${megabytes(bytesMax)};`);
     let pinnedBytes = 0;
     for (const [id, pinned] of this.all) {
       const other = await catalog.encoding(id);
@@ -200,7 +207,7 @@ export class Pins {
     if (pinnedBytes + lastBytes + bytes <= bytesMax) return;
     const copies = lastBytes > 0 ? `, and ${megabytes(lastBytes)} is used by songs that no other computer has` : '';
     const taken = `this computer's space for copies is limited to ${megabytes(bytesMax)}, of which ${megabytes(pinnedBytes)} is used by songs that you chose to keep${copies}`;
-    throw new PeerError('TOO_LARGE', `the song needs ${megabytes(bytes)}, but ${taken}; stop keeping a song, or raise the limit with: ${command()} storage --cache SIZE`);
+    throw noSpace(bytes, `${taken}; stop keeping a song, or`);
   }
 
   /** The one that is pinned, one that is reachable, else the first. */

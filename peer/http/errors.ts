@@ -1,4 +1,5 @@
 // Turns errors into HTTP answers: a status, a code for programs and one line for people. Bugs of ours are answered without details.
+import type { ErrorJson } from '../../lib/api/fields.ts';
 import { codeOf, type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
 import { DiskError, reasonOf } from '../../storage/disks/disk-error.ts';
 
@@ -58,7 +59,7 @@ const REFUSED: ReadonlyMap<number, readonly [code: string, message: string]> = n
 
 export interface HttpError {
   readonly status: number;
-  readonly body: { readonly error: { readonly code: string; readonly message: string } };
+  readonly body: ErrorJson;
 }
 
 const httpError = (status: number, code: string, message: string): HttpError => ({ status, body: { error: { code, message } } });
@@ -66,10 +67,12 @@ const httpError = (status: number, code: string, message: string): HttpError => 
 export const NOTHING_HERE: HttpError = httpError(404, 'NOT_FOUND', 'not found');
 
 export function httpErrorOf(error: unknown): HttpError {
-  if (error instanceof DiskError) return httpError(STATUS[error.code] ?? 500, error.code, messageOf(error));
   if (error instanceof PeerError) {
-    const status = STATUS[error.code];
-    return status === undefined ? httpError(500, error.code, 'the request failed on the server') : httpError(status, error.code, publicMessageOf(error));
+    const { code, reason, values } = error;
+    const isAboutDisk = error instanceof DiskError;
+    if (STATUS[code] === undefined && !isAboutDisk) return httpError(500, code, 'the request failed on the server');
+    const message = isAboutDisk ? messageOf(error) : publicMessageOf(error);
+    return { status: STATUS[code] ?? 500, body: { error: { code, message, ...(reason && { reason, values }) } } };
   }
   const status = (error as { statusCode?: unknown } | null)?.statusCode;
   const refused = typeof status === 'number' && codeOf(error)?.startsWith('FST_') ? REFUSED.get(status) : undefined;

@@ -126,14 +126,17 @@ export class Party {
       throw new PeerError(
         'FORBIDDEN',
         `you can have ${guest.songsMax} songs in the queue at a time; give the others a turn`,
+        { reason: 'partySongLimit', values: { max: guest.songsMax } },
       );
     const playing = queue.queue.songs[queue.place.index];
     const present = [...(playing === undefined ? [] : [playing]), ...waiting.map(({ song }) => song)];
     const allowed = await this.#allowed(songs, [...there, who.profile]);
     const wanted = (await this.#idsAtParty(allowed, present)).filter((song) => song !== playing);
-    if (wanted.length === 0) throw new PeerError('EXISTS', 'this song is already playing');
+    if (wanted.length === 0)
+      throw new PeerError('EXISTS', 'this song is already playing', { reason: 'alreadyPlaying' });
     const welcome = await this.#welcome(wanted, [...there, who.profile]);
-    if (welcome.length === 0) throw new PeerError('FORBIDDEN', 'someone at the party has hidden this song');
+    if (welcome.length === 0)
+      throw new PeerError('FORBIDDEN', 'someone at the party has hidden this song', { reason: 'hiddenAtParty' });
     const known = welcome.filter((song) => waiting.some((one) => one.song === song));
     const acknowledgement = await this.#options.people(async ({ party }) => {
       for (const song of known) await party.vote(who, song, true);
@@ -198,7 +201,9 @@ export class Party {
     const { people } = this.#options;
     const { queue, link } = await this.now();
     if (queue === undefined || link?.key !== key)
-      throw new PeerError('FORBIDDEN', 'this link is no longer valid; ask someone at the party for a new one');
+      throw new PeerError('FORBIDDEN', 'this link is no longer valid; ask someone at the party for a new one', {
+        reason: 'partyLinkExpired',
+      });
     return people(async ({ party, profiles }) => {
       const who = profiles.named(typed);
       const guests = party.guests();
@@ -207,7 +212,7 @@ export class Party {
       if (isTaken || profiles.isUsed(typed))
         throw new PeerError('EXISTS', `the name ${folded(typed)} is already taken; choose another`);
       if (guests.length >= GUESTS_MAX)
-        throw new PeerError('TOO_LARGE', `a party can have at most ${GUESTS_MAX} guests`);
+        throw new PeerError('TOO_LARGE', `a party can have at most ${GUESTS_MAX} guests`, { reason: 'partyFull' });
       await party.putGuest({ name: who.name, party: link.party, songsMax: GUEST_SONGS_MAX, isOut: false });
       return { party: link.party, name: who.name };
     });

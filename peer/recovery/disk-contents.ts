@@ -35,7 +35,11 @@ export async function pathFromTagsOf(song: DiskSong): Promise<string> {
 
 export function unreadableDisk(disk: string, cause: unknown): DiskError {
   const advice = 'check the disk, and that this user may read it';
-  return new DiskError('UNREADABLE', `${diskProblem('read', disk, cause)}; ${advice}`, cause);
+  return new DiskError('UNREADABLE', `${diskProblem('read', disk, cause)}; ${advice}`, {
+    cause,
+    reason: 'cannotRead',
+    values: { folder: disk },
+  });
 }
 
 /** Visits several items at once. After an error, it only waits for the visits that have begun. */

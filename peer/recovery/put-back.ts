@@ -71,7 +71,8 @@ export class PutBack {
   run(songs: readonly SongId[]): Promise<Outcome> {
     return this.#requests.run(songs, async () => {
       const shares = await this.#byComputer(new Set(songs));
-      if (shares.size === 0) throw new PeerError('NOT_FOUND', 'those songs are not in the trash');
+      if (shares.size === 0)
+        throw new PeerError('NOT_FOUND', 'those songs are not in the trash', { reason: 'nothingToRestore' });
       for (const [peer, share] of shares.size > 1 ? shares : []) {
         const trial = await this.#ask(peer, share, true);
         if (trial.obstacle) return trial;

@@ -7,6 +7,7 @@ import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { FileIds } from '../../lib/protocol/unreadable.ts';
 import type { StayAwake } from '../../lib/system/stay-awake.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
+import { cannotWrite } from '../../storage/disks/disk-error.ts';
 import { isReachable } from '../../storage/files/durable.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { statfs } from '../../storage/gate/fs.ts';
@@ -113,7 +114,7 @@ export class Restore {
         ? (await this.#plan(request)).files
         : await this.#options.previewDisk({ ...request, from, to }, await this.#need(request));
     const disk = await withTypedFolders([to], async () => statfs(await nearestExisting(to))).catch((cause: unknown) => {
-      throw new PeerError('BAD_USAGE', `${failureText(cause, to)}; choose another folder`, { cause });
+      throw new PeerError('BAD_USAGE', `${failureText(cause, to)}; choose another folder`, cannotWrite(to, cause));
     });
     return { ...totalsOf(files), free: disk.bavail * disk.bsize };
   }
@@ -192,6 +193,7 @@ export class Restore {
     throw new PeerError(
       'BAD_USAGE',
       "this computer's music folders are empty or missing; choose a folder with --to DIR",
+      { reason: 'noMusicFolder' },
     );
   }
 
@@ -224,6 +226,7 @@ export class Restore {
       throw new PeerError(
         'BUSY',
         `a restore into ${running.to} is still running; wait for it, or run: ${command()} restore --cancel`,
+        { reason: 'restoreRunning' },
       );
     this.#job = new RestoreJob(source);
     void this.#job.finished.then(this.#options.awake.hold());
@@ -266,7 +269,9 @@ export class Restore {
       const hint = (await this.#options.isCopiesDiskMissing())
         ? ", unless they are on this computer's disconnected disk"
         : '';
-      throw new PeerError('NOT_FOUND', `there are no songs that exist only as copies${hint}`);
+      throw new PeerError('NOT_FOUND', `there are no songs that exist only as copies${hint}`, {
+        reason: 'nothingToRestore',
+      });
     }
     const chosen = songs && new Set(songs);
     const deleted = trash.songs.flatMap(({ id }) => (chosen?.has(id) === false ? [] : id));
@@ -274,12 +279,15 @@ export class Restore {
     if (plan.files.length > 0) return plan;
     if (!machine) {
       const hint = isFolderMissing() ? `. ${missingFolderHint(self())}` : '';
-      throw new PeerError('NOT_FOUND', `there are no songs in the trash to restore${hint}`);
+      throw new PeerError('NOT_FOUND', `there are no songs in the trash to restore${hint}`, {
+        reason: 'nothingToRestore',
+      });
     }
     const name = this.#options.nameOf(machine) || shortId(machine);
     throw new PeerError(
       'NOT_FOUND',
       `${name} has no songs of its own; if they were deleted, run: ${command()} restore --deleted`,
+      { reason: 'nothingToRestore' },
     );
   }
 }

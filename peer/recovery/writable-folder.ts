@@ -2,7 +2,7 @@
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/system/home-path.ts';
-import { diskProblem } from '../../storage/disks/disk-error.ts';
+import { cannotWrite, diskProblem } from '../../storage/disks/disk-error.ts';
 import { exists, makeFolder } from '../../storage/files/durable.ts';
 import { mkdtemp, realpath, rmdir } from '../../storage/gate/fs.ts';
 import { withGate } from '../../storage/gate/gates.ts';
@@ -18,7 +18,9 @@ export function withTypedFolders<T>([typed, ...others]: readonly string[], work:
 /** @throws PeerError BAD_USAGE */
 export function fullPathOf(typed: string): string {
   if (isAbsolute(expandHome(typed))) return resolve(expandHome(typed));
-  throw new PeerError('BAD_USAGE', `'${typed}' is not a full path; use one such as ${expandHome('~/Music')}`);
+  throw new PeerError('BAD_USAGE', `'${typed}' is not a full path; use one such as ${expandHome('~/Music')}`, {
+    reason: 'notFullPath',
+  });
 }
 
 export async function nearestExisting(path: string): Promise<string> {
@@ -34,7 +36,8 @@ export async function writableFolder(typed: string): Promise<string> {
     await rmdir(await mkdtemp(join(folder, '.spotify-peer-')));
     return folder;
   } catch (cause) {
-    throw new PeerError('BAD_USAGE', `${diskProblem('write to', folder, cause)}; choose another folder`, { cause });
+    const problem = diskProblem('write to', folder, cause);
+    throw new PeerError('BAD_USAGE', `${problem}; choose another folder`, cannotWrite(folder, cause));
   }
 }
 

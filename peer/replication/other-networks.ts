@@ -103,7 +103,9 @@ export class OtherNetworks {
   async unite(other: NetworkId): Promise<void> {
     const { network, networks } = this.#replica;
     if (network === null) {
-      throw new PeerError('BUSY', 'this computer is still looking for its house; try again in a moment');
+      throw new PeerError('BUSY', 'this computer is still looking for its house; try again in a moment', {
+        reason: 'stillSyncing',
+      });
     }
     if (networks.size >= NETWORKS_MAX) {
       throw new PeerError('TOO_LARGE', `no more than ${NETWORKS_MAX} houses can be merged`);

@@ -136,10 +136,14 @@ export class MusicUploads {
   async #prepare(typed: string): Promise<string> {
     const backups = (await this.#host.core.session()).backupDisks.connected.map(({ root }) => root);
     if (await isWithin(typed, backups))
-      throw new PeerError('BAD_USAGE', 'that folder is inside a backup; choose another folder');
+      throw new PeerError('BAD_USAGE', 'that folder is inside a backup; choose another folder', {
+        reason: 'insideBackup',
+      });
     const folder = await writableFolder(typed);
     if (await isWithin(homedir(), [folder]))
-      throw new PeerError('BAD_USAGE', 'that would share your whole home folder; choose a folder inside it');
+      throw new PeerError('BAD_USAGE', 'that would share your whole home folder; choose a folder inside it', {
+        reason: 'wholeHome',
+      });
     await mkdir(join(folder, STAGING), { recursive: true });
     return realpath(folder);
   }

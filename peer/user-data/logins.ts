@@ -68,7 +68,7 @@ export class Logins {
   /** Logs in someone who has proved who they are. Throws FORBIDDEN without an account. */
   start({ accounts }: People, account: Account | undefined): NewLogin {
     const known = account && accounts.passwordOf(account.id);
-    if (!account || !known) throw new PeerError('FORBIDDEN', 'wrong name or password');
+    if (!account || !known) throw new PeerError('FORBIDDEN', 'wrong name or password', { reason: 'wrongLogin' });
     const endsAt = Math.min(this.#options.wall() + LOGIN_LIFE_MS, account.endsAt || Infinity);
     const login = randomHalfId<LoginId>();
     return {

@@ -60,6 +60,7 @@ export class Viewer {
     throw new PeerError(
       'BAD_USAGE',
       `${what} requires a private house with logins, because otherwise anyone can use any name; to set that up, run: ${command()} network close`,
+      { reason: 'needsPrivateHouse' },
     );
   }
 

@@ -1,26 +1,15 @@
 // Explains the system's file errors to people.
 import type { StatsFs } from 'node:fs';
-import { codeOf, type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
+import { DISK_FAILURES } from '../../lib/disk-failures.ts';
+import type { Explanation } from '../../lib/error-reasons.ts';
+import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { displayPath } from '../../lib/system/path-bytes.ts';
 import { isDiskFault } from '../gate/presence.ts';
 
-const REASONS: Readonly<Record<string, string>> = {
-  EACCES: 'permission denied',
-  EPERM: 'permission denied',
-  EDQUOT: "this user's disk quota is used up",
-  EFBIG: 'a file is too large for the disk; FAT32 takes at most 4 GB',
-  EIO: 'the disk is failing or was disconnected',
-  ENAMETOOLONG: 'a name is too long for the disk',
-  ENOENT: 'a file or folder is missing',
-  ENOSPC: 'the disk is full',
-  ENOTDIR: 'it is not a folder',
-  EROFS: 'the disk is read-only',
-  ETIMEDOUT: 'the disk is not responding',
-};
-
 /** The cause without any path, so anybody may see it. Undefined if it isn't a known file error. */
 export const reasonOf = (error: unknown): string | undefined =>
-  REASONS[codeOf(error) ?? ''] ?? (isDiskFault(error) ? 'the disk was disconnected' : undefined);
+  DISK_FAILURES[codeOf(error) as keyof typeof DISK_FAILURES] ??
+  (isDiskFault(error) ? DISK_FAILURES.disconnected : undefined);
 
 /** @param action such as "write to". An error that names its own folder may be from the other end of a copy. */
 export function diskProblem(action: string, folder: string, error: unknown): string {
@@ -30,10 +19,12 @@ export function diskProblem(action: string, folder: string, error: unknown): str
 }
 
 /** An error about a disk that the caller has chosen, so the API passes its message on. */
-export class DiskError extends PeerError {
-  constructor(code: ErrorCode, message: string, cause?: unknown) {
-    super(code, message, { cause });
-  }
+export class DiskError extends PeerError {}
+
+/** The options of an error about a folder that couldn't be written to. */
+export function cannotWrite(folder: string, cause: unknown): ErrorOptions & Explanation {
+  const why = reasonOf(cause) ?? messageOf(cause);
+  return { cause, reason: 'cannotWrite', values: { folder: displayPath(folder), why } };
 }
 
 /** A FAT folder has 65,536 slots. The long names of one copy take 15, and 7 more with a cover file. */

@@ -18,6 +18,8 @@ export class ApiError extends Error {
   override readonly name = 'ApiError';
   readonly status: number;
   readonly code: string;
+  readonly reason?: string;
+  readonly values?: object;
   /** The route that was called, if the request went through `api`. */
   route: RouteName | undefined;
 
@@ -39,7 +41,8 @@ export const isNotDownloaded = (error: unknown): boolean =>
 /** Parses an error response. */
 export async function readApiError(answer: Response): Promise<ApiError> {
   const said = (await answer.json().catch(() => undefined)) as Partial<ErrorJson> | undefined;
-  return new ApiError(answer.status, said?.error?.code ?? 'INTERNAL', said?.error?.message ?? answer.statusText);
+  const { code = 'INTERNAL', message = answer.statusText, reason, values } = said?.error ?? {};
+  return Object.assign(new ApiError(answer.status, code, message), { reason, values });
 }
 
 export type GetRoute = Extract<RouteName, `GET ${string}`>;
@@ -111,18 +114,18 @@ export async function apiHere<Name extends JsonRoute>(
 ): Promise<Output<Name>> {
   const { method, path, body } = prepare(name, input);
   const content = method === 'POST' && { method, headers: { 'content-type': 'application/json' }, body };
-  return fetchHere(name, path, { ...content }) as Promise<Output<Name>>;
+  return fetchHere(path, { ...content }) as Promise<Output<Name>>;
 }
 
 /** Like `apiHere`, for a route whose body is a file. The browser streams it from the disk. */
 export function uploadHere<Name extends JsonRoute>(name: Name, input: Input<Name>, file: Blob): Promise<Output<Name>> {
   const request = { method: 'POST', headers: { 'content-type': 'application/octet-stream' }, body: file };
-  return fetchHere(name, prepare(name, input).path, request) as Promise<Output<Name>>;
+  return fetchHere(prepare(name, input).path, request) as Promise<Output<Name>>;
 }
 
-async function fetchHere(route: RouteName, path: string, request: RequestInit): Promise<unknown> {
+async function fetchHere(path: string, request: RequestInit): Promise<unknown> {
   const response = await fetch(path, request).catch((error: unknown) => Promise.reject(new NoResponseError(error)));
-  if (!response.ok) throw Object.assign(await readApiError(response), { route });
+  if (!response.ok) throw await readApiError(response);
   return response.json();
 }
 

@@ -16,7 +16,9 @@ export function fullPath(typed: string): string {
   // "Copy as path" on Windows adds quotes.
   const path = expandHome(typed.replace(/^"(.*)"$/, '$1'));
   if (isAbsolute(path) && !path.includes('\0')) return resolve(path);
-  throw new PeerError('BAD_USAGE', `'${typed}' is not a full path; use one such as ${expandHome('~/Music')}`);
+  throw new PeerError('BAD_USAGE', `'${typed}' is not a full path; use one such as ${expandHome('~/Music')}`, {
+    reason: 'notFullPath',
+  });
 }
 
 export const realPathOf = async (path: string): Promise<string> =>
@@ -27,10 +29,11 @@ export async function readFolder(path: string): ReturnType<typeof entriesOf> {
   try {
     return (await withGate(path, () => entriesOf(path))).filter(isMusic);
   } catch (cause) {
-    if (codeOf(cause) === 'ENOENT') throw new PeerError('NOT_FOUND', `there is no folder at ${displayPath(path)}`);
-    if (codeOf(cause) === 'ETIMEDOUT')
-      throw new PeerError('BAD_USAGE', `${displayPath(path)} is not responding; check its disk or server`, { cause });
-    throw new PeerError('BAD_USAGE', `${displayPath(path)} ${reasonOf(cause)}; choose another folder`, { cause });
+    const folder = displayPath(path);
+    if (codeOf(cause) === 'ENOENT') throw new PeerError('NOT_FOUND', `there is no folder at ${folder}`);
+    const isStalled = codeOf(cause) === 'ETIMEDOUT';
+    const why = isStalled ? 'is not responding; check its disk or server' : `${reasonOf(cause)}; choose another folder`;
+    throw new PeerError('BAD_USAGE', `${folder} ${why}`, { cause, reason: 'cannotRead', values: { folder } });
   }
 }
 

@@ -101,6 +101,7 @@ export class MusicFolders {
         throw new PeerError(
           'BAD_USAGE',
           `${displayPath(path)} is shared as part of ${parent}; remove that folder first`,
+          { reason: 'sharedByParent', values: { parent } },
         );
       if (!(await this.#resolve(this.#paths)).some((folder) => folder.realPath === realPath))
         throw new PeerError('NOT_FOUND', `${displayPath(path)} is not one of this computer's music folders`);
@@ -111,6 +112,7 @@ export class MusicFolders {
     throw new PeerError(
       'BAD_USAGE',
       `${displayPath(path)} is off the list, but a link still shares it as ${displayPath(link)}; delete the link to stop that`,
+      { reason: 'sharedByLink', values: { link: displayPath(link) } },
     );
   }
 

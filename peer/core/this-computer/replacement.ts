@@ -81,7 +81,10 @@ export class Replacement {
     const { core, settings } = this.#options;
     return this.#starts.run(async () => {
       await this.#checkOffline(peer);
-      if (this.#running) throw new PeerError('BUSY', 'a computer is already being replaced; wait for that to finish');
+      if (this.#running)
+        throw new PeerError('BUSY', 'a computer is already being replaced; wait for that to finish', {
+          reason: 'alreadyReplacing',
+        });
       const to = await withTypedFolders([typed], () => writableFolder(typed));
       if (!(await isSharedIn(to, core.folders.paths))) await core.folders.add(to);
       await settings.saveReplacement({ started: { peer, to } });
@@ -97,16 +100,24 @@ export class Replacement {
   async checkComplete({ peer, missing }: { readonly peer: PeerId; readonly missing: number }): Promise<void> {
     await this.#checkOffline(peer);
     if (this.#options.settings.replacement.started?.peer !== peer || this.#progress.state !== 'checked')
-      throw new PeerError('BAD_USAGE', "that computer's music has not been restored and verified yet");
+      throw new PeerError('BAD_USAGE', "that computer's music has not been restored and verified yet", {
+        reason: 'restoreFirst',
+      });
     const { replica } = await this.#options.core.session();
-    if (replica.behind > 0) throw new PeerError('BUSY', 'the library is still syncing; try again in a moment');
+    if (replica.behind > 0)
+      throw new PeerError('BUSY', 'the library is still syncing; try again in a moment', { reason: 'stillSyncing' });
     const now = await this.#check(
       peer,
       async ({ path, isDamaged }) => !isDamaged && this.#verifiedPaths.has(path) && isReachable(pathOnDisk(path)),
     );
-    if (now.pending > 0) throw new PeerError('BAD_USAGE', 'some songs can still be restored; restore them first');
+    if (now.pending > 0)
+      throw new PeerError('BAD_USAGE', 'some songs can still be restored; restore them first', {
+        reason: 'restoreFirst',
+      });
     if (now.missing.length !== missing)
-      throw new PeerError('BAD_USAGE', 'the number of missing songs is different; review them and try again');
+      throw new PeerError('BAD_USAGE', 'the number of missing songs is different; review them and try again', {
+        reason: 'missingSongsChanged',
+      });
   }
 
   /** Ends the question about a computer, and any work on it. */
@@ -171,6 +182,8 @@ export class Replacement {
     const { catalog } = await this.#options.core.session();
     await catalog.complete();
     if (!(await this.#offline()).includes(peer))
-      throw new PeerError('BAD_USAGE', 'only an offline computer of this house can be replaced');
+      throw new PeerError('BAD_USAGE', 'only an offline computer of this house can be replaced', {
+        reason: 'notReplaceable',
+      });
   }
 }

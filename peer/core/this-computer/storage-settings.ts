@@ -12,7 +12,7 @@ import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { backupRootsIn } from '../../../storage/backup-disk/layout.ts';
-import { DiskError, diskProblem, FAT_LIMIT, isFolderFull } from '../../../storage/disks/disk-error.ts';
+import { cannotWrite, DiskError, diskProblem, FAT_LIMIT, isFolderFull } from '../../../storage/disks/disk-error.ts';
 import { makeFolder } from '../../../storage/files/durable.ts';
 import { copiesFolderIn, writeNote } from '../../../storage/cache/disk-note.ts';
 import { copyCaches } from '../../../storage/cache/move-caches.ts';
@@ -204,6 +204,7 @@ export class StorageSettings {
         throw new PeerError(
           'BAD_USAGE',
           `the backup in ${folder} is missing; connect its disk, or choose another folder`,
+          { reason: 'diskNotConnected' },
         );
       if (!hasBackup) await writableFolder(typed);
       if (
@@ -265,6 +266,7 @@ export class StorageSettings {
       throw new PeerError(
         'BAD_USAGE',
         `${location.chosenFolder} is missing; connect its disk, or choose another folder`,
+        { reason: 'diskNotConnected' },
       );
     if (isSame && !location.isMissing) return location.chosenFolder;
     const parent = await writableFolder(typed);
@@ -290,7 +292,7 @@ async function explained(folder: string, work: () => Promise<void>): Promise<voi
   } catch (error) {
     if (!isFileError(error)) throw error;
     if (isFolderFull(error, await statfs(folder).catch(() => undefined))) throw tooManySongs(folder);
-    throw new DiskError('DATA_FOLDER_UNUSABLE', diskProblem('copy to', folder, error), error);
+    throw new DiskError('DATA_FOLDER_UNUSABLE', diskProblem('copy to', folder, error), cannotWrite(folder, error));
   }
 }
 
@@ -304,9 +306,11 @@ async function isMountPoint(folder: string): Promise<boolean> {
 async function checkFits(what: string, neededBytes: number, folder: string): Promise<void> {
   const roomBytes = await fullCopyBytes(folder);
   if (neededBytes <= roomBytes) return;
-  const sizes = `${formatBytes(neededBytes)} needed, ${formatBytes(roomBytes)} available`;
+  const [needed, free] = [formatBytes(neededBytes), formatBytes(roomBytes)];
+  const sizes = `${needed} needed, ${free} available`;
   throw new PeerError(
     'TOO_LARGE',
     `not enough space for ${what} in ${folder} (${sizes}); choose a folder on a larger disk`,
+    { reason: 'diskTooSmall', values: { needed, free } },
   );
 }

@@ -123,7 +123,9 @@ export class Access {
   ): Promise<Visitor> {
     if (audience === 'machine') {
       if (await this.managesComputer(request)) return this.visitorOf(request);
-      throw new PeerError('FORBIDDEN', `only this computer's own login can do this: run \`${command()} login\` on it`);
+      throw new PeerError('FORBIDDEN', `only this computer's own login can do this: run \`${command()} login\` on it`, {
+        reason: 'needsComputerLogin',
+      });
     }
     if (audience === 'anybody' || (audience !== 'owner' && open)) return STRANGER;
     const visitor = await this.visitorOf(request);
@@ -138,6 +140,7 @@ export class Access {
       audience === 'owner'
         ? `log in to manage this computer: run \`${command()} login\` on it`
         : `this house is private: log in to the web app, or run \`${command()} login\` on this computer`,
+      { reason: open ? 'needsComputerLogin' : 'needsLogin' },
     );
   }
 

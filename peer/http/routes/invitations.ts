@@ -25,7 +25,9 @@ const toJson = ({ id, name, rank, days, owner, expiresAt }: Invitation): Invitat
 function ownerOf(visitor: Visitor, people: People): Account {
   if (visitor.kind === 'person' && visitor.account.rank === 'owner') return visitor.account;
   if (people.accounts.all().some(({ rank }) => rank === 'owner')) throw forbidden(visitor, people);
-  throw new PeerError('FORBIDDEN', `this house has no owner yet; run: ${command()} user add NAME --owner`);
+  throw new PeerError('FORBIDDEN', `this house has no owner yet; run: ${command()} user add NAME --owner`, {
+    reason: 'noOwner',
+  });
 }
 
 export const invitationHandlers: Handlers<typeof invitationRoutes> = {

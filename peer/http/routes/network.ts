@@ -107,7 +107,9 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
     const { peer: retired, successor } = call.body;
     if (successor) {
       if ((await accountOf(call))?.rank !== 'owner')
-        throw new PeerError('FORBIDDEN', "naming a successor requires an owner's login; add: --as OWNER");
+        throw new PeerError('FORBIDDEN', "naming a successor requires an owner's login; add: --as OWNER", {
+          reason: 'needsOwner',
+        });
       await checkSuccessor(core, { retired, successor });
     }
     await core.forget(retired);

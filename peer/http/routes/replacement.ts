@@ -37,7 +37,9 @@ export const replacementHandlers: Handlers<typeof replacementRoutes> = {
     const everyone = core.open ? [] : await core.people(({ accounts }) => accounts.all());
     const resetsPasswords = everyone.some(({ resetsOn }) => resetsOn[0] === body.peer);
     if (resetsPasswords && (visitor.kind !== 'person' || visitor.account.rank !== 'owner'))
-      throw new PeerError('FORBIDDEN', "taking over password resets requires an owner's login");
+      throw new PeerError('FORBIDDEN', "taking over password resets requires an owner's login", {
+        reason: 'needsOwner',
+      });
     await checkSuccessor(core, change);
     await core.replacement.checkComplete(body);
     // Some alarms may not have synced yet at the start.

@@ -29,7 +29,9 @@ export const manages = (visitor: Visitor, { accounts }: People): boolean =>
 export function forbidden(visitor: Visitor, { accounts }: People, account?: Account): PeerError {
   const who = account ?? accounts.all().find(({ rank }) => rank === 'owner');
   const help = visitor.kind === 'machine' && who ? `; add: --as '${who.name}'` : '';
-  return new PeerError('FORBIDDEN', `only ${account ? `${account.name} and ` : ''}owners can do this${help}`);
+  return new PeerError('FORBIDDEN', `only ${account ? `${account.name} and ` : ''}owners can do this${help}`, {
+    reason: 'needsOwner',
+  });
 }
 
 /** @throws PeerError NOT_FOUND */
@@ -66,7 +68,11 @@ function toJson(
 /** Accounts exist only on closed networks. */
 export function inClosed<T>(core: Core, work: (people: People) => T | Promise<T>): Promise<T> {
   if (!core.open) return core.people(work);
-  throw new PeerError('BAD_USAGE', `nobody logs in to an open house; make it private with: ${command()} network close`);
+  throw new PeerError(
+    'BAD_USAGE',
+    `nobody logs in to an open house; make it private with: ${command()} network close`,
+    { reason: 'needsPrivateHouse' },
+  );
 }
 
 export function checkDays(rank: Account['rank'], days: number | undefined): void {
@@ -95,7 +101,9 @@ function renamable(core: Core, visitor: Visitor, people: People, name: string): 
   if (account) {
     if (mayChange(core, visitor, people, account)) return account;
     const help = visitor.kind === 'machine' ? `; run: ${command()} user rename OLD NEW --as NAME` : '';
-    throw new PeerError('FORBIDDEN', `only ${account.name} and owners can rename this person${help}`);
+    throw new PeerError('FORBIDDEN', `only ${account.name} and owners can rename this person${help}`, {
+      reason: 'needsOwner',
+    });
   }
   if (core.open || visitor.kind === 'machine' || isOwner(visitor)) return who;
   throw forbidden(visitor, people);
@@ -109,6 +117,7 @@ async function requireRenameSupport(core: Core): Promise<void> {
   throw new PeerError(
     'BAD_USAGE',
     `renaming needs spotify-peer 0.4.0 on every computer; update and start ${older.join(', ')}, or remove a computer that is gone with: ${command()} forget NAME`,
+    { reason: 'needsUpdate', values: { computers: older.join(', ') } },
   );
 }
 
@@ -221,7 +230,10 @@ export const userHandlers: Handlers<typeof userRoutes> = {
         if (mayChange(core, visitor, people, account)) return people.accounts.setPassword(account.id, secret);
         const refusal = forbidden(visitor, people, account);
         if (visitor.kind !== 'machine') throw refusal;
-        throw new PeerError('FORBIDDEN', `${refusal.message}. ${resetAdvice(core, account, people.accounts.all())}`);
+        throw new PeerError('FORBIDDEN', `${refusal.message}. ${resetAdvice(core, account, people.accounts.all())}`, {
+          reason: 'resetElsewhere',
+          values: { computer: core.nameOf(account.resetsOn[0]) || shortId(account.resetsOn[0]) },
+        });
       }),
     );
   },

@@ -58,6 +58,7 @@ async function checkStaysPrivate(file: BackupFile, network: Network): Promise<vo
     'FORBIDDEN',
     'this backup is from a private house and this one is open, so nothing was restored; ' +
       `first run \`${command()} network close\`${names && `, then \`${command()} user add\` for ${names}`}`,
+    { reason: 'needsPrivateHouse' },
   );
 }
 

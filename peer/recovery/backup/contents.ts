@@ -83,6 +83,8 @@ export async function readContents(file: BackupFile, library?: Library): Promise
     } else if (record.type !== 'cover' && record.type !== 'unknown') addTo(persons, record);
   }
   if (header.isPersonal && persons.size > 1)
-    throw new PeerError('BAD_FILE', "this one-person backup has several people's data, so nothing was restored");
+    throw new PeerError('BAD_FILE', "this one-person backup has several people's data, so nothing was restored", {
+      reason: 'badBackup',
+    });
   return { ...header, persons: [...persons.values()], incompleteStations, missing };
 }

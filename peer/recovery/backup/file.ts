@@ -51,7 +51,7 @@ export type Header = {
 type Unknown = { readonly type: 'unknown' };
 
 const refused = (why: string, cause?: unknown): PeerError =>
-  new PeerError('BAD_FILE', `${why}, so nothing was restored`, { cause });
+  new PeerError('BAD_FILE', `${why}, so nothing was restored`, { cause, reason: 'badBackup' });
 
 function checkSize(bytes: number): void {
   if (bytes > BACKUP_BYTES_MAX)

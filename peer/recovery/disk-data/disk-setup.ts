@@ -164,6 +164,7 @@ export class DiskSetup {
     throw new PeerError(
       'FORBIDDEN',
       `people already log in to this house; to add the disk's data to theirs, run: ${command()} restore --from DISK --with-data`,
+      { reason: 'hasAccounts' },
     );
   }
 }

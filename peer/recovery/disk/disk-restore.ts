@@ -61,7 +61,9 @@ async function checkedHouse(request: DiskRequest): Promise<DiskHouse> {
   // A pulled disk is only recognised if it was probed while it worked.
   await probe(resolve(from)).catch(() => undefined);
   if (await isWithin(await nearestExisting(resolve(expandHome(request.to))), [from, ...house.folders]))
-    throw new PeerError('BAD_USAGE', `a restore never writes to the backup disk; choose a folder outside ${from}`);
+    throw new PeerError('BAD_USAGE', `a restore never writes to the backup disk; choose a folder outside ${from}`, {
+      reason: 'insideBackup',
+    });
   return house;
 }
 

@@ -41,7 +41,8 @@ export class Directory {
   checkDistinct(name: Profile, taker?: Profile): void {
     if (this.holderOf(name) !== undefined) return;
     const visible = visibleForm(name) as Profile;
-    if (visible === '') throw new PeerError('BAD_USAGE', "a person's name needs a visible character");
+    if (visible === '')
+      throw new PeerError('BAD_USAGE', "a person's name needs a visible character", { reason: 'invalidName' });
     const others = [...this.#stored().firstNames.keys(), this.holderOf(visible)].flatMap((profile) =>
       profile === undefined || profile === taker
         ? []

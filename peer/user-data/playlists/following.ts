@@ -170,7 +170,7 @@ export class Following {
     if (!this.isFollowed(id)) return void (await this.#turnOff(id));
     const problem = `${shownName} follows a playlist file, so songs cannot be added, moved or removed`;
     const advice = `edit the file, or detach it in the web app or with: ${command()} playlist detach ${shortId(id)}`;
-    throw new PeerError('BAD_USAGE', `${problem}; ${advice}`);
+    throw new PeerError('BAD_USAGE', `${problem}; ${advice}`, { reason: 'followsFile' });
   }
 
   /** Replaces the playlist's songs with those of a file, and keeps them so. */

@@ -74,7 +74,7 @@ const isIn = (path: string, prefixes: readonly string[] = []): boolean =>
 const objectOf = (value: unknown): object =>
   new Proxy({}, { get: (_, key) => (key === Symbol.toPrimitive ? () => 'Anna' : value) });
 const SMART_RULE = { field: 'year', op: 'is' };
-const SAMPLES = [0, 1, 2, 'Anna', null, [], ['Anna'], ['Anna', 'Ben'], SMART_RULE, objectOf(0), objectOf(2)];
+const SAMPLES = [0, 1, 2, 'Anna', null, [], ['Anna'], ['Anna', 'Ben'], SMART_RULE, ...[0, 2, 'Anna'].map(objectOf)];
 
 const argumentLists = (length: number): unknown[][] =>
   length === 0 ? [[]] : argumentLists(length - 1).flatMap((list) => SAMPLES.map((sample) => [...list, sample]));

@@ -17,12 +17,12 @@ const CASES = [
     es: 'No tienes permiso para hacer eso.',
   },
   {
-    error: { code: 'FORBIDDEN', message: 'wrong name or password', route: 'POST /api/login' },
+    error: { code: 'FORBIDDEN', message: 'wrong name or password', reason: 'wrongLogin' },
     en: 'Incorrect name or password.',
     es: 'El nombre o la contraseña son incorrectos.',
   },
   {
-    error: { code: 'TOO_LARGE', message: 'the limit is 400 songs' },
+    error: { code: 'TOO_LARGE', message: 'the limit is 400 songs', reason: 'fromANewerVersion' },
     en: 'The limit is 400 songs.',
     es: 'Se ha superado el límite. (The limit is 400 songs.)',
   },
@@ -34,7 +34,7 @@ const CASES = [
 ];
 
 for (const language of ['en', 'es'] as const) {
-  t.test(`errors are explained by their code and route (${language})`, async (t) => {
+  t.test(`errors are explained by their reason, or else by their code (${language})`, async (t) => {
     setLanguage(language);
     t.teardown(() => Reflect.deleteProperty(globalThis, 'navigator'));
     const { errorText } = await translatedWebModule('locales/error-text.ts');

@@ -1,8 +1,7 @@
-// Error messages by error code.
-import type { RouteName } from '../../../lib/api/request.ts';
+// Error messages by error code and by reason.
+import type { ReasonTexts } from '../../../lib/error-reasons.ts';
 
 export type ByCode = Readonly<Partial<Record<string, string>>>;
-type ByRoute = Partial<Record<RouteName, ByCode>>;
 
 export const errors = {
   BAD_CODE: 'That join code isn’t valid.',
@@ -38,33 +37,49 @@ export const errors = {
   UNSUPPORTED: 'That format isn’t supported.',
 };
 
-const badBackup = {
-  BAD_FILE: 'That file is damaged, incomplete or not a backup that this version can read. Nothing was changed.',
+/** Translates why a disk failed, which computers report in English. */
+export const diskFailure = (why: string): string => why;
+
+export const errorReasons: ReasonTexts = {
+  notFullPath: 'That is not a full path. Enter it from the start of the disk.',
+  cannotRead: ({ folder }) => `Couldn’t read ${folder}. Check its disk and its permissions.`,
+  cannotWrite: ({ folder, why }) => `Couldn’t write to ${folder} (${why}).`,
+  sharedByParent: ({ parent }) => `This folder is shared as part of ${parent}. Remove that folder first.`,
+  sharedByLink: ({ link }) => `The link ${link} still shares this folder. Delete the link to stop that.`,
+  wholeHome: 'That would share your whole home folder. Choose a folder inside it.',
+  insideBackup: 'That folder is part of a backup. Choose a folder somewhere else.',
+  diskTooSmall: ({ needed, free }) => `Not enough space: ${needed} needed, ${free} available. Choose a larger disk.`,
+  diskNotConnected: 'That disk isn’t connected. Connect it and try again.',
+  sameDisk: 'That backup is on the same disk as your music. Choose another disk.',
+  stillScanning: 'This disk has a backup that may be yours. Try again when your music has been scanned.',
+  noSpaceForCopies: 'There isn’t enough space for copies. Stop keeping something, or raise the limit in Settings.',
+  badBackup: 'That file is damaged, incomplete or not a backup that this version can read. Nothing was changed.',
+  restoreRunning: 'Other songs are still being put back. Wait for that to finish, or cancel it.',
+  nothingToRestore: 'There’s nothing left to put back.',
+  noMusicFolder: 'The music folders are empty or missing. Connect their disk, or add a folder.',
+  hasAccounts: 'People already log in to this house. Log in as an owner, then restore the disk’s playlists.',
+  stillSyncing: 'Your library is still syncing. Try again in a moment.',
+  alreadyReplacing: 'A computer is already being replaced. Wait for that to finish.',
+  restoreFirst: 'Some of that computer’s songs haven’t been restored yet. Restore them first.',
+  missingSongsChanged: 'The number of missing songs has changed. Review them and try again.',
+  notReplaceable: 'Only an offline computer of this house can be replaced.',
+  wrongLogin: 'Incorrect name or password.',
+  needsLogin: 'Log in, then try again.',
+  needsOwner: 'Log in as an owner, then try again.',
+  needsComputerLogin: 'Open spotify-peer on the computer itself, and try again there.',
+  needsPrivateHouse: 'Make your house private and add its people first.',
+  noOwner: 'This house has no owner yet. Add yourself under People first.',
+  resetElsewhere: ({ computer }) => `Reset this password on ${computer}, or ask an owner to change it.`,
+  needsUpdate: ({ computers }) => `Update and start ${computers} first, or forget any computer that is gone.`,
+  passwordTooShort: ({ min }) => `A password must have at least ${min} characters.`,
+  tooLong: ({ max }) => `That’s too long. Use at most ${max} characters.`,
+  invalidName: 'Enter a name made of visible characters.',
+  notPlaylist: 'That file is not a playlist. Choose an M3U, PLS, XSPF, WPL or NSP file.',
+  followsFile: 'This playlist follows a file. Edit the file, or detach the playlist from it.',
+  partyLinkExpired: 'This invitation has expired. Ask someone at the party for a new one.',
+  partyFull: 'This party is full.',
+  partySongLimit: ({ max }) => `You can have ${max} songs in the queue at a time. Give the others a turn.`,
+  hiddenAtParty: 'Someone at the party has hidden this song.',
+  alreadyPlaying: 'That song is playing right now.',
+  noCopyYet: 'Some songs have no copy yet. Try again in a moment.',
 };
-
-const byRoute = {
-  'POST /api/demo/power': { BUSY: 'Some songs have no copy yet. Try again in a moment.' },
-  'POST /api/replacement/finish': { FORBIDDEN: 'Log in as an owner, then try again.' },
-  'POST /api/login': { FORBIDDEN: 'Incorrect name or password.' },
-  'POST /api/party/enter': {
-    FORBIDDEN: 'This invitation has expired. Ask someone at the party for a new one.',
-    TOO_LARGE: 'This party is full.',
-  },
-  'POST /api/party/songs': { EXISTS: 'That song is playing right now.' },
-  'POST /api/restore': {
-    BUSY: 'Other songs are still being put back. Wait for that to finish, or cancel it.',
-    NOT_FOUND: 'There’s nothing left to put back.',
-  },
-  'POST /api/storage/disks': {
-    DATA_FOLDER_UNUSABLE: 'Couldn’t write to that disk. Check that it isn’t full or read-only.',
-  },
-  'POST /api/backup/restore': badBackup,
-  'POST /api/backup/upload': badBackup,
-  'POST /api/backup/upload/preview': badBackup,
-  'POST /api/backup/upload/part': badBackup,
-  'POST /api/backups/preview': badBackup,
-  'POST /api/backups/part': badBackup,
-} satisfies ByRoute;
-
-/** Codes that mean something more specific on one route. A language may add routes and codes of its own. */
-export const routeErrors: Record<keyof typeof byRoute, ByCode> & ByRoute = byRoute;

@@ -1,4 +1,5 @@
 import type { Texts } from '../en/types.ts';
+import { diskFailure } from './errors.ts';
 import { common } from './common.ts';
 import { counted, number, plural } from './intl.ts';
 
@@ -68,7 +69,7 @@ export const backups: Texts['backups'] = {
       'Las copias no están cifradas: quien tenga el disco podrá leer los datos de todos, incluidos los privados. No contienen contraseñas y permanecen en el disco si desactivas esta opción.',
     outranked: 'Al restaurar se usarían las listas anteriores de este disco. Puedes combinarlas con las tuyas:',
     saved: (date) => `Última copia: ${date}.`,
-    failed: (why) => `No se ha podido guardar la copia (${why}).`,
+    failed: (why) => `No se ha podido guardar la copia (${diskFailure(why)}).`,
   },
 
   whoseTitle: '¿De quién son estos datos?',

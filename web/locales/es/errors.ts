@@ -1,3 +1,4 @@
+import type { DiskFailure } from '../../../lib/disk-failures.ts';
 import type { Texts } from '../en/types.ts';
 
 export const errors: Texts['errors'] = {
@@ -36,37 +37,64 @@ export const errors: Texts['errors'] = {
   UNSUPPORTED: 'Ese formato no es compatible.',
 };
 
-const badBackup = {
-  BAD_FILE:
-    'El archivo está dañado o incompleto, o no es una copia de seguridad compatible con esta versión. No se ha cambiado nada.',
+const DISK_FAILURES: Record<DiskFailure, string> = {
+  'permission denied': 'permiso denegado',
+  "this user's disk quota is used up": 'se ha agotado la cuota de disco',
+  'a file is too large for the disk; FAT32 takes at most 4 GB': 'un archivo es demasiado grande; FAT32 admite 4 GB',
+  'the disk is failing or was disconnected': 'el disco está fallando o se ha desconectado',
+  'a name is too long for the disk': 'un nombre es demasiado largo para el disco',
+  'a file or folder is missing': 'falta un archivo o una carpeta',
+  'the disk is full': 'el disco está lleno',
+  'it is not a folder': 'no es una carpeta',
+  'the disk is read-only': 'el disco es de solo lectura',
+  'the disk is not responding': 'el disco no responde',
+  'the disk was disconnected': 'el disco se ha desconectado',
+  'the disk could not be written to': 'no se ha podido escribir en el disco',
 };
 
-export const routeErrors: Texts['routeErrors'] = {
-  'POST /api/demo/power': { BUSY: 'Algunas canciones aún no tienen copia. Inténtalo de nuevo en un momento.' },
-  'POST /api/replacement/finish': { FORBIDDEN: 'Inicia sesión como propietario y vuelve a intentarlo.' },
-  'POST /api/login': { FORBIDDEN: 'El nombre o la contraseña son incorrectos.' },
-  'POST /api/party/enter': {
-    FORBIDDEN: 'Esta invitación ha caducado. Pide una nueva a alguien de la fiesta.',
-    TOO_LARGE: 'La fiesta está completa.',
-  },
-  'POST /api/party/songs': {
-    EXISTS: 'Esa canción está sonando ahora mismo.',
-    FORBIDDEN: 'No se ha podido añadir. Has llegado a tu límite de canciones o alguien de la fiesta la ha ocultado.',
-  },
-  'POST /api/restore': {
-    BUSY: 'Aún se están recuperando otras canciones. Espera a que termine o cancélalo.',
-    NOT_FOUND: 'No queda nada por recuperar.',
-  },
-  'POST /api/storage/disks': {
-    DATA_FOLDER_UNUSABLE: 'No se puede escribir en ese disco. Comprueba que no está lleno ni es de solo lectura.',
-  },
-  'POST /api/backup/restore': badBackup,
-  'POST /api/backup/upload': badBackup,
-  'POST /api/backup/upload/preview': badBackup,
-  'POST /api/backup/upload/part': badBackup,
-  'POST /api/backups/preview': badBackup,
-  'POST /api/backups/part': badBackup,
-  'POST /api/playlists/import': {
-    UNSUPPORTED: 'Ese archivo no es una lista. Elige un archivo M3U, PLS, XSPF, WPL o NSP.',
-  },
+export const diskFailure: Texts['diskFailure'] = (why) =>
+  Object.entries(DISK_FAILURES).find(([english]) => why === english || why.endsWith(`(${english})`))?.[1] ?? why;
+
+export const errorReasons: Texts['errorReasons'] = {
+  notFullPath: 'Esa ruta no está completa. Escríbela desde la raíz del disco.',
+  cannotRead: ({ folder }) => `No se puede leer ${folder}. Revisa su disco y sus permisos.`,
+  cannotWrite: ({ folder, why }) => `No se puede escribir en ${folder} (${diskFailure(why)}).`,
+  sharedByParent: ({ parent }) => `Esta carpeta se comparte como parte de ${parent}. Quita antes esa carpeta.`,
+  sharedByLink: ({ link }) => `El enlace ${link} sigue compartiendo esta carpeta. Bórralo para evitarlo.`,
+  wholeHome: 'Se compartiría toda tu carpeta personal. Elige una carpeta dentro de ella.',
+  insideBackup: 'Esa carpeta forma parte de una copia de seguridad. Elige una en otro lugar.',
+  diskTooSmall: ({ needed, free }) => `Se necesitan ${needed} y solo hay ${free}. Elige un disco más grande.`,
+  diskNotConnected: 'Ese disco no está conectado. Conéctalo y vuelve a intentarlo.',
+  sameDisk: 'Esa copia de seguridad está en el mismo disco que tu música. Elige otro disco.',
+  stillScanning: 'Este disco tiene una copia que puede ser tuya. Inténtalo cuando termine el análisis de tu música.',
+  noSpaceForCopies: 'No hay espacio suficiente para copias. Deja de guardar algo o sube el límite en Ajustes.',
+  badBackup: 'El archivo está dañado o incompleto, o no es una copia compatible. No se ha cambiado nada.',
+  restoreRunning: 'Aún se están recuperando otras canciones. Espera a que termine o cancélalo.',
+  nothingToRestore: 'No queda nada por recuperar.',
+  noMusicFolder: 'Las carpetas de música están vacías o no aparecen. Conecta su disco o añade una carpeta.',
+  hasAccounts: 'En esta casa ya se inicia sesión. Entra como propietario y restaura las listas del disco.',
+  stillSyncing: 'Tu biblioteca aún se está sincronizando. Vuelve a intentarlo en un momento.',
+  alreadyReplacing: 'Ya se está sustituyendo un ordenador. Espera a que termine.',
+  restoreFirst: 'Aún quedan canciones de ese ordenador por restaurar. Restáuralas primero.',
+  missingSongsChanged: 'El número de canciones que faltan ha cambiado. Revísalas y vuelve a intentarlo.',
+  notReplaceable: 'Solo se puede sustituir un ordenador de esta casa que esté sin conexión.',
+  wrongLogin: 'El nombre o la contraseña son incorrectos.',
+  needsLogin: 'Inicia sesión y vuelve a intentarlo.',
+  needsOwner: 'Inicia sesión como propietario y vuelve a intentarlo.',
+  needsComputerLogin: 'Abre spotify-peer en el propio ordenador y vuelve a intentarlo allí.',
+  needsPrivateHouse: 'Primero haz que tu casa sea privada y añade a sus personas.',
+  noOwner: 'Esta casa aún no tiene propietario. Añádete primero en Personas.',
+  resetElsewhere: ({ computer }) => `Restablece esta contraseña en ${computer} o pide a un propietario que la cambie.`,
+  needsUpdate: ({ computers }) => `Actualiza e inicia ${computers}, u olvida los ordenadores que ya no tengas.`,
+  passwordTooShort: ({ min }) => `La contraseña debe tener al menos ${min} caracteres.`,
+  tooLong: ({ max }) => `Es demasiado largo. Usa ${max} caracteres como máximo.`,
+  invalidName: 'Escribe un nombre con caracteres visibles.',
+  notPlaylist: 'Ese archivo no es una lista. Elige un archivo M3U, PLS, XSPF, WPL o NSP.',
+  followsFile: 'Esta lista sigue un archivo. Edita el archivo o desvincula la lista.',
+  partyLinkExpired: 'Esta invitación ha caducado. Pide una nueva a alguien de la fiesta.',
+  partyFull: 'La fiesta está completa.',
+  partySongLimit: ({ max }) => `Puedes tener ${max} canciones en la cola a la vez. Deja turno a los demás.`,
+  hiddenAtParty: 'Alguien de la fiesta ha ocultado esta canción.',
+  alreadyPlaying: 'Esa canción está sonando ahora mismo.',
+  noCopyYet: 'Algunas canciones aún no tienen copia. Inténtalo de nuevo en un momento.',
 };

@@ -54,6 +54,7 @@ export function readPlaylistFile(bytes: Uint8Array, fileName: string, neighbours
     throw new PeerError(
       'UNSUPPORTED',
       `${file} is not a playlist; supported formats are m3u, m3u8, pls, xspf, wpl and zpl`,
+      { reason: 'notPlaylist' },
     );
   const name = tidy(listing.name) || ownName;
   return {

@@ -151,7 +151,7 @@ export const computerRoutes = {
   'GET /api/addresses': {
     summary: 'List the addresses at which other devices can open the web app of this computer, the most likely first',
     audience: 'listener',
-    response: array(object({ url: text })),
+    response: array(object({ url: text }, { isWindows: flag })),
   },
   'POST /api/diagnostics/access': {
     summary: 'Check whether the system lets spotify-peer send to the local network and read its music folders',

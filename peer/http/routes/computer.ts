@@ -28,7 +28,7 @@ export const computerHandlers: Handlers<typeof computerRoutes> = {
 
   'POST /api/computer': ({ core, body }) => core.computer.change(body),
 
-  'GET /api/addresses': ({ core }) => core.lanUrls().map((url) => ({ url })),
+  'GET /api/addresses': ({ core }) => core.lanUrls().map((url) => ({ url, isWindows: process.platform === 'win32' })),
 
   'POST /api/diagnostics/access': async ({ core }) => {
     const { neighbours, checkAccess } = await core.session();

@@ -31,6 +31,9 @@ export const addDevices = {
   phone: 'Add your phone',
   phoneMore: 'Connect it to the same Wi-Fi, then scan this code or open:',
   phoneVpn: 'Connect it to the same VPN, then scan this code or open:',
+  windows:
+    'Windows blocks phones on a network marked Public. At home, open Settings > Network & internet > Properties in ' +
+    'Windows, and choose Private. An administrator must also allow Node.js in Windows Firewall.',
   needsAccount: 'Your house is private, so first add yourself under People.',
   noAddress: (computer: string): string =>
     `Other devices can’t reach ${computer} at the moment. Check that it’s connected to your home network.`,

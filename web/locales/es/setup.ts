@@ -31,6 +31,9 @@ export const addDevices: Texts['addDevices'] = {
   phone: 'Añade tu móvil',
   phoneMore: 'Conéctalo a la misma wifi y escanea este código o abre:',
   phoneVpn: 'Conéctalo a la misma VPN y escanea este código o abre:',
+  windows:
+    'Windows bloquea los móviles si la red es pública. En casa, abre Configuración > Red e Internet > Propiedades ' +
+    'en Windows y elige Privada. Además, un administrador debe permitir Node.js en el Firewall de Windows.',
   needsAccount: 'Tu casa es privada, así que primero añádete en la sección Personas.',
   noAddress: (computer) =>
     `Ahora mismo otros dispositivos no pueden acceder a «${computer}». Comprueba que está en la red de casa.`,

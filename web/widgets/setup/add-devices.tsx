@@ -21,6 +21,7 @@ export function AddPhone(): VNode | null {
         {!session.value?.open && !session.value?.user && <span>{words.needsAccount}</span>}
         <span class="soft">{isOverTunnel.value ? words.phoneVpn : words.phoneMore}</span>
         <code>{url}</code>
+        {addresses?.[0]?.isWindows && !isRemote.value && <span class="soft small">{words.windows}</span>}
       </div>
     </div>
   );

@@ -42,11 +42,13 @@ Function ShowChoice
   !insertmacro MUI_HEADER_TEXT "Install spotify-peer" "One music library for all the computers and phones in your home."
   nsDialogs::Create 1018
   Pop $0
-  ${NSD_CreateLabel} 0 0 100% 66u "spotify-peer shares your Music folder with your home network, and opens in your browser. \
+  ${NSD_CreateLabel} 0 0 100% 100u "spotify-peer shares your Music folder with your home network, and opens in your browser. \
     If you already use it, your library and settings are kept.$\n$\n\
-    If Windows Firewall asks about Node.js, allow it on private networks, so that your other devices can connect."
+    If Windows Firewall asks about Node.js, allow it on private networks. This needs an administrator.$\n$\n\
+    Windows blocks phones and other computers on a public network, and new networks are public. At home, open \
+    Settings > Network && internet > Properties, and choose Private."
   Pop $0
-  ${NSD_CreateCheckbox} 0 70u 100% 12u "&Start spotify-peer when I log in"
+  ${NSD_CreateCheckbox} 0 104u 100% 12u "&Start spotify-peer when I log in"
   Pop $Checkbox
   ${NSD_SetState} $Checkbox $StartsAtLogin
   nsDialogs::Show

@@ -5,7 +5,7 @@ import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { isSafe, safeText } from '../output/copies.ts';
 import { COPIES_DISK_MISSING } from '../output/recovery.ts';
-import { offerLines } from '../output/restore-offers.ts';
+import { fetchReport } from '../output/problems.ts';
 import { findComputer } from '../resolve/peer.ts';
 
 export interface SafeOptions extends DataOptions {
@@ -16,9 +16,10 @@ export async function safe(words: readonly string[], { json, ...options }: SafeO
   const client = await Client.any(dataFolder(options));
   const peer = words.length > 0 ? await findComputer(client, words.join(' '), [({ forgotten }) => !forgotten]) : undefined;
   const answer = await client.api('GET /api/safe', { query: { peer: peer?.id } });
-  const [name, offers] = [peer && (peer.name || shortId(peer.id)), json || peer ? [] : await offerLines(client)];
-  process.stdout.write(`${json ? JSON.stringify(answer) : safeText(answer, name, offers)}\n`);
-  const status = peer && !json ? await client.status() : undefined;
+  const name = peer && (peer.name || shortId(peer.id));
+  const status = json ? undefined : await client.status();
+  const report = status && (await fetchReport(client, { ...status, copies: answer }));
+  process.stdout.write(`${report ? safeText(answer, report, name) : JSON.stringify(answer)}\n`);
   if (status?.copiesDiskMissing && status.peer.id === peer?.id) {
     process.stdout.write(`That doesn't include the songs on a disk that is missing. ${COPIES_DISK_MISSING}\n`);
     process.exitCode = FAILED;

@@ -1,8 +1,7 @@
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { APPLY_IGNORE, heldSongsIn, SHARE_LEFT_OUT } from '../output/left-out.ts';
-import { warnOfLockedPeople } from '../output/locked-people.ts';
-import { offerLines } from '../output/restore-offers.ts';
+import { fetchReport, problemLines } from '../output/problems.ts';
 import { statusText } from '../output/status.ts';
 import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
@@ -34,11 +33,11 @@ export async function status({ files, otherFiles, json, ...options }: StatusOpti
   }
   const client = await Client.any(folder);
   const current = await client.status();
+  if (json) return void process.stdout.write(`${JSON.stringify(current)}\n`);
   // Releases before 0.3 don't list their addresses.
-  const addresses = json ? [] : await client.api('GET /api/addresses').catch(() => []);
+  const addresses = await client.api('GET /api/addresses').catch(() => []);
   const urls = addresses.map(({ url }) => url);
-  const offers = json ? [] : await offerLines(client);
-  const text = json ? JSON.stringify(current) : statusText(current, lookOf(process.stdout), urls, offers);
-  process.stdout.write(`${text}\n`);
-  if (!json) warnOfLockedPeople(await client.api('GET /api/profiles').catch(() => []));
+  const report = await fetchReport(client, current);
+  process.stdout.write(`${statusText(report, lookOf(process.stdout), urls)}\n`);
+  for (const line of problemLines(report, 'people')) process.stderr.write(`${line}\n`);
 }

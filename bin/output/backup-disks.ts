@@ -1,6 +1,8 @@
 // The state of each backup disk, and what it needs from a person.
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import type { BackupDiskJson, ProtectionJson } from '../../lib/api/protection.ts';
+import { diskProblems } from '../../lib/problems/backups.ts';
+import type { DiskProblemKind } from '../../lib/problems/kinds.ts';
 import { program } from '../program.ts';
 import { formatBytes, plural, printable, quoted, timeLeft } from './text.ts';
 
@@ -8,7 +10,7 @@ export type Paint = (line: string) => string;
 
 const SAME_DISK =
   "The copies seem to be on the music's own disk, so they won't survive its failure. Choose another disk.";
-const NEEDS_HELP = new Set<DiskJson['state']>(['full', 'failing', 'unrecognised', 'overdue']);
+export const ADD_DISK = `To add a backup disk: ${program} storage --full-copy --folder DIR`;
 
 export const dateOf = (atMs: number): string => new Date(atMs).toLocaleDateString('en-GB', { dateStyle: 'medium' });
 
@@ -50,8 +52,8 @@ function progressText({ state, songs, songsLeft, onlyThere, completeAtMs, canUnp
   return `${state === 'unrecognised' ? 'not recognised' : progress}${canUnplug ? '; can be unplugged' : ''}`;
 }
 
-function userDataLines({ userData, dataSavedAtMs, computer }: DiskJson, warn: Paint): string[] {
-  if (!userData) return [];
+function userDataLines({ state, userData, dataSavedAtMs, computer }: DiskJson): string[] {
+  if (!userData || state === 'unrecognised') return [];
   const run = `run this on ${printable(computer.name)}: ${program}`;
   const text = {
     saved: 'up to date',
@@ -62,11 +64,10 @@ function userDataLines({ userData, dataSavedAtMs, computer }: DiskJson, warn: Pa
     off: 'not included',
     nowhere: `no current backup on any disk or other computer. To include them, ${run} storage --with-data`,
   }[userData];
-  const line = `  Playlists and likes: ${text}`;
-  return [['failed', 'outranked', 'nowhere'].includes(userData) ? warn(line) : line];
+  return [`  Playlists and likes: ${text}`];
 }
 
-const heldLines = (songs: number): string[] => [
+const heldLines = ({ heldSongs: songs }: DiskJson): string[] => [
   `  It still keeps ${plural(songs, 'deleted song')}, because most of its music was deleted within a week.`,
   `  To get the music back: ${program} restore --from DISK --to DIR`,
   `  To confirm the deletion: ${program} empty-trash`,
@@ -79,39 +80,67 @@ const cannotTellLines = ({ name, computer }: DiskJson): string[] => [
 
 /** Explains a music folder inside a backup. */
 function sharedLines({ name, computer, sharedBy = [], cannotPause }: DiskJson): string[] {
-  if (sharedBy.length === 0) return [];
   const sharers = sharedBy.join(' and ');
   return [
     `A music folder on ${sharers} is inside the backup on ${name}, so that backup doesn't make its songs safe.`,
     cannotPause
       ? `${computer.name} runs release 0.6, which can move and erase those songs. Update it now, and don't empty the trash until then.`
       : `To resume the backup, copy those songs to another music folder, and then run on ${sharers}: ${program} folders remove DIR`,
-  ].map(printable);
+  ].map((line) => `  ${printable(line)}`);
 }
 
-function diskLines(disk: DiskJson, all: readonly DiskJson[], warn: Paint): string[] {
-  const name = printable(disk.name);
-  const state = `The backup disk ${all.length > 1 ? `${name} ` : ''}${stateText(disk)}`;
-  const shared = sharedLines(disk);
-  const sameDisk = all.length > 1 ? `${name}: ${SAME_DISK}` : SAME_DISK;
+type Part = 'above' | 'state' | 'data' | 'below';
+type DiskText = (disk: DiskJson, isOneOfMany: boolean) => string[];
+
+const stateLines: DiskText = (disk, isOneOfMany) => [
+  `The backup disk ${isOneOfMany ? `${printable(disk.name)} ` : ''}${stateText(disk)}`,
+];
+
+const sameDiskLines: DiskText = ({ name }, isOneOfMany) => [
+  isOneOfMany ? `${printable(name)}: ${SAME_DISK}` : SAME_DISK,
+];
+
+/** The text of each problem, and the part of the disk's description that it takes. */
+const DISK_TEXTS: Readonly<Record<DiskProblemKind, readonly [Part, DiskText]>> = {
+  'disk-unconfirmed': ['above', cannotTellLines],
+  'disk-not-separate': ['above', sameDiskLines],
+  'disk-full': ['state', stateLines],
+  'disk-unrecognised': ['state', stateLines],
+  'disk-failing': ['state', stateLines],
+  'disk-overdue': ['state', stateLines],
+  'disk-unplugged': ['state', stateLines],
+  'disk-paused': ['state', stateLines],
+  'disk-data-failed': ['data', userDataLines],
+  'disk-data-outranked': ['data', userDataLines],
+  'disk-data-nowhere': ['data', userDataLines],
+  'disk-shared': ['below', sharedLines],
+  'disk-cannot-pause': ['below', sharedLines],
+  'disk-holds-deleted': ['below', heldLines],
+};
+
+function diskLines(disk: DiskJson, house: { isOneOfMany: boolean; hasUnsafeSongs: boolean }, warn: Paint): string[] {
+  const texts = diskProblems(disk, house.hasUnsafeSongs).map(({ kind }) => DISK_TEXTS[kind]);
+  const part = (wanted: Part, healthy: string[] = []): string[] => {
+    const warnings = texts.flatMap(([where, text]) => (where === wanted ? text(disk, house.isOneOfMany) : []));
+    return warnings.length > 0 ? warnings.map((line) => warn(line)) : healthy;
+  };
   return [
-    ...(disk.isSameDisk && shared.length === 0
-      ? (disk.mayBeSeparate ? cannotTellLines(disk) : [sameDisk]).map((line) => warn(line))
-      : []),
-    NEEDS_HELP.has(disk.state) ? warn(state) : state,
-    `  ${name} on ${printable(disk.computer.name)}: ${progressText(disk)}`,
-    ...(disk.state === 'unrecognised' ? [] : userDataLines(disk, warn)),
-    ...shared.map((line) => warn(`  ${line}`)),
+    ...part('above'),
+    ...part('state', stateLines(disk, house.isOneOfMany)),
+    `  ${printable(disk.name)} on ${printable(disk.computer.name)}: ${progressText(disk)}`,
+    ...part('data', userDataLines(disk)),
     ...(disk.onlyThere > 0 ? [warn(`  ${onlyThereText(disk.onlyThere, 'It')}`)] : []),
-    ...(disk.heldSongs > 0 ? heldLines(disk.heldSongs).map((line) => warn(line)) : []),
+    ...part('below'),
   ];
 }
 
 export function backupDiskLines(
   { backupDisks = [], backupDisk }: Partial<Pick<ProtectionJson, 'backupDisk' | 'backupDisks'>>,
   warn: Paint = String,
+  hasUnsafeSongs = false,
 ): string[] {
-  if (backupDisks.length > 0) return backupDisks.flatMap((disk) => diskLines(disk, backupDisks, warn));
+  const house = { isOneOfMany: backupDisks.length > 1, hasUnsafeSongs };
+  if (backupDisks.length > 0) return backupDisks.flatMap((disk) => diskLines(disk, house, warn));
   // Release 0.5 and earlier only report their own disk.
   if (backupDisk?.state === 'same-disk') return [warn(SAME_DISK)];
   if (backupDisk?.seenAtMs == null) return [];

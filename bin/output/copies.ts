@@ -1,9 +1,11 @@
 // How safe the music is, in words.
-import type { DistantLink, LeavingJson, PinJson, PinnedCollectionJson, SafeJson, ShortfallJson, UnreadableJson } from '../../lib/api/copies.ts';
+import type { DistantLink, LeavingJson, PinJson, PinnedCollectionJson, SafeJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { isDone, isOnlyDamageLeft } from '../commands/leave-wait.ts';
 import { program } from '../program.ts';
+import { shortfallLines, unreadableText } from './copy-obstacles.ts';
+import { problemLines, type Report } from './problems.ts';
 import { offlineText, protectionLines } from './protection.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { formatBytes, plural, printable } from './text.ts';
@@ -20,32 +22,6 @@ function songsByMachines({ songs }: Pick<Counted, 'songs'>): string {
   const [first, ...rest] = Object.entries(songs).sort(([a], [b]) => Number(b) - Number(a));
   if (!first) return 'no songs';
   return [`${plural(first[1], 'song')} on ${machines(Number(first[0]))}`, ...rest.map(([on, count]) => `${count.toLocaleString('en')} on ${on}`)].join(', ');
-}
-
-/** Computers that a shortfall names. */
-const COMPUTERS_SHOWN = 3;
-
-function remedy({ id, name, bytes, suggestedCacheBytes, isDiskTooSmall }: ShortfallJson['computers'][number]): string {
-  const [computer, offer] = [printable(name) || shortId(id), `To make room for ${formatBytes(bytes)}`];
-  if (suggestedCacheBytes === null) return `${offer}, restart ${computer} with a larger --cache`;
-  const size = formatBytes(suggestedCacheBytes).replace(' ', '');
-  return isDiskTooSmall
-    ? `${offer}, connect a larger disk to ${computer} and run: ${program} storage --folder DIR --cache ${size}`
-    : `${offer}, run this on ${computer}: ${program} storage --cache ${size}`;
-}
-
-/** How much space is missing, and where to grant it. */
-export const shortfallLines = ({ songs, bytes, computers }: ShortfallJson): string[] => [
-  `${plural(songs, 'song')} can't be copied: ${formatBytes(bytes)} more space is needed`,
-  ...computers.slice(0, COMPUTERS_SHOWN).map(remedy),
-];
-
-function unreadableText({ id, name, songs, folders, folderNames }: UnreadableJson): string {
-  const computer = printable(name) || shortId(id);
-  if (folders === 0) return `${plural(songs, 'song')} on ${computer} ${songs === 1 ? 'is' : 'are'} damaged or unreadable, and not counted there`;
-  const names = folderNames.map((folder) => ` "${printable(folder)}"`).join(',');
-  const uncounted = songs > 0 ? `, so ${plural(songs, 'song')} ${songs === 1 ? "isn't" : "aren't"} counted there` : '';
-  return `${computer} can't read its music folder${folders === 1 ? '' : 's'}${names}${uncounted}`;
 }
 
 const LINK_OBSTACLES: Readonly<Record<DistantLink, string>> = {
@@ -69,8 +45,10 @@ export function elsewhereLines({ wanted, songs, toDo, elsewhere = [] }: Counted)
 const pendingIn = ({ toDo, shortfall }: Pick<Counted, 'shortfall' | 'toDo'>): number => Math.max(0, toDo - (shortfall?.songs ?? 0));
 
 /** Lines of status: how many songs are on as many machines as is wanted, and what is to be done. */
-export function copiesLines(counted: Counted, colors: Colors, offers: readonly string[] = []): string[] {
-  const { wanted, songs, missing, shortfall, protection } = counted;
+export function copiesLines(report: Report, colors: Colors): string[] {
+  const counted = report.status.copies;
+  if (!counted) return counted === null ? ['not counted yet'] : [];
+  const { wanted, songs, missing, protection } = counted;
   const toDo = pendingIn(counted);
   const on = Object.entries(songs).map(([machines, count]) => ({ machines: Number(machines), count }));
   const sum = (some: typeof on): number => some.reduce((total, { count }) => total + count, 0);
@@ -81,12 +59,13 @@ export function copiesLines(counted: Counted, colors: Colors, offers: readonly s
     ...(toDo > 0 ? [colors.cyan(`${toDo.toLocaleString('en')} to copy`)] : []),
     ...(missing > 0 ? [colors.yellow(`${missing.toLocaleString('en')} unavailable`)] : []),
   ];
+  const onFewer = fewer > 0 ? `, ${fewer.toLocaleString('en')} on fewer` : '';
+  const spread =
+    on.length === 0 ? 'no songs' : `${plural(sum(enough), 'song')} on ${machines(wanted)}${more}${onFewer}`;
   return [
-    ...protectionLines(protection, colors.yellow, offers.length > 0),
-    on.length === 0 ? 'no songs' : `${plural(sum(enough), 'song')} on ${machines(wanted)}${more}${fewer > 0 ? `, ${fewer.toLocaleString('en')} on fewer` : ''}`,
+    ...protectionLines(report, colors),
+    ...(protection?.isOnlyComputer ? [] : [spread]),
     ...(left.length > 0 ? [left.join(', ')] : []),
-    ...(counted.unreadable ?? []).map((computer) => colors.yellow(unreadableText(computer))),
-    ...(shortfall ? shortfallLines(shortfall).map((line) => colors.yellow(line)) : []),
     ...(protection && protection.songs < protection.total ? elsewhereLines(counted) : []),
   ];
 }
@@ -150,7 +129,7 @@ function vanishingLines(vanishing: NonNullable<SafeJson['vanishing']>, name: str
 }
 
 /** @param name of the machine that was asked about */
-export function safeText(safe: SafeJson, name?: string, offers: readonly string[] = []): string {
+export function safeText(safe: SafeJson, report: Report, name?: string): string {
   const { wanted, missing, vanishing, shortfall } = safe;
   const toDo = pendingIn(safe);
   if (vanishing && name !== undefined) {
@@ -160,16 +139,20 @@ export function safeText(safe: SafeJson, name?: string, offers: readonly string[
     return [...vanishingLines(vanishing, shown), ...rest, ...(shortfall ? shortfallLines(shortfall) : [])].join('\n');
   }
   const elsewhere = elsewhereLines(safe);
-  const lines = [
-    ...offers,
-    ...protectionLines(safe.protection, String, offers.length > 0),
+  const spread = [
     songsByMachines(safe),
     `Target: each song on ${machines(wanted)}${wanted === 1 ? ' (no extra copies)' : toDo > 0 ? ` (${toDo.toLocaleString('en')} still to copy)` : shortfall || elsewhere.length > 0 || Object.keys(safe.songs).every((count) => Number(count) >= wanted) ? '' : ', if there are enough computers'}`,
+  ];
+  const lines = [
+    ...problemLines(report, 'missing'),
+    ...protectionLines(report),
+    ...(safe.protection?.isOnlyComputer && safe.protection.total > 0 ? [] : spread),
     ...(shortfall ? shortfallLines(shortfall) : []),
     ...elsewhere,
     ...(missing > 0 ? [`${plural(missing, 'song')} ${missing === 1 ? 'is' : 'are'} unavailable because no online computer has a complete copy.`] : []),
     ...unreadHere(safe),
     ...outOfReach(safe),
+    ...problemLines(report, 'originals'),
   ];
   return lines.join('\n');
 }

@@ -1,5 +1,6 @@
-// Messages of `start` and `status` about a database that is damaged or has lost changes.
+// Messages of `start` and `status` about a database that has lost changes.
 import type { StatusJson } from '../../lib/api/status.ts';
+import type { Problem } from '../../lib/problems/kinds.ts';
 import { program } from '../program.ts';
 import { printable, quoted } from './text.ts';
 
@@ -31,21 +32,11 @@ function otherComputersLines({ members }: Pick<StatusJson, 'members'>): string[]
 }
 
 /** For `status`, which anyone may call, and which therefore has no paths. The first line is the heading. */
-export function databaseLines({ database, members }: Pick<StatusJson, 'database' | 'members'>): string[] {
-  if (database === undefined) return [];
-  const { damaged, lossNoticedAtMs, backup } = database;
+export function lossStatusLines({ noticedAtMs, backup }: Problem<'database-loss'>, status: StatusJson): string[] {
   const restore =
     backup === null
       ? NO_BACKUP
       : `To add what the daily backup ${printable(backup)} has, find its path with \`${program} backup\`, and run: ` +
         `${program} restore --backup PATH`;
-  if (damaged)
-    return [
-      "This computer's database is damaged, so songs, playlists or likes may be missing. Daily backups are paused.",
-      'Stop spotify-peer, move the folder db out of its data folder, and start again. Other computers then send back ' +
-        'what they have.',
-      restore,
-    ];
-  if (lossNoticedAtMs === null) return [];
-  return [lossHeading(lossNoticedAtMs), ...otherComputersLines({ members }), CHECK_PRIVACY, restore];
+  return [lossHeading(noticedAtMs), ...otherComputersLines(status), CHECK_PRIVACY, restore];
 }

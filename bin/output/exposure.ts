@@ -1,10 +1,10 @@
 // Notices about who can reach the network, shared by `start`, `status` and `network show`.
-import type { ExposureJson, JoiningJson, LanJson } from '../../lib/api/network.ts';
+import type { JoiningJson, LanJson } from '../../lib/api/network.ts';
 import { shortId } from '../../lib/ids.ts';
+import type { Detected } from '../../lib/problems/kinds.ts';
+import { type Exposure, type ExposureKind, exposureProblems } from '../../lib/problems/network.ts';
 import { program } from '../program.ts';
 import { printable } from './text.ts';
-
-export type Exposure = ExposureJson & { readonly open: boolean };
 
 /** A headline, followed by details and what to do. */
 export type Notice = readonly string[];
@@ -35,40 +35,12 @@ export function recognitionNotices(lan: LanJson): Notice[] {
       `To require a login everywhere instead, run: ${program} network close`,
     ]);
   }
-  return [...notices, ...assumptionNotices(lan)];
-}
-
-function assumptionNotices(lan: LanJson): Notice[] {
-  if (!lan.assumed) return [];
-  return [
-    [
-      `${lanText(lan)} is assumed to be the network that you trusted before the update, but only its subnet could be compared.`,
-      `If this is your home, run '${program} network trust'. If not, run '${program} network untrust'.`,
-    ],
-  ];
-}
-
-function trustNotices({ lans = [], away }: ExposureJson): Notice[] {
-  const untrusted = lans.filter(({ trusted }) => !trusted);
-  if (away) {
-    const where = untrusted.filter(({ vpn }) => !vpn).map(lanText);
-    return [
-      [
-        `This local network (${where.join(', ')}) isn't trusted.`,
-        "Your library works on this computer, but other devices here can't use it and no new computers can join.",
-        `If this is your home, run: ${program} network trust`,
-      ],
-    ];
-  }
-  return untrusted.map((lan) => [
-    `Devices on ${lanText(lan)} can't use your library, because that network isn't trusted.`,
-    `If it belongs to your home, run: ${program} network trust --interface ${quoted(lan.interface)}`,
-  ]);
+  return lan.assumed ? [...notices, exposureNotice({ kind: 'assumed-network', lan })] : notices;
 }
 
 const quoted = (name: string): string => (/^[\w.-]+$/.test(name) ? name : `"${printable(name)}"`);
 
-function joiningNotice(joining: readonly JoiningJson[]): Notice {
+function joiningNotice({ joining }: Detected<'still-open' | 'not-joined'>): Notice {
   const row = (computer: JoiningJson): string =>
     `  [${computer.state === 'joined' ? 'x' : ' '}] ${nameOf(computer)}: ${STATES[computer.state]}`;
   return [
@@ -79,21 +51,34 @@ function joiningNotice(joining: readonly JoiningJson[]): Notice {
   ];
 }
 
-export function exposureNotices(exposure: Exposure): Notice[] {
-  const { open, lans = [], publicHost, privateNearby = [], joining = [] } = exposure;
-  const notices = open ? [...trustNotices(exposure), ...lans.flatMap(assumptionNotices)] : [];
-  if (publicHost) {
-    notices.push([
-      `Anyone on the internet who can reach ${printable(publicHost)} can listen and edit, because of --advertise.`,
-      `To require a login, run: ${program} network close`,
-    ]);
-  }
-  if (privateNearby.length > 0) {
-    notices.push([
-      `Found a private house nearby, on ${privateNearby.map(nameOf).join(', ')}.`,
-      `If it is yours, get its join code there with '${program} network show', then run: ${program} network join CODE`,
-    ]);
-  }
-  if (joining.length > 0) notices.push(joiningNotice(joining));
-  return notices;
-}
+export const EXPOSURE_TEXTS: { readonly [K in ExposureKind]: (problem: Detected<K>) => Notice } = {
+  away: ({ lans }) => [
+    `This local network (${lans.map(lanText).join(', ')}) isn't trusted.`,
+    "Your library works on this computer, but other devices here can't use it and no new computers can join.",
+    `If this is your home, run: ${program} network trust`,
+  ],
+  'untrusted-network': ({ lan }) => [
+    `Devices on ${lanText(lan)} can't use your library, because that network isn't trusted.`,
+    `If it belongs to your home, run: ${program} network trust --interface ${quoted(lan.interface)}`,
+  ],
+  'assumed-network': ({ lan }) => [
+    `${lanText(lan)} is assumed to be the network that you trusted before the update, ` +
+      'but only its subnet could be compared.',
+    `If this is your home, run '${program} network trust'. If not, run '${program} network untrust'.`,
+  ],
+  exposed: ({ host }) => [
+    `Anyone on the internet who can reach ${printable(host)} can listen and edit, because of --advertise.`,
+    `To require a login, run: ${program} network close`,
+  ],
+  'private-nearby': ({ nearby }) => [
+    `Found a private house nearby, on ${nearby.map(nameOf).join(', ')}.`,
+    `If it is yours, get its join code there with '${program} network show', then run: ${program} network join CODE`,
+  ],
+  'still-open': joiningNotice,
+  'not-joined': joiningNotice,
+};
+
+const exposureNotice = <K extends ExposureKind>(problem: Detected<K>): Notice =>
+  EXPOSURE_TEXTS[problem.kind as K](problem);
+
+export const exposureNotices = (exposure: Exposure): Notice[] => [...exposureProblems(exposure)].map(exposureNotice);

@@ -3,9 +3,10 @@ import type { ProfileJson } from '../../lib/api/users.ts';
 import { program } from '../program.ts';
 import { printable } from './text.ts';
 
+export const lockedOutText = (name: string): string =>
+  `Warning: ${printable(name)} is locked out, because their invitation was used twice. Their data was kept, but ` +
+  `someone else may have seen or changed it. To invite them again, run: ${program} user invite NAME --as OWNER`;
+
 export function warnOfLockedPeople(profiles: readonly ProfileJson[]): void {
-  for (const { name } of profiles.filter(({ locked }) => locked))
-    process.stderr.write(
-      `Warning: ${printable(name)} is locked out, because their invitation was used twice. Their data was kept, but someone else may have seen or changed it. To invite them again, run: ${program} user invite NAME --as OWNER\n`,
-    );
+  for (const { name } of profiles.filter(({ locked }) => locked)) process.stderr.write(`${lockedOutText(name)}\n`);
 }

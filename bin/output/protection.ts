@@ -1,29 +1,24 @@
 // How many songs are protected, and what stands in the way of the others.
 import type { ProtectionJson } from '../../lib/api/protection.ts';
 import { shortId } from '../../lib/ids.ts';
-import { program } from '../program.ts';
-import { backupDiskLines, dateOf, type Paint } from './backup-disks.ts';
+import { ADD_DISK, backupDiskLines, dateOf } from './backup-disks.ts';
+import { problemLines, type Report } from './problems.ts';
+import type { Colors } from './table.ts';
 import { plural, printable } from './text.ts';
 
 export const offlineText = ({ id, name, seenAtMs }: ProtectionJson['offline'][number]): string =>
   `${printable(name) || shortId(id)}, which is offline (last seen ${dateOf(seenAtMs)})`;
 
-/** A disk that has yet to catch up, or to be confirmed, says itself what it needs. */
-const willCatchUp = ({ backupDisks, backupDisk }: ProtectionJson): boolean =>
-  backupDisks
-    ? backupDisks.some(
-        ({ state, songsLeft, isSameDisk, mayBeSeparate }) =>
-          mayBeSeparate || (songsLeft > 0 && state !== 'full' && !isSameDisk),
-      )
-    : backupDisk !== null;
-
 /** Empty for a running peer that is older than this command. */
-export function protectionLines(protection: ProtectionJson | undefined, warn?: Paint, hasOffers = false): string[] {
+export function protectionLines(report: Report, colors?: Colors): string[] {
+  const { status, problems, headline } = report;
+  const protection = status.copies?.protection;
   if (!protection) return [];
   const { songs, total, playable, withoutSpare, sameDisk, offline } = protection;
-  if (total === 0) return backupDiskLines(protection, warn);
-  const needsDisk = songs < total && !willCatchUp(protection);
-  const count = hasOffers
+  if (total === 0) return backupDiskLines(protection, colors?.yellow);
+  const needsOtherDisk = problems.some(({ kind }) => kind === 'disk-full' || kind === 'disk-not-separate');
+  const isPartial = headline === 'not-restored' || (headline === 'counting' && songs === total);
+  const count = isPartial
     ? `${plural(songs, 'song')} backed up among those here so far`
     : `${songs.toLocaleString('en')} of ${plural(total, 'song')} safe`;
   return [
@@ -37,7 +32,8 @@ export function protectionLines(protection: ProtectionJson | undefined, warn?: P
     ...(sameDisk > 0
       ? [`${plural(sameDisk, 'song has', 'songs have')} a copy, but it may be on the same disk or file server.`]
       : []),
-    ...backupDiskLines(protection, warn),
-    ...(needsDisk ? [`To add a backup disk: ${program} storage --full-copy --folder DIR`] : []),
+    ...backupDiskLines(protection, colors?.yellow, songs < total),
+    ...(needsOtherDisk ? [ADD_DISK] : []),
+    ...problemLines(report, 'backup', { colors }),
   ];
 }

@@ -28,23 +28,7 @@ export function massDeletionText(deletion: NonNullable<NonNullable<StatusJson['t
 export const wipedTagsText = (songs: number): string =>
   `The tags of ${plural(songs, 'song')} were wiped. If that was a mistake, run: ${program} restore --deleted`;
 
-export const trashAtRiskText = (songs: number): string =>
-  `The last copies of ${plural(songs, 'deleted song')} will be removed if songs in your library need the space`;
-
 export const RESTORE_COPIES = `${program} restore --copy-only --to DIR --original-names`;
-
-/** Offers to turn songs that exist only as copies into files. */
-export function copyOnlyLines({ copyOnly }: Pick<StatusJson, 'copyOnly'>): string[] {
-  const { songs = 0, leftBehind = 0 } = copyOnly ?? {};
-  if (songs + leftBehind === 0) return [];
-  return [
-    ...(songs > 0
-      ? [`${plural(songs, 'song')} ${songs === 1 ? 'has' : 'have'} only copies, and no readable original file`]
-      : []),
-    ...(leftBehind > 0 ? [`${plural(leftBehind, 'song')} from a previous house may exist only on this computer`] : []),
-    `To turn them into files, run: ${RESTORE_COPIES}`,
-  ];
-}
 
 export function deletedSongsText(
   songs: readonly DeletedSongJson[],

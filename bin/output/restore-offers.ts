@@ -1,8 +1,8 @@
 // What the connected backups have that the library never had, and the commands that restore it.
-import type { RestoreDiskJson } from '../../lib/api/restore-offers.ts';
+import type { RestoreDiskJson, RestoreDisksJson } from '../../lib/api/restore-offers.ts';
 import type { Client } from '../client.ts';
 import { program } from '../program.ts';
-import { plural, printable, quoted } from './text.ts';
+import { plural, quoted } from './text.ts';
 
 /** Empty if nothing is missing. */
 export function missingText({ songs, playlists, playlistSongs, likes, plays }: RestoreDiskJson['missing']): string {
@@ -31,14 +31,13 @@ async function privacyCommands(client: Client, from: string, house: string): Pro
   return open ? ['network close', ...additions] : additions;
 }
 
-export async function offerLines(client: Client): Promise<string[]> {
-  // Only a computer's login may ask, and a running release 0.6 lacks the route.
-  const list = await client.api('GET /api/restore/disks', { query: {} }).catch(() => undefined);
+/** The commands for each offer, by its id. */
+export async function restoreCommands(client: Client, list?: RestoreDisksJson): Promise<Record<string, string[]>> {
   const offers = list?.disks.filter(({ offered }) => offered) ?? [];
-  if (!list || offers.length === 0) return [];
+  if (!list || offers.length === 0) return {};
   const folders = await client.api('GET /api/folders');
   const to = quoted(list.to);
-  const lines = offers.map(async ({ name, from, house, missing, isPrivate }) => {
+  const entries = offers.map(async ({ id, from, house, missing, isPrivate }) => {
     const choice = list.disks.filter((disk) => disk.from === from).length > 1 ? ` --house ${house}` : '';
     const music = missing.songs > 0 ? ` --to ${to}` : '';
     const data = missingText({ ...missing, songs: 0 }) ? ' --with-data' : '';
@@ -47,10 +46,7 @@ export async function offerLines(client: Client): Promise<string[]> {
       `restore --from ${quoted(from)}${choice}${music}${data} --only-missing`,
       missing.songs > 0 && folders.length === 0 && `folders add ${to}`,
     ];
-    return [
-      `${name} has ${missingText(missing)} that this library lacks. To restore, run:`,
-      ...commands.flatMap((command) => (command ? `  ${program} ${command}` : [])),
-    ].map(printable);
+    return [id, commands.flatMap((command) => (command ? `${program} ${command}` : []))] as const;
   });
-  return (await Promise.all(lines)).flat();
+  return Object.fromEntries(await Promise.all(entries));
 }

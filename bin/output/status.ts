@@ -1,35 +1,26 @@
 // What status and roles look like in a terminal.
 import { HTTP_PORT_DEFAULT } from '../../lib/text/http-address.ts';
-import type { OtherVersionJson, RoleJson, StatusJson } from '../../lib/api/status.ts';
+import type { RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
-import { unreachableAdvice, unreachableEvidence } from '../../peer/doctor/unreachable-text.ts';
+import { isAlone } from '../../lib/problems/problems.ts';
 import { program } from '../program.ts';
 import { STATE_LABELS } from './availability.ts';
 import { copiesLines } from './copies.ts';
-import { databaseLines } from './database.ts';
 import { wrapped } from './doctor.ts';
-import { exposureNotices } from './exposure.ts';
 import { privateNetworkHint, remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } from './locations.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf, timeLeft } from './text.ts';
 import { leftOutSongsText } from './left-out.ts';
 import { otherFilesLines } from './other-files.ts';
-import { COPIES_DISK_MISSING, copyOnlyLines, massDeletionText, trashAtRiskText, wipedTagsText } from './recovery.ts';
-import { verificationLines } from './verification.ts';
+import { problemLines, type Report, type Section } from './problems.ts';
+import { lastVerifiedText } from './verification.ts';
 
 const MODES: Readonly<Record<StatusJson['network']['mode'], string>> = {
   multicast: 'using multicast',
   names: 'using mDNS only (multicast is not getting through)',
   unicast: 'using known addresses only (multicast and mDNS are not getting through)',
 };
-
-/** One line for a person, in `start` and in `status`. @param own the version that this peer speaks */
-export function otherVersionText({ name, address, version }: Omit<OtherVersionJson, 'peer'>, own: number): string {
-  const who = printable(name ? `${name} (${address})` : address);
-  if (version === null) return `${who} uses a different protocol version; update whichever computer is older`;
-  return `${who} uses protocol version ${version}; update ${version < own ? 'that computer' : `this computer, which uses version ${own}`}`;
-}
 
 /** How far what is here is everywhere: what a person wants to know before switching a machine off. */
 function replicationText({ members, replication }: StatusJson): string {
@@ -46,8 +37,6 @@ export function transferText({ stage, done, total }: NonNullable<StatusJson['rep
   const percent = Math.floor((100 * done) / Math.max(1, total));
   return `${stage} ${done.toLocaleString('en')} of ${plural(total, 'change')} (${percent}%)`;
 }
-
-const whenText = (inMs: number): string => (inMs < 1_000 ? 'now' : `in ${formatAge(inMs)}`);
 
 /** Whoever is in sync has them by now. */
 function localOnlyText({ members, replication: { localOnly = 0 } }: StatusJson): string {
@@ -158,25 +147,12 @@ export function roleTable(roles: readonly RoleJson[], { width, colors }: { reado
   return [...table(columns, rows, { width, colors }), ...(urls.length > 0 ? ['', ...urls] : [])].join('\n');
 }
 
-const DISK_PROBLEMS = {
-  full: "full: changes can't be saved until you free up some space",
-  failing: "can't be written to: changes can't be saved until it works again",
-} as const;
-
-const databaseNotice = (status: StatusJson, { width, colors }: Printed): string[] =>
-  databaseLines(status).flatMap((text, i) =>
-    wrapped(text, width - LABEL_COLUMNS).map((line) => (i === 0 ? colors.red(line) : line)),
-  );
-
-function trashLines({ trash, trashAtRisk }: StatusJson, colors: Colors): string[] {
+function trashLines({ trash }: StatusJson): string[] {
   if (!trash?.songs) return [];
-  const { songs, wipedTags = 0, massDeletion, leftOut } = trash;
+  const { songs, wipedTags = 0, leftOut } = trash;
   return [
     ...(songs > wipedTags ? [plural(songs - wipedTags, 'deleted song')] : []),
-    ...(wipedTags > 0 ? [colors.yellow(wipedTagsText(wipedTags))] : []),
-    ...(massDeletion ? [colors.yellow(massDeletionText(massDeletion))] : []),
     ...(leftOut ? [leftOutSongsText(leftOut.songs)] : []),
-    ...(trashAtRisk ? [colors.yellow(trashAtRiskText(trashAtRisk))] : []),
   ];
 }
 
@@ -188,23 +164,25 @@ function remoteLines(status: StatusJson, { width, nameOf }: Printed): string[] {
     : [`${namesThatFit(names, width - LABEL_COLUMNS - where.length)}${where}`, ROLES_PER_LOCATION];
 }
 
-const unreachableLines = ({ unreachable = [] }: StatusJson, { width, colors }: Printed): string[] =>
-  unreachable.flatMap((member) => [
-    ...wrapped(unreachableEvidence(member), width - LABEL_COLUMNS).map((line) => colors.yellow(line)),
-    ...wrapped(unreachableAdvice(member), width - LABEL_COLUMNS),
-  ]);
-
 /** @param addresses at which other devices reach this one computer */
 export function statusText(
-  status: StatusJson,
+  report: Report,
   { width, colors }: Pick<Printed, 'width' | 'colors'>,
   addresses: readonly string[] = [],
-  offers: readonly string[] = [],
 ): string {
-  const { peer, network, members, catalog, cache, replication, gatewayName } = status;
+  const { status } = report;
+  const { peer, network, members, catalog, cache, replication, gatewayName, verification } = status;
+  const hasOthers = !isAlone(status);
   const label = (text: string): string => colors.dim(fit(text, LABEL_COLUMNS));
   const nameOf = (id: string): string => printable(id === peer.id ? peer.name : (members.find((member) => member.id === id)?.name ?? shortId(id)));
   const shown = (title: string, text: string): string => `${label(title)}${text}`;
+  const titled = (title: string, ...texts: string[]): string[] => texts.map((text, i) => shown(i ? '' : title, text));
+  const problems = (section: Section): string[] => problemLines(report, section, { colors });
+  const paragraphs = (section: Section): string[] =>
+    problemLines(report, section, { colors, columns: width - LABEL_COLUMNS });
+  const verified = verification ? wrapped(lastVerifiedText(verification), width - LABEL_COLUMNS) : [];
+  const space = `${formatBytes(cache.bytes)} of ${formatBytes(cache.bytesMax)} for copies`;
+  const spaceLines = hasOthers || cache.songs > 0 ? [`${space}, ${plural(cache.songs, 'song')}`] : [];
   const scan = catalog.scan == null ? 'scanning' : `scanning, ${catalog.scan.done.toLocaleString('en')} of ${plural(catalog.scan.total, 'file')}${timeLeft(catalog.scan)}`;
   const printed: Printed = { width, colors, nameOf };
   const behind = members.filter(({ state, apart, inSync }) => state === 'alive' && apart == null && !inSync).map(({ id }) => nameOf(id));
@@ -212,15 +190,14 @@ export function statusText(
     shown('computer', `${colors.bold(printable(peer.name))}  ${colors.dim(shortId(peer.id))}  up ${formatAge(peer.uptimeMs)}`),
     // After an upgrade, this command may be newer than the running peer.
     shown('version', printable(peer.version ?? '0.3 or older')),
-    ...(peer.leaving ? [shown('', colors.yellow(`leaving, so its copies and deletions don't count; to cancel, run: ${program} leave --cancel`))] : []),
+    ...titled('', ...problems('computer')),
     shown('house', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('private')}, ${network.away ? 'away from home' : MODES[network.mode]}`),
-    ...exposureNotices(network).flatMap((notice) => notice.map((line, i) => shown('', i === 0 ? colors.yellow(line) : line))),
-    ...(network.finding ? [shown('', colors.yellow(printable(network.finding.cause))), shown('', `for help, run: ${program} doctor`)] : []),
+    ...titled('', ...problems('house')),
     ...privateNetworkHint(network).map((line) => shown('', line)),
-    ...remoteLines(status, printed).map((line, i) => shown(i === 0 ? 'remote' : '', line)),
-    ...unreachableLines(status, printed).map((line, i) => shown(i === 0 ? "can't reach" : '', line)),
-    shown('coordinator', coordinatorText(status, printed)),
-    ...roleLines(status, printed).map((line, i) => shown(i === 0 ? 'roles' : '', line)),
+    ...titled('remote', ...remoteLines(status, printed)),
+    ...titled("can't reach", ...paragraphs('unreachable')),
+    ...(hasOthers ? titled('coordinator', coordinatorText(status, printed)) : []),
+    ...(hasOthers ? titled('roles', ...roleLines(status, printed)) : []),
     ...[...(gatewayName === null ? [] : [webAddress(gatewayName)]), ...addresses].map((url, i) => shown(i === 0 ? 'web app' : '', colors.cyan(printable(url)))),
     ...(network.appPassword ? [shown('apps', `any username, password ${printable(network.appPassword)}`)] : []),
     ...(network.appPassword === null && !network.open ? [shown('apps', `${program} user app-password NAME LABEL`)] : []),
@@ -228,35 +205,29 @@ export function statusText(
     ...(catalog.scanning && catalog.indexingPercent == null ? [shown('', colors.cyan(scan))] : []),
     ...(catalog.rereading ? [shown('', `rereading tags for ${plural(catalog.rereading, 'song')}`)] : []),
     ...(catalog.problems ? [shown('', `${plural(catalog.problems, 'file')} can't be shared; for details, run: ${program} status --files`)] : []),
-    ...offers.map((line, i) => shown(i === 0 ? 'missing' : '', colors.yellow(line))),
+    ...titled('missing', ...problems('missing')),
     ...soundLines(status).map((line) => shown('analysis', line)),
-    ...(status.copies ? copiesLines(status.copies, colors, offers) : status.copies === null ? ['not counted yet'] : [])
-      .map((line, i) => shown(i === 0 ? 'copies' : '', line)),
-    ...(status.copies?.protection?.backupDisks?.length ? otherFilesLines(catalog.otherFiles) : []).map((line) => shown('', line)),
-    ...copyOnlyLines(status).map((line) => shown('', colors.yellow(line))),
-    ...verificationLines(status, { columns: width - LABEL_COLUMNS, colors }).map((line, i) => shown(i === 0 ? 'verified' : '', line)),
-    ...trashLines(status, colors).map((line, i) => shown(i === 0 ? 'trash' : '', line)),
-    ...(status.disk && status.disk !== 'ok' ? [shown('disk', colors.red(DISK_PROBLEMS[status.disk]))] : []),
-    ...databaseNotice(status, printed).map((line, i) => shown(i === 0 ? 'database' : '', line)),
-    shown('space', `${formatBytes(cache.bytes)} of ${formatBytes(cache.bytesMax)} for copies, ${plural(cache.songs, 'song')}`),
-    ...(status.copiesDiskMissing ? [shown('', colors.yellow(COPIES_DISK_MISSING))] : []),
-    ...playbackLines(status, printed).map((line, i) => shown(i === 0 ? 'playback' : '', line)),
-    shown('sync', replicationText(status)),
-    ...(replication.transfer ? [shown('', colors.cyan(transferText(replication.transfer)))] : []),
-    ...(replication.failures ?? []).flatMap(({ peer: from, why, attempts, retryInMs }) => [
-      shown('', colors.yellow(`can't sync with ${nameOf(from)}: ${printable(why)}`)),
-      shown('', `${plural(attempts, 'failed attempt')}; retrying ${whenText(retryInMs)}`),
-    ]),
-    ...(behind.length === 0 ? [] : [shown('behind', colors.yellow(namesThatFit(behind, width - LABEL_COLUMNS)))]),
-    ...(replication.localOnly ? [shown('', localOnlyText(status))] : []),
-    ...(network.apart ?? []).map(({ id, peer: with_, name }) =>
-      shown('', colors.yellow(`found another house with the same name (${shortId(id)}, with ${printable(name || shortId(with_))}); to move this computer there, run: ${program} network join ${shortId(id)} --alone`)),
+    ...titled(
+      hasOthers ? 'copies' : 'backup',
+      ...copiesLines(report, colors),
+      ...problems('copies'),
+      ...problems('originals'),
     ),
-    ...(network.otherVersions ?? []).map((other) => shown('', colors.yellow(otherVersionText(other, network.version ?? 0)))),
+    ...(status.copies?.protection?.backupDisks?.length ? otherFilesLines(catalog.otherFiles) : []).map((line) => shown('', line)),
+    ...titled('verified', ...verified, ...paragraphs('verified')),
+    ...titled('trash', ...trashLines(status), ...problems('trash')),
+    ...titled('disk', ...problems('disk')),
+    ...titled('database', ...paragraphs('database')),
+    ...titled('space', ...spaceLines, ...problems('space')),
+    ...titled('playback', ...playbackLines(status, printed)),
+    ...titled('sync', ...(hasOthers ? [replicationText(status)] : []), ...problems('sync')),
+    ...(replication.transfer ? [shown('', colors.cyan(transferText(replication.transfer)))] : []),
+    ...(behind.length === 0 ? [] : [shown('behind', colors.yellow(namesThatFit(behind, width - LABEL_COLUMNS)))]),
+    ...(hasOthers && replication.localOnly ? [shown('', localOnlyText(status))] : []),
     '',
   ];
   const offline = new Map(status.offline?.map((computer) => [computer.id, computer]));
-  if (members.length === 0 && offline.size === 0)
+  if (!hasOthers)
     return [...lines, 'No other computers found yet', ...(network.open ? [] : [VPN_ADVICE])].join('\n');
   const states = {
     online: colors.green,

@@ -1,18 +1,15 @@
 // The progress and the results of verifying files, in words.
 import type { RepairFailure, VerifyJson } from '../../lib/api/recovery.ts';
-import type { StatusJson, VerificationJson } from '../../lib/api/status.ts';
-import { shortId } from '../../lib/ids.ts';
+import type { VerificationJson } from '../../lib/api/status.ts';
 import { program } from '../program.ts';
-import { wrapped } from './doctor.ts';
 import { COPIES_DISK_MISSING } from './recovery.ts';
-import type { Colors } from './table.ts';
 import { formatAge, formatBytes, plural, printable } from './text.ts';
 
 const FILES_SHOWN = 20;
 
 type Problem = VerifyJson['damagedFiles'][number];
 
-const nameOf = ({ title, artist }: Pick<Problem, 'artist' | 'title'>): string =>
+export const nameOf = ({ title, artist }: Pick<Problem, 'artist' | 'title'>): string =>
   printable(artist ? `${title} by ${artist}` : title || 'an unknown song');
 
 const FAILURES: Readonly<Record<RepairFailure, string>> = {
@@ -89,28 +86,7 @@ const STATES: Readonly<Record<VerificationJson['state'], string>> = {
   battery: '; paused while on battery',
 };
 
-const REASONS = { 'older-release': 'it runs an older release', off: 'the check is turned off there' } as const;
-
-/** The lines of `status`. An older peer reports nothing. */
-export function verificationLines(
-  { verification }: Pick<StatusJson, 'verification'>,
-  { columns, colors }: { readonly columns: number; readonly colors: Colors },
-): string[] {
-  if (!verification) return [];
-  const { state, verifiedAtMs, skipped, damaged, damagedSongs, notVerifying } = verification;
+export function lastVerifiedText({ state, verifiedAtMs, skipped }: VerificationJson): string {
   const when = verifiedAtMs === null ? 'not yet' : `${formatAge(Date.now() - verifiedAtMs)} ago`;
-  const more = damaged > damagedSongs.length ? ', …' : '';
-  const damage = [
-    `${plural(damaged, 'damaged original')}: ${damagedSongs.map(nameOf).join(', ')}${more}`,
-    `for details, run: ${program} status --files`,
-    `to repair the damage, run: ${program} verify --repair`,
-  ];
-  const others = notVerifying.map(
-    ({ id, name, reason }) => `${printable(name) || shortId(id)} doesn't verify its files: ${REASONS[reason]}`,
-  );
-  return [
-    ...wrapped(`${when}${skipped > 0 ? `, except for ${plural(skipped, 'file')}` : ''}${STATES[state]}`, columns),
-    ...(damaged > 0 ? damage : []).flatMap((text) => wrapped(text, columns)).map((line) => colors.red(line)),
-    ...others.flatMap((text) => wrapped(text, columns)).map((line) => colors.yellow(line)),
-  ];
+  return `${when}${skipped > 0 ? `, except for ${plural(skipped, 'file')}` : ''}${STATES[state]}`;
 }

@@ -11,8 +11,10 @@ import { firewallAdvice } from '../../peer/doctor/firewall.ts';
 import type { Peer } from '../../peer/peer.ts';
 import type { ScanProgress } from '../../storage/scanner/scanner.ts';
 import { lossLines } from '../output/database.ts';
-import { type Exposure, exposureNotices } from '../output/exposure.ts';
-import { otherVersionText, transferText } from '../output/status.ts';
+import type { Exposure } from '../../lib/problems/network.ts';
+import { exposureNotices } from '../output/exposure.ts';
+import { otherVersionText } from '../output/problems.ts';
+import { transferText } from '../output/status.ts';
 import { colorsFor } from '../output/table.ts';
 import { plural, printable } from '../output/text.ts';
 import { userDataCountsText } from '../output/user-data-counts.ts';
@@ -29,7 +31,7 @@ import {
   type RoleFacts,
 } from './role-lines.ts';
 import type { ShortfallJson } from '../../lib/api/copies.ts';
-import { shortfallLines } from '../output/copies.ts';
+import { shortfallLines } from '../output/copy-obstacles.ts';
 import { heldSongsText, newlyLeftOutText } from '../output/left-out.ts';
 import { massDeletionText } from '../output/recovery.ts';
 import { VPN_ADVICE, vpnUrls } from '../output/locations.ts';

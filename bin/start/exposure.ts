@@ -2,7 +2,8 @@
 import type { Millis } from '../../lib/time.ts';
 import type { Core } from '../../peer/core/core.ts';
 import { exposureOf } from '../../peer/core/networks/exposure.ts';
-import { type Exposure, exposureNotices } from '../output/exposure.ts';
+import type { Exposure } from '../../lib/problems/network.ts';
+import { exposureNotices } from '../output/exposure.ts';
 
 /** Long enough to hear from the other computers after a change of network, so that they aren't listed as offline. */
 const SETTLE_MS: Millis = 1_500;

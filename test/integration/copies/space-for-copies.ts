@@ -154,7 +154,7 @@ t.test('a full copy on a chosen disk follows the library, and survives that disk
   laptop = await computer(t, 'laptop', laptop);
   t.match((await laptop.run('storage')).stdout, /missing.*paused until its disk is connected.*up to 370 kB/s);
   t.same(...(await eventually(() => heldBy(laptop), cached)), 'the cache has stayed in the data folder');
-  t.match((await laptop.run('status')).stdout, /disk that holds this computer's copies is disconnected/);
+  t.match((await laptop.run('status')).stdout, /The backup disk is unplugged/);
   t.match(await laptop.run('storage', '--folder', disk), { code: 2, stderr: /connect its disk/ });
   await t.rejects(readdir(disk), { code: 'ENOENT' }, 'nothing is written where the disk was');
   await nas.peer.stop();

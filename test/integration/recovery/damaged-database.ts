@@ -212,7 +212,7 @@ t.test('damage that is found after the start is reported, and no good backup is 
   const advice = () => attic.events.find(({ what }) => String(what).startsWith('the database is damaged'))?.['what'];
   t.match((await until('the damage is logged', SOON_MS, advice, Boolean)).value, backup.path);
   t.strictSame(await databaseOf(attic), { damaged: true, lossNoticedAtMs: null, backup: backup.name });
-  t.match(await statusOn(attic), /database is damaged.*move the folder db/);
+  t.match(await statusOn(attic), /database is damaged.*restore --database/);
 
   const good = await readFile(backup.path);
   await attic.peer.core.backups.automatic.saveToday();

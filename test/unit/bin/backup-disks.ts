@@ -1,7 +1,7 @@
 // What `status` and `safe` say about backup disks, and about songs that aren't safe.
 import pc from 'picocolors';
 import t from 'tap';
-import { copiesLines, safeText } from '../../../bin/output/copies.ts';
+import { copiesLines, safeText } from '../../fixtures/printed-status.ts';
 import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import type { SafeJson } from '../../../lib/api/copies.ts';
 import type { ProtectionJson } from '../../../lib/api/protection.ts';

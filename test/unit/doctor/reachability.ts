@@ -1,6 +1,6 @@
 // Detecting unreachable members, limiting the requests for that, and showing the result in `status`.
 import t from 'tap';
-import { statusText } from '../../../bin/output/status.ts';
+import { statusText } from '../../fixtures/printed-status.ts';
 import { colorsFor } from '../../../bin/output/table.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { PeerError } from '../../../lib/errors.ts';

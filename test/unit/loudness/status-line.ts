@@ -1,6 +1,6 @@
 // The line in `status` about audio analysis and loudness.
 import t from 'tap';
-import { statusText } from '../../../bin/output/status.ts';
+import { statusText } from '../../fixtures/printed-status.ts';
 import { colorsFor } from '../../../bin/output/table.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { STATUS } from '../../fixtures/example-json.ts';

@@ -1,0 +1,32 @@
+// Why songs can't be copied or counted: a lack of space, and files that can't be read.
+import type { ShortfallJson, UnreadableJson } from '../../lib/api/copies.ts';
+import { shortId } from '../../lib/ids.ts';
+import { program } from '../program.ts';
+import { formatBytes, plural, printable } from './text.ts';
+
+/** Computers that a shortfall names. */
+const COMPUTERS_SHOWN = 3;
+
+function remedy({ id, name, bytes, suggestedCacheBytes, isDiskTooSmall }: ShortfallJson['computers'][number]): string {
+  const [computer, offer] = [printable(name) || shortId(id), `To make room for ${formatBytes(bytes)}`];
+  if (suggestedCacheBytes === null) return `${offer}, restart ${computer} with a larger --cache`;
+  const size = formatBytes(suggestedCacheBytes).replace(' ', '');
+  return isDiskTooSmall
+    ? `${offer}, connect a larger disk to ${computer} and run: ${program} storage --folder DIR --cache ${size}`
+    : `${offer}, run this on ${computer}: ${program} storage --cache ${size}`;
+}
+
+/** How much space is missing, and where to grant it. */
+export const shortfallLines = ({ songs, bytes, computers }: ShortfallJson): string[] => [
+  `${plural(songs, 'song')} can't be copied: ${formatBytes(bytes)} more space is needed`,
+  ...computers.slice(0, COMPUTERS_SHOWN).map(remedy),
+];
+
+export function unreadableText({ id, name, songs, folders, folderNames }: UnreadableJson): string {
+  const computer = printable(name) || shortId(id);
+  if (folders === 0)
+    return `${plural(songs, 'song')} on ${computer} ${songs === 1 ? 'is' : 'are'} damaged or unreadable, and not counted there`;
+  const names = folderNames.map((folder) => ` "${printable(folder)}"`).join(',');
+  const uncounted = songs > 0 ? `, so ${plural(songs, 'song')} ${songs === 1 ? "isn't" : "aren't"} counted there` : '';
+  return `${computer} can't read its music folder${folders === 1 ? '' : 's'}${names}${uncounted}`;
+}

@@ -35,13 +35,6 @@ export const houseDisks = computed(() => status.value?.copies?.protection?.backu
 /** The name of the computer that serves this page. */
 export const computerName = (): string => status.value?.peer.name ?? location.hostname;
 
-/** The private computers that this one may want to join. A visitor's laptop is no reason to nag a whole household. */
-export const privateNearby = computed(() => {
-  const { network, members = [] } = status.value ?? {};
-  const isKnown = (peer: string): boolean => [...members, ...computers.value].some(({ id }) => id === peer);
-  return network?.privateNearby?.filter(({ peer }) => members.length === 0 || isKnown(peer)) ?? [];
-});
-
 /** Name of a computer by its id. */
 export const nameOf = (id: string): string | undefined => computers.value.find((computer) => computer.id === id)?.name;
 

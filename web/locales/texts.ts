@@ -28,5 +28,4 @@ export const {
   songList,
   songMenu,
   songs,
-  storageBanner,
 } = translate(english);

@@ -58,7 +58,7 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await page.locator('.song', { hasText: 'Spare Reel' }).waitFor();
 
   await rm(album, { recursive: true });
-  await page.getByRole('link', { name: 'Review and restore' }).click();
+  await page.getByRole('link', { name: 'Open Trash' }).click();
   await button('Restore to a folder').click();
   await page.locator(`datalist option`).waitFor({ state: 'attached' });
   await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
@@ -87,8 +87,8 @@ appTest('a damaged file is announced, and repaired with a button', async (t, wat
   await protectedSongs(attic, 1);
   await logIn(page, attic, '/');
   await truncate(rain, 300_000);
-  await page.getByText('Some music files on attic are damaged').waitFor();
-  await page.getByRole('link', { name: 'Review and restore' }).first().click();
+  await page.getByText('attic has damaged or unreadable music files').waitFor();
+  await page.getByRole('link', { name: 'Repair files' }).click();
   await page.getByText('1 file is damaged').waitFor();
   await page.locator('#copy-only').waitFor();
   t.equal(await page.locator('#damaged ~ #copy-only').count(), 1, 'repairing is offered before restoring');

@@ -30,7 +30,7 @@ t.test('a phone away from home', { skip: phoneAbroadMissing() || noCurl }, async
       () => page.goto(urlOf(nameOf(study))),
       (answer) => answer?.ok() === true,
     );
-    t.match(await page.locator('.refused-page').innerText(), /over a VPN[^]*network close/);
+    t.match(await page.locator('.refused-page').innerText(), /over a VPN[^]*Make private/);
     await page.close();
   });
 

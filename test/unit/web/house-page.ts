@@ -1,11 +1,14 @@
-// What Your house says about the music's safety, and about switching a computer off.
+// What Your house says about problems, and about switching a computer off.
 import t from 'tap';
 import type { DiskJson } from '../../../lib/api/backup-disks.ts';
+import type { StatusJson } from '../../../lib/api/status.ts';
+import { problemsOf } from '../../../lib/problems/problems.ts';
 import { diskJson, MARCH_3 } from '../../fixtures/disk-json.ts';
 import { translatedWebModule } from '../../fixtures/web-module.ts';
 
 Object.defineProperty(globalThis, 'navigator', { value: { languages: ['en-GB'] }, configurable: true });
-const { assess } = await translatedWebModule('pages/house/assess.ts');
+const { sentencesOf } = await translatedWebModule('widgets/problems/texts.ts');
+const { actionOf } = await translatedWebModule('widgets/problems/actions.ts');
 const { verdictOf } = await translatedWebModule('pages/house/verdict.ts');
 Reflect.deleteProperty(globalThis, 'navigator');
 
@@ -21,6 +24,7 @@ const statusWith = ({
   peer: DESK,
   network: {},
   members: [],
+  replication: {},
   catalog: { scanning: false, indexingPercent: null },
   copies: {
     ...{ wanted: 2, toDo: 0, missing: 0, ...copies },
@@ -29,32 +33,16 @@ const statusWith = ({
   ...rest,
 });
 
-t.test('music is only called safe once all of it has been counted and has copies', async (t) => {
-  const answer = (changes = {}): string => assess(statusWith(changes)).answer;
-  t.strictSame(assess(statusWith()), { answer: 'Your music is safe.', notes: [], items: [] });
-  t.equal(answer({ protection: { songs: 9 } }), '9 of 10 songs are safe.');
-  t.equal(answer({ protection: { songs: 0 } }), 'Your music isn’t safe yet.');
-  t.equal(answer({ protection: { songs: 0, total: 0 } }), 'There’s no music in your house yet.');
-  t.equal(answer({ catalog: { scanning: true } }), 'Checking your music…');
-  t.equal(answer({ catalog: { indexingPercent: 0 } }), 'Checking your music…');
-  for (const copies of [null, { wanted: 2, protected: 10 }])
-    t.equal(assess({ ...statusWith(), copies }).answer, 'Checking your music…');
-  const { notes } = assess(statusWith({ protection: { offline: [{ ...LAPTOP, seenAtMs: MARCH_3 }] } }));
-  t.match(notes.join(), /counts laptop, last seen on 3 Mar/);
-});
-
-t.test("music isn't called safe while a backup has more to restore", async (t) => {
-  const answer = (offered: boolean, isBusy: boolean): string =>
-    assess(statusWith(), { isBusy, disks: [{ offered, missing: { songs: 248 } }] }).answer;
-  t.equal(answer(true, false), 'There’s more to restore.');
-  t.equal(answer(false, true), 'There’s more to restore.', 'nor during the restore');
-  t.equal(answer(false, false), 'Your music is safe.', 'a dismissed offer no longer counts');
-});
+const itemsWith = (changes: object): object[] =>
+  problemsOf(statusWith({ ...changes }) as unknown as StatusJson).map((problem) => ({
+    text: sentencesOf(problem).join(' '),
+    action: { ...actionOf(problem), computer: problem.computer },
+  }));
 
 t.test('each problem is one item, whose button leads to the computer that can fix it', async (t) => {
-  const on = (computer: object, section: string) => ({ kind: 'settings', computer, section });
+  const on = (computer: object, section: string) => ({ computer, path: `/settings/advanced#${section}` });
   const disk = (changes: Partial<DiskJson>, songs = 7) => ({ protection: { songs, backupDisks: [diskJson(changes)] } });
-  const addDisk = (computer: object) => ({ label: 'Add backup disk', addsDisk: true, computer });
+  const addDisk = (computer: object) => ({ label: 'Add backup disk', computer });
   const connect = { text: /^Connect it/ };
   const shortOf = (suggestedCacheBytes: number | null) => ({
     protection: { songs: 7 },
@@ -69,13 +57,13 @@ t.test('each problem is one item, whose button leads to the computer that can fi
     { ...LAPTOP, state: 'open' },
   ];
   const cases: readonly (readonly [changes: object, text: RegExp, action: object])[] = [
-    [{ protection: { songs: 7 }, copies: { toDo: 3 } }, /^3 songs have no copy yet/, on(DESK, 'copies')],
+    [{ protection: { songs: 7 }, copies: { toDo: 3 } }, /^3 songs are being backed up/, on(DESK, 'copies')],
     [{ protection: { songs: 7 }, copies: { wanted: 1 } }, /copies are turned off/, on(DESK, 'copies')],
     [{ protection: { songs: 7, sameDisk: 3 } }, /may be on the same disk/, on(DESK, 'copies')],
     [{ protection: { songs: 0, isOnlyComputer: true } }, /^desk is your only computer/, { label: 'Add backup disk' }],
     [shortOf(1e9), /^3 songs can’t be copied/, on(LAPTOP, 'copies')],
     [shortOf(null), /^3 songs can’t be copied/, { kind: 'advice', text: /laptop.*--cache/ }],
-    [{ protection: { songs: 7 } }, /^3 songs have no copy yet/, addDisk(DESK)],
+    [{ protection: { songs: 7 } }, /^3 songs have no backup yet/, addDisk(DESK)],
     [
       { protection: { songs: 0 }, copies: { elsewhere: [LAPTOP] } },
       /another location” here and on laptop/,
@@ -89,8 +77,8 @@ t.test('each problem is one item, whose button leads to the computer that can fi
     [disk({ state: 'unrecognised' }), /^RED is a clone/, addDisk(LAPTOP)],
     [disk({ state: 'paused' }), /RED is paused/, on(LAPTOP, 'copies')],
     [disk({ state: 'failing', error: 'I/O error' }), /RED can’t be updated/, { text: /I.O error/ }],
-    [disk({ state: 'waiting' }), /no copy yet/, { text: /^Switch on/ }],
-    [disk({ state: 'copying' }), /made in the background/, on(DESK, 'copies')],
+    [disk({ state: 'waiting' }), /no backup yet/, { text: /^Switch on/ }],
+    [disk({ state: 'copying' }), /backed up in the background/, on(DESK, 'copies')],
     [disk({ heldSongs: 12 }, 10), /still keeps 12 songs.*empty the trash/, { path: '/recovery' }],
     [{ copiesDiskMissing: true }, /copies of desk is unplugged/, on(DESK, 'copies')],
     [unreadable(LAPTOP, 'Jazz'), /^laptop can’t read a music folder \(Jazz\)/, on(LAPTOP, 'folders')],
@@ -100,17 +88,22 @@ t.test('each problem is one item, whose button leads to the computer that can fi
     [{ copies: { missing: 4, machines }, offline: [LAPTOP] }, /^4 songs .* switch laptop on/, { computer: LAPTOP }],
     [{ trash: { massDeletion: { songs: 40, atMs: MARCH_3 } } }, /^40 songs disappeared/, { path: '/recovery' }],
     [{ trash: { wipedTags: 2 } }, /tags of 2 songs/, { path: '/recovery' }],
+    [{ database: { damaged: true } }, /^The database on desk is damaged/, { label: 'Recover database' }],
+    [{ database: { lossNoticedAtMs: MARCH_3 } }, /^desk has lost .*3 Mar.*private/, { path: '/restore#backups' }],
+    [{ trashAtRisk: 2 }, /trash may lose 2 songs/, { path: '/recovery' }],
+    [{ replication: { failures: [{ peer: 'l' }] }, members: [LAPTOP] }, /sync with laptop/, { label: 'Check network' }],
+    [{ network: { otherVersions: [{ name: '', address: '192.0.2.7' }] } }, /^192.0.2.7 runs/, { text: /^Update/ }],
+    [{ network: { away: true } }, /^desk doesn’t trust/, { label: 'Trust' }],
     [{ disk: 'full' }, /disk on desk is full/, { kind: 'advice' }],
-    [{ network: { finding: { id: 'host-firewall' } } }, /^desk has a network .* firewall/, { command: /doctor$/ }],
+    [{ network: { finding: { id: 'host-firewall' } } }, /^desk has a network .* firewall/, { label: 'Check network' }],
     [{ unreachable: [{ ...LAPTOP, cause: 'local' }] }, /^desk can’t reach laptop/, { text: /firewall/ }],
     [{ network: { joining } }, /but laptop is still open/, { path: '/house#people' }],
   ];
   for (const [changes, text, action] of cases) {
-    const { items } = assess(statusWith({ ...changes }));
+    const items = itemsWith(changes);
     t.match({ count: items.length, ...items[0] }, { count: 1, text, action }, text.source);
   }
-  for (const state of ['complete', 'unplugged'] as const)
-    t.strictSame(assess(statusWith(disk({ state }, 10))).items, []);
+  for (const state of ['complete', 'unplugged'] as const) t.strictSame(itemsWith(disk({ state }, 10)), []);
 });
 
 t.test('a computer may only be switched off once its songs, alarms and listeners have been checked', async (t) => {

@@ -1,6 +1,5 @@
 // Texts that explain why computers can’t reach each other.
 import type { FindingId, UnreachableJson } from '../../../lib/api/status.ts';
-import { command } from '../../../lib/system/command.ts';
 
 /** The findings that a computer detects without running `doctor`. */
 type Causes = Readonly<
@@ -34,7 +33,6 @@ export const networkTrouble = {
     'other-network': 'The other computers belong to a different house.',
   } as Causes,
   trouble: (name: string): string => `${name} has a network problem.`,
-  whatToDo: (name: string): string => `To find out how to fix it, run this on ${name}:`,
 };
 
 export const unreachable = {
@@ -42,7 +40,7 @@ export const unreachable = {
   connected: (name: string, via: string): string => `${name} is online and connected to ${via}.`,
   advice: {
     local: () => 'Check the firewall on both computers, and that neither is on a guest Wi-Fi.',
-    'open-network': () => `Only a private house can connect two locations. Run “${command()} network close”.`,
+    'open-network': () => 'Only a private house can connect two locations. Select “Make private” on this page.',
     'no-tunnel-here': ({ here }) => `${here} has no VPN address. Connect it to your WireGuard or Tailscale network.`,
     'no-tunnel-there': ({ name }) => `${name} has no VPN address. Connect it to your WireGuard or Tailscale network.`,
     'older-version': ({ name }) => `Update spotify-peer on ${name}, so that it shares its VPN address.`,

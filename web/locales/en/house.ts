@@ -30,6 +30,7 @@ export const house = {
   counting: 'Checking your music…',
   empty: 'There’s no music in your house yet.',
   notRestored: 'There’s more to restore.',
+  needsAttention: 'Your house needs attention.',
   allSafe: 'Your music is safe.',
   noneSafe: 'Your music isn’t safe yet.',
   someSafe: (safe: number, songs: number): string =>
@@ -63,7 +64,6 @@ export const house = {
   keeps: 'Copies',
   keepsMore: (wanted: number): string =>
     `A song is safe once it has a copy on another computer or a backup disk. The goal is to keep each one on ${common.computers(wanted)}.`,
-  apart: (name: string): string => `${name} belongs to a separate house with the same name.`,
   work: 'Technical details',
   workMore: 'If a computer goes offline, another one takes over its roles.',
   workHere: 'Each location has its own roles. These are the ones here.',
@@ -77,10 +77,20 @@ export const house = {
 
 export const attention = {
   title: 'Needs attention',
+  databaseDamaged: (name: string): string => `The database on ${name} is damaged.`,
+  databaseDamagedMore: 'Songs, playlists or likes may be missing, and daily backups are paused.',
+  recover: 'Recover database',
+  lost: (name: string, date: string): string => `${name} has lost recent changes (noticed on ${date}).`,
+  lostMore: 'Its disk may be failing. Check your playlists, and that anything you recently made private still is.',
   vanished: (songs: number, date: string): string => `${common.songs(songs)} disappeared from your library on ${date}.`,
+  vanishedMore: 'Their files were deleted or moved out of the music folders.',
+  notBackedUp: 'No backup was found, so look in your system’s Trash or Recycle Bin.',
+  trashAtRisk: (songs: number): string => `Space is running out, so the trash may lose ${common.songs(songs)} early.`,
   wipedTags: (songs: number): string => `The tags of ${common.songs(songs)} were wiped.`,
   openTrash: 'Open Trash',
-  copyOnly: (songs: number): string => `There’s no readable original for ${common.songs(songs)}, only copies.`,
+  copyOnly: (songs: number): string => `There’s no readable original for ${common.songs(songs)}, only a backup.`,
+  leftBehind: (name: string, songs: number): string =>
+    `${common.songs(songs)} from a previous house may exist only on ${name}.`,
   restoreFiles: 'Restore as files',
   disk: {
     full: (name: string): string => `The disk on ${name} is full, so changes can’t be saved.`,
@@ -104,6 +114,9 @@ export const attention = {
   more: (songs: number): string => `And ${number(songs)} more.`,
   copiesDisk: (name: string): string => `The disk with the copies of ${name} is unplugged.`,
   lastSeen: (date: string): string => `It was last seen on ${date}.`,
+  dataFailed: (disk: string): string => `Playlists and likes couldn’t be saved on ${disk}.`,
+  dataOutranked: (disk: string): string => `${disk} has earlier playlists, which a restore would choose over yours.`,
+  dataNowhere: (disk: string): string => `Your playlists and likes aren’t backed up on ${disk} or any other disk.`,
   checkDisk: 'Check backup disk',
   shortfall: (songs: number, space: string): string =>
     `${common.songs(songs)} can’t be copied: ${space} more space is needed.`,
@@ -113,14 +126,25 @@ export const attention = {
   sameDisk: (songs: number): string => `${songsHave(songs)} a copy, but it may be on the same disk as the original.`,
   copiesOff: (songs: number): string => `${songsHave(songs)} no copy, because copies are turned off.`,
   turnOnCopies: 'Turn on copies',
-  copying: (songs: number): string => `${songsHave(songs)} no copy yet. Copies are made in the background.`,
-  noCopy: (songs: number): string => `${songsHave(songs)} no copy yet.`,
+  copying: (songs: number): string => `${songsAre(songs)} being backed up in the background.`,
+  noBackup: (songs: number): string => `${songsHave(songs)} no backup yet.`,
   elsewhere: (name: string): string =>
     `Add a backup disk, or turn on “Keep copies of songs from another location” here and on ${name}.`,
-  checkCopies: 'Check copies',
   stillOpen: (names: readonly string[]): string =>
     `Your house is private, but ${and(names)} ${plural(names.length, { one: 'is', other: 'are' })} still open to everyone nearby.`,
   finishPrivate: 'Finish going private',
+  notJoined: (names: readonly string[]): string => `Your private house doesn’t include ${and(names)} yet.`,
+  assumed: (name: string, lan: string): string => `${name} assumes that ${lan} is your home network. Is it?`,
+  untrusted: (lan: string): string => `Devices on ${lan} can’t use your library.`,
+  syncFailing: (name: string, other: string): string => `${name} can’t sync with ${other}, and keeps trying.`,
+  checkNetwork: 'Check network',
+  otherVersion: (name: string): string => `${name} runs an incompatible version of spotify-peer.`,
+  update: 'Update spotify-peer on all your computers.',
+  leaving: (name: string): string => `${name} is being retired, so it no longer keeps songs safe.`,
+  apart: (name: string): string => `${name} belongs to a separate house with the same name.`,
+  notVerifying: (name: string): string => `${name} doesn’t check its files for damage.`,
+  runThere: 'Run this on it:',
+  openSettings: 'Open settings',
   howToFix: 'How to fix it',
   openThere: (name: string): string => `Open the web app on ${name} itself, and go to Settings > Advanced.`,
 };

@@ -1,5 +1,4 @@
 // Texts of the navigation and the banners around every page.
-import { common } from './common.ts';
 import { number } from './intl.ts';
 
 export const frame = {
@@ -56,20 +55,6 @@ export const movedBanner = {
   title: 'The computer at this address is offline.',
   more: 'You can keep listening, but the page can’t be reloaded here.',
   move: (name: string): string => `Open it on ${name}`,
-};
-
-export const storageBanner = {
-  deleted: (songs: number, when: string): string => `${common.songs(songs)} disappeared from your library on ${when}.`,
-  deletedMore: 'Their files were deleted or moved out of the music folders.',
-  noCopies: 'No copies were found, so look in your system’s Trash or Recycle Bin.',
-  copyOnly: (songs: number): string => `There’s no readable original for ${common.songs(songs)}, only copies.`,
-  damaged: (computer: string): string => `Some music files on ${computer} are damaged.`,
-  wipedTags: (songs: number): string => `The tags of ${common.songs(songs)} were wiped.`,
-  review: 'Review and restore',
-  dismiss: 'Dismiss',
-  full: (computer: string): string => `The disk on ${computer} is full.`,
-  failing: (computer: string): string => `${computer} can’t write to its disk.`,
-  diskMore: 'Music keeps playing, but changes can’t be saved until this is fixed.',
 };
 
 export const profiles = {

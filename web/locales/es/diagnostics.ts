@@ -1,4 +1,3 @@
-import { command } from '../../../lib/system/command.ts';
 import type { Texts } from '../en/types.ts';
 
 export const networkTrouble: Texts['networkTrouble'] = {
@@ -21,7 +20,6 @@ export const networkTrouble: Texts['networkTrouble'] = {
     'other-network': 'Los demás ordenadores pertenecen a otra casa.',
   },
   trouble: (name) => `${name} tiene un problema de red.`,
-  whatToDo: (name) => `Para saber cómo solucionarlo, ejecuta esto en ${name}:`,
 };
 
 export const unreachable: Texts['unreachable'] = {
@@ -29,8 +27,7 @@ export const unreachable: Texts['unreachable'] = {
   connected: (name, via) => `${name} está en línea y conectado a ${via}.`,
   advice: {
     local: () => 'Revisa el cortafuegos de ambos ordenadores y que ninguno esté en un wifi de invitados.',
-    'open-network': () =>
-      `Para conectar dos ubicaciones, la casa debe ser privada. Ejecuta «${command()} network close».`,
+    'open-network': () => 'Solo una casa privada puede unir dos ubicaciones. Elige «Hacer privada» en esta página.',
     'no-tunnel-here': ({ here }) => `${here} no tiene dirección de VPN. Conéctalo a tu red de WireGuard o Tailscale.`,
     'no-tunnel-there': ({ name }) => `${name} no tiene dirección de VPN. Conéctalo a tu red de WireGuard o Tailscale.`,
     'older-version': ({ name }) => `Actualiza spotify-peer en ${name} para que comparta su dirección de VPN.`,

@@ -1,5 +1,4 @@
 import type { Texts } from '../en/types.ts';
-import { common } from './common.ts';
 import { number } from './intl.ts';
 
 export const frame: Texts['frame'] = {
@@ -55,20 +54,6 @@ export const movedBanner: Texts['movedBanner'] = {
   title: 'El ordenador de esta dirección está sin conexión.',
   more: 'Puedes seguir escuchando, pero no podrás recargar la página aquí.',
   move: (name) => `Abrirla en ${name}`,
-};
-
-export const storageBanner: Texts['storageBanner'] = {
-  deleted: (songs, when) => `El ${when} desaparecieron ${common.songs(songs)} de tu biblioteca.`,
-  deletedMore: 'Sus archivos se eliminaron o se sacaron de las carpetas de música.',
-  noCopies: 'No se han encontrado copias; busca en la papelera del sistema.',
-  copyOnly: (songs) => `No hay original legible de ${common.songs(songs)}, solo copias.`,
-  damaged: (computer) => `Hay archivos de música dañados en ${computer}.`,
-  wipedTags: (songs) => `Se han borrado las etiquetas de ${common.songs(songs)}.`,
-  review: 'Revisar y restaurar',
-  dismiss: 'Descartar',
-  full: (computer) => `El disco de ${computer} está lleno.`,
-  failing: (computer) => `${computer} no puede escribir en su disco.`,
-  diskMore: 'La música sigue sonando, pero no se guardarán cambios hasta que se solucione.',
 };
 
 export const profiles: Texts['profiles'] = {

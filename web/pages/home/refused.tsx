@@ -1,7 +1,6 @@
 // The page for visitors who reach an open network from outside its home.
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { command } from '../../../lib/system/command.ts';
 import { openSession, session } from '../../api/session.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
 import { access as words } from '../../locales/texts.ts';
@@ -16,10 +15,8 @@ export function Refused(): VNode {
   return (
     <main class="refused-page">
       <h1>{words.unavailable}</h1>
-      <p class="soft">{needsClosing ? words[reason] : `${words.untrusted} ${words.ifHome}`}</p>
-      <p class="line">
-        <code>{`${command()} network ${needsClosing ? 'close' : 'trust'}`}</code>
-      </p>
+      <p class="soft">{needsClosing ? words[reason] : words.untrusted}</p>
+      <p>{needsClosing ? words.howToClose : words.ifHome}</p>
     </main>
   );
 }

@@ -4,11 +4,12 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { api, urlOf } from '../../api/client.ts';
 import { setProfile, hasName, profile, session } from '../../api/session.ts';
-import { computerName, computers, privateNearby, status } from '../../api/status.ts';
+import { computerName, computers, status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button, RoundButton } from '../../components/controls.tsx';
 import { needsComputer } from '../../components/needs-computer.tsx';
 import { showError } from '../../components/toast.tsx';
+import { problems } from '../../state/problems.ts';
 import { NameField } from '../../widgets/profiles/name-field.tsx';
 import { number } from '../../locales/format.ts';
 import { openJoinNearby } from '../../widgets/accounts/join-sheets.tsx';
@@ -55,7 +56,7 @@ function Sample(): VNode {
 }
 
 function PrivateNetwork(): VNode | null {
-  const nearby = privateNearby.value;
+  const nearby = problems.value.find((problem) => problem.kind === 'private-nearby')?.nearby ?? [];
   if (nearby.length === 0) return null;
   return (
     <div class="setting-note" role="status">

@@ -1,6 +1,7 @@
 // The house from outside: a window for each computer, and wires between them.
 import type { Room, Wire } from '../../api/rooms.ts';
 import { status } from '../../api/status.ts';
+import { problems } from '../../state/problems.ts';
 import { BackupDisks } from '../../widgets/backup-disks/disk-list.tsx';
 import { OtherFiles } from '../../widgets/backup-disks/other-files.tsx';
 import { RoomWindow } from './window.tsx';
@@ -28,6 +29,8 @@ export function Facade({
   const versionsDiffer = new Set(rooms.flatMap(({ version }) => version ?? [])).size > 1;
   // The wires of the chosen window are seen, whatever else is on its way.
   const inOrder = [...wires].sort((a, b) => Number(touches(b, chosen)) - Number(touches(a, chosen)));
+  const self = status.value?.peer.id;
+  const isDiskAdvised = problems.value.some(({ remedy, computer }) => remedy === 'add-disk' && computer.id === self);
   return (
     <div class={`facade night ${isMany ? 'many' : ''}`} style={{ '--rows': rowsOf(rooms.length, isMany) }}>
       <div class="roof">
@@ -48,7 +51,7 @@ export function Facade({
         ))}
         <Wires wires={inOrder} rooms={rooms} isMany={isMany} />
       </div>
-      <BackupDisks />
+      <BackupDisks hidesAdd={isDiskAdvised} />
       <OtherFiles />
     </div>
   );

@@ -5,22 +5,19 @@ import { useEffect } from 'preact/hooks';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { useActivityPolling } from '../../api/activity.ts';
 import { isOnlyComputer, type Room, rooms, wires } from '../../api/rooms.ts';
-import { isGuest, session } from '../../api/session.ts';
+import { isGuest } from '../../api/session.ts';
 import { refreshStatus, status } from '../../api/status.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
 import { Person } from '../../components/person.tsx';
 import { house as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { useRestoreDisks } from '../../state/restore.ts';
-import { RestoreCard } from '../../widgets/recovery/restore-card.tsx';
-import { assess } from './assess.ts';
-import { Attention } from './attention.tsx';
 import { Demo, useDemo } from './demo.tsx';
 import { Facade } from './facade.tsx';
 import { HouseDetails } from './house-details.tsx';
 import { HouseLinks } from './house-links.tsx';
 import { HouseSections } from './house-sections.tsx';
 import './house.css';
+import { Safety } from './safety.tsx';
 import { SwitchOff, useOutage } from './switch-off.tsx';
 
 /** No event announces a change in the connections between other computers. */
@@ -28,28 +25,9 @@ const RECHECK_MS = 30_000;
 /** Sending a song to another computer only takes seconds. */
 const ACTIVITY_MS = 1_000;
 
-function Safety({ now }: { readonly now: StatusJson }): VNode {
-  const backups = useRestoreDisks();
-  const isLoading = session.value?.machine && !backups.value && !backups.error;
-  const { answer, notes, items } = assess(now, backups.value);
-  return (
-    <>
-      <h1>{isLoading ? words.counting : answer}</h1>
-      {notes.length > 0 && (
-        <p class="house-notes soft" dir="auto">
-          {notes.join(' ')}
-        </p>
-      )}
-      <RestoreCard {...backups} />
-      <Attention items={items} />
-    </>
-  );
-}
-
 function Presence({ all }: { readonly all: readonly Room[] }): VNode {
   const on = all.filter(({ isOnline }) => isOnline).length;
   const unreachable = all.filter(({ isOnline, isUnreachable }) => !isOnline && isUnreachable).length;
-  const apart = status.value?.members.filter((member) => member.apart != null && member.state === 'alive') ?? [];
   const people = [...new Set(all.flatMap(({ listeners }) => listeners.map(({ person }) => person)))];
   return (
     <>
@@ -62,11 +40,6 @@ function Presence({ all }: { readonly all: readonly Room[] }): VNode {
           <span>{words.listen(people.length)}</span>
         </p>
       )}
-      {apart.map(({ id, name }) => (
-        <p key={id} class="house-hint small" dir="auto">
-          {words.apart(name)}
-        </p>
-      ))}
       {all.length > 1 && <p class="house-hint soft small">{words.hint}</p>}
     </>
   );

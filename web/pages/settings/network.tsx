@@ -14,7 +14,7 @@ import { CopyButton } from '../../components/forms/copy-button.tsx';
 import { changed, others } from '../../widgets/accounts/network-sheets.tsx';
 import { openJoinAlone, openJoinByCode } from '../../widgets/accounts/join-sheets.tsx';
 import { goBack, openBring, openMakeOpen } from '../../widgets/accounts/move-sheets.tsx';
-import { LocalNetworks } from './network-access.tsx';
+import { LocalNetworks } from '../../widgets/accounts/network-access.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
 
 function PreviousNetworkButtons({ canCopy }: { readonly canCopy: boolean }) {

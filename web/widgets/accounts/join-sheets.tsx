@@ -1,6 +1,6 @@
 // Dialogs that move this computer and its music into another house.
 import type { VNode } from 'preact';
-import type { NetworkJson } from '../../../lib/api/network.ts';
+import type { Problem } from '../../../lib/problems/kinds.ts';
 import { session } from '../../api/session.ts';
 import { computerName, status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
@@ -56,7 +56,7 @@ const JoinSheet = () => (
 
 export const openJoinByCode = (): void => openSheet(<JoinSheet />);
 
-type Nearby = NonNullable<NetworkJson['privateNearby']>;
+type Nearby = Problem<'private-nearby'>['nearby'];
 
 /** Joins a private house on this network with the login of one of its owners. */
 function JoinNearbySheet({ nearby }: { readonly nearby: Nearby }): VNode {

@@ -106,4 +106,4 @@ function AddDiskSheet(): VNode {
   );
 }
 
-export const AddDiskButton = (): VNode => <Button onClick={() => openSheet(<AddDiskSheet />)}>{words.add}</Button>;
+export const openAddDisk = (): void => openSheet(<AddDiskSheet />);

@@ -12,7 +12,7 @@ import { Meter } from '../../components/forms/meter.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { size, timeOrDay } from '../../locales/format.ts';
 import { backupDisks as words, folders } from '../../locales/later-texts.ts';
-import { AddDiskButton } from './add-disk.tsx';
+import { openAddDisk } from './add-disk.tsx';
 import { askToForget } from './forget-disk.tsx';
 import { UserDataLine } from './user-data.tsx';
 import './disk-list.css';
@@ -76,17 +76,18 @@ function Disk({ disk }: { readonly disk: DiskJson }): VNode {
   );
 }
 
-export function BackupDisks(): VNode | null {
+export function BackupDisks({ hidesAdd }: { readonly hidesAdd?: boolean }): VNode | null {
   const disks = houseDisks.value;
-  if (disks.length === 0 && !session.value?.machine) return null;
+  const canAdd = session.value?.machine && !hidesAdd;
+  if (disks.length === 0 && !canAdd) return null;
   return (
     <ul class="backup-disks" aria-label={words.title}>
       {disks.map((disk) => (
         <Disk key={disk.id} disk={disk} />
       ))}
-      {session.value?.machine && (
+      {canAdd && (
         <li class="add-disk">
-          <AddDiskButton />
+          <Button onClick={openAddDisk}>{words.add}</Button>
         </li>
       )}
     </ul>

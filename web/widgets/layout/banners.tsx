@@ -12,13 +12,17 @@ import { frame as words } from '../../locales/texts.ts';
 import { ExpiredLink } from './expired-link.tsx';
 import { IndexingBanner } from './indexing-banner.tsx';
 import { MovedBanner } from './moved-banner.tsx';
-import { NetworkBanner } from './network-banner.tsx';
 import { OtherLibrary } from './other-library.tsx';
-import { StorageBanner } from './storage-banner.tsx';
 import { UnrestrictedBanner } from './unrestricted-banner.tsx';
 
 const loadReplacement = lazyModule(() => import('../setup/replacement.tsx'));
 const Replacement = lazy(() => loadReplacement().then((module) => module.Replacement));
+
+const problemBanners = signal<VNode | null>(null);
+lazyModule(async () => {
+  const { ProblemBanners } = await import('../problems/problem-banners.tsx');
+  problemBanners.value = <ProblemBanners />;
+});
 
 const takeOverOffer = signal<VNode | null>(null);
 lazyModule(async () => {
@@ -49,9 +53,8 @@ export const Banners = (): VNode =>
     <>
       <ExpiredLink />
       <MovedBanner />
-      <NetworkBanner />
+      {problemBanners.value}
       <UnrestrictedBanner />
-      <StorageBanner />
       <IndexingBanner />
       {takeOverOffer.value}
       <ErrorBoundary>{session.value?.machine && status.value?.mayReplace && <Replacement />}</ErrorBoundary>

@@ -7,25 +7,29 @@ import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet } from '../../components/sheet.tsx';
 import { access as words } from '../../locales/texts.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { ChangeSheet } from '../../widgets/accounts/network-sheets.tsx';
+import { ChangeSheet } from './network-sheets.tsx';
+
+/** The default is the local network that the computer is on. */
+export function askToTrust(lan?: LanJson): void {
+  const body = { interface: lan?.interface };
+  const trust = (): Promise<void> => api('POST /api/network/trust', { body }).then(closeSheet);
+  openSheet(
+    <ChangeSheet title={words.trustTitle} action={words.trust} onSend={trust}>
+      <p>{words.trustMore}</p>
+    </ChangeSheet>,
+  );
+}
 
 function LocalNetwork({ lan }: { readonly lan: LanJson }): VNode {
   const { isBusy, attempt, fault } = useAttempt();
   const body = { interface: lan.interface };
-  const trust = (): Promise<void> => api('POST /api/network/trust', { body }).then(closeSheet);
   const untrust = (): void => void attempt(() => api('POST /api/network/untrust', { body }));
-  const askToTrust = (): void =>
-    openSheet(
-      <ChangeSheet title={words.trustTitle} action={words.trust} onSend={trust}>
-        <p>{words.trustMore}</p>
-      </ChangeSheet>,
-    );
   return (
     <div class="line wrap">
       <span>
         {lan.subnet} ({lan.interface}): <b>{lan.trusted ? words.trusted : words.notTrusted}</b>
       </span>
-      <Button aria-disabled={isBusy} onClick={lan.trusted ? untrust : askToTrust}>
+      <Button aria-disabled={isBusy} onClick={lan.trusted ? untrust : () => askToTrust(lan)}>
         {lan.trusted ? words.untrust : words.trust}
       </Button>
       {fault}

@@ -1,0 +1,49 @@
+// Answers "is my music safe?", and lists what needs attention.
+import type { VNode } from 'preact';
+import type { StatusJson } from '../../../lib/api/status.ts';
+import { named } from '../../../lib/problems/kinds.ts';
+import { type Headline, headlineOf } from '../../../lib/problems/problems.ts';
+import { isGuest, session } from '../../api/session.ts';
+import { date } from '../../locales/format.ts';
+import { attention, house as words } from '../../locales/later-texts.ts';
+import { problems } from '../../state/problems.ts';
+import { useRestoreDisks } from '../../state/restore.ts';
+import { RemedyButton } from '../../widgets/problems/remedy-button.tsx';
+import { sentencesOf } from '../../widgets/problems/texts.ts';
+import { RestoreCard } from '../../widgets/recovery/restore-card.tsx';
+
+export function Safety({ now }: { readonly now: StatusJson }): VNode {
+  const backups = useRestoreDisks();
+  const isLoading = session.value?.machine && !backups.value && !backups.error;
+  const { songs = 0, total = 0, offline = [] } = now.copies?.protection ?? {};
+  const headlines: Record<Headline, string> = {
+    'not-restored': words.notRestored,
+    counting: words.counting,
+    attention: words.needsAttention,
+    empty: words.empty,
+    'all-safe': words.allSafe,
+    'some-safe': words.someSafe(songs, total),
+    'none-safe': words.noneSafe,
+  };
+  return (
+    <>
+      <h1>{headlines[isLoading ? 'counting' : headlineOf(now, { backups: backups.value })]}</h1>
+      {offline.length > 0 && (
+        <p class="house-notes soft" dir="auto">
+          {offline.map((one) => words.reliesOn(named(one).name, date(one.seenAtMs))).join(' ')}
+        </p>
+      )}
+      <RestoreCard {...backups} />
+      {problems.value.length > 0 && (
+        <ul class="attention" aria-label={attention.title}>
+          {problems.value.map((problem) => (
+            <li key={sentencesOf(problem)[0]} data-severity={problem.severity}>
+              <p dir="auto">{sentencesOf(problem).join(' ')}</p>
+              {!isGuest.value && <RemedyButton problem={problem} />}
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}

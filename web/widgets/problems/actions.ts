@@ -1,0 +1,65 @@
+// The label and the target of each remedy's button.
+import type { KINDS, Problem, ProblemKind, Remedy } from '../../../lib/problems/kinds.ts';
+import { command } from '../../../lib/system/command.ts';
+import { attention as words, backupDisks, restore, unreachable } from '../../locales/later-texts.ts';
+import { access } from '../../locales/texts.ts';
+
+export type Action = { readonly label: string } & (
+  | { readonly kind: 'page'; readonly path: string }
+  /** Lists the songs that only the problem's computer has. */
+  | { readonly kind: 'songs' }
+  /** Explains something that can't be fixed from a browser. */
+  | { readonly kind: 'advice'; readonly text: string }
+);
+
+type KindWith<R extends Remedy> = { [K in ProblemKind]: (typeof KINDS)[K][1] extends R ? K : never }[ProblemKind];
+
+const page = (label: string, path: string): Action => ({ kind: 'page', label, path });
+const settings = (label: string, section: string): Action => page(label, `/settings/advanced#${section}`);
+const advice = (text: string): Action => ({ kind: 'advice', label: words.howToFix, text });
+
+const ADVICE: { readonly [K in KindWith<'advice'>]: (problem: Problem<K>) => Action } = {
+  'cannot-save': ({ cause }) => advice(words.diskAdvice[cause]),
+  'disk-cannot-pause': ({ disk }) => advice(backupDisks.unshare(disk.sharedBy ?? [])),
+  'disk-shared': ({ disk }) => advice(backupDisks.unshare(disk.sharedBy ?? [])),
+  'disk-failing': ({ disk }) => advice(`${words.diskAdvice.failing} (${disk.error})`),
+  'disk-overdue': () => advice(backupDisks.connect),
+  'disk-unplugged': () => advice(backupDisks.connect),
+  'backup-waiting': () => advice(backupDisks.waiting),
+  unreachable: ({ computer, member: { name, cause, tunnel } }) =>
+    advice(unreachable.advice[cause]?.({ here: computer.name, name, tunnel: tunnel ?? '' }) ?? ''),
+  'other-version': () => advice(words.update),
+  'other-house': () => settings(words.openSettings, 'network'),
+  'not-verifying': ({ reason }) =>
+    advice(reason === 'off' ? `${words.runThere} ${command()} storage --verify` : words.update),
+};
+
+/** Where a remedy has a dialog, its page is for a browser that lacks the login, and explains how to get it. */
+const ACTIONS: { readonly [R in Remedy]: (problem: Problem<KindWith<R>>) => Action } = {
+  advice: (problem) => (ADVICE[problem.kind] as (one: Problem) => Action)(problem),
+  'recover-database': () => settings(words.recover, 'logins'),
+  'restore-user-data': () => page(backupDisks.restore, '/restore#backups'),
+  'restore-disk': () => page(restore.title, '/restore'),
+  'open-trash': () => page(words.openTrash, '/recovery'),
+  'check-folders': () => settings(words.checkFolders, 'folders'),
+  repair: () => settings(words.repair, 'damaged'),
+  'restore-copies': () => settings(words.restoreFiles, 'copy-only'),
+  'trust-network': ({ severity }) => settings(severity === 'notice' ? words.openSettings : access.trust, 'network'),
+  'make-private': () => page(access.makePrivate, '/house#people'),
+  'join-house': ({ computer }) => settings(access.add(computer.name), 'network'),
+  'finish-private': () => page(words.finishPrivate, '/house#people'),
+  invite: () => page(access.whatToDo, '/house#people'),
+  'show-songs': () => ({ kind: 'songs', label: words.showSongs }),
+  'add-disk': () => settings(backupDisks.add, 'copies'),
+  'check-disk': () => settings(words.checkDisk, 'copies'),
+  'check-copies': () => settings(words.openSettings, 'copies'),
+  'turn-on-copies': () => settings(words.turnOnCopies, 'copies'),
+  'make-space': ({ computer, shortfall }) =>
+    shortfall.computers[0]?.suggestedCacheBytes === null
+      ? advice(words.restartOlder(computer.name))
+      : settings(words.makeSpace(computer.name), 'copies'),
+  'check-network': () => settings(words.checkNetwork, 'logins'),
+  'cancel-leaving': () => page(access.whatToDo, '/house#this-computer'),
+};
+
+export const actionOf = (problem: Problem): Action => (ACTIONS[problem.remedy] as (one: Problem) => Action)(problem);

@@ -1,0 +1,97 @@
+// A problem's one button.
+import { useSignal } from '@preact/signals';
+import type { ComponentChildren, VNode } from 'preact';
+import { useLocation } from 'preact-iso';
+import type { Problem, Remedy } from '../../../lib/problems/kinds.ts';
+import { machines } from '../../api/machines.ts';
+import { session } from '../../api/session.ts';
+import { status } from '../../api/status.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { Button } from '../../components/controls.tsx';
+import { attention as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { openJoinNearby } from '../accounts/join-sheets.tsx';
+import { askToTrust } from '../accounts/network-access.tsx';
+import { openAddDisk } from '../backup-disks/add-disk.tsx';
+import { actionOf } from './actions.ts';
+
+const SONGS_SHOWN = 10;
+
+const DIALOGS: Partial<Record<Remedy, () => void>> = {
+  'add-disk': openAddDisk,
+};
+
+/** A button that reveals its content, which isn't loaded until then. */
+function Reveal({ label, children }: { readonly label: string; readonly children: ComponentChildren }): VNode {
+  const isOpen = useSignal(false);
+  return (
+    <details onToggle={(event) => (isOpen.value = event.currentTarget.open)}>
+      <summary class="button">{label}</summary>
+      {isOpen.value && children}
+    </details>
+  );
+}
+
+function SongsOnlyOn({ peer }: { readonly peer: string }): VNode {
+  const { value, error } = useQuery('GET /api/safe', { query: { peer } }, ['members']).value;
+  if (!value?.vanishing) return <p class="small soft">{error ? words.noSongList : words.loading}</p>;
+  const { songs, total } = value.vanishing;
+  return (
+    <ul class="small">
+      {songs.slice(0, SONGS_SHOWN).map(({ id, title, artist }) => (
+        <li key={id} dir="auto">
+          {title || common.unknownTitle} <span class="soft">{artist}</span>
+        </li>
+      ))}
+      {total > SONGS_SHOWN && <li class="soft">{words.more(total - SONGS_SHOWN)}</li>}
+    </ul>
+  );
+}
+
+/** Returns a computer's web address, or undefined if this browser doesn't know it. */
+function addressOf(id: string): string | undefined {
+  const [current] = machines.value;
+  // The list has no ids until it has loaded.
+  const isCurrent = current?.id === undefined && id === status.value?.peer.id;
+  return (isCurrent ? current : machines.value.find((machine) => machine.id === id))?.url;
+}
+
+/** Returns a function that opens the remedy's dialog, if there is one that this browser may use. */
+function dialogOf(problem: Problem): (() => void) | undefined {
+  const { owner, machine } = session.value ?? {};
+  if (owner && problem.kind === 'away') return () => askToTrust();
+  if (owner && problem.kind === 'assumed-network') return () => askToTrust(problem.lan);
+  if (!machine || problem.computer.id !== status.value?.peer.id) return undefined;
+  if (problem.kind === 'private-nearby') return () => openJoinNearby(problem.nearby);
+  return DIALOGS[problem.remedy];
+}
+
+export function RemedyButton({ problem }: { readonly problem: Problem }): VNode {
+  const { path } = useLocation();
+  const { computer } = problem;
+  const action = actionOf(problem);
+  const open = dialogOf(problem);
+  if (open) return <Button onClick={() => open()}>{action.label}</Button>;
+  // House and the trash are the same on every computer, but settings and backups are not.
+  const address = action.kind === 'page' && /^\/(house|recovery)/.test(action.path) ? '' : addressOf(computer.id);
+  if (action.kind === 'page' && address !== undefined) {
+    // The router ignores a link to the current page, while the browser scrolls to a bare fragment.
+    const href = address ? address + action.path : action.path.replace(`${path}#`, '#');
+    return (
+      <a class="button" href={href}>
+        {action.label}
+      </a>
+    );
+  }
+  return (
+    <Reveal label={action.label}>
+      {action.kind === 'songs' ? (
+        <SongsOnlyOn peer={computer.id} />
+      ) : (
+        <p class="small" dir="auto">
+          {action.kind === 'advice' ? action.text : words.openThere(computer.name)}
+        </p>
+      )}
+    </Reveal>
+  );
+}

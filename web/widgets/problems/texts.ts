@@ -1,0 +1,82 @@
+// What the web app says about each kind of problem.
+import type { DiskJson } from '../../../lib/api/backup-disks.ts';
+import type { Problem, ProblemKind } from '../../../lib/problems/kinds.ts';
+import { date, size } from '../../locales/format.ts';
+import { attention as words, backupDisks, networkTrouble, restore, unreachable } from '../../locales/later-texts.ts';
+import { access } from '../../locales/texts.ts';
+
+/** The first sentence is the heading of a banner. */
+type Sentences = readonly [string, ...(string | false | undefined)[]];
+
+const absence = (text: string, { seenAtMs, onlyThere }: DiskJson): Sentences => [
+  text,
+  seenAtMs !== null && words.lastSeen(date(seenAtMs)),
+  onlyThere > 0 && backupDisks.onlyThere(onlyThere),
+];
+
+const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences } = {
+  'database-damaged': ({ computer }) => [words.databaseDamaged(computer.name), words.databaseDamagedMore],
+  'database-loss': ({ computer, noticedAtMs }) => [words.lost(computer.name, date(noticedAtMs)), words.lostMore],
+  'cannot-save': ({ computer, cause }) => [words.disk[cause](computer.name)],
+  'mass-deletion': ({ songs, atMs, withoutCopy }) => [
+    words.vanished(songs, date(atMs)),
+    withoutCopy === songs ? words.notBackedUp : words.vanishedMore,
+  ],
+  'wiped-tags': ({ songs }) => [words.wipedTags(songs)],
+  'unreadable-folders': (one) => [words.unreadableFolders(one.computer.name, one.folders, one.folderNames)],
+  'damaged-files': ({ computer }) => [words.damaged(computer.name)],
+  'unreadable-files': ({ computer }) => [words.damaged(computer.name)],
+  'copy-only': ({ songs }) => [words.copyOnly(songs)],
+  away: ({ computer }) => [access.away(computer.name), access.awayMore],
+  exposed: ({ host }) => [access.exposed, access.exposedMore(host)],
+  'private-nearby': ({ nearby }) => [access.nearby(nearby.map(({ name }) => name).join(', '), nearby.length)],
+  'still-open': ({ names }) => [words.stillOpen(names)],
+  'locked-out': ({ person }) => [access.locked(person.name)],
+  'restore-offer': ({ offer }) => [restore.offer(offer.name, offer.missing)],
+  'left-behind': ({ computer, songs }) => [words.leftBehind(computer.name, songs)],
+  'trash-at-risk': ({ songs }) => [words.trashAtRisk(songs)],
+  'offline-songs': ({ computer, songs, isUnreachable }) => [
+    (isUnreachable ? words.unreachableWithSongs : words.offWithSongs)(computer.name, songs),
+  ],
+  'disk-holds-deleted': ({ disk }) => [backupDisks.held(disk.name, disk.heldSongs)],
+  'disk-cannot-pause': ({ disk, computer }) => [backupDisks.cannotPause(disk.name, computer.name)],
+  'disk-shared': ({ disk }) => [backupDisks.shared(disk.name)],
+  'disk-full': ({ disk }) => [backupDisks.full(disk.name, size(disk.neededBytes))],
+  'disk-unrecognised': ({ disk }) => [backupDisks.unrecognised(disk.name)],
+  'disk-failing': ({ disk }) => [backupDisks.failing(disk.name)],
+  'disk-overdue': ({ disk }) => absence(backupDisks.overdue(disk.name), disk),
+  'disk-unplugged': ({ disk }) => absence(backupDisks.unplugged(disk.name), disk),
+  'disk-paused': ({ disk }) => [backupDisks.paused(disk.name)],
+  'disk-unconfirmed': ({ disk }) => [backupDisks.cannotTell(disk.name)],
+  'disk-not-separate': ({ disk }) => [backupDisks.sameDisk(disk.name)],
+  'disk-data-failed': ({ disk }) => [words.dataFailed(disk.name)],
+  'disk-data-outranked': ({ disk }) => [words.dataOutranked(disk.name)],
+  'disk-data-nowhere': ({ disk }) => [words.dataNowhere(disk.name)],
+  'copies-disk-missing': ({ computer }) => [words.copiesDisk(computer.name)],
+  'no-space': ({ shortfall }) => [words.shortfall(shortfall.songs, size(shortfall.bytes))],
+  'no-backup': ({ computer }) => [words.onlyComputer(computer.name)],
+  'copies-on-same-disk': ({ songs }) => [words.sameDisk(songs)],
+  'copies-off': ({ songs }) => [words.copiesOff(songs)],
+  'backup-waiting': ({ songs }) => [words.noBackup(songs)],
+  'no-copy': ({ songs, distant }) => [words.noBackup(songs), distant && words.elsewhere(distant.name)],
+  'not-joined': ({ names }) => [words.notJoined(names)],
+  'assumed-network': ({ computer, lan }) => [words.assumed(computer.name, lan.subnet)],
+  'network-trouble': ({ computer, finding }) => [
+    networkTrouble.trouble(computer.name),
+    networkTrouble.causes[finding.id as keyof typeof networkTrouble.causes],
+  ],
+  unreachable: ({ computer, member: { name, viaName } }) => [
+    unreachable.cannotReach({ here: computer.name, name, tunnel: '' }),
+    unreachable.connected(name, viaName),
+  ],
+  'sync-failing': ({ computer, other }) => [words.syncFailing(computer.name, other.name)],
+  'other-version': ({ other }) => [words.otherVersion(other.name || other.address)],
+  copying: ({ songs }) => [words.copying(songs)],
+  leaving: ({ computer }) => [words.leaving(computer.name)],
+  'untrusted-network': ({ lan }) => [words.untrusted(`${lan.subnet} (${lan.interface})`)],
+  'other-house': ({ other }) => [words.apart(other.name)],
+  'not-verifying': ({ computer }) => [words.notVerifying(computer.name)],
+};
+
+export const sentencesOf = (problem: Problem): string[] =>
+  (TEXTS[problem.kind] as (one: Problem) => Sentences)(problem).filter((sentence) => typeof sentence === 'string');

@@ -157,6 +157,7 @@ export class Peer {
       defaultFolder: options.defaultFolder ?? (async () => undefined),
       isOnBattery: options.isOnBattery ?? createBatteryCheck(),
       isInAppMenu: options.isInAppMenu === true,
+      startAtLogin: options.startAtLogin,
       lanUrls: () => this.#lanUrls(),
       speakerExchanges: () => this.#speakerLog.list(),
       onStopRequest: () => options.onStopRequest?.(),

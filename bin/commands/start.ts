@@ -14,6 +14,7 @@ import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
 import { STILL_LEAVING } from '../output/leaving.ts';
 import { homepage, inFolder, program, useIncludedTools, version } from '../program.ts';
+import { startAtLogin } from '../service/start-at-login.ts';
 import { preferSize } from '../small-heap.ts';
 import { onAppPassword } from '../start/app-login.ts';
 import { isInAppMenu } from '../start/app-menu.ts';
@@ -49,13 +50,15 @@ export async function start(folders: readonly string[], options: StartOptions, s
   let onStopRequest = (): void => undefined;
   const stopRequested = new Promise<void>((resolve) => (onStopRequest = resolve));
   onShareFound(startLauncher);
+  const demo = connectToDemo();
   const peer = await Peer.start({
     ...parsed,
     defaultFolder: musicFolder,
     isInAppMenu: isInAppMenu(parsed.data),
     runsOutputs: true,
     inhibitSleep,
-    demo: connectToDemo(),
+    demo,
+    startAtLogin: demo || process.env.SPOTIFY_PEER_CONTAINER ? undefined : startAtLogin(parsed.data, options),
     onStopRequest,
     version,
     internet: { homepage },

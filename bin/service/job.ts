@@ -1,6 +1,8 @@
 // Describes what a service runs, independently of the service manager.
 import { realpathSync } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, isAbsolute, join } from 'node:path';
+import type { StartOptions } from '../options/start.ts';
+import { unitArguments } from './start-arguments.ts';
 
 export interface Job {
   /** Node, its flags and this program's script. */
@@ -14,6 +16,18 @@ export interface Job {
 
 /** The command that runs this program again without relying on the PATH. */
 export const ownCommand = (): string[] => [process.execPath, ...process.execArgv, realpathSync(process.argv[1] ?? '')];
+
+/** The PATH without relative folders and the ones that npm adds while it runs a command. */
+function lastingPath(): string {
+  const folders = (process.env.PATH ?? '').split(delimiter);
+  return [...new Set(folders.filter((folder) => isAbsolute(folder) && !/[\\/]node_modules[\\/]/.test(folder)))].join(
+    delimiter,
+  );
+}
+
+export function jobFor(data: string, options: StartOptions): Job {
+  return { command: ownCommand(), data, args: unitArguments(options), path: lastingPath() };
+}
 
 /** A file that exists once the data folder is available. A service waits for it, because a peer that started on the empty
  *  mount point of a late disk would create a new identity there. */

@@ -57,6 +57,7 @@ export function launchdService({ uid, home }: Account): Service {
   return {
     kind: 'launchd',
     title: `LaunchAgent ${LABEL}`,
+    file,
     render: launchAgent,
     find: () => readUnit(file),
     async checkAccess() {

@@ -20,13 +20,16 @@ export interface Service {
   readonly kind: 'systemd-user' | 'systemd-system' | 'launchd' | 'windows-logon';
   /** How messages refer to it. */
   readonly title: string;
+  /** The file that `install` writes. */
+  readonly file: string;
   render(job: Job): string;
   find(): Promise<Installation | undefined>;
   /** @throws PeerError if the service can't be installed or removed from here */
   checkAccess(): Promise<void>;
   /** Replaces any earlier installation, without starting it. */
   install(job: Job): Promise<Installation>;
-  /** Removes a service that has been stopped. */
+  tryStartingAtBoot?(): Promise<unknown>;
+  /** Removes the service without stopping it. */
   uninstall(): Promise<void>;
   start(installation: Installation): Promise<void>;
   /** Also cancels a pending restart. */

@@ -44,10 +44,11 @@ async function enable({ scope, name, file }: Unit, text: string): Promise<void> 
   await runTool('systemctl', scope, 'enable', name);
 }
 
-function controlsOf(unit: Unit): Pick<Service, 'uninstall' | 'start' | 'stop' | 'activity' | 'logs'> {
+function controlsOf(unit: Unit): Pick<Service, 'file' | 'uninstall' | 'start' | 'stop' | 'activity' | 'logs'> {
   const { scope, name, file } = unit;
   const journal = `${scope === '--user' ? '--user-unit' : '--unit'}=${name}`;
   return {
+    file,
     async uninstall() {
       await runTool('systemctl', scope, 'disable', name);
       await tryTool('systemctl', scope, 'reset-failed', name);
@@ -89,10 +90,10 @@ export function systemdUserService(account: Account): Service {
     },
     async install(job) {
       await enable(unit, userUnit(job));
-      // Lingering starts the user's services at boot. Some systems only let an administrator turn it on.
-      await tryTool('loginctl', '--no-ask-password', 'enable-linger');
       return { file: unit.file, data: job.data };
     },
+    // Lingering starts the user's services at boot. Some systems only let an administrator turn it on.
+    tryStartingAtBoot: () => tryTool('loginctl', '--no-ask-password', 'enable-linger'),
     async startsAt() {
       if (!(await isEnabled(unit))) return 'never';
       const linger = await tryTool('loginctl', 'show-user', '--property=Linger', '--value', account.name);

@@ -1,9 +1,10 @@
 // Runs the operating system's service tools and writes their files.
-import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { promisify } from 'node:util';
+import { text as readAll } from 'node:stream/consumers';
 import { messageOf, PeerError } from '../../lib/errors.ts';
+import { spawn } from '../../lib/launcher/spawn.ts';
 import { dataFromNote } from './job.ts';
 import type { Installation } from './service.ts';
 
@@ -11,10 +12,16 @@ import type { Installation } from './service.ts';
  *  @throws PeerError UNSUPPORTED with the tool's own explanation */
 export async function runTool(tool: string, ...args: readonly string[]): Promise<string> {
   try {
-    return (await promisify(execFile)(tool, args, { windowsHide: true })).stdout;
+    const child = spawn(tool, args, { stdio: ['ignore', 'pipe', 'pipe'], windowsHide: true });
+    const [[code], output, errors] = await Promise.all([
+      once(child, 'close'),
+      readAll(child.stdout),
+      readAll(child.stderr),
+    ]);
+    if (code !== 0) throw new Error(errors.trim() || `it exited with code ${code}`);
+    return output;
   } catch (cause) {
-    const why = messageOf((cause as { stderr?: string }).stderr?.trim() || cause).trim();
-    throw new PeerError('UNSUPPORTED', `'${[tool, ...args].join(' ')}' failed: ${why}`, { cause });
+    throw new PeerError('UNSUPPORTED', `'${[tool, ...args].join(' ')}' failed: ${messageOf(cause)}`, { cause });
   }
 }
 

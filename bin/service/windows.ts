@@ -62,6 +62,7 @@ export function windowsService({ home }: Account): Service {
   return {
     kind: 'windows-logon',
     title: 'startup app spotify-peer',
+    file,
     render: logonScript,
     find: () => readUnit(file),
     checkAccess: async () => undefined,

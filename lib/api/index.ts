@@ -32,6 +32,7 @@ import { sessionRoutes } from './session.ts';
 import { songListRoutes } from './song-list.ts';
 import { rendererRoutes, songRoutes } from './songs.ts';
 import { starRoutes } from './stars.ts';
+import { startAtLoginRoutes } from './start-at-login.ts';
 import { stationRelayRoutes } from './station-relay.ts';
 import { stationRoutes } from './stations.ts';
 import { statusRoutes } from './status.ts';
@@ -76,6 +77,7 @@ export const routes = {
   ...songListRoutes,
   ...songRoutes,
   ...starRoutes,
+  ...startAtLoginRoutes,
   ...stationRelayRoutes,
   ...stationRoutes,
   ...statusRoutes,

@@ -2,6 +2,7 @@
 // reached through `session()`. peer/peer.ts starts and stops it.
 import { resolve } from 'node:path';
 import type { DemoControl } from '../../lib/api/demo.ts';
+import type { StartAtLogin } from '../../lib/api/start-at-login.ts';
 import type { SpeakerLogJson } from '../../lib/api/computer.ts';
 import type { ApiEvent, ApiEventKind } from '../../lib/api/events.ts';
 import type { FileProblem, RoleJson, StatusJson } from '../../lib/api/status.ts';
@@ -83,6 +84,7 @@ import type { NamedProfile } from '../user-data/base/profile.ts';
 
 export interface CoreOptions {
   readonly isInAppMenu: boolean;
+  readonly startAtLogin: StartAtLogin | undefined;
   readonly version: string;
   readonly clock: Clock;
   readonly internet: InternetOptions | undefined;
@@ -115,6 +117,7 @@ export class Core {
   readonly lanUrls: () => readonly string[];
   readonly speakerExchanges: () => readonly SpeakerLogJson[];
   readonly isInAppMenu: boolean;
+  readonly startAtLogin: StartAtLogin | undefined;
   /** Asks the program that runs this peer to stop it. */
   readonly requestStop: () => void;
   readonly demo: DemoControl | undefined;
@@ -166,6 +169,7 @@ export class Core {
     this.awake = new StayAwake(options.inhibitSleep, clock);
     shutdown.add(() => this.awake.stop());
     this.isInAppMenu = options.isInAppMenu;
+    this.startAtLogin = options.startAtLogin;
     this.lanUrls = options.lanUrls;
     this.speakerExchanges = options.speakerExchanges;
     this.requestStop = options.onStopRequest;

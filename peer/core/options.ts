@@ -1,6 +1,7 @@
 // The options that a peer is started with.
 import type { Address } from '../../discovery/address.ts';
 import type { DemoControl } from '../../lib/api/demo.ts';
+import type { StartAtLogin } from '../../lib/api/start-at-login.ts';
 import type { Background } from '../../lib/async/background.ts';
 import type { HttpAddress } from '../../lib/text/http-address.ts';
 import type { Log } from '../../lib/log.ts';
@@ -41,6 +42,7 @@ export interface PeerOptions extends StartRequest {
   readonly inhibitSleep?: Inhibit;
   /** Whether the desktop's app menu has an entry that opens this peer. */
   readonly isInAppMenu?: boolean;
+  readonly startAtLogin?: StartAtLogin | undefined;
   /** Called when somebody runs `stop`. */
   readonly onStopRequest?: (() => void) | undefined;
   /** The demo's power switch. It is only set for computers that `spotify-peer demo` starts. */

@@ -51,6 +51,7 @@ export const {
   smart,
   smartRules,
   songDetails,
+  startAtLogin,
   stationsPage,
   stationProblems,
   takeover,

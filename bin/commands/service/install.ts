@@ -1,5 +1,5 @@
 // `service install`: saves the settings, installs the service and starts it.
-import { delimiter, isAbsolute, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
 import { lookUpFolder, NO_ANSWER } from '../../../storage/gate/look-up.ts';
@@ -13,9 +13,9 @@ import { type Account, defaultData, findAccount } from '../../service/account.ts
 import { chooseService, findInstalled } from '../../service/choose.ts';
 import { notify } from '../../service/desktop.ts';
 import { firstStart } from '../../service/first-start.ts';
-import { type Job, ownCommand } from '../../service/job.ts';
+import { jobFor } from '../../service/job.ts';
 import type { Installed, Service } from '../../service/service.ts';
-import { rememberedArguments, unitArguments } from '../../service/start-arguments.ts';
+import { rememberedArguments } from '../../service/start-arguments.ts';
 import { startService } from '../../service/wait-for-peer.ts';
 import { stopPeer } from '../stop.ts';
 import { startsText } from './status.ts';
@@ -38,7 +38,7 @@ export async function install(given: readonly string[], options: InstallOptions)
   const { networkKey } = await parseStart(given, { ...options, data });
   // The service must not inherit the key, or it would override a later change of network.
   delete process.env.SPOTIFY_PEER_NETWORK_KEY;
-  const job: Job = { command: ownCommand(), data, args: unitArguments(options), path: lastingPath() };
+  const job = jobFor(data, options);
   if (options.print) return void process.stdout.write(service.render(job));
 
   const folders = await Promise.all(given.map(existingFolder));
@@ -58,6 +58,7 @@ export async function install(given: readonly string[], options: InstallOptions)
     throw error;
   }
   const installation = await service.install(job);
+  await service.tryStartingAtBoot?.();
   const client = await startService({ service, installation });
   await verifyAccess(client, service);
   print(`${earlier ? 'Replaced' : 'Installed'} the ${service.title}.`);
@@ -90,14 +91,6 @@ async function stopEarlier(earlier: Installed | undefined): Promise<boolean> {
   const { running } = await earlier.service.activity(earlier.installation);
   await earlier.service.stop(earlier.installation);
   return running;
-}
-
-/** The PATH without relative folders and the ones that npm adds while it runs a command. */
-function lastingPath(): string {
-  const folders = (process.env.PATH ?? '').split(delimiter);
-  return [...new Set(folders.filter((folder) => isAbsolute(folder) && !/[\\/]node_modules[\\/]/.test(folder)))].join(
-    delimiter,
-  );
 }
 
 /** `start` only warns about a missing folder, but nobody would see the warning of a service. */

@@ -37,6 +37,7 @@ import { sessionHandlers } from './session.ts';
 import { songListHandlers } from './song-list.ts';
 import { songHandlers } from './songs.ts';
 import { starHandlers } from './stars.ts';
+import { startAtLoginHandlers } from './start-at-login.ts';
 import { stationRelayHandlers } from './station-relay.ts';
 import { stationHandlers } from './stations.ts';
 import { statusHandlers } from './status.ts';
@@ -81,6 +82,7 @@ export const handlers: Handlers<Api> = {
   ...songListHandlers,
   ...songHandlers,
   ...starHandlers,
+  ...startAtLoginHandlers,
   ...stationRelayHandlers,
   ...stationHandlers,
   ...statusHandlers,

@@ -150,6 +150,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   const peer = await startPeerOf(t, folders, {
     internet: (await stationDirectory(t, [jazz])).internet,
     demo: demoPower(SIMULATED).power,
+    startAtLogin: { get: async () => ({ state: 'off' }), set: async () => ({ state: 'on' }) },
   });
   const api = clientOf(peer);
   const { value: all } = await until(
@@ -362,6 +363,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/login-link');
   await api('POST /api/login-link/computer');
   await api('POST /api/logout/others');
+  await api('POST /api/start-at-login', { body: { isOn: true } });
   await api('POST /api/demo/power', { body: { computer: SIMULATED, isOn: true } });
   await api('GET /api/house/:id/off', { params: { id: peer.core.id } });
 

@@ -98,6 +98,8 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/diagnostics/speakers': ['machine'],
   'GET /api/addresses': ['guest'],
   'POST /api/stop': ['machine', DRY],
+  'GET /api/start-at-login': ['machine'],
+  'POST /api/start-at-login': ['machine', DRY],
   'POST /api/storage/folder': ['machine', DRY],
   'GET /api/restore/disks': ['machine'],
   'POST /api/restore/disks/dismiss': ['machine', DRY],

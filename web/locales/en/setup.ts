@@ -26,6 +26,13 @@ export const welcome = {
   house: 'A house at night, with a lit window for each computer',
 };
 
+export const startAtLogin = {
+  label: 'Start at login',
+  hint: (computer: string): string => `Start spotify-peer in the background whenever you log in to ${computer}.`,
+  otherService: 'A different spotify-peer service is already installed. Remove it first.',
+  refused: 'The system refused this change. Check that you’re logged in to the computer itself, and try again.',
+};
+
 export const addDevices = {
   title: 'Add a phone or computer',
   phone: 'Add your phone',

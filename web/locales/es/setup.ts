@@ -26,6 +26,13 @@ export const welcome: Texts['welcome'] = {
   house: 'Una casa de noche, con una ventana iluminada por cada ordenador',
 };
 
+export const startAtLogin: Texts['startAtLogin'] = {
+  label: 'Abrir al iniciar sesión',
+  hint: (computer) => `Abre spotify-peer en segundo plano cada vez que inicies sesión en ${computer}.`,
+  otherService: 'Ya hay otro servicio de spotify-peer instalado. Elimínalo primero.',
+  refused: 'El sistema ha rechazado el cambio. Comprueba que has iniciado sesión en el propio ordenador y reinténtalo.',
+};
+
 export const addDevices: Texts['addDevices'] = {
   title: 'Añadir un móvil o un ordenador',
   phone: 'Añade tu móvil',

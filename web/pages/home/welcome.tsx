@@ -18,6 +18,7 @@ import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
 import { finishFirstRun } from '../../state/first-run.ts';
 import { FolderList, ScanProgress } from '../../widgets/setup/folder-list.tsx';
 import { HomeRestoreCard } from '../../widgets/recovery/restore-card.tsx';
+import { StartAtLogin } from '../../widgets/this-computer/start-at-login.tsx';
 import './welcome.css';
 import { restore, welcome as words } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
@@ -145,6 +146,7 @@ export function Welcome(): VNode {
           <li>
             <b>{words.listen}</b>
             <Listen songs={songs} />
+            <StartAtLogin />
           </li>
         </ol>
         {songs > 0 && (

@@ -1,16 +1,13 @@
 // Examines the network: names the cause when machines do not find each other, and what to do. Works with or without a
 // peer running on this machine, and writes nothing but the report that is asked for.
-import { parseAddress } from '../../discovery/address.ts';
 import { LanWatcher } from '../../discovery/lan-watcher.ts';
 import { tunnelNames } from '../../discovery/tunnels.ts';
 import type { LanJson } from '../../lib/api/network.ts';
-import type { StatusJson } from '../../lib/api/status.ts';
 import { DEFAULT_NETWORK_NAME, openNetwork } from '../../lib/crypto/network-key.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import { type PeerId, randomId } from '../../lib/ids.ts';
-import { examine } from '../../peer/doctor/examine.ts';
+import { examine, membersIn } from '../../peer/doctor/examine.ts';
 import { EXIT_CODES } from '../../peer/doctor/finding-ids.ts';
-import type { KnownMachine } from '../../peer/transport/known-peers.ts';
 import { PEER_PORT_DEFAULT } from '../../peer/transport/ports.ts';
 import { type StoredLan, TrustedLans } from '../../peer/transport/trusted-lans.ts';
 import { Client } from '../client.ts';
@@ -23,6 +20,7 @@ import { recognitionNotices } from '../output/exposure.ts';
 import { privateNetworkHint } from '../output/locations.ts';
 import { lookOf } from '../output/table.ts';
 import { plural, printable } from '../output/text.ts';
+import { version } from '../program.ts';
 import { rememberedMachines } from './remembered-machines.ts';
 
 export interface DoctorOptions extends DataOptions, ListenOptions {
@@ -58,17 +56,21 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
     group,
     interfaces: interfaces.filter(({ loopback }) => !loopback),
     untrusted: lans.some(({ trusted }) => trusted) ? [] : lans,
-    known: status ? knownMachines(status) : await rememberedMachines(folder, { network, self }),
-    distant: new Set(status?.members.flatMap(({ id, distant }) => (distant ? [id] : []))),
-    unreachable: status?.unreachable ?? [],
+    ...(status ? membersIn(status) : { known: await rememberedMachines(folder, { network, self }) }),
     ports: [settings?.port ?? PEER_PORT_DEFAULT],
     ...(long && {
       long: (leftMs) =>
         say(`Checking whether multicast keeps arriving (${plural(Math.ceil(leftMs / 60_000), 'minute')} left)...`),
     }),
   }).finally(() => say(''));
+  const running = client && {
+    status: () => client.status(),
+    computer: () => client.api('GET /api/computer'),
+    access: () => client.api('POST /api/diagnostics/access'),
+    speakers: () => client.api('GET /api/diagnostics/speakers'),
+  };
   if (reportFile)
-    await writeReport(reportFile, { findings, mesh, interfaces, client, status, isBusy: busy !== undefined });
+    await writeReport(reportFile, { findings, mesh, interfaces, version, running, status, isBusy: busy !== undefined });
   const [first] = findings;
   if (first) process.exitCode = EXIT_CODES[first.id];
   const hints = [
@@ -90,14 +92,6 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
   if (reportFile) lines.push('', `Saved ${printable(reportFile)}. Look it over, then attach it to your bug report.`);
   if (reportFile && !client && !busy) lines.push("It says nothing about speakers, because spotify-peer isn't running.");
   process.stdout.write(`${lines.join('\n')}\n`);
-}
-
-/** Machines of this network, according to the peer that runs here. */
-function knownMachines({ members, unreachable = [] }: StatusJson): readonly KnownMachine[] {
-  const tunnels = unreachable.map(({ id, name, tunnel }) => ({ id, name, address: tunnel }));
-  return [...members, ...tunnels].flatMap(({ id, name, address }) =>
-    address ? [{ peer: id as PeerId, name, address: parseAddress(address, PEER_PORT_DEFAULT) }] : [],
-  );
 }
 
 /** The current LANs, without VPNs. Nothing is saved. */

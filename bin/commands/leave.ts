@@ -1,6 +1,7 @@
 // Before a machine is switched off for good: others get first of all what only it has, and this tells when they have it.
 import { setTimeout } from 'node:timers/promises';
 import type { LeavingJson } from '../../lib/api/copies.ts';
+import { LeaveWait } from '../../lib/leave-wait.ts';
 import { inhibitSleep } from '../../lib/system/stay-awake.ts';
 import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
@@ -9,7 +10,6 @@ import { leavingText, stuckText, withdrawnText } from '../output/copies.ts';
 import { handedOverText, missingFolderLines, NOT_HANDED_OVER } from '../output/leaving.ts';
 import { program } from '../program.ts';
 import { onStopSignal } from '../stop-signals.ts';
-import { LeaveWait } from './leave-wait.ts';
 import { askForSuccessor, findSuccessor, peopleResetOn, successorLine } from './successor.ts';
 
 export interface LeaveOptions extends DataOptions {

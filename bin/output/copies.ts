@@ -2,7 +2,7 @@
 import type { DistantLink, LeavingJson, PinJson, PinnedCollectionJson, SafeJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
-import { isDone, isOnlyDamageLeft } from '../commands/leave-wait.ts';
+import { isDone, isOnlyDamageLeft } from '../../lib/leave-wait.ts';
 import { program } from '../program.ts';
 import { shortfallLines, unreadableText } from './copy-obstacles.ts';
 import { problemLines, type Report } from './problems.ts';

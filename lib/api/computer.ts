@@ -1,8 +1,9 @@
 // Settings and diagnostics of the computer that serves the API: its music folders, its name and its speaker.
 import { NAME_CHARACTERS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
-import { count, diskPath, OkSchema, text } from './fields.ts';
+import { count, diskPath, id, OkSchema, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, nullable, object, oneOf, orNull, string } from './schema.ts';
+import { anyObject, array, flag, type Infer, input, nullable, object, oneOf, orNull, string } from './schema.ts';
+import { FindingSchema } from './status.ts';
 
 const path = { ...text, description: 'Full path, to be passed back to other routes' };
 const label = { ...text, description: 'The path as readable text' };
@@ -58,6 +59,7 @@ const ComputerSchema = object({
   soundCards: array(SoundCardSchema),
   ffmpeg: ProgramSchema,
   mpv: ProgramSchema,
+  inContainer: { ...flag, description: 'Whether it runs in the Docker image, where Docker starts and stops it' },
 });
 export type ComputerSettingsJson = Infer<typeof ComputerSchema>;
 
@@ -157,6 +159,15 @@ export const computerRoutes = {
     summary: 'Check whether the system lets spotify-peer send to the local network and read its music folders',
     audience: 'machine',
     response: AccessSchema,
+  },
+  'POST /api/diagnostics/network': {
+    summary: 'Check the network as `doctor` does, which takes a few seconds',
+    audience: 'machine',
+    response: object({
+      findings: array(FindingSchema),
+      computers: array(object({ id, name: text, answers: flag })),
+      report: { ...anyObject, description: 'What `doctor --report` saves. It has no names, addresses or paths.' },
+    }),
   },
   'GET /api/diagnostics/speakers': {
     summary: "List this computer's recent exchanges with network speakers, without names, addresses or songs",

@@ -43,7 +43,7 @@ export type FindingId =
   | 'other-network'
   | 'nobody-answers';
 
-const FindingSchema = object({
+export const FindingSchema = object({
   id: { ...text, description: 'ID of the finding, as listed in docs/reference/doctor.md' },
   cause: text,
   evidence: text,

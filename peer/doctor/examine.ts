@@ -2,12 +2,12 @@
 // some three seconds, and four where a machine is missing.
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Address, isPrivate } from '../../discovery/address.ts';
+import { type Address, isPrivate, parseAddress } from '../../discovery/address.ts';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import { type Interface, numberOf, ownAddresses } from '../../discovery/interfaces.ts';
 import { tunnelNames } from '../../discovery/tunnels.ts';
 import type { LanJson } from '../../lib/api/network.ts';
-import type { UnreachableJson } from '../../lib/api/status.ts';
+import type { StatusJson, UnreachableJson } from '../../lib/api/status.ts';
 import { Keyring } from '../../lib/crypto/keyring.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import { codeOf } from '../../lib/errors.ts';
@@ -77,6 +77,16 @@ const NEIGHBOURS_MAX = 16;
 const CONNECT_MS: Millis = 500;
 
 const now = (): Millis => performance.now();
+
+/** The computers to look for, according to the peer that runs here. */
+export function membersIn(status: StatusJson): Pick<ExamineOptions, 'known' | 'distant' | 'unreachable'> {
+  const { members, unreachable = [] } = status;
+  const tunnels = unreachable.map(({ id, name, tunnel }) => ({ id, name, address: tunnel }));
+  const known = [...members, ...tunnels].flatMap(({ id, name, address }) =>
+    address ? [{ peer: id as PeerId, name, address: parseAddress(address, PEER_PORT_DEFAULT) }] : [],
+  );
+  return { known, distant: new Set(members.flatMap(({ id, distant }) => (distant ? [id] : []))), unreachable };
+}
 
 export async function examine(options: ExamineOptions): Promise<Examination> {
   const first = await examineOnce(options);

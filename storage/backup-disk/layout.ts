@@ -36,7 +36,8 @@ const NOTE = `This is a backup made by spotify-peer. It is not encrypted.
 Music holds your songs as ordinary files. Play them, or copy them anywhere.
 Deleted holds songs that were deleted or replaced, by date.
 
-To check every file while you restore it, install spotify-peer and run:
+To check every file while you restore it, install spotify-peer, connect this disk,
+and open House > Restore in the web app. Or run:
 
     spotify-peer restore --from THIS-FOLDER --to YOUR-MUSIC-FOLDER
 

@@ -13,7 +13,8 @@ export const COPIES_FOLDER = /^spotify-peer copies \((.*)\)$/;
 const noteFor = (computer: PeerId): string => `This folder holds copies of music, made by spotify-peer.
 It is not encrypted. Don't rename or edit the files in it.
 
-To get the music back, install spotify-peer on any computer and run:
+To get the music back, install spotify-peer on any computer, and open House > Restore
+in the web app. Or run:
 
     spotify-peer restore --from THIS-FOLDER --to YOUR-MUSIC-FOLDER
 

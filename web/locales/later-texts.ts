@@ -55,6 +55,7 @@ export const {
   stationsPage,
   stationProblems,
   takeover,
+  thisComputer,
   unreachable,
   uploads,
   welcome,

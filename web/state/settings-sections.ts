@@ -5,7 +5,7 @@ import { useLinkedId } from '../components/forms/linked-section.ts';
 
 export const SETTINGS_PAGES = { you: '/settings', house: '/house', advanced: '/settings/advanced' } as const;
 
-const HOUSE = new Set(['people', 'add', 'network-speakers', 'music', 'recovery']);
+const HOUSE = new Set(['people', 'add', 'network-speakers', 'music', 'this-computer', 'recovery']);
 const RESTORE = new Set(['computers', 'backups']);
 const ONCE_IN_RECOVERY = new Set(['damaged', 'copy-only']);
 const ADVANCED = new Set(['logins', 'computer', 'folders', 'lookup', 'copies', 'network', ...ONCE_IN_RECOVERY]);

@@ -1,9 +1,11 @@
 // Opens the checks that explain why this computer can't find or reach the others.
+import type { Interface } from '../../../discovery/interfaces.ts';
 import { tunnelNames } from '../../../discovery/tunnels.ts';
 import type { AccessJson } from '../../../lib/api/computer.ts';
+import type { StatusJson } from '../../../lib/api/status.ts';
 import { lacks } from '../../../lib/protocol/features.ts';
 import { type AccessTargets, checkAccess } from '../../doctor/access-check.ts';
-import { examine } from '../../doctor/examine.ts';
+import { type Examination, examine, membersIn } from '../../doctor/examine.ts';
 import { type Link, Reachability } from '../../doctor/reachability.ts';
 import { SelfCheck } from '../../doctor/self-check.ts';
 import type { MemberParts } from './members.ts';
@@ -13,6 +15,7 @@ export interface Diagnostics {
   readonly selfCheck: SelfCheck;
   readonly reachability: Reachability;
   readonly checkAccess: (targets: AccessTargets) => Promise<AccessJson>;
+  readonly checkNetwork: (status: StatusJson) => Promise<Examination & { readonly interfaces: readonly Interface[] }>;
 }
 
 export function openDiagnostics(context: SessionContext & MemberParts): Diagnostics {
@@ -45,7 +48,16 @@ export function openDiagnostics(context: SessionContext & MemberParts): Diagnost
   });
   neighbours.on('linked', (peer) => reachability.linked(peer));
   neighbours.serve(reachability.handlers());
-  return { selfCheck, reachability, checkAccess: (targets) => checkAccess(targets, { group, clock }) };
+
+  const checkNetwork: Diagnostics['checkNetwork'] = async (status) => {
+    const { interfaces } = context.interfaces;
+    const outward = interfaces.filter(({ loopback }) => !loopback);
+    const lans = network.open ? context.lans.all.filter(({ vpn }) => !vpn) : [];
+    const untrusted = lans.some(({ trusted }) => trusted) ? [] : lans;
+    const options = { network, self, group, interfaces: outward, untrusted, ports: [port], ...membersIn(status) };
+    return { ...(await examine(options)), interfaces };
+  };
+  return { selfCheck, reachability, checkNetwork, checkAccess: (targets) => checkAccess(targets, { group, clock }) };
 }
 
 function controlLinks({ members, neighbours }: MemberParts): Link[] {

@@ -73,6 +73,7 @@ export class ComputerSettings {
       soundCards: mpv === undefined ? [] : await soundCards(mpv),
       ffmpeg: await describeProgram('ffmpeg'),
       mpv: await describeProgram('mpv'),
+      inContainer: Boolean(process.env['SPOTIFY_PEER_CONTAINER']),
     };
   }
 

@@ -1,8 +1,16 @@
 // Routes for the settings and diagnostics of this computer.
-import type { computerRoutes } from '../../../lib/api/computer.ts';
+import type { AccessJson, computerRoutes } from '../../../lib/api/computer.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
 import { unlessStalled } from '../../../storage/gate/look-up.ts';
+import type { Core } from '../../core/core.ts';
+import { reportOf } from '../../doctor/report.ts';
 import type { Handlers } from '../route.ts';
+
+async function accessOf(core: Core): Promise<AccessJson> {
+  const { neighbours, checkAccess } = await core.session();
+  const { interfaces } = neighbours;
+  return checkAccess({ interfaces, folders: core.folders.paths.map((path) => expandHome(path)) });
+}
 
 export const computerHandlers: Handlers<typeof computerRoutes> = {
   'GET /api/folders': ({ core }) => core.folders.list(),
@@ -30,10 +38,21 @@ export const computerHandlers: Handlers<typeof computerRoutes> = {
 
   'GET /api/addresses': ({ core }) => core.lanUrls().map((url) => ({ url, isWindows: process.platform === 'win32' })),
 
-  'POST /api/diagnostics/access': async ({ core }) => {
-    const { neighbours, checkAccess } = await core.session();
-    const { interfaces } = neighbours;
-    return checkAccess({ interfaces, folders: core.folders.paths.map((path) => expandHome(path)) });
+  'POST /api/diagnostics/access': ({ core }) => accessOf(core),
+
+  'POST /api/diagnostics/network': async ({ core, version }) => {
+    const { reachability, checkNetwork } = await core.session();
+    await reachability.refresh();
+    const status = await core.status();
+    const result = await checkNetwork(status);
+    const running = {
+      status: async () => status,
+      computer: () => core.computer.describe(),
+      access: () => accessOf(core),
+      speakers: async () => core.speakerExchanges(),
+    };
+    const computers = result.mesh.map(({ id, name, answers }) => ({ id, name, answers }));
+    return { findings: result.findings, computers, report: await reportOf({ ...result, version, running, status }) };
   },
 
   'GET /api/diagnostics/speakers': ({ core }) => core.speakerExchanges(),

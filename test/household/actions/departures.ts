@@ -1,7 +1,7 @@
 // Actions in which a computer goes for good, or moves to another network.
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { isDone } from '../../../bin/commands/leave-wait.ts';
+import { isDone } from '../../../lib/leave-wait.ts';
 import { handedOverText } from '../../../bin/output/leaving.ts';
 import { action, computersThat, withEach, type World } from '../action.ts';
 import { COPYING_MS, met, synced } from '../checks.ts';

@@ -330,6 +330,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/folders/rescan');
   await api('POST /api/folders/apply-ignore');
   await api('POST /api/diagnostics/access');
+  await api('POST /api/diagnostics/network');
   await api('POST /api/computer', { body: { speaker: false } });
   await api('POST /api/stop');
   await api('POST /api/restore/cancel');

@@ -95,6 +95,7 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/computer': ['owner'],
   'POST /api/computer': ['owner', DRY],
   'POST /api/diagnostics/access': ['machine'],
+  'POST /api/diagnostics/network': ['machine', DRY],
   'GET /api/diagnostics/speakers': ['machine'],
   'GET /api/addresses': ['guest'],
   'POST /api/stop': ['machine', DRY],

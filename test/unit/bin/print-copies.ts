@@ -1,7 +1,7 @@
 // Copies in words: what people read of how safe their music is.
 import pc from 'picocolors';
 import t from 'tap';
-import { LeaveWait, SLOW_MS } from '../../../bin/commands/leave-wait.ts';
+import { LeaveWait, SLOW_MS } from '../../../lib/leave-wait.ts';
 import { missingFolderLines } from '../../../bin/output/leaving.ts';
 import { STUCK_MS } from '../../../lib/hand-over.ts';
 import { isSafe, leavingText, pinsText, stuckText } from '../../../bin/output/copies.ts';

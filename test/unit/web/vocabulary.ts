@@ -34,7 +34,12 @@ const RETIRED: readonly Rule[] = [
     en: /\b(open|private|closed|another|separate) network|network (is )?(open|private)|(other|another|second) home/i,
     es: /\b(otra red|red (es |sea |está )?(abierta|privada|cerrada)|otro hogar)\b/i,
   },
-  { use: "the computer's name", en: /\b(this computer|machines?|peers?)\b/i, es: /\b(este ordenador|máquinas?)\b/i },
+  {
+    use: "the computer's name",
+    en: /\b(this computer|machines?|peers?)\b/i,
+    es: /\b(este ordenador|máquinas?)\b/i,
+    except: ['thisComputer.title'],
+  },
   { use: 'device or speaker', en: /this browser|network speaker/i, es: /este navegador|altavo(z|ces) de red/i },
   { use: 'music folder', en: /\binbox/i, es: /(bandeja|carpeta) de entrada|buzón/i },
   {

@@ -27,5 +27,6 @@ export * from './settings.ts';
 export * from './setup.ts';
 export * from './smart-rules.ts';
 export * from './storage.ts';
+export * from './this-computer.ts';
 export * from './uploads.ts';
 export * from './wishlist.ts';

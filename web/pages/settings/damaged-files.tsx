@@ -1,9 +1,8 @@
 // Checking this computer's files for damage, and repairing them.
-import { useSignal } from '@preact/signals';
+import { type Signal, useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { VerifyJson } from '../../../lib/api/recovery.ts';
-import { command } from '../../../lib/system/command.ts';
 import { apiHere } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
@@ -31,6 +30,7 @@ function Result({ job }: { readonly job: VerifyJson }): VNode {
     error !== null && words.failed(error),
     isClean && words.intact(intact),
     repaired > 0 && words.repaired(repaired),
+    job.accepted > 0 && words.accepted(job.accepted),
     replaced > 0 && words.replaced(replaced),
     unreadable > 0 && words.unreadable(unreadable),
     ...failures,
@@ -46,8 +46,13 @@ function Result({ job }: { readonly job: VerifyJson }): VNode {
   );
 }
 
-function Controls({ damaged }: { readonly damaged: number }): VNode {
-  const latest = useSignal<VerifyJson | null>(null);
+function Controls({
+  damaged,
+  latest,
+}: {
+  readonly damaged: number;
+  readonly latest: Signal<VerifyJson | null>;
+}): VNode {
   const show = (job: VerifyJson | null): void => void (latest.value = job);
   const job = latest.value;
   const isRunning = job?.state === 'running';
@@ -94,35 +99,39 @@ function Controls({ damaged }: { readonly damaged: number }): VNode {
 }
 
 export function DamagedFiles(): VNode | null {
+  const latest = useSignal<VerifyJson | null>(null);
   const { peer, verification } = status.value ?? {};
   if (!peer || !verification) return null;
   const { verifiedAtMs, damaged, damagedSongs } = verification;
   const mayRepair = session.value?.machine === true;
   if (!mayRepair && damaged === 0) return null;
   const about = verifiedAtMs === null ? words.notChecked(peer.name) : words.checked(peer.name, date(verifiedAtMs));
+  const accept = (id: string, title: string): void =>
+    askToConfirm({
+      title,
+      text: words.acceptMore,
+      action: words.accept,
+      act: async () => (latest.value = await apiHere('POST /api/verify/accept', { body: { songs: [id] } })),
+    });
   return (
     <CollapsedSection id="damaged" title={words.title} about={about} isExpanded={damaged > 0}>
       {damaged > 0 && (
         <>
           <p class="setting-fault">{words.damaged(damaged)}</p>
           <ul>
-            {damagedSongs.map(({ title, artist }, i) => (
-              <li key={i} dir="auto">
-                <b>{title}</b> <span class="soft">{artist}</span>
+            {damagedSongs.map(({ id, title, artist }, i) => (
+              <li key={i} class="setting">
+                <span class="setting-text" dir="auto">
+                  <b>{title}</b> <span class="soft">{artist}</span>
+                </span>
+                {mayRepair && <Button onClick={() => accept(id, title)}>{words.accept}</Button>}
               </li>
             ))}
             {damaged > damagedSongs.length && <li class="soft">{words.more(damaged - damagedSongs.length)}</li>}
           </ul>
         </>
       )}
-      {mayRepair && <Controls damaged={damaged} />}
-      {mayRepair && damaged > 0 && (
-        <p class="soft small">
-          {words.deliberate}
-          <br />
-          <code>{command()} verify --accept --all</code>
-        </p>
-      )}
+      {mayRepair && <Controls damaged={damaged} latest={latest} />}
     </CollapsedSection>
   );
 }

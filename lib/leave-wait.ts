@@ -1,7 +1,7 @@
 // How long somebody waits who wants to switch a machine off: as long as songs go over to others, and not much longer.
-import type { LeavingJson } from '../../lib/api/copies.ts';
-import { STUCK_MS } from '../../lib/hand-over.ts';
-import type { Millis } from '../../lib/time.ts';
+import type { LeavingJson } from './api/copies.ts';
+import { STUCK_MS } from './hand-over.ts';
+import type { Millis } from './time.ts';
 
 /** Like STUCK_MS, while others are fetching, from wherever: one large song takes long. */
 export const SLOW_MS: Millis = 300_000;

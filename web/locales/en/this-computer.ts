@@ -1,0 +1,44 @@
+// Texts of House > This computer.
+import { common } from './common.ts';
+
+export const thisComputer = {
+  title: 'This computer',
+  version: (name: string, version: string): string => `${name} is running spotify-peer ${version}.`,
+  stop: 'Stop',
+  stopTitle: (name: string): string => `Stop spotify-peer on ${name}?`,
+  stopMore: 'Its web app, its speaker and songs that only it has will be unavailable until you start it again there.',
+
+  checkNetwork: 'Check network',
+  checking: 'Checking…',
+  noFindings: 'No network problems found.',
+  cause: (_id: string, english: string): string => english,
+  normalAlone: 'That’s normal if you only have one computer.',
+  responds: (name: string): string => `${name} is responding.`,
+  silent: (name: string): string => `${name} isn’t responding.`,
+  saveReport: 'Save report',
+
+  retire: 'Retire',
+  retireMore: 'Your other computers will copy and verify its songs, so keep them all on. Nothing is deleted.',
+  cancelRetiring: 'Cancel retiring',
+  notYet: (name: string): string => `Don’t erase ${name} yet.`,
+  nobodyOnline: 'Turn on a computer that is staying.',
+  folderMissing: (name: string): string => `Reconnect or remove the missing music folder on ${name}.`,
+  copying: (songs: number): string => `${common.songs(songs)} left to copy.`,
+  verifying: (songs: number): string => `${common.songs(songs)} left to verify.`,
+  damagedThere: (songs: number): string => `Repair ${common.songs(songs)} on your other computers.`,
+  syncing: 'It’s still scanning or syncing.',
+  stuck: 'Progress has stopped. Check that the other computers have space for copies and aren’t playing music.',
+  unverified: 'Some songs couldn’t be verified. Update your other computers, and check them for online-only files.',
+  diskMissing: 'Connect the disk that holds its copies.',
+  inTrash: (songs: number): string =>
+    `It has the last copy of ${common.songs(songs)} in the trash. Restore what you want, and empty the trash.`,
+  leftBehind: (songs: number): string => `Save ${common.songs(songs)} from a previous house in Settings > Advanced.`,
+  safeToErase: (name: string): string => `Its songs are verified on your other computers. ${name} is safe to erase.`,
+  chooseSuccessor: (name: string): string => `Anyone using ${name} can reset passwords. Which computer takes over?`,
+
+  forget: (name: string): string => `Forget ${name}`,
+  nothingLost: 'No songs will leave your library.',
+  copiesStay: 'Songs that have a copy stay, and restoring turns them back into files.',
+  restoreFirst: 'Restore first',
+  resetsLost: (name: string): string => `Only ${name} can reset some passwords. Log in as an owner to take that over.`,
+};

@@ -1,0 +1,53 @@
+import type { Texts } from '../en/types.ts';
+import { common } from './common.ts';
+import { networkTrouble } from './diagnostics.ts';
+
+const CAUSES: Readonly<Record<string, string>> = {
+  ...networkTrouble.causes,
+  'no-network': 'No está conectado a ninguna red.',
+  'untrusted-lan': 'No reconoce esta red como la de tu casa.',
+  'nobody-answers': 'No responde ningún otro ordenador.',
+  unreachable: 'No puede conectar con uno de tus ordenadores.',
+};
+
+export const thisComputer: Texts['thisComputer'] = {
+  title: 'Este ordenador',
+  version: (name, version) => `${name} usa spotify-peer ${version}.`,
+  stop: 'Detener',
+  stopTitle: (name) => `¿Detener spotify-peer en ${name}?`,
+  stopMore: 'Su aplicación web, su altavoz y las canciones que solo él tiene no funcionarán hasta que lo inicies allí.',
+
+  checkNetwork: 'Comprobar red',
+  checking: 'Comprobando…',
+  noFindings: 'No se han encontrado problemas de red.',
+  cause: (id, english) => CAUSES[id] ?? english,
+  normalAlone: 'Es normal si solo tienes un ordenador.',
+  responds: (name) => `${name} responde.`,
+  silent: (name) => `${name} no responde.`,
+  saveReport: 'Guardar informe',
+
+  retire: 'Retirar',
+  retireMore: 'Tus otros ordenadores copiarán y verificarán sus canciones. Déjalos todos encendidos. No se borra nada.',
+  cancelRetiring: 'Cancelar retirada',
+  notYet: (name) => `No borres ${name} todavía.`,
+  nobodyOnline: 'Enciende un ordenador que vaya a quedarse.',
+  folderMissing: (name) => `Vuelve a conectar o quita la carpeta de música que falta en ${name}.`,
+  copying: (songs) => `Falta copiar ${common.songs(songs)}.`,
+  verifying: (songs) => `Falta verificar ${common.songs(songs)}.`,
+  damagedThere: (songs) => `Repara ${common.songs(songs)} en tus otros ordenadores.`,
+  syncing: 'Aún está buscando música o sincronizando.',
+  stuck: 'No avanza. Comprueba que los otros ordenadores tienen espacio para copias y no están reproduciendo música.',
+  unverified: 'No se pudo verificar todo. Actualiza tus otros ordenadores y mira si tienen archivos solo en la nube.',
+  diskMissing: 'Conecta el disco que guarda sus copias.',
+  inTrash: (songs) =>
+    `Tiene la última copia de ${common.songs(songs)} de la papelera. Restaura lo que quieras y vacía la papelera.`,
+  leftBehind: (songs) => `Guarda ${common.songs(songs)} de una casa anterior en Ajustes > Avanzado.`,
+  safeToErase: (name) => `Sus canciones están verificadas en tus otros ordenadores. Ya puedes borrar ${name}.`,
+  chooseSuccessor: (name) => `Quien use ${name} puede restablecer contraseñas. ¿Qué ordenador lo sustituye?`,
+
+  forget: (name) => `Olvidar ${name}`,
+  nothingLost: 'Ninguna canción saldrá de tu biblioteca.',
+  copiesStay: 'Las canciones con copia se quedan, y al restaurarlas vuelven a ser archivos.',
+  restoreFirst: 'Restaurar antes',
+  resetsLost: (name) => `Solo ${name} puede restablecer algunas contraseñas. Entra como propietario para sustituirlo.`,
+};

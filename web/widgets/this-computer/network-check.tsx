@@ -1,0 +1,46 @@
+// The dialog that runs the checks of `doctor`, and saves their report.
+import type { VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { Output } from '../../../lib/api/request.ts';
+import { apiHere } from '../../api/client.ts';
+import { computers } from '../../api/status.ts';
+import { Button } from '../../components/controls.tsx';
+import { useAttempt } from '../../components/forms/attempt.tsx';
+import { saveBlob } from '../../components/save.ts';
+import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
+import { thisComputer as words } from '../../locales/later-texts.ts';
+import { access } from '../../locales/texts.ts';
+import { askToTrust } from '../accounts/network-access.tsx';
+import '../../components/forms/forms.css';
+
+const save = (report: object): void =>
+  saveBlob(new Blob([JSON.stringify(report, null, 2)], { type: 'application/json' }), 'spotify-peer-report.json');
+
+function NetworkCheck(): VNode {
+  const [result, setResult] = useState<Output<'POST /api/diagnostics/network'>>();
+  const { isBusy, attempt, fault } = useAttempt();
+  useEffect(() => void attempt(() => apiHere('POST /api/diagnostics/network').then(setResult)), []);
+  return (
+    <Sheet title={words.checkNetwork} onClose={closeSheet}>
+      <p role="status">{isBusy ? words.checking : result?.findings.length === 0 && words.noFindings}</p>
+      {fault}
+      {result?.findings.map(({ id, cause, evidence, advice }) => (
+        <div key={id} class="setting-note" role="alert">
+          <b>{words.cause(id, cause)}</b>
+          {id === 'nobody-answers' && computers.value.length === 1 && <p>{words.normalAlone}</p>}
+          {id === 'untrusted-lan' ? (
+            <Button onClick={() => askToTrust()}>{access.trust}</Button>
+          ) : (
+            <p lang="en" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>{`${evidence}\n\n${advice}`}</p>
+          )}
+        </div>
+      ))}
+      {result?.computers.map(({ id, name, answers }) => (
+        <p key={id}>{(answers ? words.responds : words.silent)(name || id.slice(0, 8))}</p>
+      ))}
+      {result && <Button onClick={() => save(result.report)}>{words.saveReport}</Button>}
+    </Sheet>
+  );
+}
+
+export const openNetworkCheck = (): void => openSheet(<NetworkCheck />);

@@ -1,0 +1,51 @@
+// The section of House for the computer that serves this page.
+import type { VNode } from 'preact';
+import { apiHere } from '../../api/client.ts';
+import { machines } from '../../api/machines.ts';
+import { session } from '../../api/session.ts';
+import { computerName, computers, status } from '../../api/status.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { Button } from '../../components/controls.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
+import { CollapsedSection } from '../../components/forms/section.tsx';
+import { logins, thisComputer as words } from '../../locales/later-texts.ts';
+import { SettingsLink } from '../settings/settings-link.tsx';
+import { OfflineComputers } from './forget.tsx';
+import { openNetworkCheck } from './network-check.tsx';
+import { askToRetire, Retiring } from './retire.tsx';
+
+const askToStop = (): void =>
+  askToConfirm({
+    title: words.stopTitle(computerName()),
+    text: words.stopMore,
+    action: words.stop,
+    act: () => apiHere('POST /api/stop'),
+  });
+
+function Controls(): VNode {
+  const computer = useQuery('GET /api/computer', {}, []).value.value;
+  const isLeaving = status.value?.peer.leaving;
+  return (
+    <>
+      {isLeaving && <Retiring />}
+      <div class="line wrap">
+        <Button onClick={openNetworkCheck}>{words.checkNetwork}</Button>
+        {!isLeaving && computers.value.length > 1 && <Button onClick={askToRetire}>{words.retire}</Button>}
+        {computer?.inContainer === false && <Button onClick={askToStop}>{words.stop}</Button>}
+      </div>
+      <OfflineComputers />
+    </>
+  );
+}
+
+export function ThisComputer({ isDemo }: { readonly isDemo: boolean }): VNode | null {
+  // After a failover, the status describes a different computer from the one that the buttons would act on.
+  if (!status.value || machines.value[0]?.url !== location.origin) return null;
+  const { name, version = '', leaving } = status.value.peer;
+  return (
+    <CollapsedSection id="this-computer" title={words.title} about={words.version(name, version)} isExpanded={leaving}>
+      {!isDemo &&
+        (session.value?.machine ? <Controls /> : <SettingsLink section="logins" text={logins.changeOn(name)} />)}
+    </CollapsedSection>
+  );
+}

@@ -39,6 +39,11 @@ function whyNoCopy(songs: number, copies: NonNullable<StatusJson['copies']>, pro
   return [{ kind: 'no-copy', songs, distant: copies.elsewhere?.map(named)[0] }];
 }
 
+const SOLVED_BY_ANOTHER_DISK: readonly DiskProblemKind[] = ['disk-full', 'disk-not-separate'];
+
+const isFullBackup = ({ state, songsLeft, isSameDisk }: DiskJson): boolean =>
+  ['complete', 'copying', 'unplugged'].includes(state) && songsLeft === 0 && !isSameDisk;
+
 export function* backupProblems({ copies, copyOnly, copiesDiskMissing }: StatusJson): Iterable<Detected> {
   const { protection, shortfall } = copies ?? {};
   const isListedDisk = protection?.backupDisk && protection.backupDisks?.length;
@@ -46,7 +51,10 @@ export function* backupProblems({ copies, copyOnly, copiesDiskMissing }: StatusJ
   if (shortfall) yield { kind: 'no-space', shortfall, computer: shortfall.computers[0] };
   if (!copies || !protection) return;
   const unsafe = protection.total - protection.songs;
-  for (const disk of protection.backupDisks ?? []) yield* diskProblems(disk, unsafe > 0);
+  const disks = protection.backupDisks ?? [];
+  const hasFullBackup = unsafe === 0 && disks.some(isFullBackup);
+  for (const problem of disks.flatMap((disk) => diskProblems(disk, unsafe > 0)))
+    if (!hasFullBackup || !SOLVED_BY_ANOTHER_DISK.includes(problem.kind)) yield problem;
   // A song that has lost its original needs restoring, rather than another disk.
   const withoutCopy = unsafe - (copyOnly?.songs ?? 0);
   if (withoutCopy > 0 && !shortfall) yield* whyNoCopy(withoutCopy, copies, protection);

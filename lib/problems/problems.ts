@@ -27,12 +27,16 @@ function* dataProblems({ database, disk = 'ok', trash, trashAtRisk }: StatusJson
 function* fileProblems({ peer, copies, copyOnly, verification }: StatusJson): Iterable<Detected> {
   const { damaged = 0, damagedSongs = [], notVerifying = [] } = verification ?? {};
   if (damaged > 0) yield { kind: 'damaged-files', songs: damaged, examples: damagedSongs };
+  let repairable = damaged;
   for (const { songs, folders, folderNames, ...computer } of copies?.unreadable ?? []) {
     if (folders > 0) yield { kind: 'unreadable-folders', computer, songs, folders, folderNames };
-    else if (computer.id !== peer.id || damaged === 0) yield { kind: 'unreadable-files', computer, songs };
+    else if (computer.id !== peer.id || damaged === 0) {
+      repairable += songs;
+      yield { kind: 'unreadable-files', computer, songs };
+    }
   }
   // A damaged song also exists only as copies, and repairing it is better than restoring it.
-  if (copyOnly && copyOnly.songs > damaged) yield { kind: 'copy-only', songs: copyOnly.songs };
+  if (copyOnly && copyOnly.songs > repairable) yield { kind: 'copy-only', songs: copyOnly.songs };
   if (copyOnly?.leftBehind) yield { kind: 'left-behind', songs: copyOnly.leftBehind };
   for (const { reason, ...computer } of notVerifying) yield { kind: 'not-verifying', computer, reason };
 }

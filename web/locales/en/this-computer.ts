@@ -33,7 +33,8 @@ export const thisComputer = {
   inTrash: (songs: number): string =>
     `It has the last copy of ${common.songs(songs)} in the trash. Restore what you want, and empty the trash.`,
   leftBehind: (songs: number): string => `Save ${common.songs(songs)} from a previous house in Settings > Advanced.`,
-  safeToErase: (name: string): string => `Its songs are verified on your other computers. ${name} is safe to erase.`,
+  safeToErase: (name: string): string =>
+    `Its songs are verified on your other computers. ${name} is safe to erase once you’ve saved any other files.`,
   chooseSuccessor: (name: string): string => `Anyone using ${name} can reset passwords. Which computer takes over?`,
 
   forget: (name: string): string => `Forget ${name}`,

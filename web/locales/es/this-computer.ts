@@ -42,7 +42,8 @@ export const thisComputer: Texts['thisComputer'] = {
   inTrash: (songs) =>
     `Tiene la última copia de ${common.songs(songs)} de la papelera. Restaura lo que quieras y vacía la papelera.`,
   leftBehind: (songs) => `Guarda ${common.songs(songs)} de una casa anterior en Ajustes > Avanzado.`,
-  safeToErase: (name) => `Sus canciones están verificadas en tus otros ordenadores. Ya puedes borrar ${name}.`,
+  safeToErase: (name) =>
+    `Sus canciones están verificadas en tus otros ordenadores. Guarda sus demás archivos y podrás borrar ${name}.`,
   chooseSuccessor: (name) => `Quien use ${name} puede restablecer contraseñas. ¿Qué ordenador lo sustituye?`,
 
   forget: (name) => `Olvidar ${name}`,

@@ -13,6 +13,7 @@ import { SettingsLink } from '../settings/settings-link.tsx';
 import { OfflineComputers } from './forget.tsx';
 import { openNetworkCheck } from './network-check.tsx';
 import { askToRetire, Retiring } from './retire.tsx';
+import { StartAtLogin } from './start-at-login.tsx';
 
 const askToStop = (): void =>
   askToConfirm({
@@ -27,6 +28,7 @@ function Controls(): VNode {
   const isLeaving = status.value?.peer.leaving;
   return (
     <>
+      <StartAtLogin />
       {isLeaving && <Retiring />}
       <div class="line wrap">
         <Button onClick={openNetworkCheck}>{words.checkNetwork}</Button>

@@ -2,7 +2,7 @@
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import type { BackupDiskJson, ProtectionJson } from '../../lib/api/protection.ts';
 import { diskProblems } from '../../lib/problems/backups.ts';
-import type { DiskProblemKind } from '../../lib/problems/kinds.ts';
+import type { Detected, DiskProblemKind } from '../../lib/problems/kinds.ts';
 import { program } from '../program.ts';
 import { formatBytes, plural, printable, quoted, timeLeft } from './text.ts';
 
@@ -118,15 +118,15 @@ const DISK_TEXTS: Readonly<Record<DiskProblemKind, readonly [Part, DiskText]>> =
   'disk-holds-deleted': ['below', heldLines],
 };
 
-function diskLines(disk: DiskJson, house: { isOneOfMany: boolean; hasUnsafeSongs: boolean }, warn: Paint): string[] {
-  const texts = diskProblems(disk, house.hasUnsafeSongs).map(({ kind }) => DISK_TEXTS[kind]);
+function diskLines(disk: DiskJson, problems: readonly Detected[], isOneOfMany: boolean, warn: Paint): string[] {
+  const texts = problems.flatMap((one) => ('disk' in one && one.disk.id === disk.id ? [DISK_TEXTS[one.kind]] : []));
   const part = (wanted: Part, healthy: string[] = []): string[] => {
-    const warnings = texts.flatMap(([where, text]) => (where === wanted ? text(disk, house.isOneOfMany) : []));
+    const warnings = texts.flatMap(([where, text]) => (where === wanted ? text(disk, isOneOfMany) : []));
     return warnings.length > 0 ? warnings.map((line) => warn(line)) : healthy;
   };
   return [
     ...part('above'),
-    ...part('state', stateLines(disk, house.isOneOfMany)),
+    ...part('state', stateLines(disk, isOneOfMany)),
     `  ${printable(disk.name)} on ${printable(disk.computer.name)}: ${progressText(disk)}`,
     ...part('data', userDataLines(disk)),
     ...(disk.onlyThere > 0 ? [warn(`  ${onlyThereText(disk.onlyThere, 'It')}`)] : []),
@@ -137,10 +137,10 @@ function diskLines(disk: DiskJson, house: { isOneOfMany: boolean; hasUnsafeSongs
 export function backupDiskLines(
   { backupDisks = [], backupDisk }: Partial<Pick<ProtectionJson, 'backupDisk' | 'backupDisks'>>,
   warn: Paint = String,
-  hasUnsafeSongs = false,
+  problems: readonly Detected[] = backupDisks.flatMap((disk) => diskProblems(disk, false)),
 ): string[] {
-  const house = { isOneOfMany: backupDisks.length > 1, hasUnsafeSongs };
-  if (backupDisks.length > 0) return backupDisks.flatMap((disk) => diskLines(disk, house, warn));
+  if (backupDisks.length > 0)
+    return backupDisks.flatMap((disk) => diskLines(disk, problems, backupDisks.length > 1, warn));
   // Release 0.5 and earlier only report their own disk.
   if (backupDisk?.state === 'same-disk') return [warn(SAME_DISK)];
   if (backupDisk?.seenAtMs == null) return [];

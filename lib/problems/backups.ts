@@ -11,7 +11,9 @@ function* obstaclesOf(disk: DiskJson, hasUnsafeSongs: boolean): Iterable<DiskPro
   if (isShared) yield disk.cannotPause ? 'disk-cannot-pause' : 'disk-shared';
   else if (disk.mayBeSeparate) yield 'disk-unconfirmed';
   else if (disk.isSameDisk) yield 'disk-not-separate';
-  if (state === 'full' || state === 'unrecognised' || state === 'failing' || state === 'overdue') yield `disk-${state}`;
+  if (state === 'full' || state === 'unrecognised' || state === 'overdue') yield `disk-${state}`;
+  // A disk with every song also reports `failing` when only its user data failed, which is a problem of its own.
+  if (state === 'failing' && (disk.userData !== 'failed' || disk.songsLeft > 0)) yield 'disk-failing';
   if (state === 'unplugged' && (hasUnsafeSongs || disk.onlyThere > 0)) yield 'disk-unplugged';
   if (state === 'paused' && hasUnsafeSongs && !isShared) yield 'disk-paused';
 }
@@ -44,9 +46,12 @@ const SOLVED_BY_ANOTHER_DISK: readonly DiskProblemKind[] = ['disk-full', 'disk-n
 const isFullBackup = ({ state, songsLeft, isSameDisk }: DiskJson): boolean =>
   ['complete', 'copying', 'unplugged'].includes(state) && songsLeft === 0 && !isSameDisk;
 
-export function* backupProblems({ copies, copyOnly, copiesDiskMissing }: StatusJson): Iterable<Detected> {
+export function* backupProblems({ peer, copies, copyOnly, copiesDiskMissing }: StatusJson): Iterable<Detected> {
   const { protection, shortfall } = copies ?? {};
-  const isListedDisk = protection?.backupDisk && protection.backupDisks?.length;
+  // The flag is also set for this computer's backup disk, whose own state decides whether its absence matters.
+  const isListedDisk = protection?.backupDisks?.some(
+    ({ computer, state }) => computer.id === peer.id && !['copying', 'complete', 'waiting', 'full'].includes(state),
+  );
   if (copiesDiskMissing && !isListedDisk) yield { kind: 'copies-disk-missing' };
   if (shortfall) yield { kind: 'no-space', shortfall, computer: shortfall.computers[0] };
   if (!copies || !protection) return;

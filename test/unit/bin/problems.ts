@@ -79,10 +79,13 @@ const CASES: Record<ProblemKind, readonly [Changes, RegExp]> = {
   'disk-paused': [disk({ state: 'paused' }), /!The backup disk is paused/],
   'disk-unconfirmed': [disk({ isSameDisk: true, mayBeSeparate: true }), /!Can't tell/],
   'disk-not-separate': [disk({ isSameDisk: true }), /!The copies seem/],
-  'disk-data-failed': [disk({ userData: 'failed' }, 7), /! +Playlists and likes: not saved/],
+  'disk-data-failed': [
+    disk({ state: 'failing', songsLeft: 0, userData: 'failed' }, 7),
+    /! +Playlists and likes: not saved/,
+  ],
   'disk-data-outranked': [disk({ userData: 'outranked' }, 7), /! +Playlists and likes: a restore/],
   'disk-data-nowhere': [disk({ userData: 'nowhere' }, 7), /! +Playlists and likes: no current/],
-  'copies-disk-missing': [{ copiesDiskMissing: true }, /!The disk that holds/],
+  'copies-disk-missing': [{ ...disk({ computer: STATUS.peer }, 7), copiesDiskMissing: true }, /!The disk that holds/],
   'no-space': [unsafe({ shortfall: { songs: 3, bytes: 5e6, computers: [] } }), /!3 songs can't be copied/],
   'no-backup': [{ protection: { songs: 0, isOnlyComputer: true } }, /!7 songs have no backup/],
   'copies-on-same-disk': [{ protection: { songs: 4, sameDisk: 3 } }, /same disk.*\n +!To add/],
@@ -121,7 +124,8 @@ t.test("one problem doesn't hide an unrelated one, and the most pressing comes f
 t.test('a lone computer with a complete backup gets no warning, and nothing about copies or roles', async (t) => {
   const lone = { network: { open: false }, cache: { bytes: 0, bytesMax: 1e9, songs: 0 }, playback: undefined };
   for (const state of ['complete', 'unplugged'] as const) {
-    const { kinds, text } = house({ ...lone, ...disk({ state, songsLeft: 0 }, 7) });
+    const backedUp = disk({ state, songsLeft: 0, computer: STATUS.peer }, 7);
+    const { kinds, text } = house({ ...lone, ...backedUp, copiesDiskMissing: state === 'unplugged' });
     t.strictSame(kinds, []);
     t.match(text, /^backup +7 of 7 songs safe/m);
     t.notMatch(text, /!|copies|on fewer|coordinator|roles|sync/);

@@ -11,4 +11,5 @@ import './app-parts/put-back.ts';
 import './app-parts/backup-disk.ts';
 import './app-parts/other-files.ts';
 import './app-parts/allow-phone.ts';
+import './app-parts/setup-advice.ts';
 import './app-parts/replacement.ts';

@@ -1,6 +1,7 @@
 // The error messages of the web app, in both languages.
 import t from 'tap';
-import { translatedWebModule } from '../../fixtures/web-module.ts';
+import { diskProblem, reasonOf } from '../../../storage/disks/disk-error.ts';
+import { translatedWebModule, webModule } from '../../fixtures/web-module.ts';
 
 const setLanguage = (language: string) =>
   Object.defineProperty(globalThis, 'navigator', { value: { languages: [language] }, configurable: true });
@@ -41,3 +42,10 @@ for (const language of ['en', 'es'] as const) {
     for (const { error, ...expected } of CASES) t.equal(errorText(error), expected[language]);
   });
 }
+
+t.test('the failure of a disk is translated, and an unknown one is kept', async (t) => {
+  const { diskFailure } = await webModule('locales/es/errors.ts');
+  t.equal(diskFailure(reasonOf({ code: 'EROFS' })), 'el disco es de solo lectura');
+  t.equal(diskFailure(diskProblem('write to', '/permission denied', { code: 'ENOSPC' })), 'el disco está lleno');
+  t.equal(diskFailure('something new'), 'something new');
+});

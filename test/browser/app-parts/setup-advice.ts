@@ -1,0 +1,26 @@
+// Advice in the setup forms that depends on what the computer reports.
+import { join } from 'node:path';
+import { startLonePeer } from '../../fixtures/lone-peer.ts';
+import { appTest } from './app-test.ts';
+import { PHONE, visit } from './visitor.ts';
+
+appTest('a refused folder and the firewall of Windows are explained in Spanish', async (t, watch) => {
+  const { peer, music } = await startLonePeer(t);
+  const page = await watch.open({ ...PHONE, locale: 'es' });
+  await visit(page, peer.loginLink(), 'Anna');
+  await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
+  await page.getByRole('button', { name: 'Añadir carpeta' }).click();
+  await page.getByRole('list', { name: 'Carpetas', exact: true }).waitFor();
+  watch.expect(/status of 400.*\/api\/folders/);
+  const [field, file] = [page.getByRole('dialog').getByRole('textbox'), join(music, '0.wav')];
+  await field.fill(file);
+  await field.press('Enter');
+  await page.getByText(`No se puede leer ${file}.`).waitFor();
+
+  await page.goto(`${peer.httpUrl}/house#add`);
+  for (const isWindows of [false, true]) {
+    await page.route('**/api/addresses', (route) => route.fulfill({ json: [{ url: peer.httpUrl, isWindows }] }));
+    await page.reload();
+    t.equal((await page.locator('.add-phone').innerText()).includes('Firewall de Windows'), isWindows);
+  }
+});

@@ -12,6 +12,8 @@ type PlainReason =
   | 'restoreRunning'
   | 'nothingToRestore'
   | 'noMusicFolder'
+  | 'originalsOnline'
+  | 'privateDataHeldBack'
   | 'hasAccounts'
   | 'stillSyncing'
   | 'alreadyReplacing'

@@ -107,6 +107,7 @@ export class StoredNames {
           throw new PeerError(
             'FORBIDDEN',
             'file names are not passed on while their computer is online and has the files; stop spotify-peer there, or leave out --original-names',
+            { reason: 'originalsOnline' },
           );
         isAnswered ||= codeOf(error) === 'UNSUPPORTED';
       }

@@ -57,6 +57,8 @@ export const errorReasons: ReasonTexts = {
   restoreRunning: 'Other songs are still being put back. Wait for that to finish, or cancel it.',
   nothingToRestore: 'There’s nothing left to put back.',
   noMusicFolder: 'The music folders are empty or missing. Connect their disk, or add a folder.',
+  originalsOnline: 'The computer that has these files is online. Copy them from it, or stop it and try again.',
+  privateDataHeldBack: 'Nothing was restored. Choose “Restore private data” in Settings > Advanced, then try again.',
   hasAccounts: 'People already log in to this house. Log in as an owner, then restore the disk’s playlists.',
   stillSyncing: 'Your library is still syncing. Try again in a moment.',
   alreadyReplacing: 'A computer is already being replaced. Wait for that to finish.',

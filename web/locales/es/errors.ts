@@ -72,6 +72,8 @@ export const errorReasons: Texts['errorReasons'] = {
   restoreRunning: 'Aún se están recuperando otras canciones. Espera a que termine o cancélalo.',
   nothingToRestore: 'No queda nada por recuperar.',
   noMusicFolder: 'Las carpetas de música están vacías o no aparecen. Conecta su disco o añade una carpeta.',
+  originalsOnline: 'El ordenador que tiene estos archivos está en línea. Cópialos de allí, o detenlo y reinténtalo.',
+  privateDataHeldBack: 'No se ha restaurado nada. Elige antes «Restaurar datos privados» en Ajustes > Avanzado.',
   hasAccounts: 'En esta casa ya se inicia sesión. Entra como propietario y restaura las listas del disco.',
   stillSyncing: 'Tu biblioteca aún se está sincronizando. Vuelve a intentarlo en un momento.',
   alreadyReplacing: 'Ya se está sustituyendo un ordenador. Espera a que termine.',

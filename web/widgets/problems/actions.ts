@@ -1,8 +1,9 @@
 // The label and the target of each remedy's button.
+import { DISK_FAILURES } from '../../../lib/disk-failures.ts';
 import type { KINDS, Problem, ProblemKind, Remedy } from '../../../lib/problems/kinds.ts';
 import { command } from '../../../lib/system/command.ts';
 import { attention as words, backupDisks, restore, unreachable } from '../../locales/later-texts.ts';
-import { access } from '../../locales/texts.ts';
+import { access, diskFailure } from '../../locales/texts.ts';
 
 export type Action = { readonly label: string } & (
   | { readonly kind: 'page'; readonly path: string }
@@ -22,7 +23,8 @@ const ADVICE: { readonly [K in KindWith<'advice'>]: (problem: Problem<K>) => Act
   'cannot-save': ({ cause }) => advice(words.diskAdvice[cause]),
   'disk-cannot-pause': ({ disk }) => advice(backupDisks.unshare(disk.sharedBy ?? [])),
   'disk-shared': ({ disk }) => advice(backupDisks.unshare(disk.sharedBy ?? [])),
-  'disk-failing': ({ disk }) => advice(`${words.diskAdvice.failing} (${disk.error})`),
+  'disk-failing': ({ disk }) =>
+    advice(`${words.diskAdvice.failing} (${diskFailure(disk.error ?? DISK_FAILURES.unknown)})`),
   'disk-overdue': () => advice(backupDisks.connect),
   'disk-unplugged': () => advice(backupDisks.connect),
   'backup-waiting': () => advice(backupDisks.waiting),

@@ -13,7 +13,8 @@ import { type Role, ROLES } from '../lib/protocol/roles.ts';
 import { eachStep, Shutdown } from '../lib/async/shutdown.ts';
 import { type Clock, systemClock } from '../lib/time.ts';
 import { damageBehind, invalidRow } from '../storage/stores/database-damage.ts';
-import { reopenIfFailed } from '../storage/database.ts';
+import { saveHouseRows } from '../storage/stores/house-rows.ts';
+import { damaged, reopenIfFailed } from '../storage/database.ts';
 import { drivesToSearch, systemDrives } from '../storage/disks/drives.ts';
 import { systemDisks } from '../storage/disks/system.ts';
 import { unlink, writeFile } from '../storage/gate/fs.ts';
@@ -35,7 +36,6 @@ import { unmarkStarting } from './core/starting.ts';
 import type { StartPlan } from './core/startup/start-plan.ts';
 import { mayBeGateway, urlOf } from './http/listen.ts';
 import { type HttpServer, openHttp } from './http/server/server.ts';
-import { damagedDatabase } from './recovery/database-health.ts';
 import { createBatteryCheck } from './recommendations/battery.ts';
 import { type OutputLoader, type SpeakerHost, startOutputs } from './speakers/outputs.ts';
 import { createQueueControl } from './speakers/queue-control.ts';
@@ -86,7 +86,7 @@ export class Peer {
       await shutdown.run().catch(() => undefined); // the first error is the one to tell
       // A start only decodes operations from the database, so an invalid one is damage too.
       const damage = damageBehind(codeOf(error) === 'BAD_OPERATION' ? invalidRow(error) : error);
-      throw damage === undefined ? error : await damagedDatabase(options.data, damage, error);
+      throw damage === undefined ? error : damaged(damage, error);
     }
   }
 
@@ -160,6 +160,7 @@ export class Peer {
       startAtLogin: options.startAtLogin,
       lanUrls: () => this.#lanUrls(),
       speakerExchanges: () => this.#speakerLog.list(),
+      onRestartRequest: () => options.onRestartRequest?.(),
       onStopRequest: () => options.onStopRequest?.(),
       demo: options.demo,
     });
@@ -191,6 +192,7 @@ export class Peer {
     resources.add(() => this.#http?.close());
     this.#interfaces.start();
     await this.#current.start();
+    await this.core.databaseRecovery.finish();
     this.core.house.time.start();
     this.core.scrobbling.start();
     await Promise.all([this.#writeRunning(), unmarkStarting(this.#options.data)]);
@@ -315,6 +317,7 @@ export class Peer {
     await migrateFullCopy(settings, storeOf(from ?? network));
     await this.#cacheLocation.open();
     const toMove = await this.#migration.gather(network, from);
+    await saveHouseRows(database);
     // A cache that is still to be moved is spared, as is that of the network just left.
     const left = new Set([...toMove.map((move) => move.from), ...(from ? [storeOf(from)] : [])]);
     await this.#leftBehind.sweep({ network: storeOf(network), left }, this.#clock.wall());

@@ -41,7 +41,7 @@ export async function openDatabase(dataFolder: string): Promise<Database> {
     const folder = join(dataFolder, 'db');
     // LevelDB would let everyone read it, and a data folder that exists already may be open to other users.
     await makeFolder(folder);
-    if (await lostCurrent(folder)) throw damaged(folder, 'CURRENT is missing');
+    if (await lostCurrent(folder)) throw damaged('CURRENT is missing');
     const database: Database = new LevelDatabase(folder, { keyEncoding: 'utf8', valueEncoding: 'view', cacheSize: BLOCK_CACHE_BYTES });
     await database.open();
     return database;
@@ -67,14 +67,18 @@ async function lostCurrent(folder: string): Promise<boolean> {
   return files.some((name) => name.endsWith('.ldb')) && !files.includes('CURRENT');
 }
 
-const damaged = (folder: string, how: string, cause: unknown = new DatabaseDamage(how)): PeerError =>
-  new PeerError('DATA_FOLDER_UNUSABLE', `the database is damaged (${how}); move ${folder} elsewhere and restart to recover the data that other computers have`, { cause });
+export const damaged = (how: string, cause: unknown = new DatabaseDamage(how)): PeerError =>
+  new PeerError(
+    'DATA_FOLDER_UNUSABLE',
+    `the database is damaged (${how}); to recover it, run: ${command()} restore --database`,
+    { cause },
+  );
 
 function explain(error: unknown, dataFolder: string): PeerError {
   if (error instanceof PeerError) return error;
   const cause = (error as Error).cause ?? error;
   const text = messageOf(cause);
-  if (damageBehind(cause) !== undefined) return damaged(join(dataFolder, 'db'), text, cause);
+  if (damageBehind(cause) !== undefined) return damaged(text, cause);
   if (codeOf(cause) === 'LEVEL_LOCKED') {
     return new PeerError('DATA_FOLDER_IN_USE', `spotify-peer is already running on ${dataFolder}; stop it first with \`${command()} stop\`, or give this one its own --data folder`, { cause });
   }

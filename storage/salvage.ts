@@ -49,7 +49,8 @@ export interface SalvageOptions {
   readonly sections: OperationSections;
   readonly commits: CommitLog;
   readonly missing: Missing;
-  readonly self: PeerId;
+  /** Without it, every computer's operations are kept. */
+  readonly self?: PeerId;
   /** Taken unless a salvage is under way already. */
   readonly epoch: EpochId;
 }
@@ -109,7 +110,7 @@ export async function salvage({ sections, commits, missing, self, epoch }: Salva
     let kept = 0;
     for (const [row, bytes] of rows) {
       const operation = readable(row, bytes);
-      if (!operation || (operation.origin !== self && !isUserData(operation.key))) {
+      if (!operation || (self && operation.origin !== self && !isUserData(operation.key))) {
         batch.del(registers.prefix + row);
         continue;
       }
@@ -135,7 +136,7 @@ type Row = [row: string, bytes: Uint8Array];
 const sameMissing = (a: Missing, b: Missing): boolean => a.first === b.first && a.commits === b.commits;
 
 /** @returns undefined for a register that a damaged disk changed */
-function readable(row: string, bytes: Uint8Array): Operation | undefined {
+export function readable(row: string, bytes: Uint8Array): Operation | undefined {
   try {
     return decodeOperation(registerOf(row), bytes);
   } catch (error) {

@@ -111,7 +111,7 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('restore')
-    .description("Restore deleted songs, a lost computer's songs, or a backup")
+    .description("Restore deleted songs, a lost computer's songs, a backup or the database")
     .argument('[words...]', 'With --deleted, only songs that match these search terms')
     .option('--deleted', 'Songs deleted in the last 30 days (without --to, list them)')
     .option('--machine <name>', 'All songs of this computer, by name or ID prefix')
@@ -128,6 +128,8 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--only <name>', "Restore only this person's data from the backup")
     .option('--playlist <name>', 'Restore only this playlist from the backup')
     .option('--profile <name>', 'Restore a one-person backup to the person with this name, who may be new')
+    .option('--database', 'Recover a damaged database; --profile names the owner of a private house')
+    .option('--password-stdin', "With --database, read the owner's new password from stdin")
     .option('--yes', 'Do not ask for confirmation')
     .option('--cancel', 'Stop a restore that is running in the background')
     .option('--json', 'Output the result as JSON')
@@ -148,6 +150,7 @@ export function declareCopiesAndRecovery(program: Command): void {
         'restore --backup music.jsonl.gz',
         'restore --backup music.jsonl.gz --only Anna --playlist Jazz',
         'restore --backup anna.jsonl.gz --profile Annie',
+        'restore --database',
       ),
     )
     .action(async (words, options) => (await import('../commands/recovery/restore.ts')).restore(words, all(options)));

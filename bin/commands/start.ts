@@ -5,6 +5,7 @@ import { startLauncher } from '../../lib/launcher/spawn.ts';
 import type { Log } from '../../lib/log.ts';
 import { findMpv } from '../../lib/programs.ts';
 import { inhibitSleep } from '../../lib/system/stay-awake.ts';
+import type { PeerOptions } from '../../peer/core/options.ts';
 import { Peer } from '../../peer/peer.ts';
 import { allGates } from '../../storage/gate/gates.ts';
 import { onShareFound } from '../../storage/gate/presence.ts';
@@ -51,7 +52,8 @@ export async function start(folders: readonly string[], options: StartOptions, s
   const stopRequested = new Promise<void>((resolve) => (onStopRequest = resolve));
   onShareFound(startLauncher);
   const demo = connectToDemo();
-  const peer = await Peer.start({
+  let onRestartRequest = (): void => undefined;
+  const peerOptions: PeerOptions = {
     ...parsed,
     defaultFolder: musicFolder,
     isInAppMenu: isInAppMenu(parsed.data),
@@ -61,22 +63,32 @@ export async function start(folders: readonly string[], options: StartOptions, s
     startAtLogin: demo || process.env.SPOTIFY_PEER_CONTAINER ? undefined : startAtLogin(parsed.data, options),
     onStopRequest,
     version,
+    onRestartRequest: () => onRestartRequest(),
     internet: { homepage },
     log,
-  });
+  };
+  let peer = await Peer.start(peerOptions);
   onStopSignal(onStopRequest);
   console.ready(peer);
   for (const what of peer.plan.warnings) log('trouble', { what });
   if ((await peer.core.session()).ownRegisters.leaving) log('trouble', { what: STILL_LEAVING });
-  onAppPassword(peer.core, (password) => console.apps(peer, password));
-  onExposure(peer.core, (exposure) => console.exposure(exposure));
   void Promise.race([pause(WARM_UP_MS), stopRequested])
     .then(saveCode)
     .finally(stopBackgroundCompilers)
     .then(() => scanned)
     .then(preferSize, preferSize);
 
-  await stopRequested;
+  for (;;) {
+    onAppPassword(peer.core, console.apps.bind(console, peer));
+    onExposure(peer.core, (exposure) => console.exposure(exposure));
+    const restartRequested = new Promise<true>((resolve) => (onRestartRequest = () => resolve(true)));
+    if (!(await Promise.race([stopRequested, restartRequested]))) break;
+    log('trouble', { what: 'restarting to recover the database' });
+    // The web app has to find the peer again, and the house may have changed since the command was typed.
+    const http = { host: peer.httpHost, port: peer.httpPort };
+    await peer.stop().catch(() => undefined);
+    peer = await Peer.start({ ...peerOptions, http, reset: [], network: undefined, networkKey: undefined });
+  }
   console.stopping();
   setInterval(() => {
     for (const gate of allGates()) if (gate.presence === 'slow') gate.giveUp();

@@ -64,6 +64,20 @@ const RebuiltSchema = object({
 });
 export type RebuiltJson = Infer<typeof RebuiltSchema>;
 
+const DatabaseRecoverySchema = object({
+  state: {
+    ...oneOf(['none', 'restarting', 'running', 'owner', 'done']),
+    description: 'With `owner`, nobody can log in yet. Send `owner` to POST /api/database/recover.',
+  },
+  damagedFolder: { ...nullable(text), description: 'Where the damaged database is kept' },
+  backup: { ...nullable(text), description: 'The path of the latest intact daily backup' },
+  isBackupRestored: flag,
+  hasOtherComputers: flag,
+  people: array(text, { description: 'The people to choose the owner from' }),
+  invitations: array(object({ name: text, path: text }), { description: 'Only in the response to `owner`' }),
+});
+export type DatabaseRecoveryJson = Infer<typeof DatabaseRecoverySchema>;
+
 const name = string({ minLength: 1, maxLength: QUERY_CHARACTERS_MAX });
 const automatic = input({ automatic: { ...name, description: 'The name of an automatic backup' } });
 const backup = { ...diskPath, description: 'The `path` of one of the backups on the disk' };
@@ -116,6 +130,17 @@ export const backupRoutes = {
     query: part,
     body: automatic,
     response: MergedSchema,
+  },
+  'POST /api/database/recover': {
+    summary: 'Recover a damaged database, which restarts the peer, or finish that. An intact one is refused.',
+    audience: 'machine',
+    body: input({}, { owner: input({ name: personName, password }) }),
+    response: DatabaseRecoverySchema,
+  },
+  'GET /api/database/recovery': {
+    summary: "Show the progress or result of the database's recovery",
+    audience: 'machine',
+    response: DatabaseRecoverySchema,
   },
   'GET /api/storage/data': {
     summary: 'Show whether the backup disk gets backups of user data',

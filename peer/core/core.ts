@@ -66,6 +66,7 @@ import { Uploads } from '../../storage/files/import-files.ts';
 import { leftOutIn, massDeletionIn } from '../copies/trash/trash.ts';
 import { Backups } from '../recovery/backup/backups.ts';
 import { UserDataOnDisks } from '../backup-disks/user-data-on-disks.ts';
+import { DatabaseRecovery } from '../recovery/database/recovery.ts';
 import { DiskSetup } from '../recovery/disk-data/disk-setup.ts';
 import { PutBack } from '../recovery/put-back.ts';
 import { repairOriginal } from '../recovery/repair.ts';
@@ -89,11 +90,12 @@ export interface CoreOptions {
   readonly clock: Clock;
   readonly internet: InternetOptions | undefined;
   readonly inhibitSleep: Inhibit | undefined;
-  readonly machine: Pick<Machine, 'database' | 'settings' | 'known' | 'former' | 'plan' | 'health'>;
+  readonly machine: Pick<Machine, 'database' | 'settings' | 'known' | 'former' | 'plan' | 'health' | 'recoveryNote'>;
   readonly defaultFolder: () => Promise<string | undefined>;
   readonly drivesToSearch: OffersOptions['listDrives'];
   readonly lanUrls: () => readonly string[];
   readonly speakerExchanges: () => readonly SpeakerLogJson[];
+  readonly onRestartRequest: () => void;
   readonly onStopRequest: () => void;
   readonly demo: DemoControl | undefined;
   readonly isOnBattery: () => Promise<boolean>;
@@ -149,6 +151,8 @@ export class Core {
   readonly verification: Verification;
   readonly backups: Backups;
   readonly userDataOnDisks: UserDataOnDisks;
+  readonly databaseRecovery: DatabaseRecovery;
+  readonly requestRestart: () => void;
   readonly diskSetup: DiskSetup;
   readonly imports: Imports;
   readonly wishlists: Wishlists;
@@ -294,6 +298,8 @@ export class Core {
       onChange: () => this.emit('cache'),
     });
     shutdown.add(() => this.userDataOnDisks.stop());
+    this.databaseRecovery = new DatabaseRecovery({ ...machine, core: this, data: music.caches.data });
+    this.requestRestart = options.onRestartRequest;
     this.diskSetup = new DiskSetup(this, music.caches.data);
     const playlistPaths = (): Promise<string[]> => this.playlistFiles.offered();
     this.followedFiles = openFollowedFiles(this, options);
@@ -514,6 +520,7 @@ export class Core {
   /** Passwords of the network that music apps may log in with, the current one first. None where people have accounts:
    *  each of their apps has a password of its own. */
   async appPasswords(): Promise<readonly string[]> {
+    if (!this.open && this.databaseRecovery.lostAccounts) return [];
     if (!this.open && (await this.people(({ accounts }) => accounts.all().length > 0))) return [];
     const { network, replica } = await this.session();
     const former = await replica.formerIds.all();
@@ -539,6 +546,7 @@ export class Core {
     const deleted = session.trash.songs.filter(({ id }) => !undone.has(id));
     const leftOut = leftOutIn(deleted, clock.wall());
     const database = await machine.health.toJson();
+    const needsOwner = (await this.databaseRecovery.describe()).state === 'owner';
     const failure = writeFailureOf(machine.database);
     return statusOf(session, {
       self: { id: this.id, name: this.name, version: this.#options.version },
@@ -562,7 +570,7 @@ export class Core {
         leftBehind: this.#options.leftBehind.missingFrom(session.catalog.current).length,
       },
       disk: failure === undefined ? 'ok' : failure.code === 'DISK_FULL' ? 'full' : 'failing',
-      database,
+      database: { ...database, damaged: database.damaged || needsOwner },
       copiesDiskMissing: this.#options.cacheLocation.isMissing || session.backupDisks.isMissing,
       music,
       nameOf: this.nameOf,

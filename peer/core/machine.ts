@@ -8,6 +8,7 @@ import { defaultCacheBytes } from '../../storage/cache/network-cache.ts';
 import { type Database, openDatabase } from '../../storage/database.ts';
 import { FileStore } from '../../storage/file-store.ts';
 import { DatabaseHealth } from '../recovery/database-health.ts';
+import { isRecoveryRequested, readNote, type RecoveryNote, replaceDatabase } from '../recovery/database/replace.ts';
 import { Known } from '../transport/known-peers.ts';
 import { openPort } from '../transport/ports.ts';
 import { FormerNetworks } from './networks/former.ts';
@@ -20,6 +21,7 @@ import { planStart, type StartPlan } from './startup/start-plan.ts';
 export interface Machine {
   readonly database: Database;
   readonly health: DatabaseHealth;
+  readonly recoveryNote: RecoveryNote | undefined;
   readonly settings: Settings;
   readonly known: Known;
   readonly former: FormerNetworks;
@@ -34,6 +36,11 @@ export interface Machine {
 /** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL, PORT_TAKEN, BAD_CODE, BAD_USAGE */
 export async function openMachine(options: PeerOptions, shutdown: Shutdown): Promise<Machine> {
   const { data, port, tagEncoding, log, clock = systemClock } = options;
+  if (await isRecoveryRequested(data)) {
+    const saved = await Settings.open(data);
+    await saved.close();
+    await replaceDatabase(data, saved.network ?? openNetwork(DEFAULT_NETWORK_NAME));
+  }
   const database = await openDatabase(data);
   shutdown.add(() => database.close());
   await markStarting(data);
@@ -54,7 +61,8 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
   if (port === undefined && settings.port !== unicast.port) await settings.savePort(unicast.port);
   if (tagEncoding !== undefined) await settings.saveTagEncoding(tagEncoding === 'auto' ? undefined : tagEncoding);
   const cacheBytes = plan.settings.cacheBytes ?? (await defaultCacheBytes(data));
-  return { database, health, settings, known, former, network, unicast, plan, cacheBytes, isFirstStart };
+  const recoveryNote = await readNote(data);
+  return { database, health, recoveryNote, settings, known, former, network, unicast, plan, cacheBytes, isFirstStart };
 }
 
 /** The network that was asked for, else that of last time, else the open network `home`. */

@@ -43,6 +43,8 @@ export interface PeerOptions extends StartRequest {
   /** Whether the desktop's app menu has an entry that opens this peer. */
   readonly isInAppMenu?: boolean;
   readonly startAtLogin?: StartAtLogin | undefined;
+  /** Called when the peer has to be stopped and started again, to replace its database. */
+  readonly onRestartRequest?: () => void;
   /** Called when somebody runs `stop`. */
   readonly onStopRequest?: (() => void) | undefined;
   /** The demo's power switch. It is only set for computers that `spotify-peer demo` starts. */

@@ -1,13 +1,11 @@
 // Knows whether this computer's database is damaged or has lost changes, and which daily backup can help.
 import { join } from 'node:path';
 import type { DatabaseJson } from '../../lib/api/status.ts';
-import { command } from '../../lib/system/command.ts';
-import { PeerError } from '../../lib/errors.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { latestCommits } from '../../storage/commit-log.ts';
 import { watchForDamage } from '../../storage/stores/database-damage.ts';
-import type { Database } from '../../storage/database.ts';
+import { damaged, type Database } from '../../storage/database.ts';
 import { type CommitNumbers, type Loss, readLastStop, writeLastStop } from '../../storage/stores/last-stop.ts';
 import { backupsFolder, backupsIn } from './backup/automatic.ts';
 
@@ -22,20 +20,6 @@ export interface DatabaseHealthOptions {
 }
 
 const latestBackup = async (data: string): Promise<string | null> => (await backupsIn(backupsFolder(data)))[0] ?? null;
-
-/** Says what is damaged and how to recover. @param damage what LevelDB or a decoder found */
-export async function damagedDatabase(data: string, damage: string, cause?: unknown): Promise<PeerError> {
-  const backup = await latestBackup(data);
-  const rest =
-    backup === null
-      ? `there is no daily backup, but if you have saved one, run \`${command()} restore --backup FILE\``
-      : `to get playlists, likes and history back without them, then run \`${command()} restore --backup\` with the ` +
-        `latest daily backup, ${join(backupsFolder(data), backup)}`;
-  const message =
-    `the database is damaged (${damage}); with spotify-peer stopped, move ${join(data, 'db')} elsewhere and start ` +
-    `again. Your music is then rescanned, and your other computers send back what they have; ${rest}`;
-  return new PeerError('DATA_FOLDER_UNUSABLE', message, { cause });
-}
 
 export class DatabaseHealth {
   readonly #options: DatabaseHealthOptions;
@@ -75,7 +59,7 @@ export class DatabaseHealth {
   start(): void {
     this.#isStarted = true;
     this.#logLoss();
-    if (this.#damage !== undefined) void this.#logDamage(this.#damage);
+    if (this.#damage !== undefined) this.#logDamage(this.#damage);
   }
 
   async recordLoss(): Promise<void> {
@@ -105,12 +89,11 @@ export class DatabaseHealth {
   #damaged(damage: string): void {
     if (this.#damage !== undefined) return;
     this.#damage = damage;
-    if (this.#isStarted) void this.#logDamage(damage);
+    if (this.#isStarted) this.#logDamage(damage);
   }
 
-  async #logDamage(damage: string): Promise<void> {
-    const { data, log } = this.#options;
-    log('trouble', { what: (await damagedDatabase(data, damage)).message });
+  #logDamage(damage: string): void {
+    this.#options.log('trouble', { what: damaged(damage).message });
   }
 
   #logLoss(): void {

@@ -6,6 +6,7 @@ import { decode, encode } from '../../lib/codec.ts';
 import { isId, type PeerId } from '../../lib/ids.ts';
 import { NAME_CHARACTERS_MAX, PEERS_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { type Database, section, type Section, written } from '../../storage/database.ts';
+import { saveHouseRows } from '../../storage/stores/house-rows.ts';
 import type { PageTuple } from './http-addresses.ts';
 import type { WallClock } from '../../lib/time.ts';
 
@@ -141,6 +142,7 @@ export class Known {
 
   async rememberMembers(network: string, members: readonly PeerId[]): Promise<void> {
     await written(this.#database, () => this.#members.put(network, encode(members)));
+    await saveHouseRows(this.#database);
   }
 
   async remember(network: string, addresses: readonly AddressTuple[]): Promise<void> {

@@ -135,7 +135,9 @@ export const profileBackup: Backup<People, ProfileRecord> = {
     }
     skip('lessPrivate', Number(isPrivate && !privateListening) + Number(usedForRecommendations && !isUsed));
     await restoreNames(who, laterNames, context);
-    const exists = people.profiles.all().some(({ profile }) => profile === who.profile);
+    // A damaged database may have kept a person's playlists but lost their name.
+    const exists =
+      people.profiles.isUsed(who.profile) && people.profiles.all().some(({ profile }) => profile === who.profile);
     return exists ? links : [{ key: profileKey(who.profile), value: encodeProfile(name) }, ...links];
   },
   isPrivate: ({ privateListening }) => privateListening,

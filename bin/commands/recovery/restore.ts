@@ -33,6 +33,8 @@ export interface RestoreOptions extends DataOptions {
   readonly inPlace?: boolean;
   readonly originalNames?: boolean;
   readonly backup?: string;
+  readonly database?: boolean;
+  readonly passwordStdin?: boolean;
   readonly list?: boolean;
   readonly only?: string;
   readonly playlist?: string;
@@ -56,13 +58,13 @@ function asRestore(songs: readonly DeletedSongJson[]): RestoreJson {
 
 function checkUsage(words: readonly string[], options: RestoreOptions): void {
   const { deleted, machine, copyOnly, backup, cancel, to } = options;
-  const { from, house, inPlace, originalNames } = options;
+  const { database, from, house, inPlace, originalNames } = options;
   const needsFolder = machine !== undefined || copyOnly === true;
   const fail = (message: string): never => {
     throw new PeerError('BAD_USAGE', message);
   };
-  if ([from ?? deleted, machine, copyOnly, backup, cancel].filter((option) => option !== undefined).length !== 1)
-    fail('specify one of --deleted, --machine NAME, --copy-only, --from DISK or --backup FILE');
+  if ([from ?? deleted, machine, copyOnly, backup, database, cancel].filter((one) => one !== undefined).length !== 1)
+    fail('specify one of --deleted, --machine NAME, --copy-only, --from DISK, --backup FILE or --database');
   if (from === '') fail("specify the backup disk's folder with --from DISK");
   if (from !== undefined && words.length > 0) fail('--from takes no search terms; put quotes around names with spaces');
   if (house !== undefined && from === undefined) fail('--house only works with --from');
@@ -79,7 +81,9 @@ function checkUsage(words: readonly string[], options: RestoreOptions): void {
     if (options[name] !== undefined && backup === undefined && !options.withData)
       fail(`--${name} only works with --backup or --with-data`);
   }
-  if (options.profile !== undefined && backup === undefined) fail('--profile only works with --backup');
+  if (options.profile !== undefined && backup === undefined && !database)
+    fail('--profile only works with --backup or --database');
+  if (options.passwordStdin && !database) fail('--password-stdin only works with --database');
   if (to === '' || (needsFolder && to === undefined)) fail('specify a folder for the songs with --to DIR');
   if (to !== undefined && from === undefined && !deleted && !needsFolder)
     fail('--to only works with --deleted, --machine, --copy-only or --from');
@@ -88,6 +92,7 @@ function checkUsage(words: readonly string[], options: RestoreOptions): void {
 export async function restore(words: readonly string[], options: RestoreOptions): Promise<void> {
   checkUsage(words, options);
   const { machine, copyOnly, backup, cancel, from, to, inPlace, originalNames, json } = options;
+  if (options.database) return (await import('./restore-database.ts')).restoreDatabase(options);
   if (backup !== undefined) return (await import('./backup.ts')).restoreBackup(backup, options);
   if (from !== undefined) return (await import('./disk-data.ts')).restoreDisk(from, options);
   const client = await Client.local(dataFolder(options));

@@ -126,6 +126,11 @@ export class ComputerLogin {
     };
   }
 
+  /** Lets a browser keep this login although its account is about to be lost. */
+  async unbind(request: FastifyRequest): Promise<string[]> {
+    return (await this.isValid(request)) ? [this.startFor(undefined), this.#options.persons.forget()] : [];
+  }
+
   forget(): string {
     return setCookieHeader(this.#cookieName, '', 0);
   }

@@ -1,4 +1,5 @@
 // Routes for previewing a backup, restoring part of one, and the user data on a backup disk.
+import { finished } from 'node:stream';
 import type { backupRoutes } from '../../../lib/api/backups.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { previewOf } from '../../recovery/backup/preview.ts';
@@ -38,6 +39,17 @@ export const backupHandlers: Handlers<typeof backupRoutes> = {
     withTypedFolders([body.from], async () =>
       core.backups.merge((await backupOnDisk(body)).path, { ...query, onlyMissing: body.onlyMissing }),
     ),
+
+  'POST /api/database/recover': async ({ access, body, core, reply, request }) => {
+    const result = await core.databaseRecovery.recover(body.owner);
+    if (result.state !== 'restarting') return result;
+    reply.header('set-cookie', await access.computer.unbind(request));
+    // This also calls back if the client has already disconnected.
+    finished(reply.raw, core.requestRestart);
+    return result;
+  },
+
+  'GET /api/database/recovery': ({ core }) => core.databaseRecovery.describe(),
 
   'POST /api/backup-disk/rebuild': ({ body, core }) => core.diskSetup.rebuild(body),
 

@@ -73,7 +73,8 @@ function recognised(
       const profile = find(person);
       if (profile === undefined || taken.has(profile)) continue;
       taken.add(profile);
-      const name = people.profiles.nameOf(profile);
+      const isNameLost = profile === person.profile && !people.profiles.isUsed(profile);
+      const name = isNameLost ? person.firstName : people.profiles.nameOf(profile);
       const laterNames = profile === person.profile ? person.laterNames : [];
       found.set(person.profile, { person, profile, name, laterNames, isCertain: find === byAccount });
     }

@@ -1,7 +1,7 @@
 // Rebuilds a house from a backup disk: privacy and accounts first, then the user data, then the music. In this order,
 // private data is never visible to others, and repeating an interrupted call finishes it.
 import type { DiskBackupJson, RebuildRequest, RebuiltJson } from '../../../lib/api/backups.ts';
-import type { MergedJson, RestoreJson } from '../../../lib/api/recovery.ts';
+import type { RestoreJson } from '../../../lib/api/recovery.ts';
 import { command } from '../../../lib/system/command.ts';
 import { checkPassword } from '../../../lib/crypto/passwords.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -19,7 +19,7 @@ import { withTypedFolders } from '../writable-folder.ts';
 import { backupOnDisk } from './on-disk.ts';
 import { isIncluded } from './saved-data.ts';
 
-interface Installation {
+export interface Installation {
   readonly open: boolean;
   readonly backups: Pick<Backups, 'merge' | 'target'>;
   readonly logins: Pick<Logins, 'invitations'>;
@@ -36,10 +36,26 @@ interface SetupRequest extends RebuildRequest {
 
 const NOTHING: RebuiltJson = { question: null, people: [], data: null, music: null, invitations: [] };
 
-const hasAccounts = ({ accounts }: People): boolean => accounts.all().length > 0;
+export const hasAccounts = ({ accounts }: People): boolean => accounts.all().length > 0;
 
 const backupFor = async ({ from, backup }: RebuildRequest): Promise<DiskBackupJson | undefined> =>
   backup === undefined ? undefined : backupOnDisk({ from, backup });
+
+export function inviteOthers(
+  core: Pick<Installation, 'logins' | 'people'>,
+  owner: Account,
+  others: DiskBackupJson['accounts'],
+): Promise<RebuiltJson['invitations']> {
+  return core.people(async (people) => {
+    const invitations = [];
+    for (const { name, rank } of others) {
+      if (people.accounts.named(name)) continue;
+      const { secret } = await core.logins.invitations(people).create({ name, rank, owner });
+      invitations.push({ name, path: `${INVITATION_PAGE}#${secret}` });
+    }
+    return invitations;
+  });
+}
 
 export class DiskSetup {
   readonly #core: Installation;
@@ -118,22 +134,10 @@ export class DiskSetup {
 
     const data = await core.backups.merge(backup.path, { ask: hadAccounts && !samePeople, onlyMissing });
     if (data.question) return { ...NOTHING, question: 'samePeople', people: data.privateAccounts };
-    const invitations = owner ? await this.#inviteOthers(owner, backup, data) : [];
+    const namesHere = new Map(data.people.map(({ name, profile }) => [name, profile]));
+    const others = backup.accounts.map(({ name, rank }) => ({ name: namesHere.get(name) ?? name, rank }));
+    const invitations = owner ? await inviteOthers(core, owner, others) : [];
     return { ...NOTHING, data, invitations, people: data.people.map(({ profile }) => profile) };
-  }
-
-  #inviteOthers(owner: Account, backup: DiskBackupJson, merged: MergedJson): Promise<RebuiltJson['invitations']> {
-    const namesHere = new Map(merged.people.map(({ name, profile }) => [name, profile]));
-    return this.#core.people(async (people) => {
-      const invitations = [];
-      for (const { name: savedName, rank } of backup.accounts) {
-        const name = namesHere.get(savedName) ?? savedName;
-        if (people.accounts.named(name)) continue;
-        const { secret } = await this.#core.logins.invitations(people).create({ name, rank, owner });
-        invitations.push({ name, path: `${INVITATION_PAGE}#${secret}` });
-      }
-      return invitations;
-    });
   }
 
   async #restoreWithAccounts(backup: DiskBackupJson, passwords: SetupRequest['passwords']): Promise<void> {

@@ -19,6 +19,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { REGISTERS } from '../../../peer/user-data/kinds.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { demoPower } from '../../fixtures/demo-power.ts';
+import { damagedHome } from '../../fixtures/damaged-database.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { lostHouse } from '../../fixtures/lost-house.ts';
@@ -114,6 +115,9 @@ async function useBackupDisk(t: Test): Promise<void> {
   await fresh.api.get('storage/drives');
   await fresh.api.get('files/other');
   await fresh.api.get('restore/disks');
+  const damaged = await computer(t, 'damaged', await damagedHome(t));
+  await damaged.api.post('database/recover', {});
+  await damaged.api.get('database/recovery');
   await fresh.api.post('restore/disks/dismiss', { from });
   const { id } = await fresh.api.post('storage/disks', { folder: from, beside: true });
   await fresh.api.post('storage/disks/separate', { id });

@@ -139,6 +139,8 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/backup-disk/list': ['machine', DRY],
   'POST /api/backup-disk/restore': ['machine', DRY],
   'POST /api/backup-disk/rebuild': ['machine', DRY],
+  'POST /api/database/recover': ['machine', DRY],
+  'GET /api/database/recovery': ['machine'],
   'POST /api/backup-disk/setup': ['machine', DRY],
   'GET /api/playlists/files': ['owner'],
   'POST /api/songs/paths': ['owner', { body: { songs } }],

@@ -176,28 +176,24 @@ t.test('a start that runs into a damaged table gives advice, and following it br
       (error) => error,
     );
     t.equal(code, 'DATA_FOLDER_UNUSABLE', attempt);
-    for (const part of ['the database is damaged', `move ${db} elsewhere`, 'restore --backup', folders.backup.path])
-      t.match(message, part);
+    t.match(message, /the database is damaged.*restore --database$/);
   }
 
-  await rename(db, `${folders.data}-damaged`);
-  const attic = await computer(t, 'attic', folders);
-  await attic.api.album('Reeds', 1);
-  t.match(await run('restore', '--backup', folders.backup.path, '--data', folders.data), { code: 0 });
-  await attic.peer.stop();
+  t.match(await run('restore', '--database', '--data', folders.data), { code: 0, stdout: folders.backup.path });
   const restarted = await computer(t, 'attic', folders);
   const [{ id }] = await restarted.api.get('playlists');
   t.match(await restarted.api.get(`playlists/${id}`), { name: 'Marsh', items: [{ song: { title: 'Heron' } }] });
   t.strictSame(await databaseOf(restarted), INTACT);
 });
 
-t.test("a database that doesn't open gives the same advice, and says if there is no backup", async (t) => {
+t.test("a database that doesn't open gives the same advice, and is rescued without a backup", async (t) => {
   const folders = await withBackup(t);
   await reopen(folders);
   await rm(join(folders.data, 'db', 'CURRENT'));
-  await t.rejects(computer(t, 'attic', folders), { message: folders.backup.path });
   await rm(folders.backup.path);
-  await t.rejects(computer(t, 'attic', folders), { message: /CURRENT is missing.*there is no daily backup/ });
+  await t.rejects(computer(t, 'attic', folders), { message: /CURRENT is missing.*restore --database/ });
+  t.match(await run('restore', '--database', '--data', folders.data), { code: 0, stdout: /no daily backup/ });
+  t.strictSame(await playlistsOn(await computer(t, 'attic', folders)), ['Marsh']);
 });
 
 t.test('damage that is found after the start is reported, and no good backup is replaced', async (t) => {
@@ -210,7 +206,7 @@ t.test('damage that is found after the start is reported, and no good backup is 
   const clock = { ...systemClock, wall: () => systemClock.wall() + 2 * DAY_MS };
   const attic = await computer(t, 'attic', folders, { clock });
   const advice = () => attic.events.find(({ what }) => String(what).startsWith('the database is damaged'))?.['what'];
-  t.match((await until('the damage is logged', SOON_MS, advice, Boolean)).value, backup.path);
+  t.match((await until('the damage is logged', SOON_MS, advice, Boolean)).value, 'restore --database');
   t.strictSame(await databaseOf(attic), { damaged: true, lossNoticedAtMs: null, backup: backup.name });
   t.match(await statusOn(attic), /database is damaged.*restore --database/);
 

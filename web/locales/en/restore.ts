@@ -33,7 +33,18 @@ export const restore = {
   wasPrivate: 'This backup is from a private house, so yours has to become private first.',
   goPrivate: 'Make private and restore',
   who: 'Who are you?',
-  ownerMore: 'You’ll be an owner. The disk holds no passwords, so choose a new one.',
+  ownerMore: 'You’ll be an owner. Passwords can’t be restored, so choose a new one.',
+  recoverDatabase: 'Recover database',
+  recoverMore:
+    'spotify-peer restarts and keeps everything that is still readable. The rest comes from your other computers, ' +
+    'or from the daily backup if you have only this one. Your music files aren’t changed.',
+  recoverPrivate:
+    'Passwords and recent privacy changes may be lost. The house stays private, and this browser stays logged in.',
+  recovered: 'Database recovered',
+  recoveredBackup: 'What was missing has been added from the daily backup. Newer changes may be lost.',
+  recoveredOthers: 'Turn on your other computers. They send back the rest, including any logins.',
+  recoveredOffer: 'If something stays missing, restore a backup. That may bring back things that you deleted.',
+  damagedKept: 'The damaged database is kept in:',
   inviteOthers: 'Send the others their invitations now, so that they can choose new passwords.',
   send: (name: string): string => `Send this link only to ${name}. It works once.`,
   finish: 'Finish restoring',

@@ -29,7 +29,19 @@ export const restore: Texts['restore'] = {
   wasPrivate: 'Este respaldo procede de una casa privada, así que antes hay que hacer privada la tuya.',
   goPrivate: 'Hacer privada y restaurar',
   who: '¿Quién eres?',
-  ownerMore: 'Serás propietario. El disco no contiene contraseñas, así que elige una nueva.',
+  ownerMore: 'Serás propietario. Las contraseñas no se pueden restaurar, así que elige una nueva.',
+  recoverDatabase: 'Recuperar base de datos',
+  recoverMore:
+    'spotify-peer se reinicia y conserva todo lo que aún se puede leer. El resto llega de tus otros ordenadores, ' +
+    'o de la copia de seguridad diaria si solo tienes este. Tus archivos de música no cambian.',
+  recoverPrivate:
+    'Pueden perderse las contraseñas y los cambios recientes de privacidad. La casa sigue siendo privada, ' +
+    'y este navegador mantiene la sesión.',
+  recovered: 'Base de datos recuperada',
+  recoveredBackup: 'Se añadió lo que faltaba desde la copia de seguridad diaria. Pueden faltar cambios posteriores.',
+  recoveredOthers: 'Enciende tus otros ordenadores. Enviarán el resto, incluidas las contraseñas.',
+  recoveredOffer: 'Si sigue faltando algo, restaura una copia de seguridad. Pueden volver cosas que eliminaste.',
+  damagedKept: 'La base de datos dañada se conserva en:',
   inviteOthers: 'Envía ahora a los demás sus invitaciones para que elijan contraseñas nuevas.',
   send: (name) => `Envía este enlace solo a ${name}. Sirve una sola vez.`,
   finish: 'Terminar la restauración',

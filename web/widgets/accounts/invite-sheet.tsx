@@ -22,7 +22,7 @@ type Created = Output<'POST /api/invitations'>;
 const GUEST_DAYS = [1, 2, 7, 30];
 
 /** A link to this house, at an address that a phone can open. */
-function Link({ path, about }: { readonly path: string; readonly about: string }): VNode | null {
+export function Link({ path, about }: { readonly path: string; readonly about: string }): VNode | null {
   const { value: addresses, error } = useQuery('GET /api/addresses', {}, ['network']).value;
   const isReady = addresses !== undefined || error !== undefined;
   const intro = useRef<HTMLParagraphElement>(null);

@@ -13,6 +13,7 @@ import { common } from '../../locales/texts.ts';
 import { openJoinNearby } from '../accounts/join-sheets.tsx';
 import { askToTrust } from '../accounts/network-access.tsx';
 import { openAddDisk } from '../backup-disks/add-disk.tsx';
+import { openRecoverDatabase } from '../recovery/recover-database.tsx';
 import { openNetworkCheck } from '../this-computer/network-check.tsx';
 import { actionOf } from './actions.ts';
 
@@ -21,6 +22,7 @@ const SONGS_SHOWN = 10;
 const DIALOGS: Partial<Record<Remedy, () => void>> = {
   'add-disk': openAddDisk,
   'check-network': openNetworkCheck,
+  'recover-database': openRecoverDatabase,
 };
 
 /** A button that reveals its content, which isn't loaded until then. */

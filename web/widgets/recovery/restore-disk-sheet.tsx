@@ -35,7 +35,7 @@ const Namesakes = ({ people }: RebuiltJson): VNode => (
   </>
 );
 
-const Owner = ({ people }: RebuiltJson): VNode => (
+export const Owner = ({ people }: Pick<RebuiltJson, 'people'>): VNode => (
   <>
     <div class="setting-note" role="radiogroup" aria-label={words.who}>
       <b role="alert">{words.who}</b>

@@ -1,0 +1,187 @@
+// `restore --database` recovers from damaged LevelDB files, and neither revives nor exposes anything.
+import { cp, readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { replaceDatabase, requestRecovery } from '../../../peer/recovery/database/replace.ts';
+import { callInPool } from '../../../storage/gate/calls.ts';
+import { routeCalls } from '../../../storage/gate/fs.ts';
+import { gateOf } from '../../../storage/gate/gates.ts';
+import { caughtUp, fill, musicOn, song, withMusic } from '../../fixtures/backup-disks.ts';
+import { addPeople, browserOf, PASSWORD } from '../../fixtures/closed-house.ts';
+import { carryOut, PROGRAM, run } from '../../fixtures/command.ts';
+import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
+import { damageUnusedRow, destroy, tablesOf } from '../../fixtures/damaged-database.ts';
+import { eventually, Listener } from '../../fixtures/listener.ts';
+import { dataOn, hasSongs } from '../../fixtures/lost-house.ts';
+import { startProgram } from '../../fixtures/released.ts';
+import { settled } from '../../fixtures/settled.ts';
+import { GROUP, type Home, home } from '../../fixtures/whole-peer.ts';
+
+const recover = ({ data }: Home) => run('restore', '--database', '--data', data);
+const playlistsOn = async ({ api }: Pick<Computer, 'api'>): Promise<string[]> =>
+  (await api.get('playlists')).map(({ name }: { name: string }) => name).sort();
+const databasesIn = async ({ data }: Home): Promise<string[]> =>
+  (await readdir(data)).filter((name) => /^db|^recovery/.test(name)).sort();
+
+/** A computer with one song, whose daily backup has the playlists Kept and Deleted. */
+async function withBackup(t: Test) {
+  const attic = await withMusic(t, 'attic', { '1.flac': song(1) });
+  await hasSongs(attic, 1);
+  const songs = [(await attic.api.get('songs')).songs[0].id];
+  for (const name of ['Kept', 'Deleted']) await attic.api.act('playlists', { name, songs });
+  await attic.peer.core.backups.automatic.saveToday();
+  const { id } = (await attic.api.get('playlists')).find(({ name }: { name: string }) => name === 'Deleted');
+  return { ...attic, songs, deletion: `playlists/${id}/delete` };
+}
+
+t.test('an intact database is refused, whether or not the peer is running', async (t) => {
+  const attic = await withBackup(t);
+  t.match(await recover(attic), { code: 2, stderr: /found no damage/ });
+  await t.rejects(attic.api.post('database/recover', { owner: { name: 'Eve', password: PASSWORD } }), /no damage/);
+  await attic.peer.stop();
+  t.match(await recover(attic), { code: 2, stderr: /found no damage/ });
+  t.strictSame(await databasesIn(attic), ['db']);
+});
+
+t.test('a lone computer gets its backup, and keeps its later changes, deletions and pins', async (t) => {
+  const first = await withBackup(t);
+  await first.peer.stop();
+  const oldTables = await tablesOf(first.data);
+  const later = await computer(t, 'attic', first);
+  await later.api.post(first.deletion, {});
+  await later.api.act('playlists', { name: 'New', songs: first.songs });
+  const [{ id }] = await later.api.get('playlists');
+  await later.api.post('pins/collections', { kind: 'playlist', id, pinned: true });
+  const before = await dataOn(later);
+  await later.peer.stop();
+  await destroy(oldTables);
+
+  t.match(await recover(first), { code: 0, stdout: /Added what was missing/ });
+  const after = await computer(t, 'attic', first, { folders: undefined });
+  await hasSongs(after, 1);
+  t.strictSame(await dataOn(after), before);
+  t.match(JSON.stringify(await after.api.get('pins/collections')), id);
+  t.strictSame(await databasesIn(after), ['db', 'db.damaged']);
+  t.match(await recover(after), { stderr: /found no damage/ });
+});
+
+t.test('a recovery that is interrupted at any step resumes at the next start', async (t) => {
+  const attic = await withBackup(t);
+  await attic.api.act('playlists', { name: 'New' });
+  const { network } = await attic.peer.core.session();
+  await attic.peer.stop();
+  await damageUnusedRow(attic.data);
+  await requestRecovery(attic.data);
+  let steps = 0;
+  for (let isFinished = false; !isFinished; steps++) {
+    const copy = { music: attic.music, data: `${attic.data}-${steps}` };
+    await cp(attic.data, copy.data, { recursive: true });
+    let left = steps;
+    routeCalls(() => ({
+      run: async (call) => {
+        if (['rename', 'rmdir'].includes(call.name)) left--;
+        if (left < 0 && call.name !== 'close') throw new Error('power cut');
+        return callInPool(call);
+      },
+    }));
+    await replaceDatabase(copy.data, network).catch(() => undefined);
+    routeCalls(gateOf);
+    isFinished = left >= 0;
+    const resumed = await computer(t, 'attic', copy);
+    t.strictSame(await playlistsOn(resumed), ['Deleted', 'Kept', 'New'], `after ${steps} steps`);
+    t.match(await resumed.api.get('database/recovery'), { state: 'done', damagedFolder: /db\.damaged$/ });
+    await resumed.peer.stop();
+  }
+  t.ok(steps > 3);
+});
+
+for (const isAllLost of [false, true])
+  t.test(
+    `with a computer that is off, nothing deleted returns after ${isAllLost ? 'total' : 'slight'} damage`,
+    async (t) => {
+      const attic = await withBackup(t);
+      const hall = await computer(t, 'hall');
+      await eventually(() => playlistsOn(hall), ['Deleted', 'Kept']);
+      await settled(attic, hall);
+      await attic.peer.stop();
+      await hall.api.post(attic.deletion, {});
+      await hall.peer.stop();
+      await (isAllLost ? destroy(await tablesOf(attic.data)) : damageUnusedRow(attic.data));
+
+      t.match(await recover(attic), { code: 0, stdout: /Turn on your other computers[^]*restore --backup/ });
+      const after = await computer(t, 'attic', attic);
+      t.strictSame(await playlistsOn(after), isAllLost ? [] : ['Deleted', 'Kept']);
+      const back = await computer(t, 'hall', hall);
+      await eventually(() => playlistsOn(after), ['Kept']);
+      await settled(after, back);
+      t.strictSame([await playlistsOn(after), await playlistsOn(back)], [['Kept'], ['Kept']]);
+    },
+  );
+
+async function privateHouse(t: Test) {
+  const attic = await withBackup(t);
+  await attic.api.post('network/close', {});
+  await addPeople(attic.peer, { Anna: 'owner', Ben: 'member' });
+  await attic.api.post('playlists', { profile: 'Ben', name: 'Secret', visibility: 'private' });
+  await rm(join(attic.data, 'backups'), { recursive: true });
+  await attic.peer.core.backups.automatic.saveToday();
+  await attic.peer.stop();
+  return attic;
+}
+
+const chooseAnna = ({ data }: Home, password = 'a brand new password') =>
+  carryOut({
+    args: ['restore', '--database', '--profile', 'Anna', '--password-stdin', '--data', data],
+    input: password,
+  });
+
+t.test('a lone private house admits nobody until it has an owner again', async (t) => {
+  const attic = await privateHouse(t);
+  await destroy(await tablesOf(attic.data));
+  t.match(await recover(attic), { code: 2, stderr: /may lose passwords[^]*choose an owner \(Anna, Ben\)/ });
+  const after = await computer(t, 'attic', attic);
+  const { core } = after.peer;
+  t.strictSame([core.open, await core.appPasswords(), (await core.status()).database?.damaged], [false, [], true]);
+  t.match(await chooseAnna(attic, 'short'), { code: 2 });
+  t.match(await chooseAnna(attic), { code: 0, stdout: /only to Ben: http/ });
+  await t.resolves(browserOf(after.peer, 'Anna', 'a brand new password'));
+  t.match((await dataOn(after)).join(), 'Ben: Secret, private');
+  t.equal((await core.status()).database?.damaged, false);
+});
+
+t.test('a running private house restarts by itself, and refuses strangers throughout', async (t) => {
+  const attic = await privateHouse(t);
+  await damageUnusedRow(attic.data);
+  await rm(join(attic.data, 'backups'), { recursive: true });
+  const { http } = await startProgram(t, PROGRAM, ['--data', attic.data, '--group', `${GROUP.host}:${GROUP.port}`]);
+  const recovering = chooseAnna(attic);
+  const answers = new Set<number | undefined>();
+  do answers.add((await fetch(`${http}/api/playlists`).catch(() => undefined))?.status);
+  while (!(await Promise.race([recovering, new Promise((resolve) => setTimeout(resolve, 20))])));
+  t.notOk(answers.has(200), [...answers].join());
+  const api = new Listener(http, attic);
+  const secret = /only to Ben: \S+#(\S+)/.exec((await recovering).stdout)?.[1];
+  await t.resolves(api.post('invitations/accept', { secret, password: PASSWORD }));
+  t.strictSame(await playlistsOn({ api }), ['Deleted', 'Kept', 'Secret']);
+});
+
+for (const isAllLost of [false, true])
+  t.test(`the backup disk carries on after ${isAllLost ? 'total' : 'slight'} damage`, async (t) => {
+    const attic = await withBackup(t);
+    const disk = (await home(t)).music;
+    await attic.api.act('playlists', { name: 'New' });
+    await attic.api.post('storage/disks', { folder: disk, withData: true });
+    await caughtUp(attic);
+    await attic.peer.stop();
+    await (isAllLost ? destroy(await tablesOf(attic.data)) : damageUnusedRow(attic.data));
+    t.match(await recover(attic), { code: 0 });
+    await fill(attic.music, { '2.flac': song(2) });
+    const after = await computer(t, 'attic', attic);
+    await hasSongs(after, 2);
+    await caughtUp(after);
+    t.strictSame(await musicOn(disk), await hashesIn(attic.music));
+    t.match(await after.run('restore', '--from', disk, '--with-data', '--only-missing'), { code: 0 });
+    t.strictSame(await playlistsOn(after), ['Deleted', 'Kept', 'New']);
+    const { error, isOutranked } = await after.api.post('storage/data', { withData: true });
+    t.strictSame([error, isOutranked], [null, undefined]);
+  });

@@ -56,3 +56,35 @@ appTest('a computer that is off with the only files is named, with its songs and
   await item.getByText('Seven Spoons').waitFor();
   t.equal(await item.locator('li').count(), 3);
 });
+
+appTest('a dismissed banner stays on House, and a new router is trusted from its banner', async (t, watch) => {
+  const { peer } = await computer(t, 'laptop');
+  const page = await watch.open(PHONE);
+  let lossNoticedAtMs = Date.now();
+  await page.route('**/api/status', async (route) => {
+    const json = await (await route.fetch()).json();
+    json.network.away = true;
+    json.database.lossNoticedAtMs = lossNoticedAtMs;
+    await route.fulfill({ json });
+  });
+  // A peer on loopback has no local network to trust.
+  await page.route('**/api/network/trust', (route) => route.fulfill({ json: {} }));
+  await visit(page, peer.loginLink(), 'Anna');
+  const loss = page.locator('.network-banner', { hasText: 'laptop has lost recent changes' });
+  await loss.getByRole('button', { name: 'Dismiss' }).tap();
+  await loss.waitFor({ state: 'detached' });
+
+  await page.locator('.network-banner').getByRole('button', { name: 'Trust' }).tap();
+  const trusted = page.waitForRequest('**/api/network/trust');
+  await page.getByRole('dialog').getByRole('button', { name: 'Trust' }).tap();
+  t.strictSame((await trusted).postDataJSON(), {});
+
+  await page.getByRole('link', { name: 'House', exact: true }).tap();
+  await page.getByRole('heading', { name: 'Your house needs attention.' }).waitFor();
+  await page.locator('.attention').getByText('laptop has lost recent changes').waitFor();
+  t.equal(await page.locator('.network-banner').count(), 0);
+
+  lossNoticedAtMs += 1;
+  await page.goto(peer.httpUrl);
+  await loss.waitFor();
+});

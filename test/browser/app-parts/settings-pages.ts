@@ -99,7 +99,7 @@ appTest('Settings shows people only what they can use and the house has', async 
 
   await logInAs(page, peer, 'Ben');
   t.strictSame(await seenOn('/settings'), [...forEveryone, 'scrobbling', 'apps', 'export', 'import']);
-  t.strictSame(await seenOn('/house'), ['people', 'add', 'network-speakers', 'music']);
+  t.strictSame(await seenOn('/house'), ['people', 'add', 'network-speakers', 'music', 'this-computer']);
   t.strictSame(await seenOn('/settings/advanced'), ['logins']);
 
   await logInAs(page, peer, 'Nora');

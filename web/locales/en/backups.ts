@@ -19,7 +19,7 @@ export const backups = {
   restoreAsFiles: 'Restore as files',
 
   computers: 'Lost computers',
-  computersMore: 'Rebuild the music of a lost computer or disk from its copies.',
+  computersMore: 'Rebuild the music of a lost computer or disk from your other computers.',
   noComputers: 'No computer with music is offline.',
   failedDisk: 'Has a music disk failed?',
 

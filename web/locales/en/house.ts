@@ -137,7 +137,6 @@ export const attention = {
   assumed: (name: string, lan: string): string => `${name} assumes that ${lan} is your home network. Is it?`,
   untrusted: (lan: string): string => `Devices on ${lan} can’t use your library.`,
   syncFailing: (name: string, other: string): string => `${name} can’t sync with ${other}, and keeps trying.`,
-  checkNetwork: 'Check network',
   otherVersion: (name: string): string => `${name} runs an incompatible version of spotify-peer.`,
   update: 'Update spotify-peer on all your computers.',
   leaving: (name: string): string => `${name} is being retired, so it no longer keeps songs safe.`,

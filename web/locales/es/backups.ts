@@ -18,7 +18,7 @@ export const backups: Texts['backups'] = {
   restoreAsFiles: 'Restaurar como archivos',
 
   computers: 'Ordenadores perdidos',
-  computersMore: 'Recupera la música de un ordenador o un disco perdido a partir de sus copias.',
+  computersMore: 'Recupera la música de un ordenador o un disco perdido desde tus otros ordenadores.',
   noComputers: 'No hay ningún ordenador con música sin conexión.',
   failedDisk: '¿Ha fallado un disco de música?',
 

@@ -123,7 +123,6 @@ export const attention: Texts['attention'] = {
   assumed: (name, lan) => `${name} supone que ${lan} es la red de tu casa. ¿Lo es?`,
   untrusted: (lan) => `Los dispositivos de ${lan} no pueden usar tu biblioteca.`,
   syncFailing: (name, other) => `${name} no consigue sincronizarse con ${other} y sigue intentándolo.`,
-  checkNetwork: 'Comprobar red',
   otherVersion: (name) => `${name} usa una versión incompatible de spotify-peer.`,
   update: 'Actualiza spotify-peer en todos tus ordenadores.',
   leaving: (name) => `${name} se está retirando, así que ya no mantiene canciones a salvo.`,

@@ -2,7 +2,7 @@
 import { DISK_FAILURES } from '../../../lib/disk-failures.ts';
 import type { KINDS, Problem, ProblemKind, Remedy } from '../../../lib/problems/kinds.ts';
 import { command } from '../../../lib/system/command.ts';
-import { attention as words, backupDisks, restore, unreachable } from '../../locales/later-texts.ts';
+import { attention as words, backupDisks, restore, thisComputer, unreachable } from '../../locales/later-texts.ts';
 import { access, diskFailure } from '../../locales/texts.ts';
 
 export type Action = { readonly label: string } & (
@@ -60,7 +60,7 @@ const ACTIONS: { readonly [R in Remedy]: (problem: Problem<KindWith<R>>) => Acti
     shortfall.computers[0]?.suggestedCacheBytes === null
       ? advice(words.restartOlder(computer.name))
       : settings(words.makeSpace(computer.name), 'copies'),
-  'check-network': () => settings(words.checkNetwork, 'logins'),
+  'check-network': () => settings(thisComputer.checkNetwork, 'logins'),
   'cancel-leaving': () => page(access.whatToDo, '/house#this-computer'),
 };
 

@@ -520,7 +520,8 @@ export class Core {
   /** Passwords of the network that music apps may log in with, the current one first. None where people have accounts:
    *  each of their apps has a password of its own. */
   async appPasswords(): Promise<readonly string[]> {
-    if (!this.open && this.databaseRecovery.lostAccounts) return [];
+    const mayLackAccounts = this.databaseRecovery.lostAccounts || this.#options.machine.health.damage !== undefined;
+    if (!this.open && mayLackAccounts) return [];
     if (!this.open && (await this.people(({ accounts }) => accounts.all().length > 0))) return [];
     const { network, replica } = await this.session();
     const former = await replica.formerIds.all();

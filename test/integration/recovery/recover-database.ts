@@ -149,6 +149,28 @@ t.test('a lone private house admits nobody until it has an owner again', async (
   t.equal((await core.status()).database?.damaged, false);
 });
 
+t.test('the browser keeps its login, and another computer sends the accounts back', async (t) => {
+  const folders = await privateHouse(t);
+  const attic = await computer(t, 'attic', folders);
+  const hall = await computer(t, 'hall', undefined, { networkKey: (await attic.api.get('network')).code });
+  await eventually(async () => (await hall.api.get('users')).length, 2);
+  const browser = await browserOf(attic.peer, 'Anna');
+  await browser.send(attic.peer.loginLink().slice(attic.peer.httpUrl.length));
+  await attic.peer.stop();
+  await damageUnusedRow(attic.data);
+  const damaged = await computer(t, 'attic', folders);
+  const asking = browser.at(damaged.peer.httpUrl);
+  t.match(await asking.ask('/api/database/recover', {}), { json: { state: 'restarting' } });
+  await Promise.all([damaged.peer.stop(), hall.peer.stop()]);
+
+  const after = await computer(t, 'attic', folders);
+  const { json } = await asking.at(after.peer.httpUrl).ask('/api/database/recovery');
+  t.match(json, { state: 'done', hasOtherComputers: true, isBackupRestored: false });
+  await computer(t, 'hall', hall);
+  await eventually(async () => (await after.api.get('users')).length, 2);
+  await t.resolves(browserOf(after.peer, 'Ben'));
+});
+
 t.test('a running private house restarts by itself, and refuses strangers throughout', async (t) => {
   const attic = await privateHouse(t);
   await damageUnusedRow(attic.data);

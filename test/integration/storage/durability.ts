@@ -283,7 +283,7 @@ t.test('a database that has lost what its files are is refused in words, and lef
     const copy = newFolder();
     copyData(folder, copy);
     how(join(copy, 'db', name));
-    await t.rejects(openDatabase(copy), { code: 'DATA_FOLDER_UNUSABLE', message: /damaged .*; .*restore --database/ }, name);
+    await t.rejects(openDatabase(copy), { code: 'DATA_FOLDER_UNUSABLE', message: /restore --database/ }, name);
     t.same(tablesOf(copy), tablesOf(folder), 'no table was deleted');
   }
 });

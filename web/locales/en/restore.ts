@@ -39,7 +39,7 @@ export const restore = {
     'spotify-peer restarts and keeps everything that is still readable. The rest comes from your other computers, ' +
     'or from the daily backup if you have only this one. Your music files aren’t changed.',
   recoverPrivate:
-    'Passwords and recent privacy changes may be lost. The house stays private, and this browser stays logged in.',
+    'Passwords and recent privacy changes may be lost. The house stays private, and you stay logged in here.',
   recovered: 'Database recovered',
   recoveredBackup: 'What was missing has been added from the daily backup. Newer changes may be lost.',
   recoveredOthers: 'Turn on your other computers. They send back the rest, including any logins.',

@@ -36,7 +36,7 @@ export const restore: Texts['restore'] = {
     'o de la copia de seguridad diaria si solo tienes este. Tus archivos de música no cambian.',
   recoverPrivate:
     'Pueden perderse las contraseñas y los cambios recientes de privacidad. La casa sigue siendo privada, ' +
-    'y este navegador mantiene la sesión.',
+    'y tu sesión sigue abierta aquí.',
   recovered: 'Base de datos recuperada',
   recoveredBackup: 'Se añadió lo que faltaba desde la copia de seguridad diaria. Pueden faltar cambios posteriores.',
   recoveredOthers: 'Enciende tus otros ordenadores. Enviarán el resto, incluidas las contraseñas.',

@@ -4,6 +4,7 @@ import t from 'tap';
 import { ALBUMS, caughtUp, laptopWithDisk, musicOn, onDisk, withMusic } from '../../fixtures/backup-disks.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { eventually, type Listener } from '../../fixtures/listener.ts';
+import { expectProblem } from '../../fixtures/problems.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { releasedMissing, SIXTH } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
@@ -54,6 +55,7 @@ t.test("status warns of an older writer, and doesn't call the shared songs safe"
 
   const laptop = await computer(t, 'laptop', { ...first, music: onDisk(disk, 'Music') }, { cacheBytes: 0 });
   t.match(await caughtUp(laptop), [{ sharedBy: ['laptop'], cannotPause: true }]);
+  await expectProblem(t, laptop, 'disk-cannot-pause', { computer: { name: 'old' } });
   t.match((await laptop.run('status')).stdout, /old runs release 0\.6/);
   t.match((await laptop.api.get('safe')).protection, { songs: 0, total: 4 });
 });

@@ -8,6 +8,7 @@ import { SkippingClock } from '../../fixtures/clocks.ts';
 import { addPeople, asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
 import { carryOut, type Ended } from '../../fixtures/command.ts';
 import { eventually } from '../../fixtures/listener.ts';
+import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -236,6 +237,7 @@ t.test('two accounts that got one profile are locked, and a new invitation gets 
     (await carryOut({ args: [...args, '--data', homes[0].data], input: '' })).stderr;
   t.match(await warnings('status'), /Ben is locked out.*user invite/);
   t.match(await warnings('user', 'list'), /Cleo is locked out/);
+  await expectProblem(t, here, 'locked-out', { person: { name: 'Ben' } });
   t.equal((await asMachine(here, '/api/users/add', { name: 'Ben', password: CHOSEN })).status, 403);
   t.equal((await asMachine(here, '/api/users/remove', { user: 'Cleo' })).status, 403);
 
@@ -243,6 +245,7 @@ t.test('two accounts that got one profile are locked, and a new invitation gets 
   t.equal((await owner.ask('/api/users/remove', { user: 'Cleo' })).status, 200);
   const again = await invite(owner, 'Ben');
   t.equal(await warnings('user', 'list'), '');
+  await expectFixed(t, here, 'locked-out', 'invite');
   await arrives(there, again);
   t.equal((await accept(there, again)).status, 200);
   t.strictSame(await playlistsOf(await browserOf(there, 'Ben', CHOSEN)), [

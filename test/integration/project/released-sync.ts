@@ -9,6 +9,7 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
+import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
 import {
   FIRST,
   releasedMissing,
@@ -91,5 +92,10 @@ for (const release of RELEASES) {
       (status) => (status.replication.failures?.[0]?.attempts ?? 0) > 1,
     );
     t.match(value.replication.failures, [{ peer: (await statusOf(old)).peer.id, why: /update spotify-peer there/ }]);
+    const current = () => statusOf(again);
+    await expectProblem(t, current, 'sync-failing');
+    await old.stop();
+    await inSync(await start(PROGRAM, hall));
+    await expectFixed(t, current, 'sync-failing', 'check-network');
   });
 }

@@ -18,6 +18,7 @@ import { Channel } from '../../../peer/transport/stream/channel.ts';
 import { FRAME } from '../../../peer/transport/stream/frame.ts';
 import { encodeHello, OtherVersion, PROTOCOL_VERSION } from '../../../peer/transport/stream/hello.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
+import { expectProblem } from '../../fixtures/problems.ts';
 import { home, networkNamed, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -179,6 +180,7 @@ t.test('a whole peer says in one line and in its status who has to be updated', 
   t.ok(value.network.otherVersions?.some((other) => other.peer === strangers[0]?.id && other.version === OLD), 'of our network');
   t.notOk(value.network.otherVersions?.some((other) => other.peer === strangers[1]?.id), 'not of another');
   t.equal(value.network.version, PROTOCOL_VERSION);
+  await expectProblem(t, peer, 'other-version', { other: { name: 'attic', version: OLD } });
   const updated = new Streams({ self: { ...selfOf('attic'), identity }, keys: ring(), handlers: new Map(), report: (error) => t.fail(String(error)) });
   t.teardown(() => updated.close());
   await updated.dial({ host: '127.0.0.1', port: peer.port }, { purpose: 'control' });

@@ -5,6 +5,7 @@ import t from 'tap';
 import type { Finding } from '../../../peer/doctor/findings.ts';
 import { findChromium } from '../../fixtures/chromium.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
+import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
 import { openBrowser, openPage } from '../browser.ts';
 import { examine, idsOf, type Said } from '../doctor.ts';
 import { Lab } from '../lab.ts';
@@ -34,6 +35,8 @@ t.test(
     const { finding } = (await one.process.event('alone', PATIENCE_MS)) as { readonly finding?: Finding };
     t.equal(finding?.id, 'multicast-blocked');
     t.same((await status(one)).network.finding, finding);
+    const current = () => status(one);
+    await expectProblem(t, current, 'network-trouble', { finding: { id: 'multicast-blocked' } });
 
     const browser = chromium ? await openBrowser(one.host, chromium) : undefined;
     t.teardown(() => browser?.close());
@@ -49,6 +52,7 @@ t.test(
       () => status(one),
       ({ network }) => network.finding === null,
     );
+    await expectFixed(t, current, 'network-trouble', 'check-network');
     await page?.getByText('h1 has a network problem').waitFor({ state: 'detached' });
   },
 );

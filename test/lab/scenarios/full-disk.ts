@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { expectProblem } from '../../fixtures/problems.ts';
 import { Api } from '../api.ts';
 import { Lab } from '../lab.ts';
 import { generate, musicFolder, sha256 } from '../music.ts';
@@ -70,6 +71,8 @@ t.test('a full disk stops the caching with one line, and not the playing', { ski
     const like = (): Promise<string> =>
       api.post('/api/stars', { profile: `late-${attempts++}`, songs: songs.map(({ id }) => id), starred: true }).then(() => 'saved', String);
     await until('a change is refused', PATIENCE_MS, like, (result) => /disk is full/.test(result));
+    const current = () => api.status();
+    await expectProblem(t, current, 'cannot-save', { cause: 'full' });
     t.match((await command(peers[1], ['status'])).stdout, /disk +full: changes can't be saved/);
     rmSync(others);
     await peers[1].process.event('disk-recovered', PATIENCE_MS);

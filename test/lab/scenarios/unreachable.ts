@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import type { Examination } from '../../../peer/doctor/examine.ts';
 import { findChromium } from '../../fixtures/chromium.ts';
+import { expectProblem } from '../../fixtures/problems.ts';
 import { openBrowser, openPage } from '../browser.ts';
 import type { Host } from '../lab.ts';
 import { musicFolder } from '../music.ts';
@@ -63,6 +64,8 @@ t.test(
       });
       t.match((await status(kitchen)).unreachable, [{ id: laptop.id, via: attic.id, cause }]);
       t.same((await status(attic)).unreachable, []);
+      const abroad = () => status(laptop);
+      await expectProblem(t, abroad, 'unreachable', { member: { name: 'kitchen', cause } });
       const { stdout } = await command(laptop, ['status']);
       t.match(stdout, /^remote +attic \(in another location\)$/m);
       t.match(stdout, /^can't reach kitchen is online and connected to attic\.$/m);

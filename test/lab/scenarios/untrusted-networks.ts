@@ -1,0 +1,50 @@
+// Causes each problem with a LAN that a laptop doesn't trust for certain, and follows its remedy.
+import { skip } from '../world.ts';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
+import { type Host, Lab } from '../lab.ts';
+import { TEST_MS } from '../patience.ts';
+import { apiOf, dataOf, programMissing, startPeer, status } from '../peers.ts';
+
+t.setTimeout(TEST_MS);
+t.test('a laptop on unfamiliar networks', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+  const lab = await Lab.create({ name: 'untrusted-networks', hosts: 2 });
+  t.teardown(() => lab.close());
+  const [host, router] = lab.hosts as [Host, Host];
+  // The home's router never answers, so the laptop can't identify it.
+  await lab.move(host, { lan: 'home', address: '192.168.1.20/24', router: '192.168.1.1' });
+  await lab.move(router, { lan: 'cottage', address: '192.168.2.1/24' });
+  await (await startPeer(host, { folders: [] })).process.kill('SIGTERM');
+
+  const path = join(dataOf(host), 'settings.json');
+  const lans = [{ subnet: '192.168.1.0/24', trust: 'confirmed' }];
+  writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, 'utf8')), lans }));
+  const peer = await startPeer(host, { folders: [] });
+  const laptop = () => status(peer);
+  const api = await apiOf(peer);
+
+  await t.test('trust that release 0.3 stored for a subnet is confirmed', async (t) => {
+    const { lan } = await expectProblem(t, laptop, 'assumed-network', { lan: { subnet: '192.168.1.0/24' } });
+    await api.post('/api/network/trust', { interface: lan.interface });
+    await expectFixed(t, laptop, 'assumed-network', 'trust-network');
+  });
+
+  await t.test('another LAN is trusted', async (t) => {
+    await lab.move(host, { lan: 'cottage', address: '192.168.2.20/24', router: '192.168.2.1' });
+    await expectProblem(t, laptop, 'away', { lans: [{ subnet: '192.168.2.0/24', identifiedBy: 'hardware' }] });
+    await api.post('/api/network/trust', {});
+    await expectFixed(t, laptop, 'away', 'trust-network');
+  });
+
+  await t.test('a VPN is trusted', async (t) => {
+    await host.run('ip', ['link', 'add', 'tun0', 'type', 'veth', 'peer', 'name', 'far0']);
+    await host.run('ip', ['address', 'add', '10.8.0.2/24', 'dev', 'tun0']);
+    for (const name of ['tun0', 'far0']) await host.run('ip', ['link', 'set', name, 'up']);
+    await expectProblem(t, laptop, 'untrusted-network', { lan: { interface: 'tun0' } });
+    await api.post('/api/network/trust', { interface: 'tun0' });
+    await expectFixed(t, laptop, 'untrusted-network', 'trust-network');
+    t.match((await laptop()).network.lans, [{ trusted: true }, { trusted: true }]);
+  });
+});

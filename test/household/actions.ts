@@ -1,6 +1,7 @@
 // Everything that can happen in a story. docs/internals/TESTING.md says how to add an action.
 import type { Action } from './action.ts';
 import { COMPUTER_ACTIONS } from './actions/computers.ts';
+import { DATABASE_ACTIONS } from './actions/database.ts';
 import { DEPARTURE_ACTIONS } from './actions/departures.ts';
 import { FAILING_DISK_ACTIONS } from './actions/failing-disks.ts';
 import { FILE_ACTIONS } from './actions/files.ts';
@@ -125,6 +126,7 @@ export const ACTIONS: Actions = {
   ...BACKUP_DISK_ACTIONS,
   ...DISK_ACTIONS,
   ...SONG_ACTIONS,
+  ...DATABASE_ACTIONS,
   ...FAILING_DISK_ACTIONS,
   ...OUTAGE_ACTIONS,
   ...OFFER_ACTIONS,

@@ -65,6 +65,13 @@ t.test('after a rebuild from the older of two disks, the offer brings back what 
 });
 
 for (const [claim, actions] of [
+  [
+    'recovering a database keeps likes, playlists and the trash, alone and beside another computer',
+    [
+      ...['addComputer', 'addAlbum', 'like', 'createPlaylist', 'recoverDatabase'],
+      ...['addComputer', 'deleteSong', 'deletePlaylist', 'recoverDatabase', 'restoreDeleted'],
+    ],
+  ],
   ['nothing is lost while a music folder hangs', ['addComputer', 'addComputer', 'addAlbum', 'stallFolder']],
   [
     "an undone upload outlasts a crash of the house's only computer",

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { DatabaseJson } from '../../lib/api/status.ts';
 import type { Log } from '../../lib/log.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
+import type { Clock, Millis, WallClock } from '../../lib/time.ts';
 import { latestCommits } from '../../storage/commit-log.ts';
 import { watchForDamage } from '../../storage/stores/database-damage.ts';
 import { damaged, type Database } from '../../storage/database.ts';
@@ -69,10 +69,18 @@ export class DatabaseHealth {
     await this.#save();
   }
 
+  /** Ends the notice of a loss if the restored backup predates it. The last good backups are still kept. */
+  async recordRestore(backupCreatedAtMs: WallClock): Promise<void> {
+    if (!this.#loss || backupCreatedAtMs > this.#loss.noticedAtMs) return;
+    this.#loss = { ...this.#loss, isRestored: true };
+    await this.#save();
+  }
+
   async toJson(): Promise<DatabaseJson> {
     const isDamaged = this.#damage !== undefined;
-    const backup = isDamaged ? await latestBackup(this.#options.data) : (this.loss?.backup ?? null);
-    return { damaged: isDamaged, lossNoticedAtMs: this.loss?.noticedAtMs ?? null, backup };
+    const loss = this.loss?.isRestored ? null : this.loss;
+    const backup = isDamaged ? await latestBackup(this.#options.data) : (loss?.backup ?? null);
+    return { damaged: isDamaged, lossNoticedAtMs: loss?.noticedAtMs ?? null, backup };
   }
 
   /** Call this after the last commit, while the database is still open. Never rejects. */
@@ -99,6 +107,7 @@ export class DatabaseHealth {
   #logLoss(): void {
     const { data, log } = this.#options;
     const { loss } = this;
-    if (loss) log('changes-lost', { ...loss, backup: loss.backup && join(backupsFolder(data), loss.backup) });
+    if (loss && !loss.isRestored)
+      log('changes-lost', { ...loss, backup: loss.backup && join(backupsFolder(data), loss.backup) });
   }
 }

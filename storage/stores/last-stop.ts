@@ -17,6 +17,8 @@ export interface Loss {
   readonly noticedAtMs: WallClock;
   /** The name of the latest daily backup at that time. Later ones lack the lost changes too. */
   readonly backup: string | null;
+  /** Whether a backup from before the loss has been restored since. */
+  readonly isRestored?: boolean;
 }
 
 export interface LastStop {

@@ -32,7 +32,11 @@ export interface BackupSession extends Omit<UserData, 'library'> {
 export interface BackupsOptions {
   readonly data: string;
   readonly uploads: Uploads;
-  readonly health: { readonly damage: string | undefined; readonly loss: { readonly backup: string | null } | null };
+  readonly health: {
+    readonly damage: string | undefined;
+    readonly loss: { readonly backup: string | null } | null;
+    recordRestore(backupCreatedAtMs: number): Promise<void>;
+  };
   readonly clock: Clock;
   readonly tasks: Tasks;
   readonly log: Log;
@@ -98,18 +102,21 @@ export class Backups {
 
   /** @throws PeerError BAD_FILE, BAD_USAGE, DISK_FULL, EXISTS, FORBIDDEN, NOT_FOUND */
   merge(file: BackupFile, { profile, ask, only, playlist, onlyMissing }: RestoreChoices = {}): Promise<MergedJson> {
-    const { match } = this.#options;
+    const { match, health } = this.#options;
     return this.#merges.run(async () => {
       const session = await this.#options.session();
       const { household, members, network } = session;
       await checkStaysPrivate(file, network);
       const canRename = household.lacking('renames', members.online()).length === 0;
       const target = await targetIn(session);
-      const inclusions = (only ?? playlist) === undefined ? await inclusionsOf(file, target.store) : [];
+      const isWhole = (only ?? playlist) === undefined;
+      const { isPersonal, createdAtMs } = await checkHeader(file);
+      const inclusions = isWhole ? await inclusionsOf(file, target.store) : [];
       const choices = { profile, ask, only, playlist, onlyMissing };
       const merged = await restoreBackup(file, { ...target, ...choices, match, canRename });
       if (inclusions.length > 0 && !merged.question && merged.skipped.unsupported === 0)
         await session.replica.write(inclusions);
+      if (isWhole && !isPersonal && !merged.question) await health.recordRestore(createdAtMs);
       return merged;
     });
   }

@@ -11,6 +11,7 @@ import { run } from '../../fixtures/command.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { copyData, openLog } from '../../fixtures/log-pages.ts';
+import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
 import { type Home, home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -87,6 +88,23 @@ t.test('losing the end of the log is reported for a week, with the backup from b
   t.equal(lossesIn(restarted).length, 1);
   days = 8;
   t.strictSame(await databaseOf(restarted), INTACT);
+});
+
+t.test('only restoring a backup from before the loss ends the notice, for good', async (t) => {
+  const folders = await withBackup(t);
+  await loseLog(folders);
+  const attic = await computer(t, 'attic', folders);
+  await attic.api.act('playlists', { name: 'Since' });
+  const later = `${folders.data}-later.jsonl.gz`;
+  await attic.run('backup', later);
+  t.match(await attic.run('restore', '--backup', later), { code: 0 });
+  const { backup } = await expectProblem(t, attic, 'database-loss');
+  await attic.api.post('backup/restore', { automatic: backup });
+  await expectFixed(t, attic, 'database-loss', 'restore-user-data');
+  t.strictSame(await playlistsOn(attic), ['Marsh', 'Since']);
+  await attic.peer.stop();
+  const restarted = await computer(t, 'attic', folders);
+  t.strictSame([await databaseOf(restarted), lossesIn(restarted)], [INTACT, []]);
 });
 
 t.test('the backup that a loss points to outlives newer ones', async (t) => {
@@ -215,6 +233,15 @@ t.test('damage that is found after the start is reported, and no good backup is 
   t.match(await attic.run('backup', backup.path), { code: 1, stderr: /may be incomplete; keep / });
   t.strictSame(await readdir(join(folders.data, 'backups')), [backup.name]);
   t.ok(good.equals(await readFile(backup.path)));
+
+  await expectProblem(t, attic, 'database-damaged');
+  await attic.api.post('database/recover', {});
+  await attic.peer.stop();
+  const recovered = await computer(t, 'attic', folders, { clock });
+  await eventually(async () => (await recovered.api.get('database/recovery')).state, 'done');
+  const [{ id }] = await recovered.api.get('playlists');
+  t.match(await recovered.api.get(`playlists/${id}`), { name: 'Marsh', items: [{ song: { title: 'Heron' } }] });
+  await expectFixed(t, recovered, 'database-damaged', 'recover-database');
 });
 
 t.test('a damaged table is noticed by whichever read runs into it', async (t) => {

@@ -13,6 +13,9 @@ const ARTISTS_PER_TURN = 1_000;
 export const namesIn = (credit: string): readonly string[] =>
   credit.split(BETWEEN_NAMES).flatMap((name) => matchName(name) || []);
 
+/** The first name in a credit, in its own spelling. Try the whole credit first, since "AC/DC" gives "AC". */
+export const firstArtist = (credit: string): string => credit.split(BETWEEN_NAMES)[0]?.trim() || credit;
+
 /** The whole credit and its names, since a band's own name may have a comma or a slash. */
 export const keysOf = (credit: string): ReadonlySet<string> => new Set([matchName(credit), ...namesIn(credit)]);
 

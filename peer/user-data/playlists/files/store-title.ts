@@ -1,6 +1,8 @@
-// Reads the notes that stores and taggers add to a title, in brackets or after a dash. Some say nothing about the
-// recording ("2011 Remaster"), and some do ("Live"). Unknown notes stay part of the title, so a remix or a demo never
-// matches the original.
+// Reads the notes that stores and taggers add to the names of songs and albums, in brackets or after a dash. Some say
+// nothing about the recording ("2011 Remaster"), and some do ("Live"). Unknown notes stay part of the name, so a remix
+// or a demo never matches the original. The results are only for comparing: derive no stored key from them.
+import { splitDisc } from '../../../../lib/music/names.ts';
+import { withoutEdition } from '../../../../storage/library/names.ts';
 import { matchName } from './match-name.ts';
 
 /** All texts are in the form of `matchName`. */
@@ -36,6 +38,11 @@ const EDITION_SIGNS =
 const FILLERS = 'digital|digitally|version|edition|track|original|album|in|bit';
 const isEdition = noteOf(EDITION_SIGNS, FILLERS);
 const isEdit = noteOf('(?:radio|single|mono|stereo)(?: mix)?|edit|edited|clean', `${EDITION_SIGNS}|${FILLERS}`);
+const isTitleExtra = (note: string): boolean => GUESTS.test(note) || FILM.test(note) || isEdition(note);
+
+const RELEASE_NOTE = /^(?:e\.?p\.?|single|clean|(?:feat|ft|featuring)\b.*)$/i;
+const isAlbumExtra = (note: string): boolean =>
+  RELEASE_NOTE.test(note) || isEdition(note) || withoutEdition(` (${note})`) === '';
 
 const withParts = (title: string): string => title.replace(/\bpt\b\.?(?= ?[\divx]+\b)/gi, 'part');
 
@@ -47,7 +54,7 @@ export function readTitle(title: string): StoreTitle {
       .split(WITHIN_NOTE)
       .map((part) => part.trim())
       .filter((part) => {
-        if (GUESTS.test(part) || FILM.test(part) || isEdition(part)) return false;
+        if (isTitleExtra(part)) return false;
         if (LIVE.test(part)) live += matchName(part);
         else if (isEdit(part)) edit += matchName(part);
         else return true;
@@ -61,6 +68,27 @@ export function readTitle(title: string): StoreTitle {
   const parts = [first, ...notes.map(unknownIn)].map((part) => part.replace(TRAILING_GUESTS, ''));
   return { name: matchName(withParts(parts.join(' '))), edit, live };
 }
+
+const ANY_NOTE = new RegExp(` ?${NOTE.source}|${DASH.source}((?:(?!${DASH.source}| ?[([]).)+)`, 'g');
+const SPLIT_REMASTER = /(?<=[-–—] |[([])(?:\d{4} [-–—] re-?master(?:ed)?|re-?master(?:ed)? [-–—] \d{4})\b/gi;
+const UNBRACKETED_GUESTS = /\s(?:feat\.?|(?<!\d\s)ft\.?|featuring)\s.*?(?= [-–—] | ?[()[\]]|$)/i;
+
+function withoutNotes(name: string, isExtra: (note: string) => boolean): string {
+  const shorten = (whole: string, bracketed: string | undefined, dashed: string, at: number): string => {
+    const parts = (bracketed ?? dashed).split(WITHIN_NOTE);
+    const kept = parts.filter((part) => !isExtra(part.trim()));
+    if (at === 0 || kept.length === parts.length) return whole;
+    return kept.length === 0 ? '' : ` (${kept.join(' / ')})`;
+  };
+  return name.replace(SPLIT_REMASTER, 'Remaster').replace(ANY_NOTE, shorten);
+}
+
+/** A title in its own spelling, without guests and editions. "Live", "Radio Edit" and unknown notes stay. */
+export const plainTitle = (title: string): string => withoutNotes(title, isTitleExtra).replace(UNBRACKETED_GUESTS, '');
+
+/** An album's name in its own spelling, without its disc, guests, editions, "- EP" and "- Single". */
+export const plainAlbum = (album: string): string =>
+  splitDisc(withoutNotes(splitDisc(album).album, isAlbumExtra)).album;
 
 const GENERIC_NAMES = [
   'intro|introduction|introduccion|introducao|outro|interlude|interludio|interludium|intermission|intermezzo|skit|segue',

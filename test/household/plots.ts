@@ -157,7 +157,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     ],
     randomSteps: 16,
     hurryChance: 0.2,
-    scenes: [SLOW_WRITE, SHARED_BACKUP, ['followRestoreOffer']],
+    scenes: [SLOW_WRITE, SHARED_BACKUP, ['followRestoreOffer'], ['recoverDatabase']],
     // A house can be rebuilt twice, so these only make up for what hasn't happened yet.
     ending: [
       'rebuildWithData',

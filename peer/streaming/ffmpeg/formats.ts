@@ -103,10 +103,14 @@ const SAMPLE_RATE = ['-ar', '44100'];
 /** Mono stays mono, because ffmpeg would make it 3 dB quieter in two channels than its gain assumes. */
 export const convertedChannels = (channels: number | undefined): number => (channels === 1 ? 1 : 2);
 
-export function transcoded({ format, kbps, metadata }: Target): Output {
+/** ffmpeg refuses to encode Opus at a higher bit rate. */
+const OPUS_CHANNEL_KBPS_MAX = 256;
+
+export function transcoded({ format, kbps: wantedKbps, metadata }: Target): Output {
   const { header, options: tags } = tagging(format, metadata);
   const { encoder, muxer, contentType, overhead, options = [] }: Format = FORMATS[format];
   const channels = convertedChannels(metadata?.song?.channels);
+  const kbps = format === 'opus' ? Math.min(wantedKbps, channels * OPUS_CHANNEL_KBPS_MAX) : wantedKbps;
   const sound = ['-ac', String(channels), ...(format === 'opus' ? [] : SAMPLE_RATE)];
   return {
     contentType,

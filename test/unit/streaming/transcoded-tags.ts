@@ -28,6 +28,14 @@ t.test('only a lossy source lowers the bit rate, and nothing raises it', async (
     t.equal(limitedBySource(targetOf(format, limit), { codec, bitrate }).kbps, expected, `${codec} to ${format}`);
 });
 
+t.test('mono Opus stays within the bit rate that ffmpeg accepts', async (t) => {
+  const rateOf = (format: 'mp3' | 'opus', channels: number): string | undefined => {
+    const { options } = transcoded({ ...targetOf(format, 320), metadata: { song: { title: 'Heron', channels } } });
+    return options[options.indexOf('-b:a') + 1];
+  };
+  t.same([rateOf('opus', 1), rateOf('opus', 2), rateOf('mp3', 1)], ['256k', '320k', '320k']);
+});
+
 t.test('a cover that is too large, fails or hangs moves no byte of the audio', async (t) => {
   const keepAlive = setInterval(() => undefined, 1_000);
   t.teardown(() => clearInterval(keepAlive));

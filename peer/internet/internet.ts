@@ -13,7 +13,7 @@ import {
   INTERNET_TIMEOUT_MS,
   URL_CHARACTERS_MAX,
 } from '../../lib/limits.ts';
-import { type Clock, systemClock } from '../../lib/time.ts';
+import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import { isFakeIp, isKnownService } from './fake-ip.ts';
 import { isLocalAddress } from './local-address.ts';
 
@@ -33,6 +33,8 @@ export interface RequestOptions {
   readonly localHost?: string | undefined;
   readonly headers?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal | undefined;
+  /** How long to wait for the response, and then for its body. */
+  readonly timeoutMs?: Millis;
 }
 
 export interface InternetResponse extends Pick<IncomingMessage, 'headers'> {
@@ -134,7 +136,7 @@ export class Internet {
   async send(url: URL, { body, ...options }: RequestOptions & { readonly body?: string }): Promise<InternetResponse> {
     const socket = await this.#connect(url, options);
     const close = (): void => void socket.destroy();
-    const wait = <T>(work: Promise<T>): Promise<T> => this.#wait(url, work, close);
+    const wait = <T>(work: Promise<T>): Promise<T> => this.#wait(url, work, close, options.timeoutMs);
     const outgoing = request({
       method: body === undefined ? 'GET' : 'POST',
       path: url.pathname + url.search,
@@ -198,13 +200,13 @@ export class Internet {
   }
 
   /** Limits the time of one step, and turns its errors into messages. */
-  #wait<T>(url: URL, work: Promise<T>, onFailure?: () => void): Promise<T> {
+  #wait<T>(url: URL, work: Promise<T>, onFailure?: () => void, timeoutMs: Millis = INTERNET_TIMEOUT_MS): Promise<T> {
     return new Promise((resolve, reject) => {
       const fail = (error: unknown): void => {
         reject(error instanceof PeerError ? error : failure(url, `can't be reached (${codeOf(error) ?? 'no reply'})`));
         onFailure?.();
       };
-      const cancel = this.#options.clock.after(INTERNET_TIMEOUT_MS, () => fail(failure(url, "isn't responding")));
+      const cancel = this.#options.clock.after(timeoutMs, () => fail(failure(url, "isn't responding")));
       void work.then(resolve, fail).finally(cancel);
     });
   }

@@ -10,6 +10,8 @@ import type { Turns } from './turns.ts';
 /** The services use these statuses to slow a client down, often without saying for how long. */
 const SLOW_DOWN: readonly number[] = [403, 429, 503];
 const SLOW_DOWN_MS: Millis = 5_000;
+/** A busy service refuses a share of all requests, so another try usually works. */
+const RETRIES = 2;
 
 export interface LookupClientOptions {
   readonly internet: Internet;
@@ -72,7 +74,7 @@ export class LookupClient {
     for (const listener of this.#listeners) listener();
   }
 
-  /** Never retries. @param path starts with a slash @returns null for status 404 @throws PeerError */
+  /** Retries a busy service. @param path starts with a slash @returns null for status 404 @throws PeerError */
   async get(service: Service, path: string, { bytesMax, signal }: LookupRequest): Promise<Buffer | null> {
     if (!this.isOn) throw turnedOff();
     signal?.throwIfAborted();
@@ -82,19 +84,27 @@ export class LookupClient {
 
     const { internet, turns, clock } = this.#options;
     const request = new AbortController();
-    const send = async (): Promise<Buffer | null> => {
+    const deadline = clock.now() + LOOKUP_TIMEOUT_MS;
+    const send = async (retries = RETRIES): Promise<Buffer | null> => {
       await turns.begin(service, request.signal);
       let pauseMs: Millis = SERVICES[service].gapMs;
       try {
-        const response = await internet.follow(url, { localHost, signal: request.signal });
+        const response = await internet.follow(url, {
+          localHost,
+          signal: request.signal,
+          timeoutMs: LOOKUP_TIMEOUT_MS,
+        });
         pauseMs = Math.max(pauseMs, requestedPause(response, clock.wall()));
         if (response.status === 200) return await response.bytes(bytesMax);
         response.close();
         if (response.status === 404) return null;
-        throw failure(response.url, `answered with HTTP status ${response.status}`);
+        const isBusy = response.status === 429 || response.status >= 500;
+        if (!isBusy || retries === 0 || clock.now() + pauseMs >= deadline)
+          throw failure(response.url, `answered with HTTP status ${response.status}`);
       } finally {
         turns.end(service, pauseMs);
       }
+      return send(retries - 1);
     };
 
     const abort = (): void => request.abort(signal?.reason);
@@ -103,7 +113,7 @@ export class LookupClient {
     this.#requests.set(request, service);
     return new Promise<Buffer | null>((resolve, reject) => {
       request.signal.addEventListener('abort', () => reject(request.signal.reason));
-      this.#queues.run(service, send).then(resolve, reject);
+      this.#queues.run(service, () => send()).then(resolve, reject);
     }).finally(() => {
       cancelTimeout();
       signal?.removeEventListener('abort', abort);

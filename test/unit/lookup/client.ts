@@ -118,13 +118,28 @@ for (const retryAfter of [600, new Date(600_000).toUTCString()])
     t.equal(tooSoon(), 0);
   });
 
+t.test('a busy service gets two more tries, each after its pause', async (t) => {
+  const { attic, desk, musicBrainz, finish, tooSoon } = await house(t);
+  musicBrainz.faults.push({ kind: 'html', status: 503, retryAfter: 3 }, { kind: 'html', status: 429 });
+  t.ok(await finish(attic.search()));
+  musicBrainz.outage = { kind: 'html', status: 500 };
+  await finish(Promise.all([attic, desk].map(({ search }) => t.rejects(search(), /status 500/))));
+  t.same([musicBrainz.requests.length, tooSoon()], [9, 0]);
+});
+
+t.test('a response that takes 13 seconds arrives', async (t) => {
+  const { attic, musicBrainz, finish } = await house(t);
+  musicBrainz.faults.push({ kind: 'slow', ms: 13_000 });
+  t.ok(await finish(attic.search()));
+});
+
 t.test('a bad response is a failure, and the next request works', async (t) => {
   const { attic, musicBrainz, lrclib, finish } = await house(t);
   const faults: [Fault, RegExp][] = [
-    [{ kind: 'html', status: 429 }, /status 429/],
+    [{ kind: 'html', status: 403 }, /status 403/],
     [{ kind: 'oversized', bytes: 20_000 }, /more data/],
-    [{ kind: 'slow', ms: 60_000 }, /isn't responding/],
-    [{ kind: 'trickle', everyMs: 1_000 }, /isn't responding/],
+    [{ kind: 'slow', ms: 60_000 }, /taking too long/],
+    [{ kind: 'trickle', everyMs: 1_000 }, /taking too long/],
     [{ kind: 'cut' }, /can't be reached/],
     [{ kind: 'redirect', location: lrclib.url }, /local address/],
   ];

@@ -10,9 +10,11 @@ import type { Clock, Millis, WallClock } from '../../lib/time.ts';
 import type { ThumbnailStore } from '../../storage/cache/thumbnail-store.ts';
 import type { Lyrics } from '../../storage/scanner/tags/lyrics.ts';
 import type { LookupClient } from './client.ts';
-import { fetchLyrics, lrclibPaths } from './lrclib.ts';
+import { fetchLyrics, type LrclibPaths, lrclibPaths } from './lrclib.ts';
 
 const MISS_KEPT_MS: Millis = 30 * 24 * 3_600_000;
+/** Raising this version retries all remembered misses. Entries of release 0.6 have no version. */
+const SEARCH_VERSION = 2;
 
 export interface LyricsRequest {
   readonly from: 'view' | 'button' | 'app' | 'prefetch';
@@ -21,6 +23,7 @@ export interface LyricsRequest {
 }
 
 interface CacheEntry {
+  readonly version?: number;
   readonly at: WallClock;
   readonly lyrics: Lyrics | null;
 }
@@ -49,8 +52,8 @@ export class LyricsLookup {
   async find(file: FileDescription, { from, privateListener }: LyricsRequest): Promise<Lyrics | null> {
     const { network, client } = this.#options;
     const paths = lrclibPaths(file);
-    if (paths.length === 0) return null;
-    const shared = contentId<string>(JSON.stringify([network, paths]));
+    if (!paths) return null;
+    const shared = contentId<string>(JSON.stringify([network, paths.exact]));
     const name = privateListener === undefined ? shared : contentId<string>(shared, privateListener);
     for (const each of new Set([name, shared])) {
       const cached = await this.#cached(each);
@@ -82,15 +85,17 @@ export class LyricsLookup {
     const bytes = await store.read(name);
     if (!bytes) return undefined;
     const entry = JSON.parse(Buffer.from(bytes).toString()) as CacheEntry;
+    if (entry.lyrics) return entry;
     // A miss from far in the future was saved under a wrong clock.
-    return entry.lyrics || Math.abs(clock.wall() - entry.at) < MISS_KEPT_MS ? entry : undefined;
+    return entry.version === SEARCH_VERSION && Math.abs(clock.wall() - entry.at) < MISS_KEPT_MS ? entry : undefined;
   }
 
-  async #fetch(name: string, paths: readonly string[]): Promise<Lyrics | null> {
+  async #fetch(name: string, paths: LrclibPaths): Promise<Lyrics | null> {
     const { client, store, clock } = this.#options;
     try {
       const lyrics = await fetchLyrics(client, paths, this.#closing.signal);
-      await store.keep(name, Buffer.from(JSON.stringify({ at: clock.wall(), lyrics } satisfies CacheEntry)));
+      const entry: CacheEntry = { version: SEARCH_VERSION, at: clock.wall(), lyrics };
+      await store.keep(name, Buffer.from(JSON.stringify(entry)));
       return lyrics;
     } catch (error) {
       if (!client.isOn) return null;

@@ -11,10 +11,12 @@ import type { People } from '../../user-data/user-data.ts';
 import type { LookupClient } from '../client.ts';
 import { type AlbumQuery, albumQuery } from './album-query.ts';
 import type { FoundPictures } from './found-pictures.ts';
-import { identify } from './identify.ts';
+import { coverSources } from './identify.ts';
 
 const DAY_MS: Millis = 86_400_000;
 const MISS_MS: Millis = 30 * DAY_MS;
+/** Raising the number in this label retries all remembered misses. */
+const MISS_LABEL = 'cover miss 2';
 /** Lets the rest of an album's songs arrive. */
 const DELAY_MS: Millis = 2_000;
 /** The pause after a failure doubles each time. */
@@ -99,7 +101,7 @@ export class CoverSearch {
     const songs = await catalog.songs([...album.songs].map((song) => song.id).sort());
     const files = songs.flatMap((song) => song?.shown.description ?? []);
     const query = albumQuery(files, facts.artist);
-    const key = contentId<string>('cover miss', JSON.stringify(query));
+    const key = contentId<string>(MISS_LABEL, JSON.stringify(query));
     const stored = await misses.read(key);
     const missedAt = stored && Number(Buffer.from(stored).toString());
     if (this.#isRecent(missedAt)) return void this.#missedAt.set(album, missedAt);
@@ -114,12 +116,12 @@ export class CoverSearch {
 
   async #find(query: AlbumQuery, signal: AbortSignal): Promise<FoundCover | undefined> {
     const { client, pictures } = this.#options;
-    const release = await identify({ client, signal }, query);
-    for (const entity of ['release', 'release-group'] as const) {
-      const mbid = entity === 'release' ? release?.id : release?.group;
-      const cover = mbid && (await pictures.add({ entity, mbid }, signal));
-      if (cover) return { entity, mbid, cover };
+    const failures: unknown[] = [];
+    for await (const source of coverSources({ client, signal }, query)) {
+      const cover = await pictures.add(source, signal).catch((error: unknown) => void failures.push(error));
+      if (cover) return { ...source, cover };
     }
+    if (failures.length > 0) throw failures[0];
     return undefined;
   }
 }

@@ -25,7 +25,7 @@ const PATIENCE_MS: Millis = 3_000;
 
 const check = checker('BAD_MESSAGE');
 
-type Source = Omit<FoundCover, 'cover'>;
+export type Source = Omit<FoundCover, 'cover'>;
 
 export interface FoundPicturesOptions {
   readonly client: Pick<LookupClient, 'get' | 'isOn'>;

@@ -1,6 +1,7 @@
 // Matching, caching and queueing of lyrics, against the stand-in's rules. The tests of the client cover the transport.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import t, { type Test } from 'tap';
+import { contentId } from '../../../lib/ids.ts';
 import { LOOKUP_LYRICS_APP_SONGS_MAX, LOOKUP_LYRICS_SONGS_MAX, LOOKUP_LYRICS_WAIT_MS } from '../../../lib/limits.ts';
 import { lrclibPaths } from '../../../peer/lookup/lrclib.ts';
 import { LyricsLookup, type LyricsRequest } from '../../../peer/lookup/lyrics-lookup.ts';
@@ -17,6 +18,7 @@ const DAY_MS = 24 * 3_600_000;
 const VIEW: LyricsRequest = { from: 'view', privateListener: undefined };
 const FAILED = { code: 'INTERNET_FAILED' };
 const HERON = { trackName: 'Heron', artistName: 'Ida Marsh', albumName: 'Reeds', duration: 181, plainLyrics: 'Grey' };
+const HERON_PATH = '/api/get?track_name=Heron&artist_name=Ida+Marsh&duration=180';
 const GREY = { synced: false, lines: [{ startMs: null, text: 'Grey' }] };
 
 const song = (options: FileOptions = {}) => file('Heron', { changedMs: 1, ...options });
@@ -46,15 +48,15 @@ function setUp(t: Test, tracks: LrclibTrack[] = [HERON]) {
     client.interfere = () => held;
     return release;
   };
-  return { clock, client, asked, open, hold, lookup: open() };
+  return { clock, folder, client, asked, open, hold, lookup: open() };
 }
 
 t.test('a name from a path is never sent, unless someone has corrected it', async (t) => {
-  t.same(lrclibPaths(song({ guessed: ['title'] })), []);
-  t.same(lrclibPaths(song({ guessed: ['artist'] })), []);
-  t.same(lrclibPaths(song({ guessed: ['album'] })), ['/api/get?track_name=Heron&artist_name=Ida+Marsh&duration=180']);
-  t.same(lrclibPaths(describeFile({ title: 'Heron' })), [], 'release 0.1 does not mark its guesses');
-  t.match(lrclibPaths(corrected(song({ guessed: ['title'] }), { title: 'A & B' }))[0], 'track_name=A+%26+B&');
+  t.same(lrclibPaths(song({ guessed: ['title'] })), undefined);
+  t.same(lrclibPaths(song({ guessed: ['artist'] })), undefined);
+  t.same(lrclibPaths(song({ guessed: ['album'] })), { exact: [HERON_PATH], plain: [] });
+  t.same(lrclibPaths(describeFile({ title: 'Heron' })), undefined, 'release 0.1 does not mark its guesses');
+  t.match(lrclibPaths(corrected(song({ guessed: ['title'] }), { title: 'A & B' }))?.exact[0], 'track_name=A+%26+B&');
 });
 
 t.test('placeholders, audiobooks and durations that LRCLIB refuses are not sent', async (t) => {
@@ -65,7 +67,7 @@ t.test('placeholders, audiobooks and durations that LRCLIB refuses are not sent'
     { durationMs: 0 },
     { durationMs: 4e6 },
   ];
-  for (const options of cases) t.same(lrclibPaths(song(options)), [], JSON.stringify(options));
+  for (const options of cases) t.same(lrclibPaths(song(options)), undefined, JSON.stringify(options));
 });
 
 t.test('the album is tried first, then any album, then the first artist, but never another length', async (t) => {
@@ -78,6 +80,50 @@ t.test('the album is tried first, then any album, then the first artist, but nev
   t.same(await lookup.find(song({ artist: 'Ida Marsh, Bo', artists: ['Ida Marsh', 'Bo'] }), VIEW), GREY);
   t.same(await lookup.find(song({ artist: 'Ida Marsh feat. Bo' }), VIEW), GREY);
   t.equal(await lookup.find(song({ durationMs: 190_000 }), VIEW), null);
+});
+
+t.test('lyrics are found without the guests', async (t) => {
+  const { lookup } = setUp(t);
+  t.same(await lookup.find(song({ title: 'Heron (feat. Bo Lund)' }), VIEW), GREY);
+  for (const artist of ['Ida Marsh feat. Bo Lund', 'Ida Marsh/Bo Lund', 'Ida Marsh, Bo Lund'])
+    t.same(await lookup.find(song({ artist }), VIEW), GREY, artist);
+});
+
+t.test('lyrics are found without the edition, but not for another recording', async (t) => {
+  const { lookup } = setUp(t);
+  for (const note of ['(2011 Remaster)', '- Remastered', '[Explicit]', '(Album Version)'])
+    t.same(await lookup.find(song({ title: `Heron ${note}` }), VIEW), GREY, note);
+  for (const note of ['(Instrumental)', '(feat. Bo) [Instrumental]', '- Live', '(Bo Remix)'])
+    t.equal(await lookup.find(song({ title: `Heron ${note}` }), VIEW), null, note);
+});
+
+t.test('timed lyrics from another album win, but not those of the song without its guest', async (t) => {
+  const title = 'Heron (feat. Bo)';
+  const single = { ...HERON, albumName: 'Heron', syncedLyrics: '[00:01.00]Grey' };
+  const { lookup } = setUp(t, [single, HERON, { ...HERON, trackName: title }]);
+  t.has(await lookup.find(song(), VIEW), { synced: true });
+  t.same(await lookup.find(song({ title }), VIEW), GREY);
+});
+
+t.test('untimed lyrics are kept if the search for timed ones fails or finds an instrumental', async (t) => {
+  for (const second of ['<html>Busy</html>', '{"instrumental":true}']) {
+    const { lookup, client, asked } = setUp(t);
+    client.interfere = async () => (asked.length === 2 ? second : undefined);
+    t.same([await lookup.find(song(), VIEW), asked.length], [GREY, 2]);
+  }
+});
+
+t.test('the lyrics that release 0.6 cached stay, and its misses are tried once more', async (t) => {
+  const name = contentId<string>(JSON.stringify(['home', [HERON_PATH.replace('Heron', 'Heron+-+Remastered')]]));
+  const remaster = song({ title: 'Heron - Remastered', guessed: ['album'] });
+  for (const lyrics of [GREY, null]) {
+    const { lookup, folder, clock, asked } = setUp(t, []);
+    const store = new ThumbnailStore(folder);
+    await store.keep(name, Buffer.from(JSON.stringify({ at: clock.wall(), lyrics })));
+    await store.close();
+    t.same([await lookup.find(remaster, VIEW), await lookup.find(remaster, VIEW)], [lyrics, lyrics]);
+    t.equal(asked.length, lyrics ? 0 : 2);
+  }
 });
 
 t.test('an instrumental does not get the lyrics of the sung version', async (t) => {
@@ -96,7 +142,7 @@ t.test('results outlast a restart and the switch, but stay in their house', asyn
   client.isOn = false;
   t.same(await open().find(song(), VIEW), GREY);
   t.equal(await open('other').find(song(), VIEW), null);
-  t.equal(asked.length, 1);
+  t.equal(asked.length, 2, 'one lookup asks with and without the album');
 });
 
 t.test('a miss is remembered for a month', async (t) => {
@@ -162,5 +208,5 @@ t.test('a slow lookup lets its caller go, and serves the next one', async (t) =>
   await first;
   release();
   t.same(await lookup.find(song(), VIEW), GREY);
-  t.equal(asked.length, 1);
+  t.equal(asked.length, 2, 'one lookup asks with and without the album');
 });

@@ -90,6 +90,8 @@ export const plainTitle = (title: string): string => withoutNotes(title, isTitle
 export const plainAlbum = (album: string): string =>
   splitDisc(withoutNotes(splitDisc(album).album, isAlbumExtra)).album;
 
+export const isSingleOrEp = (album: string): boolean => /(?:[([]|[-–—/;] )(?:e\.?p|single)\b/i.test(album);
+
 const GENERIC_NAMES = [
   'intro|introduction|introduccion|introducao|outro|interlude|interludio|interludium|intermission|intermezzo|skit|segue',
   'prelude|preludio|prolog(?:ue|o)?|epilog(?:ue|o)?|overture|ouverture|finale|reprise|instrumental',

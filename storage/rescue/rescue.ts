@@ -6,17 +6,21 @@ import { codeOf } from '../../lib/errors.ts';
 import { randomEpochId } from '../../lib/ids.ts';
 import { CommitLog } from '../commit-log.ts';
 import { type Database, written } from '../database.ts';
+import { FileStore } from '../file-store.ts';
 import { readdir, readFile } from '../gate/fs.ts';
 import { decodeState, encodeState, operationSections } from '../operation-rows.ts';
 import { OperationStore } from '../operation-store.ts';
 import { readable, salvage } from '../salvage.ts';
+import type { FileWrite } from '../scanner/known-file.ts';
 import { damageBehind } from '../stores/database-damage.ts';
+import { decodeCue, decodeFile, ifReadable } from '../stores/file-rows.ts';
 import { readHouseRows } from '../stores/house-rows.ts';
 import { stateNames } from '../stores/network-states.ts';
 import { blocksOfTable, type Row, rowsOfLog, rowsOfTable } from './level-files.ts';
 
 /** The rows of these sections don't depend on each other. A scan or a sync rebuilds the remaining sections. */
 const COPIED = /^!(pins|states|members|names|addresses|distant|song-ids|deletions|withdrawn)!|!former-ids$/;
+const FILES = /^!(files|cues|manifests)!/;
 const STATE = /^!replication@\w+!state$/;
 const REGISTER = /^!registers@(\w+)(?:\.(\d+))?!(.*)/s;
 /** A lost row may have removed a person or changed a password, so the rest of the logins can't be trusted. */
@@ -52,7 +56,7 @@ async function intactRows(folder: string): Promise<Map<string, Buffer>> {
   for (const name of (await readdir(folder)).filter((one) => /^\d+\.(ldb|log)$/.test(one))) {
     const file = await contentsOf(join(folder, name));
     for (const row of name.endsWith('.ldb') ? rowsOfTable(file) : rowsOfLog(file)) {
-      const isWanted = [REGISTER, STATE, COPIED].some((pattern) => pattern.test(row.key));
+      const isWanted = [REGISTER, STATE, COPIED, FILES].some((pattern) => pattern.test(row.key));
       if (isWanted && row.sequence > (latest.get(row.key)?.sequence ?? 0)) latest.set(row.key, row);
     }
   }
@@ -70,6 +74,20 @@ function storedState(rows: ReadonlyMap<string, Buffer>, name: string): ReturnTyp
   }
 }
 
+/** Without a file's earlier hashes, a scan would take its damage for an edit, and replace the good copies. */
+function* intactFiles(rows: ReadonlyMap<string, Buffer>): Generator<FileWrite> {
+  for (const [key, row] of rows) {
+    if (!key.startsWith('!files!')) continue;
+    const path = key.slice('!files!'.length);
+    const { file, hasCue } = ifReadable(() => decodeFile(path, row)) ?? {};
+    if (!file?.description) continue;
+    const { description } = file;
+    const [manifest, cueRow] = [rows.get(`!manifests!${description.payload}`), rows.get(`!cues!${path}`)];
+    const cue = hasCue && cueRow && ifReadable(() => decodeCue(description, cueRow));
+    if (manifest && (cue || !hasCue)) yield { path, file: cue ? { ...file, cue } : file, manifest };
+  }
+}
+
 /** @param target an empty database @param network the house that this computer is in */
 export async function rescue(folder: string, target: Database, network: Network): Promise<{ hadAccounts: boolean }> {
   const rows = await intactRows(folder);
@@ -77,6 +95,7 @@ export async function rescue(folder: string, target: Database, network: Network)
   const states = new Map([[current, storedState(rows, current)]]);
   // User data without its house's id would keep this computer apart from the others.
   const mustRejoin = states.get(current)?.network === null && rows.has(`!members!${storeOf(network)}`);
+  await new FileStore(target).write([...intactFiles(rows)]);
   const batch = target.batch();
   let hadAccounts = false;
   for (const [key, value] of rows) {

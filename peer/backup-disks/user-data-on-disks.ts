@@ -36,6 +36,7 @@ import { checkHeader, encodeBackup, type PrivateHouse, type Series } from '../re
 import { includedSeries, inclusion, SERIES_PREFIX } from '../recovery/backup/included-series.ts';
 import type { BackupRecord } from '../recovery/backup/records.ts';
 import { failureText } from '../recovery/target-folder.ts';
+import { hasAllOf } from '../recovery/disk-data/has-all.ts';
 import { moveOldSeries } from '../recovery/disk-data/old-series.ts';
 import { deleteSavedData, describeSavedData } from '../recovery/disk-data/saved-data.ts';
 import { SeriesReader, standingOn } from '../recovery/disk-data/series.ts';
@@ -110,6 +111,9 @@ const isEmpty = ({ profiles, accounts }: UserData['people']): boolean =>
 
 const accountsOf = ({ accounts }: UserData['people']): PrivateHouse['accounts'] =>
   accounts.all().flatMap(({ name, rank }) => (rank === 'guest' ? [] : { name, rank }));
+
+const privateHouseOf = (network: Network, { people }: UserData): PrivateHouse | undefined =>
+  network.open ? undefined : { accounts: accountsOf(people) };
 
 const restrictionsOf = ({ playlists, privacy, profiles }: UserData['people']): string[] =>
   [
@@ -354,7 +358,12 @@ export class UserDataOnDisks {
     if (!data) return 'saved';
     const name = seriesName(session.network, await this.#seriesId());
     const folder = join(disk.root, USER_DATA, name);
-    const { rank, outrankedBy } = await standingOn(disk.root, name, includes);
+    const { rank, outrankedBy } = await standingOn(disk.root, name, includes, async ({ path, seriesName: other }) => {
+      if (!(await hasAllOf(path, withoutSecrets(data), privateHouseOf(session.network, data)))) return false;
+      includes[other] = numberOf(path) || 1;
+      await session.replica.write([inclusion(other, includes[other])]);
+      return true;
+    });
     attempt.outrankedBy = outrankedBy;
     includes[name] = 1 + Math.max(includes[name] ?? 0, ...(await backupsIn(folder)).map(numberOf));
     await check();
@@ -379,9 +388,8 @@ export class UserDataOnDisks {
     const atMs = Math.round(this.#options.clock.wall());
     const number = series?.includes[series.name];
     const name = number ? numbered(backupName(atMs), number) : backupName(atMs);
-    const privateHouse = network.open ? undefined : { accounts: accountsOf(data.people) };
     const startedAt = performance.now();
-    this.#writing = encodeBackup(withoutSecrets(data), atMs, { privateHouse, series });
+    this.#writing = encodeBackup(withoutSecrets(data), atMs, { privateHouse: privateHouseOf(network, data), series });
     await saveDated(this.#writing, { folder, name }).finally(() => (this.#writing = undefined));
     this.#lastSaveMs = performance.now() - startedAt;
     return join(folder, name);

@@ -72,8 +72,14 @@ export interface Standing {
   readonly outrankedBy?: string;
 }
 
-/** Ranks a series' next backup. It comes first only if it includes the one that comes first now. */
-export async function standingOn(root: string, own: string, includes: Record<string, number>): Promise<Standing> {
+/** Ranks a series' next backup. It comes first only if it includes the one that comes first now.
+ *  @param tryInclude compares the data itself, for a backup that `includes` doesn't cover */
+export async function standingOn(
+  root: string,
+  own: string,
+  includes: Record<string, number>,
+  tryInclude: (best: Latest<Summary>) => Promise<boolean>,
+): Promise<Standing> {
   const reader = new SeriesReader();
   const best = await reader.bestOf(root);
   // A series that can't be read now may be readable later.
@@ -81,6 +87,7 @@ export async function standingOn(root: string, own: string, includes: Record<str
   const { seriesName, series } = best;
   if (series && seriesName === own) return { rank: series.rank };
   const isOwnOldSeries = !series && seriesName.split('-')[1] === own.split('-')[1];
-  const isIncluded = isOwnOldSeries || (includes[seriesName] ?? 0) >= (series?.includes[seriesName] ?? 1);
+  const isRecorded = isOwnOldSeries || (includes[seriesName] ?? 0) >= (series?.includes[seriesName] ?? 1);
+  const isIncluded = isRecorded || (await tryInclude(best).catch(() => false));
   return isIncluded ? { rank: rankOf(best) + 1 } : { rank: Math.min(rankOf(best), 0) - 1, outrankedBy: seriesName };
 }

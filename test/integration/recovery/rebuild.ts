@@ -5,9 +5,11 @@ import t, { type Test } from 'tap';
 import type { RebuildRequest, RebuiltJson } from '../../../lib/api/backups.ts';
 import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
 import { MUSIC } from '../../../storage/backup-disk/layout.ts';
-import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { addPeople, PASSWORD } from '../../fixtures/closed-house.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
+import { eventually } from '../../fixtures/listener.ts';
 import { dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
+import { settled } from '../../fixtures/settled.ts';
 
 const SONGS = 4;
 const ROOT = 'spotify-peer backup';
@@ -102,6 +104,19 @@ t.test("a private house's disk", async (t) => {
     await laptop.api.post('invitations/accept', { secret: invitations[0]?.path.split('#')[1], password: PASSWORD });
     t.equal(await seenBy(laptop, 'Benji'), 'member: For Ben');
     t.strictSame(await dataOn(laptop), data);
+  });
+
+  await t.test('is refused with a reason while earlier private data is held back', async (t) => {
+    const laptop = await computer(t, 'laptop');
+    await laptop.api.post('network/close', {});
+    await addPeople(laptop.peer, { Anna: 'owner', Max: 'member' });
+    await laptop.api.post('playlists', { profile: 'Max', name: 'Secret', visibility: 'private' });
+    await laptop.api.post('network/open', { self: 'Anna' });
+    const flatmate = await computer(t, 'flatmate');
+    const { household } = await laptop.peer.core.session();
+    await eventually(async () => household.remembered, [flatmate.peer.core.id]);
+    await settled(laptop, flatmate);
+    await t.rejects(start(laptop, disk, { goPrivate: true, owner }), /"reason":"privateDataHeldBack"/);
   });
 
   await t.test('is finished after a restart between the account and the data', async (t) => {

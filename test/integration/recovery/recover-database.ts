@@ -10,6 +10,7 @@ import { caughtUp, fill, musicOn, song, withMusic } from '../../fixtures/backup-
 import { addPeople, browserOf, PASSWORD } from '../../fixtures/closed-house.ts';
 import { carryOut, PROGRAM, run } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
+import { damage, writeSong } from '../../fixtures/damage.ts';
 import { damageUnusedRow, destroy, tablesOf } from '../../fixtures/damaged-database.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { dataOn, hasSongs } from '../../fixtures/lost-house.ts';
@@ -202,8 +203,46 @@ for (const isAllLost of [false, true])
     await hasSongs(after, 2);
     await caughtUp(after);
     t.strictSame(await musicOn(disk), await hashesIn(attic.music));
+    const saved = await after.api.post('storage/data', { withData: true });
+    t.equal(saved.isOutranked === true, isAllLost, 'the disk only warns if it has a playlist that was lost');
     t.match(await after.run('restore', '--from', disk, '--with-data', '--only-missing'), { code: 0 });
     t.strictSame(await playlistsOn(after), ['Deleted', 'Kept', 'New']);
     const { error, isOutranked } = await after.api.post('storage/data', { withData: true });
     t.strictSame([error, isOutranked], [null, undefined]);
   });
+
+t.test("a private house's earlier backup comes first on its disk until the house has an owner again", async (t) => {
+  const attic = await computer(t, 'attic', await privateHouse(t));
+  await attic.api.post('storage/disks', { folder: (await home(t)).music, withData: true });
+  await caughtUp(attic);
+  await attic.peer.stop();
+  await destroy(await tablesOf(attic.data));
+  await recover(attic);
+  const after = await computer(t, 'attic', attic);
+  await caughtUp(after);
+  t.ok((await after.api.post('storage/data', { withData: true })).isOutranked);
+  await chooseAnna(attic);
+  t.notOk((await after.api.post('storage/data', { withData: true })).isOutranked);
+});
+
+t.test('damaged songs can still be repaired after a recovery, whether or not they had been noticed', async (t) => {
+  const folders = await home(t);
+  const [noticed, unnoticed] = [await writeSong(folders, 'Canción'), await writeSong(folders, 'Rain')];
+  const good = await hashesIn(folders.music);
+  const disk = (await home(t)).music;
+  const attic = await computer(t, 'attic', folders);
+  await attic.api.post('storage/disks', { folder: disk });
+  await caughtUp(attic);
+  damage(noticed);
+  await attic.run('verify');
+  await attic.peer.stop();
+  damage(unnoticed);
+  await damageUnusedRow(attic.data);
+  await requestRecovery(attic.data);
+  const after = await computer(t, 'attic', attic);
+  await caughtUp(after);
+  t.ok((await after.api.get('status')).verification.damaged > 0);
+  t.strictSame(await musicOn(disk), good);
+  await after.run('verify', '--repair');
+  t.has(await hashesIn(attic.music), good);
+});

@@ -5,7 +5,7 @@ import { shortId } from '../../lib/ids.ts';
 import { isDone, isOnlyDamageLeft } from '../../lib/leave-wait.ts';
 import { program } from '../program.ts';
 import { shortfallLines, unreadableText } from './copy-obstacles.ts';
-import { problemLines, type Report } from './problems.ts';
+import { lostFolderLines, problemLines, type Report } from './problems.ts';
 import { offlineText, protectionLines } from './protection.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { formatBytes, plural, printable } from './text.ts';
@@ -152,6 +152,7 @@ export function safeText(safe: SafeJson, report: Report, name?: string): string 
     ...(missing > 0 ? [`${plural(missing, 'song')} ${missing === 1 ? 'is' : 'are'} unavailable because no online computer has a complete copy.`] : []),
     ...unreadHere(safe),
     ...outOfReach(safe),
+    ...report.problems.flatMap((problem) => (problem.kind === 'unreadable-folders' ? lostFolderLines(problem) : [])),
     ...problemLines(report, 'originals'),
   ];
   return lines.join('\n');
@@ -182,11 +183,15 @@ function damageLines({ verification }: LeavingJson): string[] {
   ];
 }
 
+const onDiskText = ({ backedUp }: LeavingJson): string =>
+  backedUp ? ` (the backup disk has ${backedUp.toLocaleString('en')} of them)` : '';
+
 /** What is left to be done before a machine can be switched off. */
 export function leavingText(leaving: LeavingJson): string {
   const { total, bytes, unconfirmed, others, localOnly, underWay, scanning, verification } = leaving;
   if (isDone(leaving)) return doneText(leaving);
-  const only = `${plural(total, 'song')} (${formatBytes(bytes)}) ${total === 1 ? 'is' : 'are'} still only on this computer`;
+  const songsAre = `${plural(total, 'song')} (${formatBytes(bytes)}) ${total === 1 ? 'is' : 'are'}`;
+  const only = `${songsAre} ${leaving.backedUp ? 'on no other' : 'still only on this'} computer${onDiskText(leaving)}`;
   if (others === 0) return `No other computers are online to copy to${total > 0 ? `. ${only}` : ''}`;
   const why = unreliable(leaving);
   if (total > 0) return `${only}${underWay > 0 ? `, ${underWay.toLocaleString('en')} being copied` : ''}${why}`;
@@ -209,7 +214,11 @@ export const withdrawnText = ({ elsewhere }: { readonly elsewhere: boolean }): s
 export function stuckText(leaving: LeavingJson): string {
   if (isOnlyDamageLeft(leaving)) return damageLines(leaving).join('\n');
   const why = whyStuck(leaving);
-  const lines = leaving.total > 0 ? [`${why}${unreliable(leaving)}. These songs would be lost without this computer:`, ...songLines(leaving)] : [why];
+  const risk = leaving.backedUp
+    ? `are on no other computer${onDiskText(leaving)}`
+    : 'would be lost without this computer';
+  const lines =
+    leaving.total > 0 ? [`${why}${unreliable(leaving)}. These songs ${risk}:`, ...songLines(leaving)] : [why];
   return [...lines, ...damageLines(leaving)].join('\n');
 }
 

@@ -53,6 +53,9 @@ const MAKE_FILES = `To turn them into files, run: ${RESTORE_COPIES}`;
 
 const songsHave = (songs: number): string => plural(songs, 'song has', 'songs have');
 
+export const lostFolderLines = ({ canRestore }: Problem<'unreadable-folders'>): string[] =>
+  canRestore ? [`If the music is gone for good, restore it from its copies: ${RESTORE_COPIES}`] : [];
+
 /** A backup disk's problems are printed with that disk, from the table in backup-disks.ts. */
 type Kind = Exclude<ProblemKind, DiskProblemKind>;
 type Texts = { readonly [K in Kind]: (problem: Problem<K>, report: Report) => readonly string[] };
@@ -70,7 +73,7 @@ const TEXTS: Texts = {
   'trash-at-risk': ({ songs }) => [
     `The last copies of ${plural(songs, 'deleted song')} will be removed if songs in your library need the space`,
   ],
-  'unreadable-folders': (problem) => [unreadableText({ ...problem, ...problem.computer })],
+  'unreadable-folders': (problem) => [unreadableText({ ...problem, ...problem.computer }), ...lostFolderLines(problem)],
   'unreadable-files': ({ computer, songs }) => [unreadableText({ ...computer, songs, folders: 0, folderNames: [] })],
   'damaged-files': ({ songs, examples }) => [
     `${plural(songs, 'damaged original')}: ${examples.map(nameOf).join(', ')}${songs > examples.length ? ', …' : ''}`,

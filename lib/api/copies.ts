@@ -285,6 +285,7 @@ const LeavingSchema = object(
   },
   {
     verification: { ...LeavingVerificationSchema, description: 'Only present while this computer is leaving' },
+    backedUp: { ...count, description: "Those of `total` that are also on this computer's backup disks" },
   },
 );
 export type LeavingJson = Infer<typeof LeavingSchema>;

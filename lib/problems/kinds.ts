@@ -20,7 +20,6 @@ export const KINDS = {
   'cannot-save': ['critical', 'advice'],
   'mass-deletion': ['critical', 'open-trash'],
   'wiped-tags': ['critical', 'open-trash'],
-  // Reconnecting a folder brings its originals back, so that advice comes before restoring them.
   'unreadable-folders': ['warning', 'check-folders'],
   'damaged-files': ['critical', 'repair'],
   'unreadable-files': ['warning', 'repair'],
@@ -65,7 +64,7 @@ export const KINDS = {
   leaving: ['notice', 'cancel-leaving'],
   'untrusted-network': ['notice', 'trust-network'],
   'other-house': ['notice', 'advice'],
-  'not-verifying': ['notice', 'advice'],
+  'not-verifying': ['notice', 'turn-on-check'],
 } as const;
 
 export type ProblemKind = keyof typeof KINDS;
@@ -86,7 +85,7 @@ interface Facts extends Record<DiskProblemKind, { disk: DiskJson }> {
   'cannot-save': { cause: 'full' | 'failing' };
   'mass-deletion': Songs & { atMs: number; withoutCopy?: number };
   'wiped-tags': Songs;
-  'unreadable-folders': Songs & { folders: number; folderNames: readonly string[] };
+  'unreadable-folders': Songs & { folders: number; folderNames: readonly string[]; canRestore: boolean };
   'damaged-files': Songs & { examples: readonly { title: string; artist: string }[] };
   'unreadable-files': Songs;
   'copy-only': Songs;

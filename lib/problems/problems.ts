@@ -29,13 +29,14 @@ function* fileProblems({ peer, copies, copyOnly, verification }: StatusJson): It
   if (damaged > 0) yield { kind: 'damaged-files', songs: damaged, examples: damagedSongs };
   let repairable = damaged;
   for (const { songs, folders, folderNames, ...computer } of copies?.unreadable ?? []) {
-    if (folders > 0) yield { kind: 'unreadable-folders', computer, songs, folders, folderNames };
-    else if (computer.id !== peer.id || damaged === 0) {
-      repairable += songs;
-      yield { kind: 'unreadable-files', computer, songs };
-    }
+    const canRestore = songs > 0 && Boolean(copyOnly?.songs);
+    const damagedThere = computer.id === peer.id ? damaged : 0;
+    if (folders > 0) yield { kind: 'unreadable-folders', computer, songs, folders, folderNames, canRestore };
+    else if (damagedThere === 0) yield { kind: 'unreadable-files', computer, songs };
+    else continue;
+    repairable += Math.max(0, songs - damagedThere);
   }
-  // A damaged song also exists only as copies, and repairing it is better than restoring it.
+  // Damaged and unplugged songs also exist only as copies, but their own problems have better remedies.
   if (copyOnly && copyOnly.songs > repairable) yield { kind: 'copy-only', songs: copyOnly.songs };
   if (copyOnly?.leftBehind) yield { kind: 'left-behind', songs: copyOnly.leftBehind };
   for (const { reason, ...computer } of notVerifying) yield { kind: 'not-verifying', computer, reason };

@@ -160,6 +160,16 @@ export class DiskReports {
     return total;
   }
 
+  /** How many songs with these holders are on a separate, recently seen disk, even while this computer is leaving. */
+  backedUpAmong(holders: Holders): number {
+    const counts = (id: string): boolean => {
+      const { separation, seenAtMs = 0 } = this.inventories.get(id) ?? {};
+      return separation === 'separate' && isRecent(seenAtMs, this.#options.clock.wall()) && !this.sharersOf(id).length;
+    };
+    const groups = [...(this.#groups.get(holdersKey(holders)) ?? [])];
+    return groups.reduce((sum, [ids, songs]) => sum + (ids.split(' ').some(counts) ? songs : 0), 0);
+  }
+
   /** Whether a disk had this audio when it was last seen. */
   has(payload: PayloadId): boolean {
     return this.#own.some((id) => this.inventories.get(id)?.payloads.has(payload));

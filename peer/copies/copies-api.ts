@@ -148,13 +148,22 @@ export class CopiesApi {
     const { copies } = this.#options;
     // Checked before counting, because a scan that ends meanwhile may have found songs that the count missed.
     const wasScanning = this.#options.scanning();
-    const { only: { total, bytes, songs }, foldersMissing, keepersOf, ...facts } = await copies.leaving();
+    const { only: { total, bytes, songs }, isOnlyHere, foldersMissing, keepersOf, ...rest } = await copies.leaving();
+    const facts = { ...rest, backedUp: total > 0 ? Math.min(total, await this.#backedUp(isOnlyHere)) : 0 };
     const progress = facts.leaving ? await this.#options.departureCheck.update(keepersOf) : undefined;
     const leaving = { ...facts, foldersMissing: this.#named(foldersMissing), total, bytes, songs: [...songs], scanning: wasScanning || this.#options.scanning() };
     if (!progress) return leaving;
     const { unsettled, ...verification } = progress;
     // Unverified songs count as unconfirmed, so that scripts that don't know `verification` wait for them too.
     return { ...leaving, unconfirmed: Math.max(facts.unconfirmed, unsettled - total), verification };
+  }
+
+  async #backedUp(isOnlyHere: (holders: Holders) => boolean): Promise<number> {
+    const { catalog, otherStores } = this.#options;
+    await otherStores.count();
+    return [...(catalog.holderCounts ?? [])]
+      .filter(([holders]) => isOnlyHere(holders))
+      .reduce((sum, [holders]) => sum + otherStores.backedUpAmong(holders), 0);
   }
 
   #named(peers: readonly PeerId[]): LeavingJson['foldersMissing'] {

@@ -21,6 +21,7 @@ export interface Leaving {
   readonly leaving: boolean;
   /** Songs that are nowhere else, of those that are to stay. */
   readonly only: Vanishing;
+  readonly isOnlyHere: (holders: Holders) => boolean;
   /** Songs that others have, of whom those that are relied on have not confirmed it. */
   readonly unconfirmed: number;
   /** Machines that stay; of these those that did not answer, those that play for so long that they take nothing, and those that hold all that was written here. */
@@ -85,6 +86,7 @@ export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<L
   const answers = [...rooms].filter(([peer]) => isAlone || !machines.isDistant(peer)).map(([, room]) => room);
   return {
     only,
+    isOnlyHere: (holders) => isStoredOn(holders, self) && keptOf(holders) === 'no',
     unconfirmed,
     keepersOf,
     others: others.length,

@@ -49,6 +49,7 @@ appTest('a computer is checked, retired and stopped', async (t, watch) => {
   t.match(await attic.api.get('leave'), { leaving: false });
   await confirm(page, 'Stop');
   await eventually(async () => stops, 1);
+  await page.getByRole('dialog').getByText('You stopped spotify-peer on attic').waitFor();
 });
 
 appTest('forgetting a computer names the songs that are lost, and keeps the others', async (t, watch) => {

@@ -9,5 +9,6 @@ export interface OtherStores {
   readonly count: () => Promise<void>;
   /** How many of the songs with these holders they make safe. */
   readonly protectedAmong: (holders: Holders) => number;
+  readonly backedUpAmong: (holders: Holders) => number;
   readonly json: () => Pick<ProtectionJson, 'backupDisk' | 'backupDisks'>;
 }

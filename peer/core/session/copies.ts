@@ -57,6 +57,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     roomBytes: () => backupDisks.roomBytes,
     count: () => backupDisks.reports.count(),
     protectedAmong: (holders) => backupDisks.reports.protectedAmong(holders),
+    backedUpAmong: (holders) => backupDisks.reports.backedUpAmong(holders),
     json: () => backupDisks.json,
   };
   const trash: Trash = new Trash({

@@ -110,5 +110,21 @@ appTest("the house page names a folder that another computer can't read", async 
   await attic.peer.core.folders.rescan();
   const warning = `attic can’t read a music folder (${basename(attic.music)}).`;
   await page.getByText(warning).waitFor();
-  await page.getByText('There’s no readable original for 1 song').waitFor();
+  await page.getByText('choose “Restore as files” in Settings').waitFor();
+  t.equal(await page.getByText('There’s no readable original').count(), 0);
+  await page.goto(`${hall.peer.httpUrl}/settings/advanced`);
+  await page.getByRole('button', { name: 'Restore as files' }).waitFor();
+});
+
+appTest('the monthly check is turned back on with a button', async (t, watch) => {
+  const page = await watch.open();
+  const folders = await home(t);
+  await writeSong(folders, 'Rain');
+  const attic = await computer(t, 'attic', folders);
+  await attic.api.post('storage', { verify: false });
+  await logIn(page, attic, '/settings/advanced#damaged');
+  const button = page.getByRole('button', { name: 'Turn on monthly check' });
+  await button.click();
+  await button.waitFor({ state: 'detached' });
+  t.equal((await attic.api.get('storage')).verify, true);
 });

@@ -180,3 +180,17 @@ t.test("restoring a lost laptop's disk keeps what its replacement has added", as
   t.strictSame((await fresh.api.get('playlists')).map(({ name }: any) => name).sort(), ['New', 'Old']);
   t.strictSame(await hashesIn(fresh.music), await hashesIn(laptop.music));
 });
+
+t.test('a retiring computer counts the songs that its backup disk has', async (t) => {
+  const { laptop, disk, drawer } = await laptopWithDisk(t);
+  await caughtUp(laptop);
+  const { total } = await laptop.api.get('leave');
+  t.ok(total > 0);
+  await rename(disk, drawer);
+  await caughtUp(laptop);
+  await fill(laptop.music, { 'new.flac': song(99) });
+  await caughtUp(laptop);
+  await laptop.api.post('leave', { leaving: true });
+  await caughtUp(laptop);
+  t.has(await laptop.api.get('leave'), { total: total + 1, backedUp: total });
+});

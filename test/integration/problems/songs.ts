@@ -87,7 +87,14 @@ t.test('an attic with music, and a hall with its copies', async (t) => {
   await t.test('a music folder is reconnected', async (t) => {
     await rename(attic.music, `${attic.music} away`);
     await attic.api.post('folders/rescan', {});
-    await expectProblem(t, hall, 'unreadable-folders', { folders: 1, computer: { name: 'attic' } });
+    await expectProblem(t, hall, 'unreadable-folders', {
+      folders: 1,
+      songs: 3,
+      canRestore: true,
+      computer: { name: 'attic' },
+    });
+    await expectOnly(t, hall, ['unreadable-folders']);
+    for (const name of ['status', 'safe']) t.match((await hall.run(name)).stdout, /gone for good.*restore --copy-only/);
     await rename(`${attic.music} away`, attic.music);
     await attic.api.post('folders/rescan', {});
     await expectFixed(t, hall, 'unreadable-folders', 'check-folders');
@@ -109,6 +116,7 @@ t.test('an attic with music, and a hall with its copies', async (t) => {
     await hall.api.post('storage', { verify: false });
     await expectProblem(t, attic, 'not-verifying', { reason: 'off', computer: { name: 'hall' } });
     await hall.api.post('storage', { verify: true });
+    await expectFixed(t, attic, 'not-verifying', 'turn-on-check');
     await expectHealthy(t);
   });
 

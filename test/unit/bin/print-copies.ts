@@ -91,6 +91,8 @@ t.test('who leaves waits as long as songs go over, and not for ever', async (t) 
 t.test('who leaves hears what is left, that it may go, or why it does not go on', async (t) => {
   const leaving: LeavingJson = { leaving: true, total: 2, bytes: 2_000_000, songs: songs.slice(0, 2), unconfirmed: 0, others: 1, silent: 0, busy: 0, foldersMissing: [], inSync: 1, localOnly: 0, underWay: 1, room: true, scanning: false };
   t.equal(leavingText(leaving), '2 songs (2 MB) are still only on this computer, 1 being copied');
+  for (const textOf of [leavingText, stuckText])
+    t.match(textOf({ ...leaving, backedUp: 1 }), 'are on no other computer (the backup disk has 1 of them)');
   const verification = { verified: 2, waiting: 0, unchecked: 0, damaged: 0, damagedSongs: [] };
   t.match(leavingText({ ...leaving, total: 0, verification }), /It is safe to switch it off\.$/);
   t.notMatch(leavingText({ ...leaving, total: 0 }), /safe/, 'an older peer has verified nothing');

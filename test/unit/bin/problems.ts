@@ -119,6 +119,9 @@ t.test('each cause is exactly one problem, which status prints', async (t) => {
 t.test("one problem doesn't hide an unrelated one, and the most pressing comes first", async (t) => {
   const { kinds } = house({ ...unsafe(), ...verified({ damaged: 1 }), copyOnly: { songs: 2 }, trashAtRisk: 1 });
   t.strictSame(kinds, ['damaged-files', 'copy-only', 'trash-at-risk', 'no-copy']);
+  t.strictSame(house({ ...unreadable(1), copyOnly: { songs: 1 } }).kinds, ['unreadable-folders']);
+  t.strictSame(house({ ...unreadable(1), copyOnly: { songs: 2 } }).kinds, ['unreadable-folders', 'copy-only']);
+  t.notMatch(house(unreadable(1)).text, /--copy-only/, 'without copies, there is nothing to restore');
 });
 
 t.test('a lone computer with a complete backup gets no warning, and nothing about copies or roles', async (t) => {

@@ -90,6 +90,7 @@ t.test('each problem is one item, whose button leads to the computer that can fi
     [{ trash: { wipedTags: 2 } }, /tags of 2 songs/, { path: '/recovery' }],
     [{ database: { damaged: true } }, /^The database on desk is damaged/, { label: 'Recover database' }],
     [{ database: { lossNoticedAtMs: MARCH_3 } }, /^desk has lost .*3 Mar.*private/, { path: '/restore#backups' }],
+    [{ verification: { notVerifying: [{ ...LAPTOP, reason: 'off' }] } }, /doesn’t check/, on(LAPTOP, 'damaged')],
     [{ trashAtRisk: 2 }, /trash may lose 2 songs/, { path: '/recovery' }],
     [{ replication: { failures: [{ peer: 'l' }] }, members: [LAPTOP] }, /sync with laptop/, { label: 'Check network' }],
     [{ network: { otherVersions: [{ name: '', address: '192.0.2.7' }] } }, /^192.0.2.7 runs/, { text: /^Update/ }],

@@ -20,6 +20,7 @@ t.test('a computer is safe to erase only when everything was handed over and ver
   for (const [text, reason] of [
     [textOf({ others: 0 }), 'Turn on'],
     [textOf({ total: 2 }), '2 songs left to copy'],
+    [textOf({ total: 2, backedUp: 1 }), 'backup disk: it has 1 song'],
     [textOf({ unconfirmed: 1 }), '1 song left to verify'],
     [textOf({ scanning: true }), 'scanning'],
     [textOf({ inSync: 0 }), 'syncing'],

@@ -102,6 +102,7 @@ export const attention = {
   },
   unreadableFolders: (name: string, count: number, folders: readonly string[]): string =>
     `${name} can’t read ${plural(count, { one: 'a music folder', other: `${count} music folders` })}${listed(folders)}.`,
+  ifGone: 'If the music is gone for good, choose “Restore as files” in Settings > Advanced.',
   checkFolders: 'Check folders',
   damaged: (name: string): string => `${name} has damaged or unreadable music files.`,
   repair: 'Repair files',
@@ -142,7 +143,7 @@ export const attention = {
   leaving: (name: string): string => `${name} is being retired, so it no longer keeps songs safe.`,
   apart: (name: string): string => `${name} belongs to a separate house with the same name.`,
   notVerifying: (name: string): string => `${name} doesn’t check its files for damage.`,
-  runThere: 'Run this on it:',
+  turnOnCheck: 'Turn on monthly check',
   openSettings: 'Open settings',
   howToFix: 'How to fix it',
   openThere: (name: string): string => `Open the web app on ${name} itself, and go to Settings > Advanced.`,

@@ -6,6 +6,8 @@ export const thisComputer = {
   version: (name: string, version: string): string => `${name} is running spotify-peer ${version}.`,
   stop: 'Stop',
   stopTitle: (name: string): string => `Stop spotify-peer on ${name}?`,
+  stopped: (name: string): string => `You stopped spotify-peer on ${name}`,
+  startAgain: 'To start it again, run this there:',
   stopMore: 'Its web app, its speaker and songs that only it has will be unavailable until you start it again there.',
 
   checkNetwork: 'Check network',
@@ -24,6 +26,7 @@ export const thisComputer = {
   nobodyOnline: 'Turn on a computer that is staying.',
   folderMissing: (name: string): string => `Reconnect or remove the missing music folder on ${name}.`,
   copying: (songs: number): string => `${common.songs(songs)} left to copy.`,
+  backedUp: (songs: number): string => `Keep your backup disk: it has ${common.songs(songs)} not yet handed over.`,
   verifying: (songs: number): string => `${common.songs(songs)} left to verify.`,
   damagedThere: (songs: number): string => `Repair ${common.songs(songs)} on your other computers.`,
   syncing: 'It’s still scanning or syncing.',

@@ -90,6 +90,7 @@ export const attention: Texts['attention'] = {
   },
   unreadableFolders: (name, count, folders) =>
     `${name} no puede leer ${plural(count, { one: 'una carpeta', other: `${count} carpetas` })} de música${listed(folders)}.`,
+  ifGone: 'Si la música se ha perdido, elige «Restaurar como archivos» en Ajustes > Avanzado.',
   checkFolders: 'Revisar carpetas',
   damaged: (name) => `${name} tiene archivos de música dañados o ilegibles.`,
   repair: 'Reparar archivos',
@@ -128,7 +129,7 @@ export const attention: Texts['attention'] = {
   leaving: (name) => `${name} se está retirando, así que ya no mantiene canciones a salvo.`,
   apart: (name) => `${name} pertenece a otra casa con el mismo nombre.`,
   notVerifying: (name) => `${name} no comprueba si sus archivos están dañados.`,
-  runThere: 'Ejecuta esto en él:',
+  turnOnCheck: 'Activar comprobación mensual',
   openSettings: 'Abrir ajustes',
   howToFix: 'Cómo solucionarlo',
   openThere: (name) => `Abre la aplicación en el propio ${name} y ve a Ajustes > Avanzado.`,

@@ -15,6 +15,8 @@ export const thisComputer: Texts['thisComputer'] = {
   version: (name, version) => `${name} usa spotify-peer ${version}.`,
   stop: 'Detener',
   stopTitle: (name) => `¿Detener spotify-peer en ${name}?`,
+  stopped: (name) => `Has detenido spotify-peer en ${name}`,
+  startAgain: 'Para volver a iniciarlo, ejecuta esto allí:',
   stopMore: 'Su aplicación web, su altavoz y las canciones que solo él tiene no funcionarán hasta que lo inicies allí.',
 
   checkNetwork: 'Comprobar red',
@@ -33,6 +35,7 @@ export const thisComputer: Texts['thisComputer'] = {
   nobodyOnline: 'Enciende un ordenador que vaya a quedarse.',
   folderMissing: (name) => `Vuelve a conectar o quita la carpeta de música que falta en ${name}.`,
   copying: (songs) => `Falta copiar ${common.songs(songs)}.`,
+  backedUp: (songs) => `Conserva el disco de respaldo: tiene ${common.songs(songs)} aún sin traspasar.`,
   verifying: (songs) => `Falta verificar ${common.songs(songs)}.`,
   damagedThere: (songs) => `Repara ${common.songs(songs)} en tus otros ordenadores.`,
   syncing: 'Aún está buscando música o sincronizando.',

@@ -5,7 +5,7 @@ import { useEffect } from 'preact/hooks';
 import type { VerifyJson } from '../../../lib/api/recovery.ts';
 import { apiHere } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
-import { status } from '../../api/status.ts';
+import { refreshStatus, status } from '../../api/status.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
 import { Button } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
@@ -13,7 +13,7 @@ import { date } from '../../locales/format.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
-import { damage as words } from '../../locales/later-texts.ts';
+import { attention, damage as words } from '../../locales/later-texts.ts';
 
 const POLL_MS = 500;
 const PROBLEMS_SHOWN = 20;
@@ -98,13 +98,16 @@ function Controls({
   );
 }
 
+const turnOn = (): void => void apiHere('POST /api/storage', { body: { verify: true } }).then(refreshStatus, showError);
+
 export function DamagedFiles(): VNode | null {
   const latest = useSignal<VerifyJson | null>(null);
   const { peer, verification } = status.value ?? {};
   if (!peer || !verification) return null;
   const { verifiedAtMs, damaged, damagedSongs } = verification;
   const mayRepair = session.value?.machine === true;
-  if (!mayRepair && damaged === 0) return null;
+  const mayTurnOn = verification.state === 'off' && session.value?.owner === true;
+  if (!mayRepair && !mayTurnOn && damaged === 0) return null;
   const about = verifiedAtMs === null ? words.notChecked(peer.name) : words.checked(peer.name, date(verifiedAtMs));
   const accept = (id: string, title: string): void =>
     askToConfirm({
@@ -131,6 +134,7 @@ export function DamagedFiles(): VNode | null {
           </ul>
         </>
       )}
+      {mayTurnOn && <Button onClick={turnOn}>{attention.turnOnCheck}</Button>}
       {mayRepair && <Controls damaged={damaged} latest={latest} />}
     </CollapsedSection>
   );

@@ -1,7 +1,6 @@
 // The label and the target of each remedy's button.
 import { DISK_FAILURES } from '../../../lib/disk-failures.ts';
 import type { KINDS, Problem, ProblemKind, Remedy } from '../../../lib/problems/kinds.ts';
-import { command } from '../../../lib/system/command.ts';
 import { attention as words, backupDisks, restore, thisComputer, unreachable } from '../../locales/later-texts.ts';
 import { access, diskFailure } from '../../locales/texts.ts';
 
@@ -32,8 +31,6 @@ const ADVICE: { readonly [K in KindWith<'advice'>]: (problem: Problem<K>) => Act
     advice(unreachable.advice[cause]?.({ here: computer.name, name, tunnel: tunnel ?? '' }) ?? ''),
   'other-version': () => advice(words.update),
   'other-house': () => settings(words.openSettings, 'network'),
-  'not-verifying': ({ reason }) =>
-    advice(reason === 'off' ? `${words.runThere} ${command()} storage --verify` : words.update),
 };
 
 /** Where a remedy has a dialog, its page is for a browser that lacks the login, and explains how to get it. */
@@ -56,6 +53,7 @@ const ACTIONS: { readonly [R in Remedy]: (problem: Problem<KindWith<R>>) => Acti
   'check-disk': () => settings(words.checkDisk, 'copies'),
   'check-copies': () => settings(words.openSettings, 'copies'),
   'turn-on-copies': () => settings(words.turnOnCopies, 'copies'),
+  'turn-on-check': ({ reason }) => (reason === 'off' ? settings(words.turnOnCheck, 'damaged') : advice(words.update)),
   'make-space': ({ computer, shortfall }) =>
     shortfall.computers[0]?.suggestedCacheBytes === null
       ? advice(words.restartOlder(computer.name))

@@ -23,7 +23,10 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
     withoutCopy === songs ? words.notBackedUp : words.vanishedMore,
   ],
   'wiped-tags': ({ songs }) => [words.wipedTags(songs)],
-  'unreadable-folders': (one) => [words.unreadableFolders(one.computer.name, one.folders, one.folderNames)],
+  'unreadable-folders': (one) => [
+    words.unreadableFolders(one.computer.name, one.folders, one.folderNames),
+    one.canRestore && words.ifGone,
+  ],
   'damaged-files': ({ computer }) => [words.damaged(computer.name)],
   'unreadable-files': ({ computer }) => [words.damaged(computer.name)],
   'copy-only': ({ songs }) => [words.copyOnly(songs)],

@@ -16,6 +16,7 @@ export function retireText(state: ReturnType<LeaveWait['step']>, leaving: Leavin
   const { peer, copiesDiskMissing, trash, copyOnly } = status;
   const remaining = [
     state !== 'done' && progress(leaving),
+    leaving.backedUp && words.backedUp(leaving.backedUp),
     state === 'stuck' && leaving.others > 0 && words.stuck,
     state === 'done' && leaving.verification?.unchecked !== 0 && words.unverified,
     copiesDiskMissing && words.diskMissing,

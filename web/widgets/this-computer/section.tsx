@@ -1,5 +1,6 @@
 // The section of House for the computer that serves this page.
 import type { VNode } from 'preact';
+import { command } from '../../../lib/system/command.ts';
 import { apiHere } from '../../api/client.ts';
 import { machines } from '../../api/machines.ts';
 import { session } from '../../api/session.ts';
@@ -8,6 +9,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
+import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { logins, thisComputer as words } from '../../locales/later-texts.ts';
 import { SettingsLink } from '../settings/settings-link.tsx';
 import { OfflineComputers } from './forget.tsx';
@@ -15,12 +17,22 @@ import { openNetworkCheck } from './network-check.tsx';
 import { askToRetire, Retiring } from './retire.tsx';
 import { StartAtLogin } from './start-at-login.tsx';
 
+const showStopped = (name: string): void =>
+  openSheet(
+    <Sheet worksOffline title={words.stopped(name)} onClose={closeSheet}>
+      <p>
+        {words.startAgain} <code>{command()} start</code>
+      </p>
+    </Sheet>,
+  );
+
 const askToStop = (): void =>
   askToConfirm({
     title: words.stopTitle(computerName()),
     text: words.stopMore,
     action: words.stop,
-    act: () => apiHere('POST /api/stop'),
+    // The timeout lets the confirmation close first.
+    act: () => apiHere('POST /api/stop').then(() => setTimeout(showStopped, 0, computerName())),
   });
 
 function Controls(): VNode {

@@ -165,11 +165,12 @@ export function declareYourLibrary(program: Command): void {
     .action(async (options) => (await import('../commands/wishlist.ts')).list(all(options)));
   wishlist
     .command('dismiss')
-    .description('Mark an album as not wanted')
+    .description('Mark an album or artist as not wanted')
     .argument('<words-or-id...>', 'Words from the artist and album, or an ID')
+    .option('--artist', "Dismiss all of an artist's music, also in later imports")
     .option('--undo', 'Put it back on the wishlist')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('wishlist dismiss salt roads'))
+    .addHelpText('after', examples('wishlist dismiss salt roads', 'wishlist dismiss --artist tiny tots'))
     .action(async (words, options) => (await import('../commands/wishlist.ts')).dismiss(words, all(options)));
 }

@@ -15,7 +15,9 @@ import { matchNamed } from '../resolve/named.ts';
 const ALBUMS_SHOWN = 30;
 const MATCHES_NAMED = 5;
 
-const nameOf = ({ artist, album }: WishlistAlbumJson): string => printable([artist, album].filter(Boolean).join(' - '));
+type Choice = Pick<WishlistAlbumJson, 'id' | 'otherIds' | 'artist' | 'album'>;
+
+const nameOf = ({ artist, album }: Choice): string => printable([artist, album].filter(Boolean).join(' - '));
 
 export async function list(options: ProfileOptions & { readonly csv?: boolean }): Promise<void> {
   const { json, csv } = options;
@@ -35,16 +37,30 @@ export async function list(options: ProfileOptions & { readonly csv?: boolean })
   process.stdout.write(`${lines.join('\n')}\n`);
 }
 
+function artistsOf(rows: readonly WishlistAlbumJson[]): Choice[] {
+  const names = new Map(rows.flatMap(({ artists = [] }) => artists.map(({ id, name }) => [id, name])));
+  return Array.from(names, ([id, artist]) => ({ id, artist, album: '' }));
+}
+
 export async function dismiss(
   words: readonly string[],
-  options: ProfileOptions & { readonly undo?: boolean },
+  options: ProfileOptions & { readonly undo?: boolean; readonly artist?: boolean },
 ): Promise<void> {
-  const { undo = false } = options;
+  const { undo = false, artist = false } = options;
   const [profile, asked] = [profileOf(options), words.join(' ').trim()];
   if (asked === '') throw new PeerError('BAD_USAGE', 'specify an album or artist');
   const client = await Client.any(dataFolder(options));
-  const { albums } = await client.api('GET /api/wishlist', { query: { profile, dismissed: undo } });
-  const rows = albums.map((row) => ({ ...row, name: row.album || row.artist }));
+  const listed = async (dismissed: boolean): Promise<readonly WishlistAlbumJson[]> =>
+    (await client.api('GET /api/wishlist', { query: { profile, dismissed } })).albums;
+  const albums = await listed(undo);
+  const choices = artist
+    ? artistsOf(undo ? albums.filter(({ wholeArtist }) => wholeArtist) : [...albums, ...(await listed(true))])
+    : albums;
+  const rows = choices.map((row) => ({
+    ...row,
+    id: row.otherIds?.find((id) => id.startsWith(asked)) ?? row.id,
+    name: row.album || row.artist,
+  }));
   const found = matchNamed(rows, asked, nameOf);
   const [one, another] = found;
   if (!one) {
@@ -53,8 +69,10 @@ export async function dismiss(
   }
   if (another) {
     const names = found.slice(0, MATCHES_NAMED).map((row) => `${nameOf(row)} (${shortId(row.id)})`);
-    const matches = `'${printable(asked)}' matches ${found.length} albums, including ${names.join(', ')}`;
-    throw new PeerError('BAD_USAGE', `${matches}; use more search terms or an ID`);
+    const kind = artist ? 'artists' : 'albums';
+    const hint = artist || undo ? '' : ", or --artist for all of an artist's music";
+    const matches = `'${printable(asked)}' matches ${found.length} ${kind}, including ${names.join(', ')}`;
+    throw new PeerError('BAD_USAGE', `${matches}; use more search terms or an ID${hint}`);
   }
   const { id } = one;
   const written = await client.api('POST /api/wishlist/dismiss', { body: { profile, id, dismissed: !undo } });

@@ -5,32 +5,48 @@ import { array, flag, type Infer, input, number, object } from './schema.ts';
 
 /** The number of albums in `shareWithTopTen`, and in an import's summary. */
 export const TOP_ALBUMS = 10;
+/** The `unknownAlbumShare` from which another export is worth suggesting. */
+export const NOTABLE_SHARE = 0.05;
 
 const share = number({ minimum: 0 });
 
-const WishlistAlbumSchema = object({
-  id,
-  artist: text,
-  album: { ...text, description: "Empty in the row for an artist's songs whose album is unknown" },
-  plays: count,
-  likes: { ...count, description: 'Number of liked songs' },
-  playlistEntries: count,
-  liked: { ...flag, description: 'Whether the album itself was liked, or the artist in a row without an album' },
-  songCount: count,
-  songs: array(object({ title: text, plays: count, liked: flag, playlistEntries: count }), {
-    description: 'Up to 50 of the missing songs, most played first',
-  }),
-});
+const WishlistAlbumSchema = object(
+  {
+    id,
+    artist: text,
+    album: { ...text, description: "Empty in the row for an artist's songs whose album is unknown" },
+    plays: count,
+    likes: { ...count, description: 'Number of liked songs' },
+    playlistEntries: count,
+    liked: { ...flag, description: 'Whether the album itself was liked, or the artist in a row without an album' },
+    songCount: count,
+    songs: array(object({ title: text, plays: count, liked: flag, playlistEntries: count }), {
+      description: 'Up to 50 of the missing songs, most played first',
+    }),
+  },
+  {
+    otherIds: array(id, { description: 'Further ids of a row that joins several, such as a compilation' }),
+    artists: array(object({ id, name: text }), { description: 'Its artists, with the ids that dismiss them' }),
+    wholeArtist: { ...flag, description: 'True in the row for all the music of a dismissed artist' },
+    libraryAlbum: { ...text, description: 'Id of this album in the library, which lacks the listed songs' },
+  },
+);
 export type WishlistAlbumJson = Infer<typeof WishlistAlbumSchema>;
 
-export const WishlistSchema = object({
-  plays: { ...count, description: 'Number of imported plays, whether or not the library has their songs' },
-  ownedShare: { ...share, description: 'Share of those plays whose songs are in the library; 1 if there are none' },
-  shareWithTopTen: { ...share, description: 'What `ownedShare` would be with the first ten wanted albums' },
-  total: { ...count, description: 'Number of wanted albums' },
-  dismissed: { ...count, description: 'Number of albums that are marked as not wanted' },
-  albums: array(WishlistAlbumSchema, { description: 'Ordered by plays, then by likes and playlist entries' }),
-});
+export const WishlistSchema = object(
+  {
+    plays: { ...count, description: 'Imported plays, except missing ones of podcasts and dismissed artists' },
+    ownedShare: { ...share, description: 'Share of those plays whose songs are in the library; 1 if there are none' },
+    shareWithTopTen: { ...share, description: 'What `ownedShare` would be with the first ten wanted albums' },
+    total: { ...count, description: 'Number of wanted albums' },
+    dismissed: { ...count, description: 'Number of albums that are marked as not wanted' },
+    albums: array(WishlistAlbumSchema, { description: 'The top albums, then the rest by plays, likes and entries' }),
+  },
+  {
+    topAlbums: { ...count, description: 'Number of albums in `shareWithTopTen`' },
+    unknownAlbumShare: { ...share, description: 'Share of the plays that are in wanted rows without an album' },
+  },
+);
 export type WishlistJson = Infer<typeof WishlistSchema>;
 
 export const wishlistRoutes = {
@@ -50,7 +66,7 @@ export const wishlistRoutes = {
     type: 'text/csv',
   },
   'POST /api/wishlist/dismiss': {
-    summary: 'Mark an album on your wishlist as not wanted, or put it back',
+    summary: 'Mark an album or artist on your wishlist as not wanted, or put it back',
     audience: 'member',
     body: input({ profile, id, dismissed: flag }),
     response: WrittenSchema,

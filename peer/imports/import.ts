@@ -16,6 +16,7 @@ import { partChanges } from '../user-data/imports/past-imports.ts';
 import { artistsByName } from '../user-data/playlists/files/artist-names.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
+import { markOwnedAlbums } from '../wishlist/owned-albums.ts';
 import { missingItems, readMissingMusic, wishlistPage } from '../wishlist/wishlists.ts';
 import { repeatsAlbum } from './album-playlists.ts';
 import { Collection } from './collected.ts';
@@ -189,7 +190,7 @@ export class Import {
       done: this.#status.total,
       summary: {
         ...plan.summary(),
-        wishlist,
+        wishlist: await markOwnedAlbums(wishlist, library),
         scanning,
         ...(playlistFiles > 0 && { playlistFiles }),
         ...(this.#albumFiles.size > 0 && { albumPlaylists: this.#albumFiles.size }),

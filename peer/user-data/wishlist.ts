@@ -1,7 +1,7 @@
-// The rows of their wishlist that a person has marked as not wanted. Putting one back deletes all its known marks.
+// The wishlist rows and artists that a person has marked as not wanted. Putting one back deletes all its known marks.
 // Keys are random, because the log of release 0.3 shows unknown keys to everyone, and a hash of a name can be guessed.
 //
-// `dismissed/<profile>/<random id>` -> [id of the row, …]
+// `dismissed/<profile>/<random id>` -> [id of the row or artist, …]
 import { decode, encode } from '../../lib/codec.ts';
 import { randomHalfId } from '../../lib/ids.ts';
 import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
@@ -40,11 +40,11 @@ export const wishlist = defineKind({
   actions: (writer, all) => ({
     profiles: (): Profile[] => [...all().keys()],
     dismissedBy: (profile: Profile): ReadonlySet<string> => new Set(all().get(profile)?.values()),
-    setDismissed: (who: NamedProfile, id: string, isDismissed: boolean): Promise<Acknowledgement> =>
+    setDismissed: (who: NamedProfile, ids: ReadonlySet<string>, isDismissed: boolean): Promise<Acknowledgement> =>
       writer.inTurn(`wishlist ${who.profile}`, () => {
-        const earlier = [...(all().get(who.profile) ?? [])].filter(([, row]) => row === id);
+        const earlier = [...(all().get(who.profile) ?? [])].filter(([, row]) => ids.has(row));
         return writer.write([
-          ...(isDismissed ? [...writer.introduce(who), dismissal(who.profile, id)] : []),
+          ...(isDismissed ? [...writer.introduce(who), ...[...ids].map((id) => dismissal(who.profile, id))] : []),
           ...earlier.map(([key]) => ({ key, value: null })),
         ]);
       }),

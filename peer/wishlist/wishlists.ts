@@ -1,6 +1,6 @@
 // Computes a person's wishlist from the records of their imports, their late likes and their playlists.
 import { LRUCache } from 'lru-cache';
-import { TOP_ALBUMS, type WishlistJson } from '../../lib/api/wishlist.ts';
+import type { WishlistJson } from '../../lib/api/wishlist.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { contentId, type SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -10,6 +10,8 @@ import { unclearedParts } from '../user-data/imported-plays.ts';
 import { type CalledSong, calledSongOf } from '../user-data/playlists/playlist-records.ts';
 import type { People } from '../user-data/user-data.ts';
 import { MissingMusic, type Ranking } from './missing-music.ts';
+import { markOwnedAlbums } from './owned-albums.ts';
+import { artistsIn, playsOf, rankRows, type Rows, topAlbums } from './rows.ts';
 
 export interface WishlistsOptions {
   readonly target: () => Promise<{ readonly people: People; readonly library: Library }>;
@@ -30,13 +32,17 @@ interface Cached {
   readonly ranking: Ranking;
 }
 
-/** About 5 MiB. A longer list is cached too, but alone. */
 const CACHED_SONGS_MAX = 30_000;
+/** A longer list counts as this long, so that two of them leave room for short ones. */
+const COUNTED_SONGS_MAX = 12_000;
 const CACHED_MS: Millis = 10 * 60_000;
 
-function sizeOf({ ranking }: Cached): number {
-  const size = ranking.albums.reduce((sum, { songs }) => sum + 1 + songs.length, 1);
-  return Math.min(size, CACHED_SONGS_MAX);
+export const rankingCache = <T extends Pick<Cached, 'ranking'>>(): LRUCache<Profile, T> =>
+  new LRUCache<Profile, T>({ maxSize: CACHED_SONGS_MAX, sizeCalculation: sizeOf, ttl: CACHED_MS, ttlAutopurge: true });
+
+function sizeOf({ ranking }: Pick<Cached, 'ranking'>): number {
+  const size = ranking.albums.flat().reduce((sum, { songs }) => sum + 1 + songs.size, 1);
+  return Math.min(size, COUNTED_SONGS_MAX);
 }
 
 /** A playlist keeps the names of a missing song after it has arrived, so they have to be looked up. */
@@ -63,18 +69,30 @@ export async function readMissingMusic(
   return music;
 }
 
+const lastRows = new WeakMap<Ranking, { readonly dismissed: string; readonly rows: Rows }>();
+
+function rowsOf(ranking: Ranking, dismissedIds: ReadonlySet<string>): Rows {
+  const [last, dismissed] = [lastRows.get(ranking), [...dismissedIds].join()];
+  const rows = last?.dismissed === dismissed ? last.rows : rankRows(ranking.albums, dismissedIds);
+  lastRows.set(ranking, { dismissed, rows });
+  return rows;
+}
+
 export function wishlistPage(
-  { plays, ownedPlays, albums }: Ranking,
+  ranking: Ranking,
   dismissedIds: ReadonlySet<string>,
   { offset = 0, limit = Infinity, dismissed = false }: Page = {},
 ): WishlistJson {
-  const wanted = albums.filter(({ id }) => !dismissedIds.has(id));
-  const unwanted = albums.filter(({ id }) => dismissedIds.has(id));
-  const gain = wanted.slice(0, TOP_ALBUMS).reduce((sum, album) => sum + album.plays, 0);
+  const { wanted, unwanted } = rowsOf(ranking, dismissedIds);
+  const { ownedPlays } = ranking;
+  const plays = ranking.plays - playsOf(unwanted.filter(({ wholeArtist }) => wholeArtist));
+  const top = topAlbums(wanted);
   return {
     plays,
     ownedShare: plays === 0 ? 1 : ownedPlays / plays,
-    shareWithTopTen: plays === 0 ? 1 : (ownedPlays + gain) / plays,
+    shareWithTopTen: plays === 0 ? 1 : (ownedPlays + playsOf(top)) / plays,
+    topAlbums: top.length,
+    unknownAlbumShare: plays === 0 ? 0 : playsOf(wanted.filter(({ album }) => album === '')) / plays,
     total: wanted.length,
     dismissed: unwanted.length,
     albums: (dismissed ? unwanted : wanted).slice(offset, offset + limit),
@@ -83,12 +101,7 @@ export function wishlistPage(
 
 export class Wishlists {
   readonly #options: WishlistsOptions;
-  readonly #cache = new LRUCache<Profile, Cached>({
-    maxSize: CACHED_SONGS_MAX,
-    sizeCalculation: sizeOf,
-    ttl: CACHED_MS,
-    ttlAutopurge: true,
-  });
+  readonly #cache = rankingCache<Cached>();
   /** Requests take turns, so that several at once read the records only once. */
   readonly #queue = new SerialQueue();
 
@@ -98,7 +111,19 @@ export class Wishlists {
 
   async of(profile: Profile, page?: Page): Promise<WishlistJson> {
     const { people, ranking } = await this.#queue.run(() => this.#current(profile));
-    return wishlistPage(ranking, people.wishlist.dismissedBy(profile), page);
+    const { library } = await this.#options.target();
+    return markOwnedAlbums(wishlistPage(ranking, people.wishlist.dismissedBy(profile), page), library);
+  }
+
+  /** All ids of the row or artist that has this one. Empty if there is none. */
+  async idsOf(profile: Profile, id: string): Promise<ReadonlySet<string>> {
+    const { people, ranking } = await this.#queue.run(() => this.#current(profile));
+    const releases = ranking.albums.find((all) => all.some((release) => release.id === id));
+    if (releases) return new Set(releases.map((release) => release.id));
+    const isKnown =
+      people.wishlist.dismissedBy(profile).has(id) ||
+      ranking.albums.flat().some(({ artist }) => artistsIn(artist)[0]?.id === id);
+    return new Set(isKnown ? [id] : []);
   }
 
   async #current(profile: Profile): Promise<Cached> {

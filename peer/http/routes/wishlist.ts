@@ -32,10 +32,8 @@ export const wishlistHandlers: Handlers<typeof wishlistRoutes> = {
   },
 
   'POST /api/wishlist/dismiss': async ({ body: { id, dismissed }, who, core }) => {
-    const isKnown =
-      (await core.people(({ wishlist }) => wishlist.dismissedBy(who.profile).has(id))) ||
-      (await core.wishlists.of(who.profile)).albums.some((album) => album.id === id);
-    if (!isKnown) throw new PeerError('NOT_FOUND', 'this album is not on your wishlist');
-    return written(core.people(({ wishlist }) => wishlist.setDismissed(who, id, dismissed)));
+    const ids = await core.wishlists.idsOf(who.profile, id);
+    if (ids.size === 0) throw new PeerError('NOT_FOUND', 'this album or artist is not on your wishlist');
+    return written(core.people(({ wishlist }) => wishlist.setDismissed(who, ids, dismissed)));
   },
 };

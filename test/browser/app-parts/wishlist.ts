@@ -30,7 +30,7 @@ appTest('an import without its music makes a wishlist, which shrinks as the musi
   const page = await watch.open(PHONE);
   const rows = page.locator('.wishlist-row');
   const startsWith = (name: string) => titlesBecome(() => rows.first().locator('b').allTextContents(), [name]);
-  const press = (name: string) => page.getByRole('button', { name }).click();
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
   const follow = (name: string) => page.getByRole('link', { name }).click();
 
   await visit(page, `${peer.httpUrl}/import`, 'Anna');
@@ -50,6 +50,8 @@ appTest('an import without its music makes a wishlist, which shrinks as the musi
   t.same(await rows.nth(1).locator('li').allTextContents(), [`${MARKUP} ${words.plays(20)}`]);
   const shop = page.getByRole('link', { name: 'Bandcamp' });
   t.equal(new URL((await shop.getAttribute('href'))!).searchParams.get('q'), `Odd ${ODD_ALBUM}`);
+  const qobuz = new URL((await page.getByRole('link', { name: 'Qobuz' }).getAttribute('href'))!);
+  t.equal(decodeURIComponent(qobuz.pathname), `/us-en/search/albums/Odd ${ODD_ALBUM.replaceAll('/', ' ')}`);
   t.equal(await shop.getAttribute('rel'), 'noreferrer');
   t.equal(await page.evaluate('document.documentElement.scrollWidth'), PHONE.viewport.width);
   t.same(await faultsOf(page), []);
@@ -69,6 +71,13 @@ appTest('an import without its music makes a wishlist, which shrinks as the musi
 
   await addAlbums(where, [SALT]);
   await startsWith(ODD_ALBUM);
+  await page.getByText(words.owned('30%')).waitFor();
+  await rows.getByText(ODD_ALBUM).click();
+  await press(words.artistNotWanted);
+  await page.getByText(words.owned('38%')).waitFor();
+  await follow(words.notWanted);
+  await rows.getByText(words.wholeArtist).click();
+  await press(words.putBack);
   await page.getByText(words.owned('30%')).waitFor();
 
   await visit(page, `${peer.httpUrl}/wishlist`, 'Ben');

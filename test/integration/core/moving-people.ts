@@ -713,7 +713,7 @@ t.test("a person's folders move with her playlists, and not to her namesake", as
   await ours.as('Anna', ({ placements, playlists }, who) =>
     placements.change(who, [{ playlist: diary, folder: 'Mine' }], playlists),
   );
-  await ours.as('Anna', ({ wishlist }, who) => wishlist.setDismissed(who, 'a'.repeat(32), true));
+  await ours.as('Anna', ({ wishlist }, who) => wishlist.setDismissed(who, new Set(['a'.repeat(32)]), true));
   const services = await lookupServices();
   t.teardown(services.close);
   Object.assign(process.env, services.env);

@@ -127,6 +127,38 @@ t.test('in an open house', async (t) => {
     t.strictSame([await listOf('Bea'), await listOf('Cleo')], [before, before]);
   });
 
+  await t.test('artists and compilations are dismissed and put back whole, and an owned album is marked', async (t) => {
+    const as = ['--profile', 'Dora'];
+    const add = (...paths: string[]) => {
+      const songs = paths.map((path) => path.split('/')).map(([artist, album, title]) => ({ artist, album, title }));
+      return runImport(peer, 'Dora', { 'Last.fm': songs.map((song) => ({ type: 'play', song, at: 1.7e12 })) });
+    };
+    await add('Tiny Tots/Bath 1/Duck', 'Tiny Tots/Bath 2/Soap', 'Cal/Night Ferry/Dock', 'Bo//Pine');
+    t.match(await attempt('wishlist', 'dismiss', 'tiny tots', ...as), { code: 2, stderr: /--artist/ });
+    await run('wishlist', 'dismiss', '--artist', 'tiny', ...as);
+    await run('wishlist', 'dismiss', 'ferry', ...as);
+    await add('Tiny Tots/Bath 3/Boat', 'Eva/Night Ferry/Deck', 'Gus/Night Ferry/Fog');
+    const { summary } = await add('Nora Feld/Blue Hour (Deluxe)/Alpha (Club Remix)');
+    t.strictSame(await listOf('Dora'), summary.wishlist);
+    t.match(
+      await run('wishlist', ...as),
+      /first album would make it 20%.\n20% .* extended .*\n.*\nNora Feld +\(partly owned\) Blue Hour.*\nBo .*\s*$/,
+    );
+    const { albums } = (await machine.ask('GET /api/wishlist', { query: { profile: 'Dora', dismissed: true } })).json;
+    await run('wishlist', 'dismiss', '--undo', albums[1].otherIds[1], ...as);
+    await run('wishlist', 'dismiss', '--artist', '--undo', 'tiny', ...as);
+    t.match(await listOf('Dora'), { plays: 8, total: 6, dismissed: 0 });
+  });
+
+  await t.test('plays that were taken for a podcast arrive with their music', async (t) => {
+    const play = { type: 'play', song: { artist: 'Ulla', title: 'Raga' }, at: 1.7e12, listenedMs: 2_700_000 } as const;
+    await runImport(peer, 'Emil', { 'Spotify history': [play] });
+    t.match(await listOf('Emil'), { plays: 0, total: 0 });
+    const album = { artist: 'Ulla', album: 'Dawn', year: 2003, titles: ['Raga'], format: 'flac' } as const;
+    await writeAlbum(join(data, '../music'), album);
+    await eventually(async () => (await listOf('Emil')).plays, 1);
+  });
+
   await t.test('a row disappears when its music arrives', async (t) => {
     t.equal((await listOf('Exportify')).total, 2);
     const album = { artist: 'Ivo', album: 'Thaw', year: 2003, titles: ['Icicle'], format: 'flac' } as const;

@@ -7,9 +7,16 @@ export const wishlist = {
   owned: (share: string): string => `You own ${share} of what you played.`,
   withTop: (albums: number, share: string): string =>
     plural(albums, {
-      one: `This album would make it ${share}.`,
-      other: `The top ${number(albums)} would make it ${share}.`,
+      one: `The top album would make it ${share}.`,
+      other: `The top ${number(albums)} albums would make it ${share}.`,
     }),
+  unknownAlbums: (share: string): string =>
+    `${share} of your plays name no album. Spotify’s extended streaming history includes albums.`,
+  albumUnknown: 'Album unknown',
+  wholeArtist: 'All music by this artist',
+  partlyOwned: 'Partly in your library',
+  goToAlbum: 'Go to album',
+  artistNotWanted: 'Artist not wanted',
   open: 'Show wishlist',
   save: 'Save as CSV',
   wanted: 'Wanted',

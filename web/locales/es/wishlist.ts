@@ -8,9 +8,16 @@ export const wishlist: Texts['wishlist'] = {
   owned: (share) => `Tienes el ${share} de lo que escuchaste.`,
   withTop: (albums, share) =>
     plural(albums, {
-      one: `Con este álbum llegarías al ${share}.`,
-      other: `Con los ${number(albums)} primeros llegarías al ${share}.`,
+      one: `Con el primer álbum llegarías al ${share}.`,
+      other: `Con los ${number(albums)} primeros álbumes llegarías al ${share}.`,
     }),
+  unknownAlbums: (share) =>
+    `El ${share} de tus reproducciones no indica el álbum. El historial ampliado de Spotify sí lo incluye.`,
+  albumUnknown: 'Álbum desconocido',
+  wholeArtist: 'Toda la música de este artista',
+  partlyOwned: 'Ya tienes una parte',
+  goToAlbum: 'Ir al álbum',
+  artistNotWanted: 'No me interesa el artista',
   open: 'Ver lista de deseos',
   save: 'Guardar como CSV',
   wanted: 'Me interesa',

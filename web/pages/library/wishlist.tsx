@@ -23,11 +23,11 @@ async function saveCsv(): Promise<void> {
   saveBlob(await fetchFile(urlOf('GET /api/wishlist.csv', { query })), `wishlist-${safeName(query.profile)}.csv`);
 }
 
-async function setDismissed(row: WishlistAlbumJson, dismissed: boolean): Promise<void> {
-  const body = { profile: profile.value, id: row.id, dismissed };
+async function setDismissed({ id, name }: { id: string; name: string }, dismissed: boolean): Promise<void> {
+  const body = { profile: profile.value, id, dismissed };
   await api('POST /api/wishlist/dismiss', { body });
   const undo = (): Promise<unknown> => api('POST /api/wishlist/dismiss', { body: { ...body, dismissed: !dismissed } });
-  showToast(dismissed ? words.removed(nameOf(row)) : words.restored(nameOf(row)), undo);
+  showToast(dismissed ? words.removed(name) : words.restored(name), undo);
 }
 
 function Content(): VNode {
@@ -39,9 +39,18 @@ function Content(): VNode {
   if (list.total + list.dismissed === 0) return <EmptyState title={words.none} text={words.noneMore} />;
 
   const action = (row: WishlistAlbumJson): VNode => (
-    <Button {...needsComputer(() => setDismissed(row, !dismissed).catch(showError))}>
-      {dismissed ? words.putBack : words.notWanted}
-    </Button>
+    <div class="line wrap">
+      <Button {...needsComputer(() => setDismissed({ id: row.id, name: nameOf(row) }, !dismissed).catch(showError))}>
+        {dismissed ? words.putBack : words.notWanted}
+      </Button>
+      {row.artists?.length === 1 &&
+        !row.wholeArtist &&
+        row.artists.map((artist) => (
+          <Button key={artist.id} {...needsComputer(() => setDismissed(artist, true).catch(showError))}>
+            {words.artistNotWanted}
+          </Button>
+        ))}
+    </div>
   );
   const pageLink = (to: number, text: string): VNode => (
     <a class="button" href={withQuery(path, { ...query, page: String(to) })} onClick={() => scrollTo(0, 0)}>

@@ -20,9 +20,8 @@ import { StartAtLogin } from './start-at-login.tsx';
 const showStopped = (name: string): void =>
   openSheet(
     <Sheet worksOffline title={words.stopped(name)} onClose={closeSheet}>
-      <p>
-        {words.startAgain} <code>{command()} start</code>
-      </p>
+      <p>{words.startAgain}</p>
+      <code>{command()} start</code>
     </Sheet>,
   );
 

@@ -1,11 +1,18 @@
 // Formats the output of `import`.
-import type { ImportJson, ImportSummaryJson, PastImportJson, UndoneImportJson } from '../../lib/api/imports.ts';
+import type {
+  ImportJson,
+  ImportSummaryJson,
+  PastImportJson,
+  TableHeadings,
+  UndoneImportJson,
+} from '../../lib/api/imports.ts';
 import { shortId } from '../../lib/ids.ts';
 import {
   IMPORT_COUNTS,
   type ImportCount,
   type ImportCounts,
   isAheadOfScan,
+  type LeftOutReason,
   shownTally,
 } from '../../lib/user-data/import-counts.ts';
 import { program } from '../program.ts';
@@ -24,6 +31,20 @@ const LABELS: Record<ImportCount, { row: string; one: string; many?: string }> =
   plays: { row: 'Plays', one: 'play' },
   dates: { row: 'Dates added', one: 'date' },
 };
+const LEFT_OUT: Record<LeftOutReason, string> = {
+  short: 'Skipped or played for under 30 seconds',
+  private: 'Played in a private session',
+  repeated: 'Plays listed more than once',
+  notMusic: 'Podcasts, audiobooks, videos and radio',
+  incomplete: 'Missing a title, artist or time',
+  future: 'Dated in the future',
+};
+
+function guessLine({ name, format, headings }: { name: string; format: string; headings?: TableHeadings }): string {
+  if (!headings) return `${name} was read as the format that it most resembles (${format}). Check the result.`;
+  const columns = Object.entries(headings).map(([field, heading]) => `${field}s from "${heading}"`);
+  return `${name} was read as a ${headings.time ? 'listening history' : 'playlist'}: ${columns.join(', ')}.`;
+}
 
 function tallyLines(summary: ImportSummaryJson, isPreview: boolean, look: Look): string[] {
   const rows = IMPORT_COUNTS.flatMap((name) => {
@@ -69,14 +90,10 @@ export function importText(
 ): string {
   if (summary === null) return '';
   const isPreview = state === 'previewed';
-  const { wishlist } = summary;
+  const { wishlist, leftOut = [] } = summary;
   const formats = [...new Set(files.flatMap((file) => file.formats))].join(', ');
   const notes = [
-    ...files
-      .flatMap(({ guessed = [] }) => guessed)
-      .map(({ name, format }) =>
-        printable(`${name} was read as the format that it most resembles (${format}). Check the result.`),
-      ),
+    ...files.flatMap(({ guessed = [] }) => guessed).map((guess) => printable(guessLine(guess))),
     shownTally(summary, 'dates').added > 0 && 'Dates added apply to everyone who uses this library.',
     ...(isAheadOfScan(summary) ? scanLines(isPreview) : []),
     summary.followed !== undefined && followedLine(summary.followed, summary.playlistFiles ?? 0),
@@ -93,6 +110,8 @@ export function importText(
   return [
     printable(`${isPreview ? 'Preview' : 'Import'} for ${profile}${formats && ` (${formats})`}`),
     ...tallyLines(summary, isPreview, look),
+    ...(leftOut.length > 0 ? ['', 'Left out:'] : []),
+    ...leftOut.map(({ reason, count }) => `  ${LEFT_OUT[reason]}: ${count.toLocaleString('en')}`),
     ...missingLines(summary),
     ...(wishlist?.total ? ['', ...wishlistLines(wishlist, look)] : []),
     ...(notes.length > 0 ? ['', ...notes] : []),

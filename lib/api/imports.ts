@@ -1,6 +1,6 @@
 // Imports from other programs. An import is filled with files, previewed, and then applied. It stays on the computer
 // that it was created on, for half an hour after its last use. Once applied, it can be listed and undone on any computer.
-import { forEachImportCount } from '../user-data/import-counts.ts';
+import { forEachImportCount, LEFT_OUT_REASONS } from '../user-data/import-counts.ts';
 import { PATH_CHARACTERS_MAX, PLAYLIST_FILE_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../limits.ts';
 import { acknowledged, count, id, profile, songIds, text } from './fields.ts';
 import type { Routes } from './route.ts';
@@ -37,6 +37,7 @@ const SummarySchema = object(
   },
   {
     wishlist: { ...WishlistSchema, description: "The first ten albums of the person's wishlist with this import" },
+    leftOut: array(object({ reason: oneOf(LEFT_OUT_REASONS), count }), { description: 'Rows that are not imported' }),
     playlistFiles: { ...count, description: 'Number of playlist files, such as M3U; absent if there are none' },
     followed: { ...count, description: 'How many of those are now followed; absent unless `follow` was given' },
     albumPlaylists: {
@@ -47,7 +48,11 @@ const SummarySchema = object(
 );
 export type ImportSummaryJson = Infer<typeof SummarySchema>;
 
-const guessed = array(object({ name: text, format: text }), {
+const HeadingsSchema = object({ title: text, artist: text }, { album: text, time: text });
+/** The columns that a table was read from. With `time` it was read as a history, and otherwise as playlists. */
+export type TableHeadings = Infer<typeof HeadingsSchema>;
+
+const guessed = array(object({ name: text, format: text }, { headings: HeadingsSchema }), {
   description: 'This file, or those in this archive, if they only resemble the format that they were read as',
 });
 

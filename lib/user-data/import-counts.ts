@@ -4,6 +4,9 @@ export const IMPORT_COUNTS = ['playlists', 'playlistSongs', 'likes', 'ratings', 
 export type ImportCount = (typeof IMPORT_COUNTS)[number];
 export type ImportCounts = Record<ImportCount, number>;
 
+export const LEFT_OUT_REASONS = ['short', 'private', 'repeated', 'notMusic', 'incomplete', 'future'] as const;
+export type LeftOutReason = (typeof LEFT_OUT_REASONS)[number];
+
 export interface Tally {
   added: number;
   known: number;

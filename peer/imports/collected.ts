@@ -3,6 +3,7 @@
 import { PeerError } from '../../lib/errors.ts';
 import { IMPORT_PLAYLISTS_MAX, IMPORT_PLAYS_MAX, IMPORT_SONGS_MAX } from '../../lib/limits.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
+import { LEFT_OUT_REASONS, type LeftOutReason } from '../../lib/user-data/import-counts.ts';
 import type { FileRef } from './following/file-ref.ts';
 import type { FormatRecord, ImportedSong, ImportRecord } from './readers/records.ts';
 
@@ -51,6 +52,8 @@ export class Collection {
   readonly songs = new Map<string, Collected>();
   playlists: CollectedPlaylist[] = [];
   readonly namedMarks: NamedMark[] = [];
+  readonly podcasts = new Set<string>();
+  readonly leftOut = Object.fromEntries(LEFT_OUT_REASONS.map((reason) => [reason, 0])) as Record<LeftOutReason, number>;
   /** Plays and playlist entries. */
   #entries = 0;
 
@@ -71,6 +74,12 @@ export class Collection {
         this.#entries += songs.length;
         break;
       }
+      case 'leftOut':
+        this.leftOut[record.reason] += 1;
+        break;
+      case 'podcast':
+        checkCount(this.podcasts.add(record.name).size, IMPORT_SONGS_MAX, 'podcasts');
+        break;
       case 'likeAlbum':
       case 'likeArtist':
       case 'rateAlbum':
@@ -99,7 +108,10 @@ export class Collection {
         break;
       }
       case 'play': {
-        if (record.at > now) return;
+        if (record.at > now) {
+          this.leftOut.future += 1;
+          break;
+        }
         const [, collected] = this.#mention(record.song);
         if (record.delayMs) (collected.delays ??= new Map()).set(delayKey(format, record.at), record.delayMs);
         playsIn(collected, format).push(record.at, record.listenedMs ?? record.song.durationMs ?? 0);
@@ -111,6 +123,7 @@ export class Collection {
 
   /** Takes over the records of another file, all or none. @throws PeerError TOO_LARGE */
   merge(other: Collection): void {
+    checkCount(this.podcasts.size + other.podcasts.size, IMPORT_SONGS_MAX, 'podcasts');
     const fresh = [...other.songs.keys()].filter((key) => !this.songs.has(key)).length;
     this.#check(fresh + other.namedMarks.length, other.#entries, other.playlists.length);
     for (const [key, { plays = [], delays = [], mentions, ...facts }] of other.songs) {
@@ -122,7 +135,14 @@ export class Collection {
     }
     for (const playlist of other.playlists) this.playlists.push(playlist);
     for (const mark of other.namedMarks) this.namedMarks.push(mark);
+    for (const name of other.podcasts) this.podcasts.add(name);
+    for (const reason of LEFT_OUT_REASONS) this.leftOut[reason] += other.leftOut[reason];
     this.#entries += other.#entries;
+  }
+
+  /** Whether something is known only from Spotify's short history, with a followed podcast as its artist. */
+  isEpisode({ song, mentions, plays }: Collected): boolean {
+    return plays?.get('Spotify history')?.length === 2 * mentions && this.podcasts.has(song.artist ?? '');
   }
 
   #mention(song: ImportedSong): [string, Collected] {

@@ -76,16 +76,17 @@ export class Import {
   async add(name: string, records: AsyncIterable<FormatRecord>): Promise<void> {
     const file = new Collection();
     const formats = new Set<string>();
-    const guesses = new Map<string, string>();
+    const guesses = new Map<string, FormatRecord>();
     const now = Math.round(this.#options.wall());
     let count = 0;
     for await (const record of records) {
       file.add(record, now);
+      if (record.record.type === 'leftOut' || record.record.type === 'podcast') continue;
       formats.add(record.format);
-      if (record.guessedFile !== undefined) guesses.set(record.guessedFile, record.format);
+      if (record.guessedFile !== undefined) guesses.set(record.guessedFile, record);
       count += 1;
     }
-    const guessed = Array.from(guesses, ([inner, format]) => ({ name: tidy(inner), format }));
+    const guessed = Array.from(guesses, ([inner, { format, headings }]) => ({ name: tidy(inner), format, headings }));
     this.#checkIdle();
     this.#collection.merge(file);
     this.#matches = undefined;

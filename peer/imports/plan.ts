@@ -6,11 +6,14 @@ import {
   type ImportCount,
   type ImportCounts,
   importCounts,
+  LEFT_OUT_REASONS,
+  type LeftOutReason,
   type Tally,
 } from '../../lib/user-data/import-counts.ts';
 import { plainName } from '../../lib/music/names.ts';
 import { parse } from '../user-data/base/backup.ts';
-import type { MarkEntry } from '../user-data/imports/entries.ts';
+import { combinePlays } from '../user-data/imports/combine-plays.ts';
+import type { MarkEntry, PlayEntry } from '../user-data/imports/entries.ts';
 import { MARK_COUNTS, MARK_TYPES, markChange } from '../user-data/imported-marks.ts';
 import { encodeLateLike, storedTags, whole } from '../user-data/late-likes.ts';
 import { calledBy } from '../user-data/playlists/files/entries.ts';
@@ -32,13 +35,15 @@ export class Plan {
   readonly #options: PlanOptions;
   readonly #playlists: PlaylistPlan;
   readonly #tallies: Record<ImportCount, Tally>;
-  readonly #missing = new Map<string, CalledSong & { times: number }>();
+  readonly #missing = new Map<string, CalledSong & { times: number; readonly all: Collected[] }>();
+  readonly #leftOut: Record<LeftOutReason, number>;
   readonly #hidden: ReadonlySet<SongId>;
   readonly #timesMarked = counter();
   #newLateLikes = 0;
 
   constructor(options: PlanOptions) {
     this.#options = options;
+    this.#leftOut = { ...options.collection.leftOut };
     this.#playlists = new PlaylistPlan(options);
     this.#hidden = new Set(options.people.hidden.songsOf(options.header.profile));
     this.#tallies = {
@@ -56,6 +61,10 @@ export class Plan {
     const missingByArtist = new Map<string | undefined, Collected[]>();
     for (const [key, collected] of collection.songs) {
       const song = matches.get(key);
+      if (song === undefined && collection.isEpisode(collected)) {
+        this.#leftOut.notMusic += collected.mentions;
+        continue;
+      }
       if (song === undefined) {
         this.#countMissing(collected);
         const { artist } = collected.song;
@@ -73,6 +82,10 @@ export class Plan {
     // An artist's songs stay together, so that a new album changes few parts of the record.
     for (const collected of [...missingByArtist.values()].flat())
       yield { changes: [], entries: [...waitingPlayEntries(collected)] };
+    for (const { all } of this.#missing.values()) {
+      this.#tallies.plays.missing += this.#countPlays(all.flatMap((one) => [...playEntries('' as SongId, one)]));
+      yield NO_STEP;
+    }
     for (const mark of collection.namedMarks) yield this.#namedMark(mark);
     yield* dateSteps(this.#options, this.#tallies.dates);
   }
@@ -90,6 +103,7 @@ export class Plan {
       ...this.#tallies,
       lateLikes: this.#newLateLikes,
       latePlaylistSongs: this.#playlists.lateSongs,
+      leftOut: LEFT_OUT_REASONS.map((reason) => ({ reason, count: this.#leftOut[reason] })).filter((one) => one.count),
       playsBeforeClear: 0,
       arePlaylistsPrivate: this.#playlists.arePrivate,
       missingSongs: missing.size,
@@ -123,19 +137,26 @@ export class Plan {
     return assigned;
   }
 
-  #countMissing({ song, mentions, likedAt, hiddenAt, rating, playCount, plays }: Collected): void {
+  #countMissing(collected: Collected): void {
+    const { song, mentions, likedAt, hiddenAt, rating } = collected;
     const called = calledBy(song);
     const name = plainName(`${called.artist} - ${called.title}`);
-    const known = this.#missing.get(name);
-    this.#missing.set(name, { ...called, album: known?.album || called.album, times: mentions + (known?.times ?? 0) });
+    const { album = '', times = 0, all = [] } = this.#missing.get(name) ?? {};
+    all.push(collected);
+    this.#missing.set(name, { ...called, album: album || called.album, times: times + mentions, all });
     const tallies = this.#tallies;
     tallies.likes.missing += Number(likedAt !== undefined);
     tallies.hidden.missing += Number(hiddenAt !== undefined);
     tallies.ratings.missing += Number(rating !== undefined);
-    tallies.plays.missing += Math.max(
-      playCount?.count ?? 0,
-      ...Array.from(plays?.values() ?? [], ({ length }) => length / 2),
-    );
+  }
+
+  /** Counts the different plays of one song, and notes the rest as repeats. */
+  #countPlays(entries: readonly PlayEntry[]): number {
+    const listed = entries.map((entry) => ({ entry, from: this.#options.header }));
+    const rows = entries.reduce((sum, one) => sum + (one.type === 'plays' ? one.times.length / 2 : one.count), 0);
+    const { length } = combinePlays(listed, []);
+    this.#leftOut.repeated += rows - length;
+    return length;
   }
 
   #lateLike({ song, likedAt }: Collected): Step {
@@ -198,7 +219,7 @@ export class Plan {
     if (entries.length === 0) return NO_STEP;
     const listed = entries.map((entry) => ({ entry, from: header }));
     const { changes, gain, datedGain } = plays.add(song, listed);
-    const offered = entries.reduce((sum, one) => sum + (one.type === 'plays' ? one.times.length / 2 : one.count), 0);
+    const offered = this.#countPlays(entries);
     // A play that gives a date to one from a play count is new, although the total stays the same.
     const added = Math.min(offered, Math.max(0, gain, datedGain));
     this.#tallies.plays.added += added;

@@ -8,11 +8,12 @@ import { lastFmCsv, lastFmJson, lastFmPlainCsv, scrobblerLog } from './readers/l
 import { listenBrainz, listenBrainzFeedback } from './readers/listenbrainz.ts';
 import { playlistFile } from './readers/playlist-file.ts';
 import { isRecordsFile, readRecordsFile } from './readers/records-file.ts';
+import { songTable } from './readers/song-table.ts';
 import { headOf, errorInFile, type Reader, type Source, type Upload } from './readers/source.ts';
 import { spotifyExtendedHistory, spotifyHistory, spotifyLibrary, spotifyPlaylists } from './readers/spotify.ts';
 import { tuneMyMusic } from './readers/tune-my-music.ts';
 import { filesInZip, isZip } from './readers/zip.ts';
-import type { ExportFile, FormatRecord } from './readers/records.ts';
+import { type ExportFile, type FormatRecord, leftOut } from './readers/records.ts';
 
 /** The first reader that recognises a file reads it. */
 const READERS: readonly Reader[] = [
@@ -36,30 +37,31 @@ const READERS: readonly Reader[] = [
 /** Small enough that one chunk is parsed in a few milliseconds. */
 const CHUNK_BYTES = 32 * 1_024;
 
-function refuseIncompleteTable(head: string): void {
-  for (const reader of READERS) {
-    const columns = reader
-      .missingColumns?.(head)
-      ?.map((name) => `"${name}"`)
-      .join(' or ');
-    if (columns)
-      throw new PeerError('UNSUPPORTED', `it has no ${columns} column, which the ${reader.format} format needs`);
-  }
-}
-
 /** @returns whether a reader recognised the file */
-async function* readSource(source: Source, upload: Upload, label: string): AsyncGenerator<FormatRecord, boolean> {
+async function* readSource(
+  source: Source,
+  upload: Upload,
+  readers: readonly Reader[],
+  label: string,
+): AsyncGenerator<FormatRecord, boolean> {
+  let reader: Reader | undefined;
   try {
     const head = await headOf(source);
     if (head.trim() === '' && !upload.isArchive) throw new PeerError('UNSUPPORTED', 'it is empty');
-    const reader = READERS.find((one) => one.recognises(head, source.name));
-    if (reader === undefined && !upload.isArchive) refuseIncompleteTable(head);
+    reader = readers.find((one) => one.recognises(head, source.name));
+    if (reader?.fitOf?.(head)?.isLookalike) reader = songTable;
     if (reader === undefined) return false;
-    const guessed = reader.isGuess?.(head) ? { guessedFile: source.name } : {};
+    const fit = reader.fitOf?.(head);
+    const guessed = fit?.isGuess && {
+      guessedFile: source.name,
+      headings: fit.headings,
+    };
     for await (const record of reader.read(source, upload)) yield { format: reader.format, record, ...guessed };
     return true;
   } catch (error) {
-    throw errorInFile(label, error);
+    const named = errorInFile(label, error);
+    // Unsupported files are skipped in a folder, where a stray spreadsheet must not stop the import of an export.
+    throw reader === songTable ? new PeerError('UNSUPPORTED', named.message) : named;
   }
 }
 
@@ -68,17 +70,22 @@ export async function* readExport({ path, name }: ExportFile): AsyncGenerator<Fo
   const upload: Upload = { loved: new Map(), isArchive: await isZip(path) };
   let isRecognised = false;
   if (upload.isArchive) {
-    for await (const source of filesInZip({ path, name }))
-      if (yield* readSource(source, upload, `${source.name} in ${name}`)) isRecognised = true;
+    // Tables beside a known export are usually made from it, so they are read only if the archive has nothing else.
+    for (const readers of [READERS, [songTable]]) {
+      for await (const source of filesInZip({ path, name }))
+        if (yield* readSource(source, upload, readers, `${source.name} in ${name}`)) isRecognised = true;
+      if (isRecognised) break;
+    }
   } else {
     const bytes = (): AsyncIterable<Buffer> => createReadStream(path, { highWaterMark: CHUNK_BYTES });
     // The `import` command sends a Subsonic server's data as ready-made records.
     if (isRecordsFile(await headOf({ name, bytes }))) return yield* readRecordsFile({ path, name });
-    isRecognised = yield* readSource({ name, bytes }, upload, name);
+    isRecognised = yield* readSource({ name, bytes }, upload, [...READERS, songTable], name);
   }
-  if (!isRecognised)
-    throw new PeerError(
-      'UNSUPPORTED',
-      `${name} is neither a playlist nor an export from iTunes, Apple Music, Spotify, Exportify, TuneMyMusic, Last.fm or ListenBrainz`,
-    );
+  for (const like of new Set(upload.loved.values()))
+    if (!like.isNamed) yield { format: listenBrainz.format, record: leftOut('incomplete') };
+  if (isRecognised) return;
+  const programs = 'iTunes, Apple Music, Spotify, Exportify, TuneMyMusic, Last.fm or ListenBrainz';
+  const advice = 'a CSV table needs the headings Title and Artist';
+  throw new PeerError('UNSUPPORTED', `${name} is neither a playlist nor an export from ${programs}; ${advice}`);
 }

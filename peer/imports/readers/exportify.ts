@@ -1,6 +1,6 @@
 // Reads the CSV files of the two programs called Exportify. Each file is one playlist, named by the file.
 import { nameOf } from '../../user-data/playlists/files/entries.ts';
-import type { ImportedSong } from './records.ts';
+import { type ImportedSong, leftOut } from './records.ts';
 import { creditField, songOf, textField, timeField } from './fields.ts';
 import { addSong } from './song-list.ts';
 import type { Reader } from './source.ts';
@@ -13,7 +13,6 @@ const LIKED = /^liked(?: songs)?(?: ?\(\d+\))?$/i;
 
 export const exportify: Reader = tableReader({
   format: 'Exportify',
-  required: [['Track URI', 'Spotify ID', 'Track ID'], ['Track Name'], ['Artist Name(s)', 'Artist Name']],
   layoutOf(row, next) {
     const columns = {
       uri: columnOf(row, 'trackuri', 'spotifyid', 'trackid'),
@@ -26,10 +25,9 @@ export const exportify: Reader = tableReader({
       list: columnOf(row, 'playlist', 'playlistname', 'playlistid'),
     };
     if (columns.uri >= 0 && columns.title >= 0 && columns.artist >= 0) {
-      if (columnOf(row, 'playedat', 'msplayed', 'endtime') >= 0)
-        throw lookalikeError('Exportify', "lists plays; import the history from Spotify's own export instead");
+      const isLookalike = columnOf(row, 'playedat', 'msplayed', 'endtime') >= 0;
       const isOriginal = columnOf(row, 'artistnames') >= 0 && columns.album >= 0;
-      return { columns, isGuess: !isOriginal || columns.list >= 0 || columnOf(row, 'type') >= 0 };
+      return { columns, isLookalike, isGuess: !isOriginal || columns.list >= 0 || columnOf(row, 'type') >= 0 };
     }
     const isTranslated = /URI/i.test(row[0] ?? '') && /URI/i.test(row[2] ?? '') && row.length > TRANSLATED.durationMs;
     const isGuess = row.length <= TRANSLATED.addedAt || !/^\d*$/.test(next[TRANSLATED.durationMs] ?? '');
@@ -45,10 +43,11 @@ export const exportify: Reader = tableReader({
     for await (const row of rows) {
       if (lists.add(row.list).size > 1)
         throw lookalikeError('Exportify', 'has several playlists; save each in its own file');
-      if (row.uri.startsWith('spotify:episode:')) continue;
       const song = songOf({ ...row, artist: creditField(row.artist), durationMs: row.durationMs.replace(/ms$/, '') });
-      if (!isLiked) addSong(songs, song);
-      else if (song) yield { type: 'like', song, at: timeField(row.addedAt) };
+      if (row.uri.startsWith('spotify:episode:')) yield leftOut('notMusic');
+      else if (!song) yield leftOut('incomplete');
+      else if (!isLiked) addSong(songs, song);
+      else yield { type: 'like', song, at: timeField(row.addedAt) };
     }
     if (!isLiked) yield { type: 'playlist', name, songs };
   },

@@ -56,9 +56,13 @@ export function timeField(value: unknown): WallClock | undefined {
  *  @returns 0 if the time is left empty @throws PeerError BAD_FILE */
 export function playTimeField(value: unknown): WallClock {
   const time = parseTime(value);
-  if (!Number.isNaN(time)) return time;
+  if (Number.isNaN(time)) throw unclearTime(value);
+  return time;
+}
+
+export function unclearTime(value: unknown): PeerError {
   const advice = 'use the original export, or write times like 2025-06-13 00:55';
-  throw new PeerError('BAD_FILE', `the time "${textField(value).slice(0, 40)}" is unclear; ${advice}`);
+  return new PeerError('BAD_FILE', `the time "${textField(value).slice(0, 40)}" is unclear; ${advice}`);
 }
 
 type RawSong = Partial<Record<'album' | 'artist' | 'durationMs' | 'title' | 'track', unknown>> & {

@@ -2,7 +2,7 @@
 import { PeerError } from '../../../lib/errors.ts';
 import { IMPORT_PLAYLISTS_MAX, IMPORT_SONGS_MAX } from '../../../lib/limits.ts';
 import { pathIn } from '../../user-data/playlists/files/location.ts';
-import type { ImportedSong, ImportRecord } from './records.ts';
+import { type ImportedSong, type ImportRecord, leftOut } from './records.ts';
 import { countField, type Fields, fieldsOf, songOf, textField, timeField } from './fields.ts';
 import { plistEntries } from './plist.ts';
 import type { Reader } from './source.ts';
@@ -12,8 +12,10 @@ const NOT_MUSIC = ['Podcast', 'Movie', 'TV Show', 'Has Video'];
 const NOT_PLAYLIST = ['Master', 'Distinguished Kind', 'Folder'];
 const POINTS_PER_STAR = 20;
 
+const isMusic = (track: Fields): boolean => !NOT_MUSIC.some((key) => track[key]) && track['Track Type'] !== 'URL';
+
 function songIn(track: Fields): ImportedSong | undefined {
-  if (NOT_MUSIC.some((key) => track[key]) || track['Track Type'] === 'URL') return undefined;
+  if (!isMusic(track)) return undefined;
   const song = songOf({
     path: typeof track.Location === 'string' ? pathIn(track.Location) : undefined,
     title: track.Name,
@@ -71,6 +73,8 @@ export const itunesLibrary: Reader = {
           throw new PeerError('TOO_LARGE', `it has more than ${IMPORT_SONGS_MAX.toLocaleString('en')} songs`);
         yield* recordsOf(item, song);
         yield* albumRecordsOf(item, song, albumMarks);
+      } else if (section === 'Tracks') {
+        yield leftOut(isMusic(item) ? 'incomplete' : 'notMusic');
       } else if (section === 'Playlists' && !NOT_PLAYLIST.some((key) => item[key])) {
         const ids = [item['Playlist Items'] ?? []].flat().map((one) => countField(fieldsOf(one)['Track ID']));
         playlists.push({ name: textField(item.Name), description: textField(item.Description), ids });

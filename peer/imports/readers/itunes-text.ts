@@ -1,7 +1,7 @@
 // Reads a playlist that iTunes or Apple Music exported as text.
 import { nameOf } from '../../user-data/playlists/files/entries.ts';
 import { pathIn } from '../../user-data/playlists/files/location.ts';
-import type { ImportedSong } from './records.ts';
+import { type ImportedSong, leftOut } from './records.ts';
 import { countField, songOf, textField } from './fields.ts';
 import { addSong } from './song-list.ts';
 import type { Reader } from './source.ts';
@@ -19,7 +19,6 @@ const pathOf = (location: string): string | undefined =>
 
 export const itunesText: Reader = tableReader({
   format: 'iTunes playlist',
-  required: [['Name'], ['Artist'], ['Location']],
   layoutOf(row, next, { delimiter }) {
     const columns = {
       title: columnOf(row, 'name'),
@@ -46,7 +45,9 @@ export const itunesText: Reader = tableReader({
     const songs: ImportedSong[] = [];
     for await (const row of rows) {
       if (FOOTER.test(row.title) && !row.artist && !row.location) continue;
-      addSong(songs, songOf({ ...row, durationMs: countField(row.seconds) * 1_000, path: pathOf(row.location) }));
+      const song = songOf({ ...row, durationMs: countField(row.seconds) * 1_000, path: pathOf(row.location) });
+      if (song) addSong(songs, song);
+      else yield leftOut('incomplete');
     }
     yield { type: 'playlist', name: textField(nameOf(fileName)), songs };
   },

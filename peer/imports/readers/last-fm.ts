@@ -1,22 +1,20 @@
 // Reads Last.fm and Libre.fm histories as the usual export tools save them, and the logs of portable players.
 import type { WallClock } from '../../../lib/time.ts';
-import type { ImportRecord } from './records.ts';
+import { type ImportRecord, leftOut, playRecord } from './records.ts';
 import { countField, fieldsOf, LAST_FM_TIME, playTimeField, songOf } from './fields.ts';
 import { isJsonWith, jsonItems } from './json.ts';
 import { headOf, type Reader } from './source.ts';
-import { columnOf, lookalikeError, tableReader } from './table.ts';
+import { columnOf, tableReader } from './table.ts';
 
 type Scrobble = Record<'album' | 'artist' | 'time' | 'title', string>;
 
-function* playOf(row: Scrobble & { readonly durationMs?: number }): Generator<ImportRecord & { type: 'play' }> {
+function playOf(row: Scrobble & { readonly durationMs?: number }): ImportRecord {
   const song = songOf(row);
-  if (song === undefined) return;
-  const at = playTimeField(row.time);
-  if (at > 0) yield { type: 'play', song, at };
+  return playRecord(song, song ? playTimeField(row.time) : 0);
 }
 
 async function* playsOf(rows: AsyncIterable<Scrobble>): AsyncGenerator<ImportRecord> {
-  for await (const row of rows) yield* playOf(row);
+  for await (const row of rows) yield playOf(row);
 }
 
 /** In seconds, in milliseconds, or like 3:35. */
@@ -24,7 +22,6 @@ const SONG_LENGTH = /^(?:[1-9]\d{1,6}(?:\.\d+)?|\d\d?(?::\d\d)+)$/;
 
 export const lastFmCsv: Reader = tableReader({
   format: 'Last.fm',
-  required: [['artist'], ['track'], ['uts', 'time', 'utc_time']],
   layoutOf(row, next) {
     const unixTime = columnOf(row, 'uts');
     const columns = {
@@ -36,9 +33,7 @@ export const lastFmCsv: Reader = tableReader({
     if (columns.artist < 0 || columns.title < 0 || columns.time < 0) return undefined;
     if (unixTime >= 0) return { columns, isGuess: false };
     const time = next[columns.time] ?? '';
-    if (SONG_LENGTH.test(time))
-      throw lookalikeError('Last.fm', 'has song lengths instead of dates; save a playlist as M3U instead');
-    return { columns, isGuess: !/^\d*$/.test(time) && !LAST_FM_TIME.test(time) };
+    return { columns, isLookalike: SONG_LENGTH.test(time), isGuess: !/^\d*$/.test(time) && !LAST_FM_TIME.test(time) };
   },
   read: playsOf,
 });
@@ -54,6 +49,7 @@ export const lastFmPlainCsv: Reader = tableReader({
           columns: { artist: 0, album: 1, title: 2, time: 3 },
           isData: true,
           // The original has no headings, so any that there are may give the columns another meaning.
+          headings: previous[3] ? previous : undefined,
           isGuess: Boolean(previous[3]) || !LAST_FM_TIME.test(row[3] ?? ''),
         }
       : undefined,
@@ -70,8 +66,7 @@ export const lastFmJson: Reader = {
     const paths = ['$.*.track.*', '$.*.recenttracks.track.*', '$.track.*'];
     for await (const { item } of jsonItems(source, paths)) {
       const song = songOf({ title: item.name, artist: nameIn(item.artist), album: nameIn(item.album) });
-      const at = playTimeField(fieldsOf(item.date).uts);
-      if (song && at) yield { type: 'play', song, at };
+      yield playRecord(song, playTimeField(fieldsOf(item.date).uts));
     }
   },
 };
@@ -91,8 +86,9 @@ const scrobblerRows: Reader = tableReader({
       : undefined,
   async *read(rows) {
     for await (const row of rows)
-      if (row.rating === 'L' && row.artist !== '<Untagged>')
-        yield* playOf({ ...row, durationMs: countField(row.seconds) * 1_000 });
+      if (row.rating === 'S') yield leftOut('short');
+      else if (row.rating !== 'L' || row.artist === '<Untagged>') yield leftOut('incomplete');
+      else yield playOf({ ...row, durationMs: countField(row.seconds) * 1_000 });
   },
 });
 

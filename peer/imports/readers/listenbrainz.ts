@@ -3,6 +3,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { IMPORT_SONGS_MAX } from '../../../lib/limits.ts';
 import { countField, fieldsOf, playTimeField, songOf, textField, timeField } from './fields.ts';
 import { isJsonWith, jsonItems } from './json.ts';
+import { playRecord } from './records.ts';
 import { headOf, type Reader, type Source } from './source.ts';
 
 /** Older exports are one array, and newer ones have a value on each line. */
@@ -21,9 +22,8 @@ export const listenBrainz: Reader = {
         album: track.release_name,
         durationMs: info.duration_ms ?? countField(info.duration) * 1_000,
       });
+      yield playRecord(song, song ? playTimeField(item.listened_at) : 0);
       if (song === undefined) continue;
-      const at = playTimeField(item.listened_at);
-      if (at) yield { type: 'play', song, at };
       for (const holder of [item, track, info, mapping]) {
         for (const id of [holder.recording_mbid, holder.recording_msid]) {
           const like = typeof id === 'string' ? loved.get(id) : undefined;

@@ -1,7 +1,9 @@
 // What the readers of other programs' exports produce. Each format has one reader, and all feed the same matcher and
 // writer. A record holds only these fields, so nothing else in an export, such as an IP address, can be stored.
+import type { TableHeadings } from '../../../lib/api/imports.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
+import type { LeftOutReason } from '../../../lib/user-data/import-counts.ts';
 import type { PlaylistEntry } from '../../user-data/playlists/files/entries.ts';
 import type { FileRef } from '../following/file-ref.ts';
 
@@ -37,8 +39,16 @@ export type ImportRecord =
       readonly listenedMs?: Millis;
       readonly delayMs?: Millis;
     }
+  | { readonly type: 'leftOut'; readonly reason: LeftOutReason }
+  /** A podcast that the person follows. Older Spotify histories list its episodes like songs. */
+  | { readonly type: 'podcast'; readonly name: string }
   /** For programs that keep a count but no history. */
   | { readonly type: 'playCount'; readonly song: ImportedSong; readonly count: number; readonly lastAt?: WallClock };
+
+export const leftOut = (reason: LeftOutReason): ImportRecord => ({ type: 'leftOut', reason });
+
+export const playRecord = (song: ImportedSong | undefined, at: WallClock): ImportRecord =>
+  song && at > 0 ? { type: 'play', song, at } : leftOut('incomplete');
 
 export interface FormatRecord {
   /** Names the format for people, such as "Spotify extended history". The same play may be in several formats. */
@@ -46,6 +56,7 @@ export interface FormatRecord {
   readonly record: ImportRecord;
   /** The name of the record's file, if that only resembles the format. */
   readonly guessedFile?: string;
+  readonly headings?: TableHeadings | undefined;
 }
 
 /** An uploaded export. */

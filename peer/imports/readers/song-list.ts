@@ -4,6 +4,6 @@ import { refuseMoreThan } from '../../user-data/playlists/files/entries.ts';
 import type { ImportedSong } from './records.ts';
 
 /** @throws PeerError TOO_LARGE */
-export function addSong(songs: ImportedSong[], song: ImportedSong | undefined): void {
-  if (song !== undefined && songs.push(song) > IMPORT_SONGS_MAX) refuseMoreThan(IMPORT_SONGS_MAX, 'songs');
+export function addSong(songs: ImportedSong[], song: ImportedSong): void {
+  if (songs.push(song) > IMPORT_SONGS_MAX) refuseMoreThan(IMPORT_SONGS_MAX, 'songs');
 }

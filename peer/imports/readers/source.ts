@@ -1,4 +1,5 @@
 // What every reader gets and provides, and how a file's bytes become text.
+import type { TableHeadings } from '../../../lib/api/imports.ts';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { utf16OrderOf } from '../../../storage/scanner/tags/plain-text.ts';
@@ -20,14 +21,19 @@ export interface Upload {
   readonly loved: Map<string, { readonly at: WallClock | undefined; isNamed: boolean }>;
 }
 
+export interface Fit {
+  /** Whether the table has the necessary columns, but isn't as the format's own program writes it. */
+  readonly isGuess: boolean;
+  /** Set if the format would misread the table, which is then read by its headings alone. */
+  readonly isLookalike?: boolean;
+}
+
 export interface Reader {
   readonly format: string;
   /** @param head the first few thousand characters */
   recognises(head: string, name: string): boolean;
-  /** Whether a recognised file only resembles the format, which the person is then told. Default: false. */
-  isGuess?(head: string): boolean;
-  /** For a file that no reader recognises: the columns that it lacks, if it has at least half of the required ones. */
-  missingColumns?(head: string): readonly string[] | undefined;
+  /** For a recognised table: how well it fits the format, and which columns are read. */
+  fitOf?(head: string): (Fit & { readonly headings: TableHeadings | undefined }) | undefined;
   /** Errors need not name the file: `errorInFile` adds that. */
   read(source: Source, upload: Upload): AsyncIterable<ImportRecord>;
 }

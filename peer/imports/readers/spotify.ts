@@ -1,13 +1,13 @@
 // Reads the JSON files of Spotify's account export.
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import { unescaped } from '../../user-data/playlists/files/location.ts';
-import type { ImportedSong } from './records.ts';
+import { type ImportedSong, leftOut } from './records.ts';
 import { countField, type Fields, fieldsOf, songOf, textField, playTimeField, timeField } from './fields.ts';
 import { isJsonWith, jsonItems } from './json.ts';
 import type { Reader } from './source.ts';
 
 /** Spotify lists every start of a song, but itself counts a play only from this length. */
-const PLAY_MIN_MS: Millis = 30_000;
+export const PLAY_MIN_MS: Millis = 30_000;
 
 /** An earlier start is a placeholder, or comes from a device whose clock wasn't set. */
 const SPOTIFY_LAUNCH: WallClock = Date.UTC(2008, 0);
@@ -36,6 +36,8 @@ export const spotifyPlaylists: Reader = {
     for await (const { item } of jsonItems(source, ['$.playlists.*'])) {
       if (!Array.isArray(item.items)) continue;
       const songs = item.items.flatMap((one) => songInPlaylist(fieldsOf(one)) ?? []);
+      for (const one of item.items.map(fieldsOf))
+        if (!songInPlaylist(one)) yield leftOut(one.episode || one.audiobook ? 'notMusic' : 'incomplete');
       const isOnlyPodcasts = songs.length === 0 && item.items.length > 0;
       if (isOnlyPodcasts) continue;
       yield { type: 'playlist', name: textField(item.name), description: textField(item.description), songs };
@@ -49,25 +51,30 @@ export const spotifyLibrary: Reader = {
     isJsonWith(head, 'bannedTracks') ||
     (/^\s*\{\s*"(?:tracks|albums)"\s*:\s*\[/.test(head) && isJsonWith(head, 'artist', 'album', 'uri')),
   async *read(source) {
-    const paths = ['$.tracks.*', '$.bannedTracks.*', '$.albums.*', '$.artists.*'];
+    const paths = ['$.tracks.*', '$.bannedTracks.*', '$.albums.*', '$.artists.*', '$.shows.*'];
     for await (const { section, item } of jsonItems(source, paths)) {
       const [artist, album] = [textField(item.artist ?? item.name), textField(item.album)];
       const song = songOf({ title: item.track, artist, album });
-      if (section === 'artists' && artist) yield { type: 'likeArtist', artist };
+      if (section === 'shows') yield { type: 'podcast', name: artist };
+      else if (section === 'artists' && artist) yield { type: 'likeArtist', artist };
       else if (section === 'albums' && artist && album) yield { type: 'likeAlbum', artist, album };
       else if (song) yield { type: section === 'tracks' ? 'like' : 'hide', song };
+      else yield leftOut('incomplete');
     }
   },
 };
 
 export const spotifyHistory: Reader = {
   format: 'Spotify history',
-  recognises: (head) => isJsonWith(head, 'endTime', 'trackName', 'msPlayed'),
+  recognises: (head) =>
+    ['trackName', 'podcastName', 'audiobookName'].some((name) => isJsonWith(head, 'endTime', name, 'msPlayed')),
   async *read(source) {
     for await (const { item } of jsonItems(source, ['$.*'])) {
       const song = songOf({ title: item.trackName, artist: item.artistName });
       const [end, listenedMs] = [playTimeField(item.endTime), countField(item.msPlayed)];
-      if (song && end && listenedMs >= PLAY_MIN_MS) yield { type: 'play', song, at: end - listenedMs, listenedMs };
+      if (!song || !end) yield leftOut(item.podcastName || item.audiobookName ? 'notMusic' : 'incomplete');
+      else if (listenedMs < PLAY_MIN_MS) yield leftOut('short');
+      else yield { type: 'play', song, at: end - listenedMs, listenedMs };
     }
   },
 };
@@ -78,13 +85,15 @@ export const spotifyExtendedHistory: Reader = {
   async *read(source) {
     for await (const { item } of jsonItems(source, ['$.*'])) {
       const [end, listenedMs] = [playTimeField(item.ts), countField(item.ms_played)];
-      if (!end || listenedMs < PLAY_MIN_MS || item.incognito_mode === true) continue;
       const song = songOf({
         title: item.master_metadata_track_name,
         artist: item.master_metadata_album_artist_name,
         album: item.master_metadata_album_album_name,
       });
-      if (song) yield { type: 'play', song, ...startOf(end - listenedMs, item.offline_timestamp), listenedMs };
+      if (!song || !end) yield leftOut(item.episode_name || item.audiobook_title ? 'notMusic' : 'incomplete');
+      else if (listenedMs < PLAY_MIN_MS) yield leftOut('short');
+      else if (item.incognito_mode === true) yield leftOut('private');
+      else yield { type: 'play', song, ...startOf(end - listenedMs, item.offline_timestamp), listenedMs };
     }
   },
 };

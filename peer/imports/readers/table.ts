@@ -6,31 +6,34 @@ import { parse as parseAll } from 'csv-parse/sync';
 import { PeerError } from '../../../lib/errors.ts';
 import { entryTooLarge } from '../../../lib/text/json-limits.ts';
 import { PARSED_VALUE_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { textField } from './fields.ts';
 import type { ImportRecord } from './records.ts';
-import { headOf, type Reader, type Source, textIn } from './source.ts';
+import { type Fit, headOf, type Reader, type Source, textIn } from './source.ts';
 
 export type Row = readonly string[];
 
-export interface Layout<Field extends string> {
+export interface Layout<Field extends string> extends Fit {
   /** The index of each field's column; -1 if there is none. */
   readonly columns: Readonly<Record<Field, number>>;
   /** Set if the row that revealed the layout holds data rather than headings. */
   readonly isData?: boolean;
-  /** Whether the table has the necessary columns, but isn't as the format's own program writes it. */
-  readonly isGuess: boolean;
+  /** Set to show the person which of these columns were read. */
+  readonly headings?: Row | undefined;
 }
 
 export interface TableFormat<Field extends string> {
   readonly format: string;
-  /** The headings of each required column, the usual one first. */
-  readonly required?: readonly (readonly [string, ...string[]])[];
   /** Is offered the first rows in turn, until it recognises one as the start of its table. */
   layoutOf(
     row: Row,
     next: Row,
-    context: { readonly previous: Row; readonly delimiter: string },
+    context: { readonly previous: Row; readonly following: readonly Row[]; readonly delimiter: string },
   ): Layout<Field> | undefined;
-  read(rows: AsyncIterable<Record<Field, string>>, fileName: string): AsyncIterable<ImportRecord>;
+  read(
+    rows: AsyncIterable<Record<Field, string>>,
+    fileName: string,
+    columns: Layout<Field>['columns'],
+  ): AsyncIterable<ImportRecord>;
 }
 
 const DELIMITERS = [',', ';', '\t', '|'];
@@ -67,21 +70,14 @@ function firstRows(head: string, delimiter: string): Row[] {
   return parseAll(head, options).map(cleaned).filter(isFilled);
 }
 
-function missingColumns(head: string, required: TableFormat<string>['required'] = []): string[] | undefined {
-  return DELIMITERS.flatMap((delimiter) => firstRows(head, delimiter))
-    .map((row) => required.filter((headings) => columnOf(row, ...headings.map(plainHeading)) < 0))
-    .find(({ length }) => length > 0 && 2 * length <= required.length)
-    ?.map(([heading]) => heading);
-}
+type FoundTable<Field extends string> = Layout<Field> & Readonly<{ delimiter: string; start: number }>;
 
-function findTable<Field extends string>(
-  head: string,
-  table: TableFormat<Field>,
-): (Layout<Field> & { readonly delimiter: string; readonly start: number }) | undefined {
+function findTable<Field extends string>(head: string, table: TableFormat<Field>): FoundTable<Field> | undefined {
   for (const delimiter of DELIMITERS) {
     const rows = firstRows(head, delimiter);
     for (const [start, row] of rows.entries()) {
-      const layout = table.layoutOf(row, rows[start + 1] ?? [], { previous: rows[start - 1] ?? [], delimiter });
+      const context = { previous: rows[start - 1] ?? [], following: rows.slice(start + 1), delimiter };
+      const layout = table.layoutOf(row, rows[start + 1] ?? [], context);
       if (layout !== undefined) return { ...layout, delimiter, start };
     }
   }
@@ -90,10 +86,8 @@ function findTable<Field extends string>(
 
 async function* rowsOf<Field extends string>(
   source: Source,
-  table: TableFormat<Field>,
+  found: FoundTable<Field>,
 ): AsyncGenerator<Record<Field, string>> {
-  const found = findTable(await headOf(source), table);
-  if (found === undefined) throw new Error('it has no headings');
   const columns = Object.entries<number>(found.columns);
   let endsWithLine = false;
   const parser = parse(optionsFor(found.delimiter));
@@ -131,7 +125,20 @@ async function* rowsOf<Field extends string>(
 export const tableReader = <Field extends string>(table: TableFormat<Field>): Reader => ({
   format: table.format,
   recognises: (head) => !/^\s*(?:<\?xml|#EXTM3U|[[{]\s*["{[])/.test(head) && findTable(head, table) !== undefined,
-  isGuess: (head) => findTable(head, table)?.isGuess ?? false,
-  missingColumns: (head) => missingColumns(head, table.required),
-  read: (source) => table.read(rowsOf(source, table), source.name),
+  fitOf(head) {
+    const found: FoundTable<string> | undefined = findTable(head, table);
+    const heading = (field: string): string => textField(found?.headings?.[found.columns[field] ?? -1]);
+    const [title = '', artist = '', album, time] = ['title', 'artist', 'album', 'time'].map(heading);
+    return (
+      found && {
+        ...found,
+        headings: found.headings && { title, artist, ...(album && { album }), ...(time && { time }) },
+      }
+    );
+  },
+  async *read(source) {
+    const found = findTable(await headOf(source), table);
+    if (found === undefined) throw new Error('it has no headings');
+    yield* table.read(rowsOf(source, found), source.name, found.columns);
+  },
 });

@@ -2,13 +2,12 @@
 import { IMPORT_SONGS_MAX } from '../../../lib/limits.ts';
 import { nameOf, refuseMoreThan } from '../../user-data/playlists/files/entries.ts';
 import { creditField, songOf, textField } from './fields.ts';
-import type { ImportedSong } from './records.ts';
+import { type ImportedSong, leftOut } from './records.ts';
 import type { Reader } from './source.ts';
 import { columnOf, lookalikeError, tableReader } from './table.ts';
 
 export const tuneMyMusic: Reader = tableReader({
   format: 'TuneMyMusic',
-  required: [['Track name'], ['Artist name'], ['Album'], ['Playlist name'], ['Type']],
   layoutOf(row) {
     const columns = {
       title: columnOf(row, 'trackname'),
@@ -36,10 +35,12 @@ export const tuneMyMusic: Reader = tableReader({
           break;
         case 'favorite':
           if (song) liked.push(song);
+          else yield leftOut('incomplete');
           break;
         case 'playlist': {
           const name = textField(row.list || nameOf(fileName)).normalize();
-          if (song && !playlists.get(name)?.push(song)) playlists.set(name, [song]);
+          if (!song) yield leftOut('incomplete');
+          else if (!playlists.get(name)?.push(song)) playlists.set(name, [song]);
           break;
         }
         default:

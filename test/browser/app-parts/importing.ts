@@ -118,3 +118,15 @@ appTest('a playlist file is followed from the import page, and its playlist is d
   await addSongs.waitFor();
   t.same(await page.locator('.item .song-title').allTextContents(), ['Toad', 'Owl']);
 });
+
+appTest('the preview says how a table was read, and which rows were left out', async (t, watch) => {
+  const peer = await startPeerOf(t, await home(t));
+  const page = await watch.open();
+  const play = '2024-03-01 18:05,Pine,Bo Lund\n';
+  await visit(page, `${peer.httpUrl}/playlists`, 'Anna');
+  await page.getByRole('link', { name: 'Import', exact: true }).click();
+  await page.locator('input[type=file]').setInputFiles(fileOf('plays.csv', `Date,Song,Band\n${play}${play},Oak,\n`));
+  const preview = await page.locator('.import-result').textContent();
+  t.match(preview, 'read as a listening history: titles from “Song”, artists from “Band”, times from “Date”');
+  t.match(preview, /Left out.*more than once: 1.*artist or time: 1/);
+});

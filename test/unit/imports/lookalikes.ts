@@ -28,6 +28,8 @@ await t.test('only tables that differ from the original are reported as guesses'
     ['like Last.fm', 'Title,Artist,Album,Bought\nOak,Tess,Wood,01 Mar 2024 18:05'],
     ['like Last.fm', 'Oak,Tess,Wood,2024-03-01 18:05'],
     ['iTunes playlist', 'Name\tArtist\tTime\tTrack Number\tLocation\nOak\tTess\t200\t1\t/Oak.mp3'],
+    ['like Table', 'track_id,track_name,artist_name,played_at\n1,Oak,Tess,2024-03-01 18:05'],
+    ['like Table', 'Artist,Track,Time\nTess,Oak,215'],
     ['like iTunes playlist', 'Name,Artist,Location\nSpring tour,Tess,Leeds'],
   ] as const)
     t.equal(await formatOf(text), format, text);
@@ -36,21 +38,12 @@ await t.test('only tables that differ from the original are reported as guesses'
 await t.test('a table that would be misread is refused with the reason', async (t) => {
   for (const [message, text] of [
     [/mine.csv.*several playlists/, `${EXPORTIFY},Playlist\n1,Oak,Wood,Tess,A\n2,Elm,Wood,Tess,B`],
-    [/lists plays/, `${EXPORTIFY},Played At\n1,Oak,Wood,Tess,2024-03-01`],
-    [/song lengths/, 'Artist,Track,Time\nTess,Oak,215'],
     [/unknown type "Blocked"/, `${LIBRARY},ISRC\nOak,Tess,Wood,Mix,Blocked,`],
   ] as const)
     await t.rejects(formatOf(text), { code: 'BAD_FILE', message });
 });
 
-await t.test('a table that lacks a column is refused with its name', async (t) => {
-  for (const [message, text] of [
-    [/mine.csv.*no "Artist Name\(s\)" column/, 'Track URI,Track Name,Album Name\n1,Oak,Wood'],
-    [/no "Track Name" column/, 'My list\nTrack URI;Artist Name(s)\n1;Tess'],
-    [/no "Type" column/, 'Track name,Artist name,Album,Playlist name\nOak,Tess,Wood,Mix'],
-    [/no "artist" column/, 'uts,track\n1709316300,Oak'],
-    [/no "Location" column/, 'Name\tArtist\nOak\tTess'],
-    [/neither a playlist nor an export/, 'Name,Price\nOak,3'],
-  ] as const)
-    await t.rejects(formatOf(text), { code: 'UNSUPPORTED', message });
+await t.test('a table without titles or artists is refused with the headings that it needs', async (t) => {
+  for (const text of ['Track URI,Track Name\n1,Oak', 'Track,Artist\n1,Tess', 'Name,Price\nOak,3', 'Tess,Oak'])
+    await t.rejects(formatOf(text), { code: 'UNSUPPORTED', message: /mine.csv.*headings Title and Artist/ });
 });

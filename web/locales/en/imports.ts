@@ -1,4 +1,5 @@
 // Texts of the import page.
+import type { TableHeadings } from '../../../lib/api/imports.ts';
 import { number, plural } from './intl.ts';
 
 export const imports = {
@@ -8,7 +9,7 @@ export const imports = {
   open: 'Import from another app',
   drop: 'Drop your exports here',
   formats:
-    'Spotify, Exportify, TuneMyMusic, Apple Music and iTunes, Last.fm, ListenBrainz, or playlist files such as M3U',
+    'Spotify, Exportify, TuneMyMusic, Apple Music and iTunes, Last.fm, ListenBrainz, CSV tables, or playlist files such as M3U',
   choose: 'Choose files',
   fromFolders: 'Look in music folders',
   follow: 'Follow playlist files',
@@ -62,6 +63,18 @@ export const imports = {
   sharedDates: 'Dates added apply to everyone who uses this library.',
   guessed: (name: string, format: string): string =>
     `${name} was read as the format that it most resembles (${format}). Check the result.`,
+  table: (name: string, { title, artist, album, time }: TableHeadings): string =>
+    `${name} was read as a ${time ? 'listening history' : 'playlist'}: titles from “${title}”, ` +
+    `artists from “${artist}”${album ? `, albums from “${album}”` : ''}${time ? `, times from “${time}”` : ''}.`,
+  leftOut: 'Left out',
+  reasons: {
+    short: 'Skipped or played for under 30 seconds',
+    private: 'Played in a private session',
+    repeated: 'Plays listed more than once',
+    notMusic: 'Podcasts, audiobooks, videos and radio',
+    incomplete: 'Missing a title, artist or time',
+    future: 'Dated in the future',
+  },
   privatePlaylists: 'Imported playlists are private until you share them.',
   sharedPlaylists: 'Your house is open, so everyone can see and edit imported playlists.',
   missingSongs: (songs: number): string =>

@@ -1,4 +1,5 @@
 import type { Texts } from '../en/types.ts';
+import type { TableHeadings } from '../../../lib/api/imports.ts';
 import { number, plural } from './intl.ts';
 
 export const imports: Texts['imports'] = {
@@ -7,7 +8,7 @@ export const imports: Texts['imports'] = {
     'Trae tus listas, me gusta, valoraciones e historial de otra aplicación. Tus archivos de música no se modifican.',
   open: 'Importar desde otra aplicación',
   drop: 'Suelta aquí tus archivos exportados',
-  formats: 'Spotify, Exportify, TuneMyMusic, Apple Music e iTunes, Last.fm, ListenBrainz o archivos de listas como M3U',
+  formats: 'Spotify, Exportify, TuneMyMusic, Apple Music e iTunes, Last.fm, ListenBrainz, tablas CSV o listas como M3U',
   choose: 'Elegir archivos',
   fromFolders: 'Buscar en las carpetas de música',
   follow: 'Seguir los archivos de listas',
@@ -61,6 +62,18 @@ export const imports: Texts['imports'] = {
   sharedDates: 'Las fechas de incorporación se aplican a todos los que usan esta biblioteca.',
   guessed: (name: string, format: string): string =>
     `${name} se ha leído con el formato al que más se parece (${format}). Comprueba el resultado.`,
+  table: (name: string, { title, artist, album, time }: TableHeadings): string =>
+    `${name} se ha leído como ${time ? 'un historial' : 'una lista'}: títulos de «${title}», ` +
+    `artistas de «${artist}»${album ? `, álbumes de «${album}»` : ''}${time ? `, fechas de «${time}»` : ''}.`,
+  leftOut: 'Omitidas',
+  reasons: {
+    short: 'Saltadas o escuchadas menos de 30 segundos',
+    private: 'Escuchadas en una sesión privada',
+    repeated: 'Reproducciones duplicadas',
+    notMusic: 'Pódcasts, audiolibros, vídeos y radio',
+    incomplete: 'Sin título, artista o fecha',
+    future: 'Con fecha futura',
+  },
   privatePlaylists: 'Las listas importadas son privadas hasta que las compartas.',
   sharedPlaylists: 'Tu casa es abierta, así que cualquiera puede ver y editar las listas importadas.',
   missingSongs: (songs) =>

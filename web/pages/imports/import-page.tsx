@@ -71,8 +71,8 @@ function Result({ state: { id, state, profile, files, summary } }: { readonly st
       </ul>
       {files
         .flatMap(({ guessed = [] }) => guessed)
-        .map(({ name, format }, i) => (
-          <p key={i}>{words.guessed(name, format)}</p>
+        .map(({ name, format, headings }, i) => (
+          <p key={i}>{headings ? words.table(name, headings) : words.guessed(name, format)}</p>
         ))}
       <Summary summary={summary} isDone={isDone} />
       {!isDone && playlistFiles > 0 && (

@@ -83,6 +83,16 @@ export function Summary({ summary, isDone }: SummaryProps): VNode {
           </tbody>
         </table>
       )}
+      {Boolean(summary.leftOut?.length) && (
+        <div>
+          <h3>{words.leftOut}</h3>
+          <ul class="soft">
+            {summary.leftOut?.map(({ reason, count }) => (
+              <li key={reason}>{`${words.reasons[reason]}: ${number(count)}`}</li>
+            ))}
+          </ul>
+        </div>
+      )}
       {summary.playlists.added > 0 && (
         <p>{summary.arePlaylistsPrivate ? words.privatePlaylists : words.sharedPlaylists}</p>
       )}

@@ -1,0 +1,67 @@
+// Tables that no particular program wrote are read by their headings.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { readExport } from '../../../peer/imports/read-export.ts';
+import { zipOf } from '../../fixtures/uploading.ts';
+
+const path = join(t.testdir(), 'upload');
+const song = { title: 'Oak', artist: 'Tess' };
+const playlist = (name: string): object => ({ type: 'playlist', name, songs: [song] });
+const play = { type: 'play', song, at: Date.UTC(2024, 2, 1, 18, 5) };
+const incomplete = { type: 'leftOut', reason: 'incomplete' };
+
+async function read(contents: Buffer | string): Promise<unknown[]> {
+  writeFileSync(path, contents);
+  const records: unknown[] = [];
+  for await (const { record } of readExport({ path, name: 'Mix.csv' })) records.push(record);
+  return records;
+}
+
+await t.test('titles and artists are found among similar columns, and other dates make no history', async (t) => {
+  for (const text of [
+    'Artista;Título\nTess;Oak',
+    'Track,Name,Album Artist,Artist\n1,Oak,Various,Tess',
+    'Name,Song,Artist 2,Artist 1\nAnna,Oak,Ivo,Tess',
+    'Date,Time,Title,Artist\n2024-03-01,3:35,Oak,Tess',
+    'Date,Title,Artist\n2024-03-01 00:00:00,Oak,Tess',
+    '| Title | Artist |\n|---|---|\n| Oak | Tess |',
+  ])
+    t.strictSame(await read(text), [playlist('Mix')], text);
+});
+
+await t.test('a column of playlists gives one for each name', async (t) => {
+  t.strictSame(await read('Playlist,Title,Artist\nA,Oak,Tess\nB,Oak,Tess'), [playlist('A'), playlist('B')]);
+});
+
+await t.test('times of plays make a history', async (t) => {
+  for (const text of [
+    'played_at,Title,Artist\n2024-03-01T20:05:00+02:00,Oak,Tess',
+    'Timestamp,Title,Artist\n1709316300,Oak,Tess',
+    'Date,Time,Track,Artist\n2024-03-01,18:05,Oak,Tess',
+  ])
+    t.strictSame(await read(text), [play], text);
+  t.strictSame(await read('endTime,trackName,artistName,msPlayed\n2024-03-01 18:06,Oak,Tess,60000'), [
+    { ...play, listenedMs: 60_000 },
+  ]);
+});
+
+await t.test('rows without an artist or a time are reported', async (t) => {
+  const text = 'Date,Title,Artist\n,Elm,Tess\n2024-03-01 18:05,Oak,Tess\n,Total,';
+  t.strictSame(await read(text), [incomplete, play, incomplete]);
+});
+
+await t.test('unclear times and shifted cells are refused', async (t) => {
+  for (const [message, text] of [
+    [/"01\/03\/2024 18:05" is unclear/, 'Date,Title,Artist\n01/03/2024 18:05,Oak,Tess'],
+    [/"45352.75" is unclear/, 'Date,Title,Artist\n45352.75,Oak,Tess'],
+    [/"Oak" has more cells/, 'Title,Artist\nOak, Elm,Tess'],
+  ] as const)
+    await t.rejects(read(text), { code: 'UNSUPPORTED', message });
+});
+
+await t.test("an archive's tables are read unless it has a known export", async (t) => {
+  const table = { 'A.csv': 'Title,Artist\nOak,Tess' };
+  t.strictSame(await read(zipOf(table)), [playlist('A')]);
+  t.strictSame(await read(zipOf({ ...table, 'B.csv': 'uts,artist,track\n1709316300,Tess,Oak' })), [play]);
+});

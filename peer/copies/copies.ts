@@ -111,7 +111,7 @@ export interface CopiesOptions {
     readonly edges: EdgeReader;
     readonly companions: Pick<CompanionReader, 'bring' | 'lacks'>;
   };
-  readonly favourites: Pick<Favourites, 'choicesChanged' | 'invalidate' | 'isLikedOrListed' | 'weights'>;
+  readonly favourites: Pick<Favourites, 'choicesChanged' | 'load' | 'isLikedOrListed' | 'weights'>;
   readonly trash: Pick<Trash, 'ageOf' | 'hasWipedTags' | 'settled' | 'songs' | 'worthOf'>;
   readonly contentsOf: OfflineOptions['contentsOf'];
   readonly onRoomChange: () => void;
@@ -294,7 +294,7 @@ export class Copies {
   }
 
   start(): void {
-    const { cache, catalog, machine, people, trash, favourites } = this.#options;
+    const { cache, catalog, machine, trash, favourites } = this.#options;
     this.#endings.push(
       machine.guard.onChange((playing) => this.#copying.playing(playing)),
       cache.listen({
@@ -322,7 +322,7 @@ export class Copies {
     this.keeping.load();
     const pinsKnown = this.offline.update().catch(this.#missingTrouble);
     // Nothing is evicted before likes, playlists and the trash are known.
-    const loaded = Promise.all([people.settled(), trash.settled()]).then(() => favourites.invalidate());
+    const loaded = Promise.all([favourites.load().catch(this.#missingTrouble), trash.settled()]);
     const known = Promise.all([this.keeping.settled(), pinsKnown, loaded]);
     void known.then(() =>
       startEvicting({
@@ -409,10 +409,15 @@ export class Copies {
     this.pins.refresh(changed).catch(this.#missingTrouble);
     const areFavouritesChanged = changesFavourites(changed);
     void this.#options.people.settled().then(() => {
-      if (areFavouritesChanged) this.#options.favourites.choicesChanged();
-      this.offline.changed();
-      if (areFavouritesChanged) this.#director.changed();
+      if (areFavouritesChanged) this.favouritesChanged();
+      else this.offline.changed();
     });
+  }
+
+  favouritesChanged(): void {
+    this.#options.favourites.choicesChanged();
+    this.offline.changed();
+    this.#director.changed();
   }
 
   /** The storage settings have changed. The computer that plans the copies would otherwise take minutes to notice. */

@@ -315,10 +315,7 @@ export class Core {
         yield* folderRecords({ playlistPaths, files: music.files });
       },
     });
-    this.wishlists = new Wishlists({
-      target: () => this.backups.target(),
-      match: (songs) => this.playlistFiles.match(songs),
-    });
+    this.wishlists = new Wishlists({ target: () => this.backups.target() });
     this.uploads = new MusicUploads({
       core: this,
       music,

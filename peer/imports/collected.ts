@@ -31,6 +31,7 @@ export interface CollectedPlaylist {
   readonly file?: FileRef | undefined;
   /** Keys of `songs`. */
   readonly songs: readonly string[];
+  readonly datesAdded: readonly (WallClock | undefined)[];
 }
 
 export type NamedMark = Extract<ImportRecord, { type: 'likeAlbum' | 'likeArtist' | 'rateAlbum' }>;
@@ -70,6 +71,7 @@ export class Collection {
           isPrivate,
           file,
           songs: songs.map((song) => this.#mention(song)[0]),
+          datesAdded: songs.map(({ addedAt }) => addedAt && Math.min(addedAt, now)),
         });
         this.#entries += songs.length;
         break;

@@ -182,7 +182,7 @@ export class Import {
     const playlistFiles = collection.playlists.filter(({ file }) => file).length;
     const options = { people, library, artistsByKey, header, collection, matches, parts, plays, followed };
     const plan = new Plan(options);
-    const missing = await readMissingMusic(people, profile, await missingItems(people, profile, this.#options.match));
+    const missing = await readMissingMusic(people, profile, await missingItems(people, profile));
     const steps = addingTo(missing, plan.steps(), header);
     const acknowledged = await (isPreview ? this.#preview(steps) : this.#write(plan, steps, options));
     const wishlist = wishlistPage(await missing.rank(), people.wishlist.dismissedBy(profile), { limit: TOP_ALBUMS });

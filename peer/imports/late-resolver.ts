@@ -1,4 +1,4 @@
-// Looks for the music that imported likes and plays are waiting for whenever the library changes.
+// Looks for the music that imported likes, plays and playlists are waiting for whenever the library changes.
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
@@ -7,7 +7,9 @@ import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Members } from '../members/members.ts';
 import type { Replica } from '../replication/replica.ts';
+import { readable } from '../user-data/base/merge.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
+import { calledSongOf, decodeItem } from '../user-data/playlists/playlist-records.ts';
 import type { People } from '../user-data/user-data.ts';
 import { WaitingEntries } from './waiting-entries.ts';
 
@@ -30,13 +32,17 @@ export class LateResolver {
   readonly #options: LateResolverOptions;
   readonly #likes: Task;
   readonly #records: Task;
+  readonly #playlists: Task;
   readonly #entries: WaitingEntries;
 
   constructor(options: LateResolverOptions) {
     this.#options = options;
-    const onError = options.trouble('cannot add imported likes and plays');
+    const onError = options.trouble('cannot add imported likes, plays and playlist songs');
     this.#likes = options.tasks.add('late likes', { delayMs: DELAY_MS, mayHang: true, onError }, (signal) =>
       this.#resolveLikes(signal),
+    );
+    this.#playlists = options.tasks.add('late songs', { delayMs: DELAY_MS, mayHang: true, onError }, (signal) =>
+      this.#matchPlaylists(signal),
     );
     this.#entries = new WaitingEntries({ ...options, isOnline: options.members.isOnline });
     this.#records = options.tasks.add('waiting plays', { delayMs: DELAY_MS, mayHang: true, onError }, (signal) =>
@@ -46,10 +52,17 @@ export class LateResolver {
 
   start(): void {
     const { catalog, replica } = this.#options;
-    for (const task of [this.#likes, this.#records]) {
+    for (const task of [this.#likes, this.#records, this.#playlists]) {
       catalog.onChange(() => task.request());
       task.request();
     }
+    replica.listen({
+      prefix: 'item/',
+      changed: (_, winners) => {
+        if (winners.some(({ value }) => value && readable(value, (item) => calledSongOf(decodeItem(item)))))
+          this.#playlists.request();
+      },
+    });
     replica.listen({ prefix: 'import/', changed: () => this.#records.request() });
     replica.listen({
       prefix: 'late-like/',
@@ -57,6 +70,14 @@ export class LateResolver {
         if (winners.some(({ value }) => value !== null)) this.#likes.request();
       },
     });
+  }
+
+  async #matchPlaylists(signal: AbortSignal): Promise<void> {
+    const { people, catalog } = this.#options;
+    await Promise.all([people.settled(), catalog.settled()]);
+    const startedAt = performance.now();
+    await people.playlists.late.update(people.playlists.all(), signal);
+    this.#playlists.restAfter(performance.now() - startedAt);
   }
 
   async #resolveRecords(signal: AbortSignal): Promise<void> {

@@ -12,7 +12,7 @@ import type { Item, Playlist } from '../user-data/playlists/playlist.ts';
 import { type Position, positionsBetween } from '../user-data/playlists/position.ts';
 import { type CollectedPlaylist, keyOf } from './collected.ts';
 import { nameHash } from './following/file-ref.ts';
-import { halfId, itemEntries, playlistFingerprint, recordedPlaylists } from './recorded-playlists.ts';
+import { halfId, itemEntries, itemFingerprint, playlistFingerprint, recordedPlaylists } from './recorded-playlists.ts';
 import { type EntryIds, SameNamePlaylists } from './same-playlist.ts';
 import { counter, NO_STEP, type PlanOptions, type Step } from './step.ts';
 
@@ -29,6 +29,7 @@ function byName(playlists: readonly CollectedPlaylist[]): Map<string, CollectedP
       group.push({
         ...playlist,
         songs: playlist.songs.slice(part * PLAYLIST_ITEMS_MAX, (part + 1) * PLAYLIST_ITEMS_MAX),
+        datesAdded: playlist.datesAdded.slice(part * PLAYLIST_ITEMS_MAX, (part + 1) * PLAYLIST_ITEMS_MAX),
       });
     }
   return groups;
@@ -56,6 +57,8 @@ export class PlaylistPlan {
   readonly #recorded = new Map<string, Set<PlaylistId>>();
   /** The person's playlists that follow a file, by name. */
   readonly #following = new Map<string, PlaylistId[]>();
+  /** The items that earlier imports recorded, each as its playlist's id followed by its fingerprint. */
+  readonly #fingerprints = new Set<string>();
 
   constructor(options: PlanOptions) {
     const { people, header, parts } = options;
@@ -71,9 +74,11 @@ export class PlaylistPlan {
       for (const name of [ownName, ...fileNames])
         if (!this.#following.get(name)?.push(id)) this.#following.set(name, [id]);
     }
-    for (const { playlist, entries } of recordedPlaylists(people, header.profile, parts).flat())
+    for (const { playlist, entries, items } of recordedPlaylists(people, header.profile, parts).flat()) {
+      for (const fingerprint of items.keys()) this.#fingerprints.add(playlist.id + fingerprint);
       for (const { name } of entries)
         this.#recorded.set(name, (this.#recorded.get(name) ?? new Set<PlaylistId>()).add(playlist.id));
+    }
   }
 
   *steps(): Generator<Step> {
@@ -90,7 +95,16 @@ export class PlaylistPlan {
       for (const record of yield* this.#playlistsNamed(name, lists)) yield this.#step(name, record);
   }
 
-  #step(name: string, record: PlaylistRecord): Step {
+  /** Undo tells items apart by date and position. A newer export may have another song of the same day in the same
+   *  place, so that song is dated a millisecond later. */
+  #withOwnFingerprint(playlist: PlaylistId, item: ItemRecord): ItemRecord {
+    let addedAt = item.addedAtMs;
+    while (this.#fingerprints.has(playlist + itemFingerprint({ ...item, addedAt }))) addedAt += 1;
+    return { ...item, addedAtMs: addedAt };
+  }
+
+  #step(name: string, listed: PlaylistRecord): Step {
+    const record = { ...listed, items: listed.items.map((item) => this.#withOwnFingerprint(listed.id, item)) };
     const { people, library } = this.#options;
     const { changes, isNew } = mergePlaylist(record, { people, library, idOf: (song) => song, unknown: new Map() });
     const added = changes.flatMap(({ key, value }) => {
@@ -116,11 +130,11 @@ export class PlaylistPlan {
 
   /** The playlist's items that stand for the record's: those with the same id, and then those with the same recording. */
   #alreadyThere(record: PlaylistRecord): Item[] {
-    const { people, library } = this.#options;
-    const present = people.playlists.items(record.id);
+    const { playlists } = this.#options.people;
+    const present = playlists.items(record.id);
     const [presentIds, wantedIds] = [new Set(present.map(({ id }) => id)), new Set(record.items.map(({ id }) => id))];
     const numbered = (song: SongId, count: (key: string) => number): string =>
-      `${library.recordings.idOf(song)} ${count(library.recordings.idOf(song))}`;
+      `${playlists.recordingOf(song)} ${count(playlists.recordingOf(song))}`;
     const [inRecord, inPlaylist] = [counter(), counter()];
     const others = new Set(
       record.items.flatMap(({ id, song }) => (presentIds.has(id) ? [] : numbered(song, inRecord))),
@@ -153,8 +167,8 @@ export class PlaylistPlan {
 
   /** Returns one record for each playlist, however many files list it. */
   *#playlistsNamed(name: string, lists: readonly CollectedPlaylist[]): Generator<Step, Iterable<PlaylistRecord>> {
-    const { people, library, header } = this.#options;
-    const idsOf = ({ id, song }: { id: ItemId; song: SongId }): EntryIds => [id, library.recordings.idOf(song)];
+    const { people, header } = this.#options;
+    const idsOf = ({ id, song }: { id: ItemId; song: SongId }): EntryIds => [id, people.playlists.recordingOf(song)];
     const { existing, wasPrivate, freeId } = this.#earlier(name);
     const namesakes = new SameNamePlaylists();
     for (const id of existing.keys()) namesakes.add(id, people.playlists.items(id).map(idsOf));
@@ -162,8 +176,9 @@ export class PlaylistPlan {
     const wouldExpose = (id: PlaylistId): boolean =>
       isPrivate && (existing.get(id)?.visibility ?? 'private') !== 'private';
     const records = new Map<PlaylistId, PlaylistRecord>();
-    for (const { description, songs, format } of lists) {
-      const items = this.#items(songs, format);
+    for (const list of lists) {
+      const { description, format } = list;
+      const items = this.#items(list);
       const lackedBy = (id: PlaylistId): ItemRecord[] => items.filter((item) => !namesakes.holds(id, idsOf(item)));
       const mayGrow = (id: PlaylistId): boolean => !wouldExpose(id) && !existing.get(id)?.isFollowing;
       const found = namesakes.find(items.map(idsOf), (id) => mayGrow(id) || lackedBy(id).length === 0);
@@ -209,7 +224,7 @@ export class PlaylistPlan {
     return name;
   }
 
-  #items(keys: readonly string[], format: string): ItemRecord[] {
+  #items({ songs: keys, datesAdded, format }: CollectedPlaylist): ItemRecord[] {
     const { collection, matches, library, header } = this.#options;
     const positions = positionsBetween(null, null, keys.length) ?? [];
     const repeats = counter();
@@ -219,7 +234,7 @@ export class PlaylistPlan {
       const item = {
         id: halfId<ItemId>(idKey, String(repeats(idKey))),
         position: positions[i] as Position,
-        addedAtMs: header.atMs,
+        addedAtMs: datesAdded[i] ?? header.atMs,
         addedBy: header.profile,
       };
       const track = matches.get(key);

@@ -67,7 +67,7 @@ function earlierImport({ people, file, songs, who, name, imported }: Start): Pla
   const candidates = new SameNamePlaylists();
   for (const playlist of playlists.all(who.profile)) {
     if (playlist.rules !== null || playlist.isFollowing || !isCandidate(playlist)) continue;
-    const entries = playlists.storedSongs(playlist.id).map((song) => [idOf(song)]);
+    const entries = playlists.storedSongs(playlist.id).map((song) => [idOf(song), playlists.recordingOf(song)]);
     candidates.add(playlist.id, entries);
   }
   const wanted = file.entries.map((entry, i) => [

@@ -8,7 +8,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import { isWithin } from '../../storage/scanner/folders/folder-look.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import { knownSongs, type KnownSongsOptions } from '../user-data/playlists/files/known-songs.ts';
-import { matchEntries } from '../user-data/playlists/files/match.ts';
+import { inTurns, matchEntries } from '../user-data/playlists/files/match.ts';
 import { listingsBelow, namesBeside, playlistsIn, readPlaylistBytes } from './playlist-search.ts';
 
 export interface PlaylistFilesOptions {
@@ -25,6 +25,17 @@ export async function matchSongs(
   folder = '',
 ): Promise<readonly (SongId | undefined)[]> {
   return (await matchEntries(entries, { songs: await knownSongs(among), folder })).map(({ song }) => song);
+}
+
+/** Matches each name on its own, so that its result doesn't depend on how many other songs are missing. */
+export async function* matchNames(
+  names: ReadonlyMap<SongId, PlaylistEntry>,
+  among: KnownSongsOptions,
+): AsyncGenerator<[stored: SongId, match: SongId | undefined]> {
+  const [known, { index }] = [await knownSongs(among), await among.catalog.library()];
+  // A search that finds nothing is slow, because it goes on to try other spellings.
+  const songs = { ...known, search: async (words: string) => (index.hasWords(words) ? known.search(words) : []) };
+  for await (const [stored, name] of inTurns(names)) yield [stored, (await matchEntries([name], { songs }))[0]?.song];
 }
 
 export class PlaylistFiles {

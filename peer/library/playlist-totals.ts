@@ -8,7 +8,6 @@ import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Profile } from '../user-data/base/profile.ts';
-import { calledSongOf } from '../user-data/playlists/playlist-records.ts';
 import type { Playlist, ShownItem } from '../user-data/playlists/playlist.ts';
 import type { SmartLists } from '../user-data/smart-lists.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -16,8 +15,8 @@ import type { People } from '../user-data/user-data.ts';
 export interface Totals {
   /** The tracks in order, including those that are not in the library. */
   readonly songs: readonly SongId[];
-  /** How many were deleted from the library. Songs that an import only knows by name don't count. */
-  readonly deleted: number;
+  /** How many of them are not in the library. */
+  readonly missing: number;
   readonly durationMs: Millis;
   readonly covers: readonly string[];
   /** The people who added songs. They are profiles rather than names, so a rename changes nothing here. */
@@ -28,7 +27,7 @@ export interface Totals {
 
 export interface PlaylistTotalsOptions {
   readonly people: Pick<People, 'playlists' | 'settled'>;
-  readonly catalog: Pick<Catalog, 'soFar'>;
+  readonly catalog: Pick<Catalog, 'soFar'> & Partial<Pick<Catalog, 'indexingPercent'>>;
   readonly smartLists: Pick<SmartLists, 'songs'>;
 }
 
@@ -37,6 +36,7 @@ interface Kept {
   /** The songs that a smart playlist's rules had selected. */
   selected: readonly SongId[] | undefined;
   readonly linksVersion: number;
+  readonly lateVersion: number;
   /** The version of the library that `totals` was last checked against. */
   version: number;
   /** The songs that were not in the library. */
@@ -71,6 +71,8 @@ export class PlaylistTotals {
     );
     const library = await catalog.soFar();
     await people.settled();
+    // Matching waits for the whole library, which a list must not do while songs arrive in bulk.
+    if (catalog.indexingPercent == null) await people.playlists.late.updateIfQuick(playlists);
     const totals = new Map<PlaylistId, Totals>();
     for (const { id } of playlists) {
       totals.set(id, this.#current(id, selected.get(id), library));
@@ -82,6 +84,7 @@ export class PlaylistTotals {
   }
 
   async ofOne(playlist: Playlist): Promise<Totals> {
+    await this.#options.people.playlists.late.update([playlist]);
     return (await this.of([playlist])).get(playlist.id) as Totals;
   }
 
@@ -93,36 +96,38 @@ export class PlaylistTotals {
   }
 
   #current(id: PlaylistId, selected: readonly SongId[] | undefined, library: Library): Totals {
-    const revision = this.#options.people.playlists.revisionOf(id);
+    const { playlists } = this.#options.people;
+    const revision = playlists.revisionOf(id);
+    const lateVersion = playlists.lateNames(id).size > 0 ? playlists.late.version : 0;
     const kept = this.#kept.get(revision);
-    if (kept && isDeepStrictEqual(kept.selected, selected) && catchUp(kept, library)) {
+    if (kept?.lateVersion === lateVersion && isDeepStrictEqual(kept.selected, selected) && catchUp(kept, library)) {
       // The next comparison is then one of identity.
       kept.selected = selected;
       return kept.totals;
     }
     const counted = this.#count(id, selected, library);
-    this.#kept.set(revision, counted);
+    this.#kept.set(revision, { ...counted, lateVersion });
     return counted.totals;
   }
 
-  #count(id: PlaylistId, selected: readonly SongId[] | undefined, library: Library): Kept {
+  #count(id: PlaylistId, selected: readonly SongId[] | undefined, library: Library): Omit<Kept, 'lateVersion'> {
     const songs: SongId[] = [];
     const absent: SongId[] = [];
     const adders = new Set<Profile>();
-    let [durationMs, deleted, lastAddedAt] = [0, 0, 0];
+    let [durationMs, lastAddedAt] = [0, 0];
     const add = (track: SongId, item?: ShownItem): void => {
       const song = library.song(track);
       songs.push(track);
       durationMs += song?.durationMs ?? 0;
       if (!song) absent.push(track);
-      if (!song && item && !calledSongOf(item)) deleted += 1;
       if (item?.adder !== undefined) adders.add(item.adder);
       lastAddedAt = Math.max(lastAddedAt, item?.addedAt ?? 0);
     };
     if (selected) for (const track of selected) add(track);
     else for (const item of this.#options.people.playlists.eachItem(id)) add(item.track, item);
     this.#counted += songs.length;
-    const totals = { songs, deleted, durationMs, covers: coversOf(songs, library), adders: [...adders], lastAddedAt };
+    const covers = coversOf(songs, library);
+    const totals = { songs, missing: absent.length, durationMs, covers, adders: [...adders], lastAddedAt };
     return { totals, selected, absent, version: library.version, linksVersion: library.recordings.linksVersion };
   }
 }

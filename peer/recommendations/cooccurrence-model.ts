@@ -86,7 +86,7 @@ export class CooccurrenceModel {
     const played = [...updated].flatMap(([person, { archived, recent }]) =>
       sharing.has(person) ? [archived.lists, recent].map((lists) => ({ way: 'played' as const, person, lists })) : [],
     );
-    const state = `${changes} ${this.#changes} ${people.recordings().linksVersion}`;
+    const state = `${changes} ${this.#changes} ${people.recordings().linksVersion} ${people.playlists.late.version}`;
     if (this.#chosen?.state !== state) this.#chosen = { state, evidence: chosenBy(people) };
     return new Cooccurrence([...played, ...this.#chosen.evidence]);
   }
@@ -134,7 +134,7 @@ function chosenBy(people: PeopleHere): Evidence[] {
   for (const person of new Set(shared.map(({ profile }) => profile))) {
     const lists = shared
       .filter(({ profile }) => profile === person)
-      .map(({ id }) => [...new Set(playlists.storedSongs(id).map(recordingOf))]);
+      .map(({ id }) => [...new Set(playlists.storedSongs(id).map((song) => recordingOf(playlists.late.songOf(song))))]);
     evidence.push({ way: 'playlists', person, lists: new SongLists(packLists(lists)) });
   }
   return evidence;

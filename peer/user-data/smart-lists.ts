@@ -86,7 +86,7 @@ export class SmartLists {
     const onSong = (facts: Facts): void => {
       if (counts.look(facts)) lengths.set(facts.id, facts.file.durationMs);
     };
-    const listening = listeningOf(this.#options.people, profile, rules);
+    const listening = await listeningOf(this.#options.people, profile, rules);
     const { songs } = await inTurns(findMatches({ library, listening, rules, now, seed: '' }, { onSong }));
     return { songs, counts, durationMs: songs.reduce((sum, song) => sum + (lengths.get(song) ?? 0), 0) };
   }
@@ -121,7 +121,7 @@ export class SmartLists {
       const key = JSON.stringify([playlist.profile, rules, dayOf(now)]);
       const last = this.#results.get(id)?.search;
       const before = last?.key === key && last.library.deref() === library ? last.matches : undefined;
-      const listening = listeningOf(people, playlist.profile, rules);
+      const listening = await listeningOf(people, playlist.profile, rules);
       const matches = await inTurns(findMatches({ library, listening, rules, now, seed: id }, { before }));
       this.#results.set(id, { state, songs: matches.songs, search: { library: new WeakRef(library), key, matches } });
     } catch (error) {
@@ -132,8 +132,9 @@ export class SmartLists {
 }
 
 /** Data that the rules don't use is left out, so that changes to it cost nothing. */
-function listeningOf(people: People, profile: Profile, rules: Rules): Listening {
-  const { plays, stars, ratings } = people;
+async function listeningOf(people: People, profile: Profile, rules: Rules): Promise<Listening> {
+  const { plays, stars, ratings, playlists } = people;
+  if (usesAny(rules, 'playlist')) await playlists.late.updateIfQuick(playlists.all());
   const read = <T>(isUsed: boolean, map: () => ReadonlyMap<SongId, T>) => (isUsed ? map() : new Map<SongId, T>());
   return {
     plays: read(usesAny(rules, 'plays', 'heard') || usesTotals(rules), () => plays.timesByRecording(profile)),
@@ -153,23 +154,23 @@ function listeningOf(people: People, profile: Profile, rules: Rules): Listening 
 type ListNames = ReadonlyMap<SongId, readonly string[]>;
 
 /** Caches the names until a playlist or the recordings change, because finding them reads every playlist. */
-const listNames = new WeakMap<readonly Playlist[], Map<Profile, { linksVersion: number; names: ListNames }>>();
+const listNames = new WeakMap<readonly Playlist[], Map<Profile, { version: string; names: ListNames }>>();
 
 /** Names of the playlists that hold each recording, except other people's private ones. Smart playlists are left out,
  *  since two might refer to each other. */
 function namesOfLists(people: People, owner: Profile): ListNames {
   const { playlists } = people;
-  const [all, { linksVersion }] = [playlists.all(), people.recordings()];
+  const [all, version] = [playlists.all(), `${people.recordings().linksVersion} ${playlists.late.version}`];
   const kept = listNames.get(all)?.get(owner);
-  if (kept?.linksVersion === linksVersion) return kept.names;
+  if (kept?.version === version) return kept.names;
   const names = new Map<SongId, string[]>();
   for (const { id, shownName, rules, profile, visibility } of all) {
     if (rules !== null || (visibility === 'private' && profile !== owner)) continue;
-    for (const { song } of playlists.items(id)) {
-      const recording = people.recordings().idOf(song);
+    for (const song of playlists.storedSongs(id)) {
+      const recording = playlists.recordingOf(song);
       names.set(recording, [...(names.get(recording) ?? []), shownName]);
     }
   }
-  listNames.set(all, (listNames.get(all) ?? new Map()).set(owner, { linksVersion, names }));
+  listNames.set(all, (listNames.get(all) ?? new Map()).set(owner, { version, names }));
   return names;
 }

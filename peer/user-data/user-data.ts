@@ -34,6 +34,7 @@ export interface PeopleOptions extends Pick<
   | 'formerAlbums'
   | 'albumOrArtist'
   | 'filesOf'
+  | 'matchNames'
   | 'catalogSettled'
   | 'lamport'
   | 'wall'

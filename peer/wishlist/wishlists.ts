@@ -2,7 +2,7 @@
 import { LRUCache } from 'lru-cache';
 import type { WishlistJson } from '../../lib/api/wishlist.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
-import { contentId, type SongId } from '../../lib/ids.ts';
+import { contentId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Profile } from '../user-data/base/profile.ts';
@@ -15,7 +15,6 @@ import { artistsIn, playsOf, rankRows, type Rows, topAlbums } from './rows.ts';
 
 export interface WishlistsOptions {
   readonly target: () => Promise<{ readonly people: People; readonly library: Library }>;
-  readonly match: (songs: readonly CalledSong[]) => Promise<readonly (SongId | undefined)[]>;
 }
 
 interface Page {
@@ -45,16 +44,12 @@ function sizeOf({ ranking }: Pick<Cached, 'ranking'>): number {
   return Math.min(size, COUNTED_SONGS_MAX);
 }
 
-/** A playlist keeps the names of a missing song after it has arrived, so they have to be looked up. */
-export async function missingItems(
-  { playlists }: People,
-  profile: Profile,
-  match: WishlistsOptions['match'],
-): Promise<CalledSong[]> {
+/** The late songs in a person's playlists that haven't arrived. */
+export async function missingItems(people: People, profile: Profile): Promise<CalledSong[]> {
+  const { playlists } = people;
+  await playlists.late.update(playlists.all(profile));
   const items = playlists.all(profile).flatMap(({ id }) => playlists.items(id));
-  const called = items.flatMap((item) => calledSongOf(item) ?? []);
-  const found = called.length > 0 ? await match(called) : [];
-  return called.filter((_, i) => found[i] === undefined);
+  return items.flatMap((item) => (people.recordings().playable(item.track) ? [] : (calledSongOf(item) ?? [])));
 }
 
 export async function readMissingMusic(
@@ -137,7 +132,7 @@ export class Wishlists {
     const hasSameRecords = known?.people === people && known.versions.records === versions.records;
     if (hasSameRecords && known.versions.playlists === versions.playlists) return known;
 
-    const items = await missingItems(people, profile, this.#options.match);
+    const items = await missingItems(people, profile);
     const itemsHash = contentId('wishlist', JSON.stringify(items));
     const ranking =
       hasSameRecords && known.itemsHash === itemsHash

@@ -32,7 +32,7 @@ function* chosenSongs({ profiles, stars, playlists }: People, library: Library):
     for (const { song } of stars.of(profile)) yield song;
     for (const { id } of stars.albumsOf(profile)) for (const song of library.album(id)?.songs ?? []) yield song.id;
   }
-  for (const { id } of playlists.all()) for (const { song } of playlists.items(id)) yield song;
+  for (const { id } of playlists.all()) for (const song of playlists.storedSongs(id)) yield playlists.late.songOf(song);
 }
 
 const audioOf = (library: Library, song: SongId): SongId => library.song(library.recordings.idOf(song))?.audio ?? song;
@@ -108,7 +108,11 @@ export class Favourites {
     this.#areChoicesStale = true;
   }
 
-  invalidate(): void {
+  /** Resolves when the weights include all likes and playlists. */
+  async load(): Promise<void> {
+    const { people } = this.#options;
+    await people.settled();
+    await people.playlists.late.update(people.playlists.all());
     this.#expiresAt = -Infinity;
   }
 }

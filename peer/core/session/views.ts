@@ -6,6 +6,7 @@ import { Catalog } from '../../../storage/library/catalog.ts';
 import type { Duties } from '../../coordination/duties.ts';
 import { LibraryApi } from '../../library/browse.ts';
 import { ChangeTimes } from '../../library/change-times.ts';
+import { matchNames } from '../../library/playlist-files.ts';
 import { PlaylistTotals } from '../../library/playlist-totals.ts';
 import { SongList } from '../../library/song-list.ts';
 import { ShownCovers } from '../../lookup/covers/shown-covers.ts';
@@ -80,6 +81,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     albumOrArtist: (id) => catalog.albumOrArtist(id),
     recordings: () => catalog.recordings,
     filesOf: (song) => catalog.uncorrected(song),
+    matchNames: (names) => matchNames(names, { files: machine.files, catalog }),
     catalogSettled: () => catalog.settled(),
     write: (changes) => replica.writeForUser(changes),
     lamport: () => replica.clock.time,
@@ -126,6 +128,12 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
   catalog.onChange(() => {
     smartLists.changed();
     regrouping.catalogChanged();
+  });
+  people.playlists.late.on('change', () => {
+    smartLists.changed();
+    const withLateSongs = people.playlists.all().filter(({ id }) => people.playlists.lateNames(id).size > 0);
+    const changes = withLateSongs.map(({ id }) => ({ kind: 'playlists', playlist: id }) as const);
+    emit('userData', changes);
   });
   replica.listen({
     changed: (changes, winners) => {

@@ -24,7 +24,7 @@ export function isEditedCopy(people: People, id: PlaylistId, { songs }: Candidat
   const recordings = people.recordings();
   const listed = new Set(songs.map((song) => song && recordings.idOf(song)));
   const items = people.playlists.items(id);
-  const kept = items.filter(({ song }) => listed.has(recordings.idOf(song))).length;
+  const kept = items.filter(({ track }) => listed.has(recordings.idOf(track))).length;
   return 2 * kept > items.length && 2 * kept >= songs.length;
 }
 

@@ -83,3 +83,9 @@ export function songOf(raw: RawSong): ImportedSong | undefined {
     ...(durationMs > 0 && { durationMs }),
   };
 }
+
+/** A date without a time is read as noon UTC, which is the same day in nearly every time zone. */
+export function withDateAdded<Song extends ImportedSong | undefined>(song: Song, date: unknown): Song {
+  const addedAt = timeField(textField(date).replace(/^\d{4}-\d\d-\d\d$/, '$&T12:00'));
+  return song && addedAt ? { ...song, addedAt } : song;
+}

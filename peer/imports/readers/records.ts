@@ -11,6 +11,8 @@ import type { FileRef } from '../following/file-ref.ts';
 export interface ImportedSong extends PlaylistEntry {
   /** Set if the song is known already, as for a rating in a music file's tags. */
   readonly id?: SongId;
+  /** When the song was added to the playlist that lists it. */
+  readonly addedAt?: WallClock;
 }
 
 export type ImportRecord =

@@ -2,7 +2,16 @@
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import { unescaped } from '../../user-data/playlists/files/location.ts';
 import { type ImportedSong, leftOut } from './records.ts';
-import { countField, type Fields, fieldsOf, songOf, textField, playTimeField, timeField } from './fields.ts';
+import {
+  countField,
+  type Fields,
+  fieldsOf,
+  songOf,
+  textField,
+  playTimeField,
+  timeField,
+  withDateAdded,
+} from './fields.ts';
 import { isJsonWith, jsonItems } from './json.ts';
 import type { Reader } from './source.ts';
 
@@ -35,7 +44,7 @@ export const spotifyPlaylists: Reader = {
   async *read(source) {
     for await (const { item } of jsonItems(source, ['$.playlists.*'])) {
       if (!Array.isArray(item.items)) continue;
-      const songs = item.items.flatMap((one) => songInPlaylist(fieldsOf(one)) ?? []);
+      const songs = item.items.map(fieldsOf).flatMap((one) => withDateAdded(songInPlaylist(one), one.addedDate) ?? []);
       for (const one of item.items.map(fieldsOf))
         if (!songInPlaylist(one)) yield leftOut(one.episode || one.audiobook ? 'notMusic' : 'incomplete');
       const isOnlyPodcasts = songs.length === 0 && item.items.length > 0;

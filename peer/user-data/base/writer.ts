@@ -4,6 +4,7 @@ import type { Network } from '../../../lib/crypto/network-key.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId, PlaylistId, SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
+import type { PlaylistEntry } from '../../../lib/music/playlist-entry.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
@@ -27,6 +28,8 @@ export interface NameRequest {
   readonly isStrict?: boolean;
 }
 
+type NameMatches = AsyncIterable<readonly [stored: SongId, match: SongId | undefined]>;
+
 export interface WriterOptions {
   readonly self: PeerId;
   /** Default: an open one. */
@@ -47,6 +50,8 @@ export interface WriterOptions {
   readonly albumOrArtist?: (id: string) => { readonly id: string; readonly name: string } | undefined;
   /** The files of one encoding of a track, with their own tags. Default: none. */
   readonly filesOf?: (song: SongId) => Promise<readonly FileDescription[]>;
+  /** Finds the songs of playlist entries that were stored by name. Default: finds none. */
+  readonly matchNames?: (names: ReadonlyMap<SongId, PlaylistEntry>) => NameMatches;
   readonly recordings: () => SongRelations;
   /** Resolves when `recordings` includes every file that is known so far. Default: at once. */
   readonly catalogSettled?: () => Promise<void>;
@@ -114,6 +119,10 @@ export class Writer {
 
   async filesOf(song: SongId): Promise<readonly FileDescription[]> {
     return (await this.#options.filesOf?.(song)) ?? [];
+  }
+
+  async *matchNames(names: ReadonlyMap<SongId, PlaylistEntry>): NameMatches {
+    if (names.size > 0) yield* this.#options.matchNames?.(names) ?? [];
   }
 
   /** For queries, whose callers wait for the catalog. */

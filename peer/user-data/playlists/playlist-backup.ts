@@ -10,7 +10,6 @@ import {
   SMART_RULES_BYTES_MAX,
 } from '../../../lib/limits.ts';
 import type { WallClock } from '../../../lib/time.ts';
-import type { Library } from '../../../storage/library/library.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { type Backup, type Fields, type MergeContext, type MergeTarget, parse, parseTags } from '../base/backup.ts';
 import type { ActionsOf } from '../base/kind.ts';
@@ -118,15 +117,15 @@ function toItem(record: ItemRecord, playlist: PlaylistId, { people, idOf, unknow
 }
 
 /** The items that the playlist lacks. A song that was removed and added again is not added a second time. */
-function lacking(items: readonly Item[], present: readonly Item[], { recordings }: Library): Item[] {
+function lacking(items: readonly Item[], present: readonly Item[], { playlists }: People): Item[] {
   const [wantedIds, presentIds] = [new Set(items.map(({ id }) => id)), new Set(present.map(({ id }) => id))];
   const added = new Map<SongId, number>();
   for (const { id, song } of present)
-    if (!wantedIds.has(id)) added.set(recordings.idOf(song), (added.get(recordings.idOf(song)) ?? 0) + 1);
+    if (!wantedIds.has(id)) added.set(playlists.recordingOf(song), (added.get(playlists.recordingOf(song)) ?? 0) + 1);
   return items.filter(({ id, song }) => {
     if (presentIds.has(id)) return false;
-    const count = added.get(recordings.idOf(song)) ?? 0;
-    added.set(recordings.idOf(song), Math.max(0, count - 1));
+    const count = added.get(playlists.recordingOf(song)) ?? 0;
+    added.set(playlists.recordingOf(song), Math.max(0, count - 1));
     return count === 0;
   });
 }
@@ -165,7 +164,7 @@ export function mergePlaylist(record: PlaylistRecord, context: MergeTarget<Peopl
     return { id, changes, isNew: true, visibility, songs: items.length, overflow: 0 };
   }
   const present = playlists.items(id);
-  const wanted = playlists.following.isFollowed(id) ? [] : lacking(items, present, context.library);
+  const wanted = playlists.following.isFollowed(id) ? [] : lacking(items, present, context.people);
   const added = wanted.slice(0, Math.max(0, PLAYLIST_ITEMS_MAX - present.length));
   const changes = added.map((item) => ({ key: itemKey(id, item.id), value: encodeItem(item) }));
   const overflow = wanted.length - added.length;

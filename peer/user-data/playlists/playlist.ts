@@ -26,6 +26,7 @@ import { concession } from '../base/privacy-choice.ts';
 import type { FileProblem } from '../../../lib/user-data/file-problems.ts';
 import { Following } from './following.ts';
 import { type FollowRecords, followRegister, isUnlisted } from './follow-records.ts';
+import { type LateNames, LateSongs } from './late-songs.ts';
 import { arrange } from './reorder.ts';
 import { place } from './placing.ts';
 import { type AllDetails, detailChanges, detailRegister, type Details, detailsOf, restoredVisibility, VISIBILITY_SCALE } from './playlist-details.ts';
@@ -34,6 +35,7 @@ import {
   adderOf,
   calledItem,
   type CalledSong,
+  calledSongOf,
   decodeItem,
   decodePlaylist,
   encodeItem,
@@ -122,7 +124,7 @@ interface Shown extends AllDetails, DeletionRecords, FollowRecords {
 /** Values that are derived from the merged data, and discarded when it changes. */
 interface Derived {
   listing?: Listing | undefined;
-  readonly revisions: Map<PlaylistId, object>;
+  readonly revisions: Map<PlaylistId, { lateNames?: LateNames }>;
 }
 
 const derived = new WeakMap<Shown, Derived>();
@@ -169,12 +171,14 @@ const alphabetically = (a: string, b: string): number => (a < b ? -1 : a > b ? 1
 
 class Playlists {
   readonly following: Following;
+  readonly late: LateSongs;
   readonly #writer: Writer;
   readonly #shown: () => Shown;
 
   constructor(writer: Writer, shown: () => Shown) {
     this.#writer = writer;
     this.#shown = shown;
+    this.late = new LateSongs(writer, (id) => this.lateNames(id));
     this.following = new Following({
       writer,
       data: shown,
@@ -289,10 +293,32 @@ class Playlists {
   }
 
   /** An object that stays the same until the playlist or its items change. */
-  revisionOf(playlist: PlaylistId): object {
+  revisionOf(playlist: PlaylistId): { lateNames?: LateNames } {
     const { revisions } = derivedFrom(this.#shown());
     if (this.#shown().playlists.has(playlist) && !revisions.has(playlist)) revisions.set(playlist, {});
     return revisions.get(playlist) ?? {};
+  }
+
+  lateNames(playlist: PlaylistId): LateNames {
+    const revision = this.revisionOf(playlist);
+    if (revision.lateNames) return revision.lateNames;
+    const names = new Map<SongId, CalledSong>();
+    for (const item of this.#shown().items.get(playlist)?.values() ?? []) {
+      const name = calledSongOf(item);
+      if (name) names.set(item.song, name);
+    }
+    return (revision.lateNames = names);
+  }
+
+  /** Like `items`, but first looks for late songs that have just arrived. */
+  async currentItems(id: PlaylistId): Promise<readonly ShownItem[]> {
+    await this.late.update([{ id }]);
+    return this.items(id);
+  }
+
+  /** The recording that an item's stored id stands for. */
+  recordingOf(stored: SongId): SongId {
+    return this.#writer.recordings.idOf(this.late.songOf(stored));
   }
 
   /** Items in the order of the list. */
@@ -337,7 +363,7 @@ class Playlists {
     const { recordings } = this.#writer;
     const picked = pickedTrackOf(item);
     const isSame = picked !== undefined && recordings.idOf(picked) === recordings.idOf(item.song);
-    return recordings.trackOf(isSame ? picked : item.song);
+    return recordings.trackOf(isSame ? picked : this.late.songOf(item.song));
   }
 
   /** @throws PeerError BAD_USAGE, EXISTS, NOT_FOUND */

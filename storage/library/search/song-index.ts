@@ -159,6 +159,12 @@ export class SongIndex {
     return { ids: page.map((song) => this.#songs.idOf(song)), total: found };
   }
 
+  /** Whether any song has all of these words, without typing errors. */
+  hasWords(words: string): boolean {
+    const terms = termsOf(words);
+    return terms.length > 0 && this.#rank(this.#match(terms, { typos: false }), { offer: () => undefined }) > 0;
+  }
+
   /** Adds to `found` all songs that `find` finds, by their numbers. */
   findAll(words: string, found: SongSet): void {
     this.#findBest(termsOf(words), () => ({ offer: (_key, song) => found.add(song) }));

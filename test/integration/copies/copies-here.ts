@@ -163,7 +163,7 @@ async function machine(
     },
     trash: { songs: [], settled: async () => {}, worthOf: () => undefined, ageOf: () => undefined, hasWipedTags: () => false },
     people: { settled: async () => {} },
-    favourites: { weights: new Map(), isLikedOrListed: () => false, invalidate: () => {}, choicesChanged: () => {} },
+    favourites: { weights: new Map(), isLikedOrListed: () => false, load: async () => {}, choicesChanged: () => {} },
     contentsOf: async () => undefined,
     onRoomChange: () => undefined,
     members: {

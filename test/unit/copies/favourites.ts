@@ -11,7 +11,8 @@ t.test('a like updates the weights without reading the history again', async (t)
       plays: { ofAll: () => (historyReads++, new Map([['played', 3]])) },
       profiles: { all: () => [{ profile: 'ann' }] },
       stars: { of: () => liked.map((song) => ({ song })), albumsOf: () => [] },
-      playlists: { all: () => [] },
+      playlists: { all: () => [], late: { update: async () => undefined } },
+      settled: async () => undefined,
     } as never,
   });
   t.equal(favourites.weights.size, 3);
@@ -19,6 +20,6 @@ t.test('a like updates the weights without reading the history again', async (t)
   favourites.choicesChanged();
   const updated = Object.fromEntries(favourites.weights);
   t.equal(historyReads, 1);
-  favourites.invalidate();
+  await favourites.load();
   t.strictSame(updated, Object.fromEntries(favourites.weights));
 });

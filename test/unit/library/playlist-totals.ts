@@ -5,7 +5,7 @@ import { contentId, type PeerId, type PlaylistId, randomHalfId, type SongId } fr
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { PlaylistTotals, type Totals } from '../../../peer/library/playlist-totals.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { calledSongOf, encodeItem, itemKey } from '../../../peer/user-data/playlists/playlist-records.ts';
+import { encodeItem, itemKey } from '../../../peer/user-data/playlists/playlist-records.ts';
 import type { Playlist } from '../../../peer/user-data/playlists/playlist.ts';
 import type { Position } from '../../../peer/user-data/playlists/position.ts';
 import { SmartLists } from '../../../peer/user-data/smart-lists.ts';
@@ -49,7 +49,7 @@ async function addedUp(
   const present = songs.flatMap((song) => library.song(song) ?? []);
   return {
     songs,
-    deleted: items.filter((item) => !calledSongOf(item) && !library.song(item.track)).length,
+    missing: items.filter((item) => !library.song(item.track)).length,
     durationMs: present.reduce((sum, { durationMs }) => sum + durationMs, 0),
     covers: [...new Set(present.flatMap((song) => song.cover || song.album?.of.facts.cover || []))].slice(0, 4),
     adders: [...new Set(items.flatMap(({ adder }) => adder ?? []))],

@@ -28,7 +28,7 @@ export interface MatchOptions {
 /** Entries handled before the event loop gets its turn: a few milliseconds of work. */
 const ITEMS_PER_TURN = 64;
 
-async function* inTurns<T>(items: Iterable<T>): AsyncGenerator<T> {
+export async function* inTurns<T>(items: Iterable<T>): AsyncGenerator<T> {
   let done = 0;
   for (const item of items) {
     yield item;

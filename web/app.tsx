@@ -56,7 +56,7 @@ const Genres = page(() => import('./pages/library/genres.tsx'), 'Genres', WORKS_
 const Genre = page(() => import('./pages/library/genre.tsx'), 'Genre', WORKS_OFFLINE);
 const Stations = page(() => import('./pages/stations/stations.tsx'), 'Stations');
 const Liked = page(() => import('./pages/listening/liked.tsx'), 'Liked', WORKS_OFFLINE);
-const Wishlist = page(() => import('./pages/library/wishlist.tsx'), 'Wishlist');
+const Wishlist = page(() => import('./pages/library/wishlist.tsx'), 'Wishlist', WORKS_OFFLINE);
 const Downloads = page(() => import('./pages/downloads/downloads.tsx'), 'Downloads', WORKS_OFFLINE);
 const History = page(() => import('./pages/listening/history.tsx'), 'History');
 const Alarms = page(() => import('./pages/alarms/alarms.tsx'), 'Alarms');

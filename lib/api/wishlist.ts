@@ -1,13 +1,15 @@
 // A person's wishlist: the music in their imports that the library lacks.
+import { QUERY_CHARACTERS_MAX } from '../limits.ts';
 import { count, id, paging, profile, text, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, number, object } from './schema.ts';
+import { array, flag, type Infer, input, number, object, string } from './schema.ts';
 
 /** The number of albums in `shareWithTopTen`, and in an import's summary. */
 export const TOP_ALBUMS = 10;
 /** The `unknownAlbumShare` from which another export is worth suggesting. */
 export const NOTABLE_SHARE = 0.05;
 
+const q = string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to search for in artists, albums and titles' });
 const share = number({ minimum: 0 });
 
 const WishlistAlbumSchema = object(
@@ -45,6 +47,8 @@ export const WishlistSchema = object(
   {
     topAlbums: { ...count, description: 'Number of albums in `shareWithTopTen`' },
     unknownAlbumShare: { ...share, description: 'Share of the plays that are in wanted rows without an album' },
+    matching: { ...count, description: 'Number of rows that match the query, on all pages' },
+    likes: { ...count, description: 'Number of liked songs in all wanted rows' },
   },
 );
 export type WishlistJson = Infer<typeof WishlistSchema>;
@@ -55,7 +59,7 @@ export const wishlistRoutes = {
     audience: 'listener',
     query: input(
       { profile },
-      { ...paging, dismissed: { ...flag, description: 'True to list the albums that are not wanted instead' } },
+      { ...paging, q, dismissed: { ...flag, description: 'True to list the albums that are not wanted instead' } },
     ),
     response: WishlistSchema,
   },

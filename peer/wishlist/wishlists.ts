@@ -4,6 +4,7 @@ import type { WishlistJson } from '../../lib/api/wishlist.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { contentId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
+import { filterWishlist, type WishlistFilter } from '../../lib/user-data/wishlist-filter.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import { unclearedParts } from '../user-data/imported-plays.ts';
@@ -17,9 +18,7 @@ export interface WishlistsOptions {
   readonly target: () => Promise<{ readonly people: People; readonly library: Library }>;
 }
 
-interface Page {
-  readonly offset?: number | undefined;
-  readonly limit?: number | undefined;
+interface Page extends WishlistFilter {
   readonly dismissed?: boolean | undefined;
 }
 
@@ -76,7 +75,7 @@ function rowsOf(ranking: Ranking, dismissedIds: ReadonlySet<string>): Rows {
 export function wishlistPage(
   ranking: Ranking,
   dismissedIds: ReadonlySet<string>,
-  { offset = 0, limit = Infinity, dismissed = false }: Page = {},
+  { dismissed = false, ...filter }: Page = {},
 ): WishlistJson {
   const { wanted, unwanted } = rowsOf(ranking, dismissedIds);
   const { ownedPlays } = ranking;
@@ -90,7 +89,8 @@ export function wishlistPage(
     unknownAlbumShare: plays === 0 ? 0 : playsOf(wanted.filter(({ album }) => album === '')) / plays,
     total: wanted.length,
     dismissed: unwanted.length,
-    albums: (dismissed ? unwanted : wanted).slice(offset, offset + limit),
+    likes: wanted.reduce((sum, { likes }) => sum + likes, 0),
+    ...filterWishlist(dismissed ? unwanted : wanted, filter),
   };
 }
 

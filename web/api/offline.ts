@@ -40,6 +40,9 @@ export const isStored = (id: string): boolean => downloaded.value.songs.has(id) 
 
 export const downloadStateOf = (href: string): DownloadState | undefined => downloaded.value.pages.get(href);
 
+/** Whether the listener's wishlist opens without a computer. Undefined until the browser's storage has been read. */
+export const hasStoredWishlist = signal<boolean | undefined>(undefined);
+
 /** Whether pages show the downloads in place of the library. */
 export const isFromDownloads = signal(false);
 

@@ -50,6 +50,7 @@ interface Kinds {
   readonly lyrics: Blob;
   readonly liked: readonly string[];
   readonly remembered: Remembered;
+  readonly wishlist: Output<'GET /api/wishlist'>;
 }
 
 /** A browser may delete a blob's file and keep its record. */

@@ -81,6 +81,8 @@ t.test('the promised share is that of the first ten wanted albums, on every page
     ownedShare: 0.22,
     shareWithTopTen: 0.87,
     total: 11,
+    matching: 11,
+    likes: 0,
     dismissed: 1,
     albums: listOf(ranking).albums.slice(2, 4),
   });

@@ -34,4 +34,9 @@ export const wishlist = {
   next: 'Next',
   none: 'Nothing on your wishlist',
   noneMore: 'Music that you played or liked in another app appears here if your library doesn’t have it.',
+  filter: 'Find in wishlist',
+  onList: 'On your wishlist',
+  onlyTop: (rows: number): string => `Showing the top ${number(rows)} while you’re offline.`,
+  waitingLikes: counted({ one: 'liked song is on your wishlist', other: 'liked songs are on your wishlist' }),
+  waitingLikesMore: 'Your imported likes will appear here when you add their music.',
 };

@@ -18,6 +18,7 @@ export const frame: Texts['frame'] = {
   otherLibrary: 'Abrir la biblioteca de este wifi',
   noAnswer: 'No se puede conectar con ningún ordenador.',
   noAnswerMore: 'Comprueba que este dispositivo está conectado al wifi de casa. Reconectando…',
+  openWishlist: 'Abrir tu lista de deseos',
   keys: {
     title: 'Atajos de teclado',
     play: 'Reproducir o pausar',

@@ -35,4 +35,9 @@ export const wishlist: Texts['wishlist'] = {
   next: 'Siguiente',
   none: 'Tu lista de deseos está vacía',
   noneMore: 'Aquí aparece la música que escuchaste o te gustó en otra aplicación y que falta en tu biblioteca.',
+  filter: 'Buscar en la lista de deseos',
+  onList: 'En tu lista de deseos',
+  onlyTop: (rows) => `Sin conexión solo están disponibles los ${number(rows)} primeros.`,
+  waitingLikes: counted({ one: 'favorita está en tu lista de deseos', other: 'favoritas están en tu lista de deseos' }),
+  waitingLikesMore: 'Las canciones favoritas que importaste aparecerán aquí cuando añadas su música.',
 };

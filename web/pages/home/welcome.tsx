@@ -1,4 +1,4 @@
-// The first run: choose folders, enter a name, and play.
+// The first run: add, import or restore music, enter a name, and play.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
@@ -19,8 +19,10 @@ import { finishFirstRun } from '../../state/first-run.ts';
 import { FolderList, ScanProgress } from '../../widgets/setup/folder-list.tsx';
 import { HomeRestoreCard } from '../../widgets/recovery/restore-card.tsx';
 import { StartAtLogin } from '../../widgets/this-computer/start-at-login.tsx';
+import { UploadLink } from '../../widgets/library/upload-link.tsx';
+import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
 import './welcome.css';
-import { restore, welcome as words } from '../../locales/later-texts.ts';
+import { imports, restore, welcome as words, wishlist } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 import { currentAddress } from '../../storage/address.ts';
@@ -92,6 +94,48 @@ function Listen({ songs }: { readonly songs: number }): VNode {
   );
 }
 
+function WaysIn(): VNode {
+  const isImported = Boolean(useWishlist({ limit: 1 }).value?.total);
+  return (
+    <>
+      <div class="first-way">
+        <b>{words.inFiles}</b>
+        <span class="soft">
+          {words.folderMore} {session.value?.open && words.isOpen}
+        </span>
+        <LoginGate needs="machine" to="folders">
+          <FolderList>
+            <UploadLink />
+          </FolderList>
+        </LoginGate>
+        {!session.value?.machine && <UploadLink />}
+        <ScanProgress />
+        <NoSongs />
+      </div>
+      <div class="first-way">
+        <b>{words.inApp}</b>
+        <span class="soft">{isImported ? words.imported : words.inAppMore}</span>
+        <div class="line wrap">
+          {isImported && (
+            <a class="button main" href="/wishlist">
+              {wishlist.open}
+            </a>
+          )}
+          <a class="button" href="/import">
+            {imports.open}
+          </a>
+        </div>
+      </div>
+      <div class="first-way">
+        <b>{words.inBackup}</b>
+        <a class="button" href="/restore">
+          {restore.fromBackup}
+        </a>
+      </div>
+    </>
+  );
+}
+
 export function Welcome(): VNode {
   const online = computers.value.filter(({ isOnline }) => isOnline).length;
   const songs = status.value?.catalog.songs ?? 0;
@@ -118,17 +162,7 @@ export function Welcome(): VNode {
         <ol class="first-steps">
           <li>
             <b>{words.folder}</b>
-            <span class="soft">
-              {words.folderMore} {session.value?.open && words.isOpen}
-            </span>
-            <LoginGate needs="machine" to="folders">
-              <FolderList />
-              <p>
-                <a href="/restore">{restore.fromBackup}</a>
-              </p>
-            </LoginGate>
-            <ScanProgress />
-            <NoSongs />
+            <WaysIn />
           </li>
           {session.value?.user == null && (
             <li>

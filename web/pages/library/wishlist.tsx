@@ -6,12 +6,13 @@ import { api, fetchFile, urlOf } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { EmptyState, LoadError } from '../../components/empty-state.tsx';
+import { FilterField } from '../../components/filter-field.tsx';
 import { withQuery } from '../../components/navigate.ts';
 import { needsComputer } from '../../components/needs-computer.tsx';
 import { safeName, saveBlob } from '../../components/save.ts';
 import { showError, showToast } from '../../components/toast.tsx';
 import { number } from '../../locales/format.ts';
-import { wishlist as words } from '../../locales/later-texts.ts';
+import { lists, wishlist as words } from '../../locales/later-texts.ts';
 import { currentIf } from '../../widgets/layout/places.ts';
 import { nameOf, OwnedShare, WishlistRow } from '../../widgets/wishlist/albums.tsx';
 import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
@@ -34,10 +35,12 @@ function Content(): VNode {
   const { path, query } = useLocation();
   const dismissed = query['dismissed'] !== undefined;
   const page = Math.max(1, parseInt(query['page'] ?? '') || 1);
-  const { value: list, error } = useWishlist({ dismissed, limit: PAGE_ROWS, offset: (page - 1) * PAGE_ROWS });
+  const q = query['q'];
+  const { value: list, error } = useWishlist({ q, dismissed, limit: PAGE_ROWS, offset: (page - 1) * PAGE_ROWS });
   if (list === undefined) return error === undefined ? <div aria-busy="true" /> : <LoadError error={error} />;
   if (list.total + list.dismissed === 0) return <EmptyState title={words.none} text={words.noneMore} />;
 
+  const listed = list.matching ?? (dismissed ? list.dismissed : list.total);
   const action = (row: WishlistAlbumJson): VNode => (
     <div class="line wrap">
       <Button {...needsComputer(() => setDismissed({ id: row.id, name: nameOf(row) }, !dismissed).catch(showError))}>
@@ -72,6 +75,8 @@ function Content(): VNode {
         )}
         {!dismissed && <Button {...needsComputer(() => saveCsv().catch(showError))}>{words.save}</Button>}
       </div>
+      {!dismissed && !q && listed < list.total && <p class="soft">{words.onlyTop(listed)}</p>}
+      {q && listed === 0 && <p role="status">{lists.noneWith(q)}</p>}
       <div>
         {list.albums.map((row) => (
           <WishlistRow key={row.id} row={row} action={action(row)} />
@@ -79,15 +84,20 @@ function Content(): VNode {
       </div>
       <div class="line">
         {page > 1 && pageLink(page - 1, words.previous)}
-        {page * PAGE_ROWS < (dismissed ? list.dismissed : list.total) && pageLink(page + 1, words.next)}
+        {page * PAGE_ROWS < listed && pageLink(page + 1, words.next)}
       </div>
     </>
   );
 }
 
-export const Wishlist = (): VNode => (
-  <div class="wishlist">
-    <h1>{words.title}</h1>
-    <Content />
-  </div>
-);
+export function Wishlist(): VNode {
+  const { path, query, route } = useLocation();
+  const filter = (q: string): void => route(withQuery(path, { ...query, q: q || undefined, page: undefined }), true);
+  return (
+    <div class="wishlist">
+      <h1>{words.title}</h1>
+      <FilterField label={words.filter} value={query['q'] ?? ''} onInput={filter} />
+      <Content />
+    </div>
+  );
+}

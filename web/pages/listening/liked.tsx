@@ -2,7 +2,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { PlaylistSort } from '../../../lib/api/playlists.ts';
 import { EmptyList, LoadError } from '../../components/empty-state.tsx';
-import { liked as words, playlists } from '../../locales/later-texts.ts';
+import { liked as words, playlists, wishlist } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
@@ -16,11 +16,13 @@ import { FilterField } from '../../components/filter-field.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
 import { viewOfLiked } from './liked-view.ts';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
+import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
 
 const source = { name: common.likedPage, href: '/liked' };
 
 export function Liked() {
   const { value, error } = useLikedSongs();
+  const waiting = useWishlist({ limit: 1 }).value?.likes ?? 0;
   const [filter, setFilter] = useState('');
   const [sort, setSort] = useState<PlaylistSort>('added');
   const shown = useMemo(() => viewOfLiked(value?.songs ?? [], filter, sort), [value, filter, sort]);
@@ -38,6 +40,11 @@ export function Liked() {
             {songs.length > 0 && `, ${common.length(durationMs)}`}
           </p>
           {missing > 0 && <p class="soft small">{words.missing(missing)}</p>}
+          {waiting > 0 && (
+            <p>
+              <a href="/wishlist">{wishlist.waitingLikes(waiting)}</a>
+            </p>
+          )}
           <div class="line wrap actions">
             <PlayButtons
               source={source}
@@ -68,7 +75,7 @@ export function Liked() {
           {shown.length > 0 ? <SongList songs={shown} source={source} hasHeadings /> : <NoMatches text={filter} />}
         </>
       ) : (
-        <EmptyList title={words.none} text={words.noneMore}>
+        <EmptyList title={words.none} text={waiting > 0 ? wishlist.waitingLikesMore : words.noneMore}>
           <a class="button" href="/songs">
             {words.browse}
           </a>

@@ -2,9 +2,11 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
+import { profile } from '../../api/session.ts';
+import { withQuery } from '../../components/navigate.ts';
 import { Person } from '../../components/person.tsx';
 import { showToast, showError } from '../../components/toast.tsx';
-import { playlists as words } from '../../locales/later-texts.ts';
+import { playlists as words, wishlist } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { titleOf } from '../../components/names.ts';
 import { AlbumCell } from '../../widgets/song-list/links.tsx';
@@ -55,6 +57,21 @@ const itemsOf = (playlist: OpenPlaylist): LongItems<ItemJson> => ({
   indexOf: (key) => playlist.indexOf(key),
 });
 
+/** The wishlist may spell a name without its guests and notes, so the link searches for the part before them. */
+const beginningOf = (name: string): string => name.replace(/(.)([,;/([]| (-|&|feat\.?|ft\.?|featuring) ).*/i, '$1');
+
+function WishlistLink({ artist, title }: NonNullable<ItemJson['called']>): VNode {
+  const q = `${beginningOf(artist)} ${beginningOf(title)}`;
+  return (
+    <>
+      <a class="link" href={withQuery('/wishlist', { q })} draggable={false}>
+        {wishlist.title}
+      </a>
+      {` · ${artist}`}
+    </>
+  );
+}
+
 interface ItemListProps {
   readonly playlist: OpenPlaylist;
   readonly about: PlaylistJson;
@@ -62,6 +79,7 @@ interface ItemListProps {
 }
 
 export function ItemList({ playlist, about, canEdit }: ItemListProps): VNode {
+  const isMine = about.owner === profile.value;
   const isShared = (about.editors ?? []).length > 0;
   // Nobody adds the songs of a smart playlist, so they have no date.
   const hasDates = about.rules === undefined;
@@ -70,14 +88,15 @@ export function ItemList({ playlist, about, canEdit }: ItemListProps): VNode {
     label: words.songsInOrder,
     keyOf: ({ id }) => id,
     songOf: ({ song }) => song,
-    missing: ({ missing, called = missing }) => ({
-      title: called?.title ?? '',
-      detail: words.nobodyHas(called?.artist),
-      durationMs: called?.durationMs ?? 0,
+    missing: ({ missing, called }) => ({
+      title: (called ?? missing)?.title ?? '',
+      // A wishlist has the imported songs of its owner's playlists only.
+      detail: called?.artist && isMine ? <WishlistLink {...called} /> : words.nobodyHas((called ?? missing)?.artist),
+      durationMs: (called ?? missing)?.durationMs ?? 0,
     }),
-    columns: ({ song, addedAtMs }) => (
+    columns: ({ song, called, addedAtMs }) => (
       <>
-        <AlbumCell song={song} />
+        <AlbumCell song={song} name={called?.album} />
         {hasDates && (
           <span role="gridcell" class="song-date soft small cut">
             {addedAtMs ? day(addedAtMs) : ''}

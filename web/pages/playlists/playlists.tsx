@@ -27,7 +27,7 @@ import { DownloadedToggle, LibraryBar, NoDownloads } from '../../widgets/library
 import { playlistMenu } from './playlist-menu.ts';
 import { folderItems } from '../../widgets/playlists/placement-menu.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
-import { lacksComputer, needsComputer } from '../../components/needs-computer.tsx';
+import { needsComputer } from '../../components/needs-computer.tsx';
 import { downloadStateOf } from '../../api/offline.ts';
 import { containsWords } from '../../components/search-matches.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
@@ -96,7 +96,7 @@ function YourLibrary({ all, filter }: { readonly all: readonly PlaylistJson[]; r
   const isListed = (href: string): boolean => !isDownloadedOnly || downloadStateOf(href) !== undefined;
   const listed = all.filter(({ id }) => isListed(`/playlists/${id}`));
   const { pinned, folders, loose, hidden } = arranged(listed, filter);
-  const wanted = useWishlist(isGuest.value || lacksComputer() ? null : { limit: 1 }).value?.total ?? 0;
+  const wanted = useWishlist({ limit: 1 }).value?.total ?? 0;
   const liked = { href: '/liked', name: common.likedPage, detail: home.kinds.playlist, icon: 'heart' } as const;
   const wished = { href: '/wishlist', name: wishlist.title, detail: common.albums(wanted), icon: 'star' } as const;
   const builtIn = (wanted > 0 ? [liked, wished] : [liked])

@@ -23,7 +23,12 @@ import { PageMark } from '../../components/download-mark.tsx';
 import { isFromDownloads } from '../../api/offline.ts';
 import { type FoundLists, ListResults, useFoundLists } from './found-lists.tsx';
 import { type Found, SearchChips, useNarrowed } from './search-chips.tsx';
+import { withQuery } from '../../components/navigate.ts';
+import { wishlist } from '../../locales/later-texts.ts';
+import { WishlistRow } from '../../widgets/wishlist/albums.tsx';
+import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
 
+const WISHLIST_ROWS = 3;
 const SONGS = 8;
 
 /** The artist or album that somebody most likely means: one whose name begins with the words. */
@@ -198,6 +203,8 @@ export function Search() {
   else if (query === '' || error !== undefined) last.current = null;
   const { found: all, of = query } = last.current ?? {};
   const [found, lists] = useNarrowed(of, all, useFoundLists(of, all?.playlists));
+  const { value: wanted, error: wishlistError } = useWishlist(of === '' ? null : { q: of, limit: WISHLIST_ROWS });
+  const mayBeWanted = wanted ? Boolean(wanted.matching) : !wishlistError;
   const { url } = useLocation();
   useEffect(readAddress, [url]);
   // On a phone the keyboard would cover the results that somebody comes back to.
@@ -222,13 +229,24 @@ export function Search() {
         </div>
       )}
       {found === undefined && error !== undefined && <LoadError error={error} />}
-      {query !== '' && isEmpty && !lists.isWaiting && (
+      {query !== '' && isEmpty && !lists.isWaiting && !mayBeWanted && (
         <section role="status">
           <h2 dir="auto">{words.none(of)}</h2>
           <p class="soft">{isFromDownloads.value ? common.onlyDownloads : words.noneMore}</p>
         </section>
       )}
       {query !== '' && found !== undefined && !isEmpty && <Results found={found} lists={lists} query={of} />}
+      {Boolean(wanted?.matching) && (
+        <section class="wishlist found-wishlist">
+          <div class="heading">
+            <h2>{wishlist.onList}</h2>
+            <a href={withQuery('/wishlist', { q: of })}>{wishlist.open}</a>
+          </div>
+          {wanted?.albums.map((row) => (
+            <WishlistRow key={row.id} row={row} />
+          ))}
+        </section>
+      )}
     </>
   );
 }

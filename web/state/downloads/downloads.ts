@@ -1,7 +1,7 @@
 // The current listener's downloads, connected to the player and to changes in the library.
 import { computed, effect, signal, untracked } from '@preact/signals';
 import { changes, reconnections } from '../../api/live.ts';
-import { offline } from '../../api/offline.ts';
+import { hasStoredWishlist, offline } from '../../api/offline.ts';
 import { titleOf } from '../../components/names.ts';
 import { showToast } from '../../components/toast.tsx';
 import { downloads as words, playlists } from '../../locales/later-texts.ts';
@@ -11,6 +11,7 @@ import { prepareLaunch, rememberComputers, uninstallPlayer } from './launch.ts';
 import { owner } from './owner.ts';
 import { refusedAddition } from './reports.ts';
 import { serveFrom } from './source.ts';
+import { keepWishlistStored } from './wishlist.ts';
 
 export const downloader = signal<Downloader | undefined>(undefined);
 
@@ -68,10 +69,12 @@ effect(() => owner.value && rememberComputers());
 effect(() => {
   void reconnections.value;
   const who = downloader.value?.owner;
-  if (who && hasDownloads.value !== undefined) prepareLaunch(who, hasDownloads.value);
+  const isNeeded = hasDownloads.value === false ? hasStoredWishlist.value : hasDownloads.value;
+  if (who && isNeeded !== undefined) prepareLaunch(who, isNeeded);
 });
 
 serveFrom(downloader);
+keepWishlistStored(hasDownloads);
 
 offline.forgetAfter = async (logout) => {
   // The owner is gone as soon as the page hears of the logout.

@@ -107,10 +107,10 @@ const install = oneAtATime(async () => {
 });
 
 /** Stores, updates or removes the app. Away from home it stays, because it couldn't be fetched again. */
-export function prepareLaunch(who: Owner, hasDownloads: boolean): void {
-  launchOwner.value = hasDownloads ? who : undefined;
+export function prepareLaunch(who: Owner, isNeeded: boolean): void {
+  launchOwner.value = isNeeded ? who : undefined;
   if (!isConnected.peek()) return;
-  if (hasDownloads) {
+  if (isNeeded) {
     void navigator.storage?.persist?.();
     return install();
   }

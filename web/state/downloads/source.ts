@@ -1,12 +1,13 @@
 // Makes the downloads the app's source while no computer is in reach.
 import { batch, computed, effect, type ReadonlySignal, untracked } from '@preact/signals';
+import { filterWishlist } from '../../../lib/user-data/wishlist-filter.ts';
 import { isConnected } from '../../api/connection.ts';
 import { changes, userDataChanged } from '../../api/live.ts';
 import { downloaded, isFromDownloads, offline, ownerChanges, sourceChanges } from '../../api/offline.ts';
 import type { Downloader } from './downloader.ts';
 import { StoredLibrary } from './library/library.ts';
 import { listenerOf } from './library/listener.ts';
-import { routeFor } from './library/routes.ts';
+import { queryOf, routeFor } from './library/routes.ts';
 import type { Owner } from './owner.ts';
 
 const NOT_DOWNLOADED = { error: { code: 'NOT_DOWNLOADED', message: 'this is not downloaded' } };
@@ -16,6 +17,10 @@ async function respond(path: string, { store, outbox }: Owner, library: StoredLi
   const id = cover ?? song;
   const blob = id && (await store.get(cover ? 'covers' : 'lyrics', id));
   if (blob && blob.size > 0) return new Response(blob);
+  if (path.startsWith('/api/wishlist?') && queryOf(path)['dismissed'] !== 'true') {
+    const list = await store.get('wishlist', '');
+    return list && new Response(JSON.stringify({ ...list, ...filterWishlist(list.albums, queryOf(path)) }));
+  }
   // Without downloads, an empty library would only hide that the computers are out of reach.
   const route = library.lists.size > 0 && routeFor(path);
   if (!route) return undefined;

@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ErrorBoundary, lazy } from 'preact-iso';
 import { isConnected } from '../../api/connection.ts';
-import { downloaded, offline } from '../../api/offline.ts';
+import { downloaded, hasStoredWishlist, offline } from '../../api/offline.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
@@ -43,6 +43,11 @@ function OfflineBanner(): VNode | null {
   ) : (
     <div class="no-answer" role="alert">
       <strong>{words.noAnswer}</strong> {words.noAnswerMore}
+      {hasStoredWishlist.value && (
+        <p>
+          <a href="/wishlist">{words.openWishlist}</a>
+        </p>
+      )}
     </div>
   );
 }

@@ -17,15 +17,18 @@ import { player as words } from '../../locales/texts.ts';
 const SMOOTH_LINE_MS_MIN = 3_000;
 
 function TimedLines({ lines, areChapters }: Pick<LyricsJson, 'lines'> & { readonly areChapters?: boolean }) {
-  const at = useComputed(() =>
-    lines.findLastIndex(({ startMs }) => (startMs ?? Infinity) <= position.value * 1000),
+  // A translation has the same time as its line, so several lines can be current.
+  const currentMs = useComputed(
+    () => lines.findLast(({ startMs }) => (startMs ?? Infinity) <= position.value * 1000)?.startMs,
   ).value;
+  const at = lines.findIndex(({ startMs }) => startMs === currentMs);
   const box = useRef<HTMLOListElement>(null);
   useRowKeys(box);
   useEffect(() => {
     const [list, line] = [box.current, box.current?.children[at]];
     if (list === null || !(line instanceof HTMLElement)) return;
-    const averageLineMs = ((lines.at(-1)?.startMs ?? 0) - (lines[0]?.startMs ?? 0)) / (lines.length - 1);
+    const times = new Set(lines.map(({ startMs }) => startMs)).size;
+    const averageLineMs = ((lines.at(-1)?.startMs ?? 0) - (lines[0]?.startMs ?? 0)) / (times - 1);
     const behavior = averageLineMs < SMOOTH_LINE_MS_MIN ? 'instant' : 'smooth';
     list.scrollTo({ top: line.offsetTop - list.offsetTop - list.clientHeight / 3, behavior });
   }, [at]);
@@ -36,7 +39,7 @@ function TimedLines({ lines, areChapters }: Pick<LyricsJson, 'lines'> & { readon
           <button
             type="button"
             dir="auto"
-            aria-current={i === at ? 'true' : undefined}
+            aria-current={startMs === currentMs ? 'true' : undefined}
             onClick={() => seek((startMs ?? 0) / 1000)}
           >
             {text || '♪'}

@@ -33,8 +33,8 @@ export const AlbumLink = ({ song, text = song.album }: LinkProps & { readonly te
     <>{text}</>
   );
 
-export const AlbumCell = ({ song }: { readonly song: SongJson | null }): VNode => (
+export const AlbumCell = ({ song, name }: { readonly song: SongJson | null; readonly name?: string }): VNode => (
   <span role="gridcell" class="song-album soft small cut" dir="auto">
-    {song && <AlbumLink song={song} />}
+    {song ? <AlbumLink song={song} /> : name}
   </span>
 );

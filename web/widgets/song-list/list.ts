@@ -31,7 +31,7 @@ export interface List<T> {
   /** Default: whether its song is the one that is playing. */
   isCurrent?(item: T): boolean;
   /** The known details of a song that the library no longer has. */
-  missing?(item: T): { readonly title: string; readonly detail: string; readonly durationMs: number };
+  missing?(item: T): { readonly title: string; readonly detail: ComponentChildren; readonly durationMs: number };
   /** The track number, for rows without a cover. */
   numberOf?(item: T): number;
   /** Default: the artists, in rows with a cover. */

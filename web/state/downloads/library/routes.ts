@@ -176,16 +176,19 @@ function parsed([key, value]: [string, string]): [string, unknown] {
   return [key, ['descending', 'groups', 'inLibrary'].includes(key) ? value === 'true' : value];
 }
 
+export const queryOf = (path: string): Record<string, unknown> =>
+  Object.fromEntries(Array.from(new URLSearchParams(path.split('?')[1]), parsed));
+
 type Route = (library: StoredLibrary, listener: Call['listener']) => Promise<object | undefined>;
 
 /** @param path the path and query of a GET request */
 export function routeFor(path: string): Route | undefined {
-  const [pathname = '', search] = path.split('?');
+  const [pathname = ''] = path.split('?');
   const pattern = pathname.startsWith('/api/mixes/') ? LAST_PART : ID;
   const handler = handlers[`GET ${pathname.replace(pattern, '/:id')}` as JsonRoute] as
     | ((call: Call) => object | undefined)
     | undefined;
-  const query = Object.fromEntries(Array.from(new URLSearchParams(search), parsed));
+  const query = queryOf(path);
   return (
     handler &&
     (async (library, listener) => handler({ library, listener, id: pattern.exec(pathname)?.[1] ?? '', query }))

@@ -1,32 +1,7 @@
 // Finds downloads by words. Unlike a computer's search, it needs no index and tolerates no typos.
 import type { SongJson } from '../../../../lib/api/songs.ts';
-import { fold } from '../../../../lib/music/fold.ts';
-import { NOT_IN_NAMES, plainName } from '../../../../lib/music/names.ts';
-
-/** Scripts that put no spaces between words, so that a match may begin anywhere. */
-const UNSPACED = /[\p{sc=Han}\p{scx=Hira}\p{sc=Hang}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/u;
-const SIGNS = /[^\p{L}\p{N}\p{M} ]+/gu;
-
-/** Puts a space before each word. "AC/DC" is found by "dc" and by "acdc", and "!!!" by itself. */
-function findable(text: string): string {
-  const folded = ` ${fold(text)}`;
-  return /[^a-z0-9 ]/.test(folded) ? folded + folded.replace(SIGNS, ' ') + folded.replace(SIGNS, '') : folded;
-}
-
-const known = new WeakMap<object, string>();
-
-/** Whether each word of a query begins a word of an item. */
-function matcher<T extends object>(query: string, textOf: (item: T) => string): (item: T) => boolean {
-  const typed = fold(query).trim();
-  if (typed === '') return () => true;
-  const words = typed.split(NOT_IN_NAMES).filter((word) => word !== '' && word !== 'and');
-  const wanted = (words.length > 0 ? words : [typed]).map((word) => (UNSPACED.test(word) ? word : ` ${word}`));
-  return (item) => {
-    const text = known.get(item) ?? findable(textOf(item));
-    known.set(item, text);
-    return wanted.every((word) => text.includes(word));
-  };
-}
+import { plainName } from '../../../../lib/music/names.ts';
+import { matcher } from '../../../../lib/music/word-matcher.ts';
 
 export const songMatcher = (query = ''): ((song: SongJson) => boolean) =>
   matcher(query, ({ title, artist, album, albumArtist }) => `${title} ${artist} ${album} ${albumArtist}`);

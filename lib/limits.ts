@@ -314,6 +314,8 @@ export const IMPORT_SERVER_RESPONSE_VALUES_MAX = 8_000_000;
 export const IMPORT_SERVER_RESPONSE_MS = 120_000;
 /** Songs or albums on a Subsonic server. It ends the import from a server whose pages never end. */
 export const IMPORT_SERVER_ITEMS_MAX = 2_000_000;
+/** Every song on a server has a date added, and those must leave room for the rest within `IMPORT_SONGS_MAX`. */
+export const IMPORT_SERVER_DATES_MAX = 200_000;
 /** The size of an export's track or playlist, which is held whole. A Spotify playlist of 10,000 songs takes 4 MB. */
 export const IMPORT_ITEM_CHARACTERS_MAX = 8 * MiB;
 /** Blank space in JSON Lines, beyond as much as the entries before it take. Editors add a few characters to a line. */

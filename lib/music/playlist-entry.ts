@@ -11,4 +11,6 @@ export interface PlaylistEntry {
   readonly album?: string;
   readonly track?: number;
   readonly durationMs?: number;
+  /** The size of the song's file, which only music servers give. */
+  readonly sizeBytes?: number;
 }

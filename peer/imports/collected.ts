@@ -148,7 +148,8 @@ export class Collection {
   }
 
   #mention(song: ImportedSong): [string, Collected] {
-    const key = keyOf(song);
+    // Untagged songs on a server may differ only in size.
+    const key = song.sizeBytes ? `${keyOf(song)}\n${song.sizeBytes}` : keyOf(song);
     const collected = this.songs.get(key) ?? { song, mentions: 0 };
     this.songs.set(key, collected);
     collected.mentions += 1;

@@ -39,13 +39,14 @@ export function* playEntries(song: SongId, collected: Collected): Generator<Play
 }
 
 export function* waitingPlayEntries(collected: Collected): Generator<WaitingPlayEntry> {
-  const { path, track, advisory } = collected.song;
+  const { path, track, advisory, sizeBytes } = collected.song;
   const tags = storedTags(calledBy(collected.song));
   const missing: MissingSong = {
     tags,
     ...(path && Buffer.byteLength(path) <= TAG_CHARACTERS_MAX && { path: path.toWellFormed() }),
     ...(track && { track: whole(track) }),
     ...(advisory && { advisory }),
+    ...(sizeBytes && { sizeBytes }),
   };
   const textBytes = Buffer.byteLength(tags.artist + tags.title + tags.album + (missing.path ?? ''));
   for (const history of histories(collected, Math.floor((ROOM_BYTES - textBytes) / PLAY_BYTES_MAX)))

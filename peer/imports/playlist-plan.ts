@@ -230,7 +230,7 @@ export class PlaylistPlan {
     const repeats = counter();
     return keys.map((key, i) => {
       // Release 0.3 read these files without their albums, and an entry must keep the id that it got then.
-      const idKey = format === 'TuneMyMusic' ? keyOf({ ...collection.songs.get(key)?.song, album: '' }) : key;
+      const idKey = keyOf({ ...collection.songs.get(key)?.song, ...(format === 'TuneMyMusic' && { album: '' }) });
       const item = {
         id: halfId<ItemId>(idKey, String(repeats(idKey))),
         position: positions[i] as Position,

@@ -41,8 +41,9 @@ const hash = (name: string): number => Number.parseInt(contentId('artist', name)
 const artistOf = (entry: WaitingEntry): string => (entry.type === 'waitingLike' ? entry : entry.tags).artist;
 const needsArtist = (entry: WaitingEntry): boolean => artistOf(entry) !== '' && !('path' in entry);
 
-function described({ tags: { artist, title, album, durationMs }, path, track, advisory }: MissingSong): PlaylistEntry {
-  const fields = Object.entries({ artist, title, album, durationMs, path, track, advisory });
+function described({ tags, path, track, advisory, sizeBytes }: MissingSong): PlaylistEntry {
+  const { artist, title, album, durationMs } = tags;
+  const fields = Object.entries({ artist, title, album, durationMs, path, track, advisory, sizeBytes });
   return Object.fromEntries(fields.filter(([, value]) => value));
 }
 

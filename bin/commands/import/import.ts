@@ -1,4 +1,5 @@
 // Imports playlists, likes, ratings and listening history from other programs' exports and servers.
+import { Readable } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
 import type { ImportJson } from '../../../lib/api/imports.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
@@ -58,7 +59,16 @@ async function add(source: Source, target: Target): Promise<string[]> {
       break;
     case 'server': {
       const query = { name: source.login.address.host };
-      await client.upload('POST /api/imports/:id/files', { params, query }, await readServer(source.login, progress));
+      const upload = (lines: readonly string[]): Promise<unknown> =>
+        client.upload('POST /api/imports/:id/files', { params, query }, Readable.from(lines));
+      const lines = await readServer(source.login, progress);
+      await upload(lines).catch(async (error: unknown) => {
+        if (codeOf(error) !== 'BAD_FILE') throw error;
+        // Release 0.6 refuses a file with these records.
+        await upload(lines.filter((line) => !/^\{"type":"(?:dateAdded|rateAlbum)"/.test(line)));
+        progress.clear();
+        process.stderr.write('To import dates added and album ratings too, update and restart spotify-peer.\n');
+      });
     }
   }
   return skipped;

@@ -1,9 +1,14 @@
-// Reads a user's playlists, stars, ratings and play counts from a Subsonic server into a records file.
-import { Readable } from 'node:stream';
+// Reads a user's playlists, stars, ratings, play counts and dates added from a Subsonic server into a records file.
 import { codeOf, PeerError } from '../../../lib/errors.ts';
-import { IMPORT_FILE_BYTES_MAX, IMPORT_PLAYLISTS_MAX, IMPORT_SERVER_ITEMS_MAX } from '../../../lib/limits.ts';
+import {
+  IMPORT_FILE_BYTES_MAX,
+  IMPORT_PLAYLISTS_MAX,
+  IMPORT_SERVER_DATES_MAX,
+  IMPORT_SERVER_ITEMS_MAX,
+} from '../../../lib/limits.ts';
 import { RECORDS_FILE_HEADER } from '../../../peer/imports/readers/records-file.ts';
 import type { ImportedSong, ImportRecord } from '../../../peer/imports/readers/records.ts';
+import { isPlaceholder } from '../../../peer/user-data/playlists/files/untagged.ts';
 import type { Progress } from '../../output/progress-line.ts';
 import { formatBytes, plural } from '../../output/text.ts';
 import { type Call, type Fields, fieldsOf, logIn, type ServerLogin } from './subsonic-server.ts';
@@ -17,6 +22,7 @@ const textOf = (value: unknown): string => (typeof value === 'string' || typeof 
 const countOf = (value: unknown): number =>
   Number.isSafeInteger(Math.round(Number(value))) ? Math.max(0, Math.round(Number(value))) : 0;
 
+/** Supysonic gives its local time without a zone, which is read in this computer's. */
 function timeOf(value: unknown): number | undefined {
   const time = Date.parse(textOf(value));
   return time > 0 ? time : undefined;
@@ -29,6 +35,7 @@ const songOf = (song: Fields): ImportedSong => ({
   album: textOf(song['album']),
   track: countOf(song['track']),
   durationMs: countOf(Number(song['duration']) * 1000),
+  sizeBytes: countOf(song['size']),
 });
 
 function checkCount(count: number, most: number, what: string): void {
@@ -51,6 +58,11 @@ async function* paged(page: (offset: string) => Promise<Fields[]>): AsyncGenerat
   }
 }
 
+function allAlbums(call: Call): AsyncGenerator<Fields> {
+  const list = { type: 'alphabeticalByName', size: PAGE_ITEMS };
+  return paged(async (offset) => listIn((await call('getAlbumList2', { ...list, offset }))['albumList2'], 'album'));
+}
+
 /** OpenSubsonic servers list every song for an empty search. Others have to be read album by album. */
 async function* allSongs(call: Call): AsyncGenerator<Fields> {
   let isSearchable = false;
@@ -66,10 +78,7 @@ async function* allSongs(call: Call): AsyncGenerator<Fields> {
     if (isSearchable || codeOf(error) !== 'BAD_MESSAGE') throw error;
   }
   if (isSearchable) return;
-  const list = { type: 'alphabeticalByName', size: PAGE_ITEMS };
-  for await (const album of paged(async (offset) =>
-    listIn((await call('getAlbumList2', { ...list, offset }))['albumList2'], 'album'),
-  ))
+  for await (const album of allAlbums(call))
     yield* listIn((await call('getAlbum', { id: textOf(album['id']) }))['album'], 'song');
 }
 
@@ -86,18 +95,33 @@ async function* playlists(call: Call, user: string): AsyncGenerator<ImportRecord
   }
 }
 
+const isNamed = ({ name }: Fields): boolean => !isPlaceholder(textOf(name));
+
 async function* stars(call: Call): AsyncGenerator<ImportRecord> {
   const { starred2 } = await call('getStarred2');
   for (const song of listIn(starred2, 'song')) {
     const at = timeOf(song['starred']);
     yield { type: 'like', song: songOf(song), ...(at && { at }) };
   }
-  for (const { artist, name } of listIn(starred2, 'album'))
+  for (const { artist, name } of listIn(starred2, 'album').filter(isNamed))
     yield { type: 'likeAlbum', artist: textOf(artist), album: textOf(name) };
-  for (const { name } of listIn(starred2, 'artist')) yield { type: 'likeArtist', artist: textOf(name) };
+  for (const { name } of listIn(starred2, 'artist').filter(isNamed)) yield { type: 'likeArtist', artist: textOf(name) };
 }
 
-async function* ratingsAndCounts(call: Call, onSong: (songs: number) => void): AsyncGenerator<ImportRecord> {
+async function* albumRatings(call: Call): AsyncGenerator<ImportRecord> {
+  try {
+    for await (const album of allAlbums(call)) {
+      const rating = countOf(album['userRating']);
+      if (rating >= 1 && rating <= 5 && isNamed(album))
+        yield { type: 'rateAlbum', artist: textOf(album['artist']), album: textOf(album['name']), rating };
+    }
+  } catch (error) {
+    // A server that refuses to list albums may still list its songs.
+    if (codeOf(error) !== 'BAD_MESSAGE') throw error;
+  }
+}
+
+async function* songRecords(call: Call, onSong: (songs: number) => void): AsyncGenerator<ImportRecord> {
   let songs = 0;
   for await (const song of allSongs(call)) {
     checkCount((songs += 1), IMPORT_SERVER_ITEMS_MAX, 'song');
@@ -105,11 +129,13 @@ async function* ratingsAndCounts(call: Call, onSong: (songs: number) => void): A
     const [rating, count, lastAt] = [countOf(song['userRating']), countOf(song['playCount']), timeOf(song['played'])];
     if (rating >= 1 && rating <= 5) yield { type: 'rating', song: songOf(song), rating };
     if (count > 0) yield { type: 'playCount', song: songOf(song), count, ...(lastAt && { lastAt }) };
+    const at = timeOf(song['created']);
+    if (at && songs <= IMPORT_SERVER_DATES_MAX) yield { type: 'dateAdded', song: songOf(song), at };
   }
 }
 
 /** Reads everything before the upload starts, so that a slow server cannot make the upload time out. */
-export async function readServer(login: ServerLogin, progress: Progress): Promise<Readable> {
+export async function readServer(login: ServerLogin, progress: Progress): Promise<string[]> {
   const { host } = login.address;
   progress.show(`Reading playlists and stars from ${host}`);
   const call = await logIn(login);
@@ -118,7 +144,7 @@ export async function readServer(login: ServerLogin, progress: Progress): Promis
   };
   const lines = [`${RECORDS_FILE_HEADER}\n`];
   let bytes = 0;
-  for (const records of [playlists(call, login.user), stars(call), ratingsAndCounts(call, onSong)]) {
+  for (const records of [playlists(call, login.user), stars(call), albumRatings(call), songRecords(call, onSong)]) {
     for await (const record of records) {
       const line = `${JSON.stringify(record)}\n`;
       bytes += Buffer.byteLength(line);
@@ -127,5 +153,5 @@ export async function readServer(login: ServerLogin, progress: Progress): Promis
       lines.push(line);
     }
   }
-  return Readable.from(lines);
+  return lines;
 }

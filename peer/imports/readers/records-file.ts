@@ -28,6 +28,7 @@ const fieldsOf = (value: unknown): Fields =>
   typeof value === 'object' && value !== null ? (value as Fields) : check.fail('an object');
 const rawText = (value: unknown = ''): string => check.text(value, Infinity);
 const text = (value: unknown): string => tidy(rawText(value));
+const rating = (value: unknown): number => (check.count(value, 1) <= 5 ? Number(value) : check.fail('a rating'));
 const duration = (value: unknown = 0): number => Math.min(check.count(value), DURATION_MS_MAX);
 
 /** A song's `id` is never taken from a file, because it would bypass the matcher. */
@@ -43,6 +44,7 @@ function songOf(value: unknown): ImportedSong {
     ...(album && { album }),
     ...(track > 0 && { track }),
     ...(durationMs > 0 && { durationMs }),
+    ...(song['sizeBytes'] !== undefined && { sizeBytes: check.count(song['sizeBytes']) }),
   };
 }
 
@@ -68,10 +70,12 @@ function recordOf(fields: Fields): ImportRecord {
       return { type, artist: text(fields['artist']), album: text(fields['album']) };
     case 'likeArtist':
       return { type, artist: text(fields['artist']) };
-    case 'rating': {
-      const rating = check.count(fields['rating'], 1);
-      return rating <= 5 ? { type, song: songOf(song), rating } : check.fail('a rating');
-    }
+    case 'rating':
+      return { type, song: songOf(song), rating: rating(fields['rating']) };
+    case 'rateAlbum':
+      return { type, artist: text(fields['artist']), album: text(fields['album']), rating: rating(fields['rating']) };
+    case 'dateAdded':
+      return { type, song: songOf(song), at: check.count(at, 1) };
     case 'play': {
       const listened = listenedMs !== undefined && { listenedMs: duration(listenedMs) };
       return { type, song: songOf(song), at: check.count(at, 1), ...listened };

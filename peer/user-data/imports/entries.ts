@@ -73,6 +73,7 @@ export interface MissingSong {
   readonly path?: string;
   readonly track?: number;
   readonly advisory?: 'clean' | 'explicit';
+  readonly sizeBytes?: number;
 }
 
 export interface WaitingHistoryEntry extends MissingSong, Omit<HistoryEntry, 'type' | 'song'> {
@@ -123,11 +124,12 @@ const parseCount = ({ count, lastAt }: Fields): Omit<CountEntry, 'type' | 'song'
   lastAt: parse.optional(lastAt, parse.count),
 });
 
-const parseMissing = ({ tags, path, track, advisory }: Fields): MissingSong => ({
+const parseMissing = ({ tags, path, track, advisory, sizeBytes }: Fields): MissingSong => ({
   tags: parseTags(tags),
   ...(path !== undefined && { path: parse.label(path) }),
   ...(track !== undefined && { track: parse.count(track) }),
   ...((advisory === 'clean' || advisory === 'explicit') && { advisory }),
+  ...(sizeBytes !== undefined && { sizeBytes: parse.count(sizeBytes) }),
 });
 
 function parseMark(type: MarkEntry['type'], { what, id, name, value, isOwned }: Fields): MarkEntry {

@@ -42,6 +42,8 @@ t.test('import', async (t) => {
       for (const record of [
         null,
         { type: 'rating', song: song('Alpha'), rating: 6 },
+        { type: 'rateAlbum', artist: 'Nora Feld', album: 'Blue Hour', rating: 6 },
+        { type: 'dateAdded', song: song('Alpha') },
         { type: 'playCount', song: song('Alpha'), count: -1 },
         { type: 'like', song: { title: 7 } },
       ]) {
@@ -73,7 +75,7 @@ t.test('import', async (t) => {
     const delta = { id: 1, ...song('Delta'), userRating: 5, playCount: 3, played: '2020-01-02T03:04:05Z' };
     const responses: Record<string, object> = {
       search3: { status: 'failed', error: { code: 10 } },
-      getAlbumList2: { albumList2: { album: [{ id: 'a' }] } },
+      getAlbumList2: { albumList2: { album: [{ id: 'a', artist: 'Nora Feld', name: 'Blue Hour', userRating: 4 }] } },
       getPlaylists: {
         playlists: {
           playlist: [
@@ -101,7 +103,7 @@ t.test('import', async (t) => {
     const from = (address: string, input = 'secret\n'): Promise<Ended> =>
       carryOut({ args: ['import', address, '--user', 'anna', '--password-stdin', '--data', data], input });
 
-    t.match(await from(`http://${host}/app/#/album`), { code: 0, stdout: /Ratings +1 .*\nPlays +3 / });
+    t.match(await from(`http://${host}/app/#/album`), { code: 0, stdout: /Ratings +2 .*\nPlays +3 / });
     const visibilityOf = (name: string) => peer.core.people(({ playlists }) => playlists.named(name)[0]?.visibility);
     t.strictSame([await visibilityOf('Diary'), await visibilityOf('Party')], ['private', 'collaborative']);
     t.match(await from(`http://${host}`, 'wrong\n'), { code: 1, stderr: /rejected the login/ });

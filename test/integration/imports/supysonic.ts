@@ -1,7 +1,7 @@
 // Imports from a real Subsonic server: Debian's supysonic, on the loopback interface.
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { writeFile } from 'node:fs/promises';
+import { cp, mkdir, utimes, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
@@ -9,6 +9,7 @@ import t from 'tap';
 import { flac } from '../../fixtures/audio.ts';
 import { commandHouse } from '../../fixtures/command-house.ts';
 import { carryOut, type Ended } from '../../fixtures/command.ts';
+import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const PYTHON = '/usr/bin/python3';
@@ -23,12 +24,20 @@ server = make_server('127.0.0.1', 0, create_application())
 print(server.server_port, flush=True)
 server.serve_forever()`;
 
-t.test('playlists, stars and ratings come over from supysonic, once', { skip }, async (t) => {
+t.test('playlists, stars, ratings, dates and untagged songs come over from supysonic, once', { skip }, async (t) => {
   const { music } = await home(t);
   const folder = dirname(music);
   for (const [i, title] of ['Alpha', 'Beta', 'Elsewhere'].entries()) {
     const tags = { title, artist: 'Nora Feld', album: 'Blue Hour' };
     await writeFile(join(music, `track-${i}.flac`), flac({ seconds: 40, frequency: 500 + 20 * i, tags }));
+  }
+  const rips = ['Fells/Track 01', 'Dusk/Track 01', 'Dusk/Track 02', 'Shore/01 Swan'];
+  const rippedAt = new Date('2015-03-04T05:06:07Z');
+  for (const [i, name] of rips.entries()) {
+    const path = join(music, 'Ada Reed', `${name}.flac`);
+    await mkdir(dirname(path), { recursive: true });
+    await writeFile(path, flac({ seconds: 3, frequency: 700 + 20 * i, tags: {} }));
+    await utimes(path, rippedAt, rippedAt);
   }
   const settings = `[base]\ndatabase_uri = sqlite:///${folder}/db\n[webapp]\ncache_dir = ${folder}/cache\n[daemon]\nsocket = ${folder}/socket\n`;
   await writeFile(join(folder, 'supysonic.conf'), settings);
@@ -61,26 +70,35 @@ t.test('playlists, stars and ratings come over from supysonic, once', { skip }, 
   await call('anna', 'createPlaylist', `name=Evening&songId=${beta.id}&songId=${elsewhere.id}&songId=${alpha.id}`);
   await call('anna', 'star', `id=${alpha.id}&albumId=${alpha.albumId}&artistId=${alpha.artistId}`);
   await call('anna', 'setRating', `id=${beta.id}&rating=4`);
+  const swan = await songNamed('Swan');
+  await call('anna', 'star', `id=${swan.id}&albumId=${swan.albumId}&artistId=${swan.artistId}`);
 
-  const { data, run } = await commandHouse(t);
+  const { peer, data, run } = await commandHouse(t);
+  await cp(join(music, 'Ada Reed'), join(data, '../music/Ada Reed'), { recursive: true });
+  await run('folders', 'rescan');
+  await settled(peer);
   const args = ['import', address, '--user', 'anna', '--password-stdin', '--json', '--data', data];
   const imported = (password: string): Promise<Ended> => carryOut({ args, input: `${password}\n` });
   t.match(await imported('wrong'), { code: 1, stderr: /rejected the login of anna/ });
   t.match(JSON.parse((await imported(PASSWORD)).stdout).summary, {
     playlists: { added: 1 },
     playlistSongs: { added: 3, missing: 1 },
-    likes: { added: 3 },
+    likes: { added: 4, missing: 0 },
+    missingSongs: 1,
     ratings: { added: 1 },
     missing: [{ title: 'Elsewhere' }],
   });
   t.match(await run('playlist', 'show', 'Evening'), /Beta[^]*\(missing\) Elsewhere[^]*Alpha/);
+  const library = await (await peer.core.session()).catalog.library();
+  const dated = [...library.songs].filter(({ addedSeconds }) => 1_000 * addedSeconds === rippedAt.getTime());
+  t.equal(dated.length, rips.length);
   const stars = await run('stars');
   t.match(stars, /Alpha/);
   t.notMatch(stars, /Beta/, "another user's star stays behind");
   t.match(JSON.parse((await imported(PASSWORD)).stdout).summary, {
     playlists: { added: 0 },
     playlistSongs: { added: 0 },
-    likes: { added: 0, known: 3 },
+    likes: { added: 0, known: 4 },
     ratings: { added: 0, known: 1 },
   });
 });

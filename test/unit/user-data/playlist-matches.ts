@@ -309,3 +309,38 @@ t.test("the same album and file name under another artist's folder is another so
     t.strictSame(await find(paths(...below(folder)), '/home/ann/Desktop'), files, folder);
   t.strictSame(await find(below('/Car').map((path) => ({ path, artist: 'Ada Reed' }))), files);
 });
+
+const byAda = (album: string, title: string) => ({ artist: 'Ada Reed', album, title });
+const albumOf = (album: string, titles: readonly string[]): Songs =>
+  Object.fromEntries(titles.map((title, i) => [title, { ...byAda(album, title), track: i + 1, seconds: 300 }]));
+
+t.test('a song may be a little longer on another edition of its album', async (t) => {
+  const { find } = await house(t, albumOf('Fells', ['Ridge', 'Scree']));
+  const found = await find([
+    { ...byAda('Fells', 'Ridge'), durationMs: 309_000 },
+    { ...byAda('Fells (Remastered)', 'Scree - 2011 Remaster'), durationMs: 309_000 },
+    { ...byAda('Fells (Remastered)', 'Scree'), durationMs: 400_000 },
+    { ...byAda('Fells (Remastered)', 'Scree - Radio Edit'), durationMs: 291_000 },
+    { ...byAda('Dusk', 'Scree'), durationMs: 309_000 },
+  ]);
+  t.strictSame(found, ['Ridge', 'Scree', undefined, undefined, undefined]);
+});
+
+t.test('within an album, one side may lack a subtitle', async (t) => {
+  const others = ['Fig (Demo)', 'Sloe (Dawn)', 'Sloe (Dusk)', 'Lime (Dawn)', 'Skit'];
+  const { find } = await house(t, albumOf('Orchard', ['Plum', 'Pear', 'IV. Quince', 'Fig', ...others]));
+  const onOrchard = (titles: readonly string[]) => find(titles.map((title) => byAda('Orchard', title)));
+  const owned = ['Plum (Say So)', 'Pear - Interlude', 'Quince', 'Fig', 'Fig (Ripe)'];
+  t.strictSame(await onOrchard(owned), ['Plum', 'Pear', 'IV. Quince', 'Fig', 'Fig']);
+  const notes = ['Remix', 'Live', 'Acoustic', 'Reprise', 'Pt. 2', 'II', "Ada's Version", 'Sped Up', 'ライブ'];
+  for (const title of [...notes.map((note) => `Fig - ${note}`), 'Sloe', 'Lime (Dusk)', 'II. Quince', 'Skit (Rain)'])
+    t.strictSame(await onOrchard([title]), [undefined], title);
+  t.strictSame(await find([byAda('Dusk', 'Plum (Say So)'), byAda('', 'Plum (Say So)')]), [undefined, undefined]);
+});
+
+t.test('a dash may divide a remaster from its year', async (t) => {
+  const { find } = await house(t, albumOf('Dusk', ['Owl', 'Bat']));
+  const titles = ['Owl - 2012 Remaster', 'Bat - 2012 - Remaster', 'Bat - 2012'];
+  for (const album of ['Dusk', ''])
+    t.strictSame(await find(titles.map((title) => byAda(album, title))), ['Owl', 'Bat', undefined]);
+});

@@ -7,6 +7,7 @@ import { tidy } from '../../../../lib/music/playlist-syntax.ts';
 import { pathIn, songPathInUrl } from './location.ts';
 import { PathGuesses } from './path-guesses.ts';
 import { meaningOf } from './readings.ts';
+import { isNameless, withoutPlaceholders } from './untagged.ts';
 import type { CalledSong } from '../playlist-records.ts';
 
 /** The result of a reader of one format. */
@@ -69,7 +70,10 @@ export const nameOf = (file: string): string =>
   file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1).replace(/\.[^.]*$/, '');
 
 /** Names of a song that nobody has. The path is not stored, so what it says about the song is kept in the names. */
-export function calledBy(entry: PlaylistEntry): CalledSong {
+export function calledBy(listed: PlaylistEntry): CalledSong {
+  const real = withoutPlaceholders(listed);
+  // A nameless song keeps its placeholders, or it would later match any "Track 01" of its length.
+  const entry = real && !isNameless(meaningOf(real, new PathGuesses())) ? real : listed;
   const { path = '', durationMs = 0 } = entry;
   const guesses = new PathGuesses();
   guesses.add(path);

@@ -7,9 +7,10 @@ import type { Artist, LibrarySong } from '../../../../storage/library/album-arti
 import type { Catalog } from '../../../../storage/library/catalog.ts';
 import { plainName, splitDisc } from '../../../../lib/music/names.ts';
 import { artistIdOf } from '../../../../storage/library/names.ts';
+import { groupBy } from '../../../../lib/collections/group-by.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
 import { artistsByName, keysOf, latinKeysOf, latinName } from './artist-names.ts';
-import { readTitle } from './store-title.ts';
+import { mainTitle, readTitle } from './store-title.ts';
 
 export interface KnownSong {
   readonly song: SongId;
@@ -28,6 +29,10 @@ export interface KnownSongs {
   at(path: string): Promise<KnownSong | undefined>;
   /** Songs by any of these artists with this title, in any version. A call takes microseconds. */
   titled(tags: { readonly artist: string; readonly title: string }): readonly KnownSong[];
+  /** Like `titled`, but ignores subtitles. */
+  readonly withMainTitle: KnownSongs['titled'];
+  /** Songs whose file has this size, on any computer. */
+  sized(bytes: number): readonly KnownSong[];
   /** Songs with all of these words. A call takes a millisecond. */
   search(words: string): Promise<readonly KnownSong[]>;
 }
@@ -65,32 +70,22 @@ export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise
     const others = [...keysOf(credit)].flatMap(byName);
     return { exact, artists: [...new Set(exact ? [exact, ...others] : others)] };
   });
-  const titlesOf = remembering((artist: Artist) => {
-    const titles = new Map<string, { song: LibrarySong; spelled: string }[]>();
-    for (const song of artist.songs) {
-      const latin = latinName(song.title, () => song.furtherDetails.sort.title);
-      for (const spelled of latin === '' ? [song.title] : [song.title, latin]) {
-        const { name } = readTitle(spelled);
-        if (!titles.get(name)?.push({ song, spelled })) titles.set(name, [{ song, spelled }]);
+  const finderBy = (nameOf: (title: string) => string): KnownSongs['titled'] => {
+    const titlesOf = remembering((artist: Artist) => {
+      const titles = new Map<string, { song: LibrarySong; spelled: string }[]>();
+      for (const song of artist.songs) {
+        const latin = latinName(song.title, () => song.furtherDetails.sort.title);
+        for (const spelled of latin === '' ? [song.title] : [song.title, latin]) {
+          const name = nameOf(spelled);
+          if (!titles.get(name)?.push({ song, spelled })) titles.set(name, [{ song, spelled }]);
+        }
       }
-    }
-    return titles;
-  });
-  return {
-    paths: () => files.paths(),
-    async at(path) {
-      const description = (await files.get(path))?.description;
-      if (!description) return undefined;
-      // The same audio may be on several albums, and the path means the one in this file's tags.
-      const album = plainName(splitDisc(description.tags.album).album);
-      const isOnAlbum = (id: SongId): boolean => plainName(library.song(id)?.album?.text ?? '') === album;
-      const song = [description.song, ...library.recordings.tracksOf(description.song)].find(isOnAlbum);
-      return { ...knownSong(description), ...(song && { song }) };
-    },
-    titled({ artist, title }) {
+      return titles;
+    });
+    return ({ artist, title }) => {
       const { exact, artists } = artistsOf(artist);
       if (artists.length === 0) return [];
-      const { name } = readTitle(title);
+      const name = nameOf(title);
       return artists.flatMap((one) =>
         (titlesOf(one).get(name) ?? []).map(({ song, spelled }) => ({
           song: song.id,
@@ -102,6 +97,27 @@ export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise
           durationMs: song.durationMs,
         })),
       );
+    };
+  };
+  let bySize: ReadonlyMap<number, readonly LibrarySong[]> | undefined;
+  return {
+    paths: () => files.paths(),
+    async at(path) {
+      const description = (await files.get(path))?.description;
+      if (!description) return undefined;
+      // The same audio may be on several albums, and the path means the one in this file's tags.
+      const album = plainName(splitDisc(description.tags.album).album);
+      const isOnAlbum = (id: SongId): boolean => plainName(library.song(id)?.album?.text ?? '') === album;
+      const song = [description.song, ...library.recordings.tracksOf(description.song)].find(isOnAlbum);
+      return { ...knownSong(description), ...(song && { song }) };
+    },
+    titled: finderBy((title) => readTitle(title).name),
+    withMainTitle: finderBy(mainTitle),
+    sized(bytes) {
+      bySize ??= groupBy([...library.allEntries()], (song) => song.sizeBytes);
+      return (bySize.get(bytes) ?? [])
+        .filter((song) => song.exists)
+        .map(({ storedId, tags, durationMs }) => ({ ...tags, song: storedId, durationMs }));
     },
     async search(words) {
       const { songs } = await catalog.search(words, { limit: SEARCHED_SONGS, offset: 0 });

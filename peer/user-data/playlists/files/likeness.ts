@@ -7,10 +7,12 @@ import { namesIn } from './artist-names.ts';
 import type { Credit } from '../../../../lib/music/credit.ts';
 import type { PlaylistEntry } from './entries.ts';
 import type { KnownSong } from './known-songs.ts';
-import { isGenericTitle, isLiveAlbum, readTitle } from './store-title.ts';
+import { isGenericTitle, isLiveAlbum, mainTitle, plainAlbum, plainTitle, readTitle } from './store-title.ts';
 
 /** Lengths that differ by no more are the same. Programs count the silence at both ends of a song differently. */
 const DIFFERENCE_SECONDS = 5;
+/** Editions of an album may also fade a song out, or divide two songs, at different points. */
+const EDITION_DIFFERENCE_SECONDS = 20;
 
 export const isSameTitle = (a: string, b: string): boolean => readTitle(a).name === readTitle(b).name;
 
@@ -84,6 +86,27 @@ export function recordingAmong(
     entry,
     (sameVersion.length > 0 ? sameVersion : fitting).toSorted((a, b) => isExact(b) - isExact(a)),
   );
+}
+
+const plainKey = (title: string): string => readTitle(plainTitle(title)).name;
+
+/** The song that an entry means, among songs with its main title. Within one album, in any edition, the lengths may
+ *  differ more, and one side may lack the subtitle if no other song there has that main title. */
+export function similarAmong(entry: PlaylistEntry, wanted: Credit, songs: readonly KnownSong[]): KnownSong | undefined {
+  if (songs.length === 0) return undefined;
+  const [name, album] = [plainKey(wanted.title), matchName(plainAlbum(entry.album ?? ''))];
+  const hasName = (song: KnownSong): boolean => plainKey(song.title) === name;
+  const onAlbum = songs.filter((song) => album !== '' && matchName(plainAlbum(song.album)) === album);
+  const names = new Set(onAlbum.map((song) => plainKey(song.title)));
+  const main = mainTitle(wanted.title);
+  const lacksSubtitle = names.size === 1 && (name === main || names.has(main)) && !isGenericTitle(main);
+  const fitting = onAlbum.filter(
+    (song) =>
+      (hasName(song) || lacksSubtitle) &&
+      secondsBetween(entry, song) <= EDITION_DIFFERENCE_SECONDS &&
+      isRecording({ ...entry, album: song.album }, wanted, song),
+  );
+  return recordingAmong(entry, wanted, songs.filter(hasName)) ?? nearest(entry, fitting);
 }
 
 /** The best of several songs. The right album counts first, then the closest length, then the order in `songs`. */

@@ -7,11 +7,20 @@ import { plainName } from '../../../../lib/music/names.ts';
 import { withoutGuests } from '../../../../storage/library/names.ts';
 import type { PlaylistEntry } from './entries.ts';
 import type { KnownSong, KnownSongs } from './known-songs.ts';
-import { hasLengthOf, isGenericNamesake, isSameArtist, isSameTitle, nearest, recordingAmong } from './likeness.ts';
+import {
+  hasLengthOf,
+  isGenericNamesake,
+  isSameArtist,
+  isSameTitle,
+  nearest,
+  recordingAmong,
+  similarAmong,
+} from './likeness.ts';
 import { namesOtherArtist } from './other-artist.ts';
-import { PathEnds } from './path-ends.ts';
+import { partsOf, PathEnds } from './path-ends.ts';
 import { PathGuesses } from './path-guesses.ts';
 import { type Meaning, meaningOf, readingsOf } from './readings.ts';
+import { isNameless, withoutPlaceholders } from './untagged.ts';
 
 export interface Match {
   readonly entry: PlaylistEntry;
@@ -75,11 +84,24 @@ export async function matchEntries(
   const byTags = async (meaning: Meaning): Promise<KnownSong | undefined> =>
     byName(meaning, songs) ??
     (meaning.artist === '' || extraSearches++ < EXTRA_SEARCHES_MAX ? bySearch(meaning, songs) : undefined);
+  const findTagged = async (entry: PlaylistEntry, whole: PlaylistEntry): Promise<KnownSong | undefined> => {
+    const file = await amongFiles({ entry, whole }, { files, guesses, songs });
+    if (file) return file;
+    const meaning = meaningOf(whole, guesses);
+    const found = (await byTags(meaning)) ?? bySize(meaning, songs);
+    return found ?? similarAmong(meaning.entry, meaning, meaning.artist ? songs.withMainTitle(meaning) : []);
+  };
+  const findUntagged = async (entry: PlaylistEntry, real: PlaylistEntry): Promise<KnownSong | undefined> => {
+    const meaning = meaningOf(real, guesses);
+    const file = bySize(meaning, songs) ?? (await amongFiles({ entry: real, whole: real }, { files, guesses, songs }));
+    if (file && hasLengthOf(real, file)) return file;
+    if (isNameless(meaning)) return real.artist ? findTagged(entry, entry) : undefined;
+    // Some files really have "[unknown]" in their tags.
+    return (await findTagged(entry, entry)) ?? byTags(meaning);
+  };
   for await (const { entry, whole, here } of inTurns(wanted)) {
-    const found =
-      here ??
-      (await amongFiles({ entry, whole }, { files, guesses, songs })) ??
-      (await byTags(meaningOf(whole, guesses)));
+    const real = withoutPlaceholders(whole);
+    const found = here ?? (await (real ? findUntagged(whole, real) : findTagged(entry, whole)));
     matches.push({ entry, song: found?.song });
   }
   return matches;
@@ -125,6 +147,16 @@ function isOtherSong(entry: PlaylistEntry, song: KnownSong): boolean {
 function certainArtist({ artist, path = '' }: PlaylistEntry, guesses: PathGuesses): string {
   const guess = guesses.of(path);
   return artist ?? (guess.album === '' ? '' : guess.artist);
+}
+
+/** The only song with the entry's size, length and name. At a constant bitrate, unrelated songs may share a size. */
+function bySize({ entry, title }: Meaning, songs: KnownSongs): KnownSong | undefined {
+  if (!entry.sizeBytes) return undefined;
+  const names = plainName(title) + plainName(partsOf(entry.path ?? '').at(-1) ?? '');
+  const fitting = songs
+    .sized(entry.sizeBytes)
+    .filter((song) => hasLengthOf(entry, song) && names.includes(plainName(song.title)));
+  return new Set(fitting.map(({ song }) => song)).size === 1 ? fitting[0] : undefined;
 }
 
 function byName(meaning: Meaning, songs: KnownSongs): KnownSong | undefined {

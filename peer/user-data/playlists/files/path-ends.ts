@@ -24,7 +24,7 @@ export function partsOf(path: string): string[] {
   return parts.slice(-FOLDER_DEPTH_MAX);
 }
 
-const withoutEnding = (file: string): string => file.replace(/(?<=.)\.[^. ]*$/, '');
+export const withoutEnding = (file: string): string => file.replace(/(?<=.)\.[^. ]*$/, '');
 
 /** All ends of a path: the file, the file with its folder, then with the folder above, …. The folder of a disc ("CD 1")
  *  says no more than a track number, so it counts as a part of the file's name. */

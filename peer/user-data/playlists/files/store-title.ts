@@ -92,6 +92,26 @@ export const plainAlbum = (album: string): string =>
 
 export const isSingleOrEp = (album: string): boolean => /(?:[([]|[-–—/;] )(?:e\.?p|single)\b/i.test(album);
 
+const MOVEMENT_NUMBER = /^(?:[IVX]+|\d{1,2})\. /;
+const OTHER_RECORDING = new RegExp(
+  [
+    /\d|mix|versi[oó]n|vers[aã]o|instrument|ac[oú]u?sti|akusti|orchest|cap+el+a|record|session|rehears|altern/,
+    /\bre-?(?:prise|work|visit|imagin|dux|make|edit)|\b(?:[ivx]+|one|two|three)\W*$|[^\p{Script=Latin}\P{L}]/u,
+    /\b(?:live|vivo|unplugged|demo|dub|edit|rmx|vip|flip|bootleg|cover|karaoke|playback|(?:out)?take|alt|ver|cut)\b/,
+    /\b(?:extended|long|short|slow(?:ed)?|fast|sped|stripped|piano|strings|solo|duet|vocal|electric|club|bbc)\b/,
+    /\b(?:part|pt|intro|outro|prelude|coda|skit|continued|commentary|interview|english|spanish|french|german)\b/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'iu',
+);
+
+/** The `name` of a title without its subtitles and movement number. Notes that may name another recording stay. */
+export function mainTitle(title: string): string {
+  const unnumbered = title.replace(MOVEMENT_NUMBER, '');
+  return readTitle(withoutNotes(unnumbered, (note) => !OTHER_RECORDING.test(note))).name;
+}
+
 const GENERIC_NAMES = [
   'intro|introduction|introduccion|introducao|outro|interlude|interludio|interludium|intermission|intermezzo|skit|segue',
   'prelude|preludio|prolog(?:ue|o)?|epilog(?:ue|o)?|overture|ouverture|finale|reprise|instrumental',

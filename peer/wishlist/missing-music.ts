@@ -7,6 +7,7 @@ import type { Millis, WallClock } from '../../lib/time.ts';
 import { combinePlays, type Listed } from '../user-data/imports/combine-plays.ts';
 import { type Entry, isPlayEntry, isWaitingPlayEntry, type PlayEntry } from '../user-data/imports/entries.ts';
 import { isGenericTitle, isLiveAlbum, plainTitle, readTitle } from '../user-data/playlists/files/store-title.ts';
+import { isPlaceholder } from '../user-data/playlists/files/untagged.ts';
 import type { CalledSong } from '../user-data/playlists/playlist-records.ts';
 import { groupByAlbum } from './compilations.ts';
 import { plainer, type Release, Releases, songIn } from './releases.ts';
@@ -96,7 +97,7 @@ export class MissingMusic {
   }
 
   addSong(tags: CalledSong, reason: Mention['reason']): void {
-    if (tags.artist === 'Unknown Artist' && tags.album === '') return;
+    if (isPlaceholder(tags.artist) && (tags.album === '' || isPlaceholder(tags.album))) return;
     // Play counts have no times that would tell one album's "Intro" from another's.
     const isCount = typeof reason !== 'string' && reason.entry.type === 'playCount';
     const album = isCount && isGenericTitle(tags.title) ? tags.album : '';

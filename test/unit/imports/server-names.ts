@@ -3,6 +3,7 @@ import t from 'tap';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import type { ImportedSong, ImportRecord } from '../../../peer/imports/readers/records.ts';
 import { calledBy } from '../../../peer/user-data/playlists/files/entries.ts';
+import { MissingMusic } from '../../../peer/wishlist/missing-music.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { anna, importingComputer } from '../../fixtures/importing-computer.ts';
 
@@ -27,7 +28,8 @@ for (const first of ['music', 'import'])
     const computer = importingComputer(t);
     const found = [rip('Fells', 'Track 01', 100), rip('Dusk', 'Track 01', 101), rip('Shore', 'Swan', 100)];
     const files = [...found, rip('Hail', 'Track 01', 102), rip('Rain', 'Track 01', 102)];
-    const songs = [100, 101, 102, 103].map((size) => untagged('Track 01', size)).concat(untagged('03 Swan', 100));
+    const songs = [100, 101, 102, 103].map((size) => untagged('Track 01', size));
+    songs.push({ ...untagged('03 Swan', 100), durationMs: 60_000 });
     if (first === 'music') computer.addMusic(files);
     await computer.import({ server: songs.map((song, i) => ({ type: 'playCount', song, count: i + 1 })) });
     if (first === 'import') computer.addMusic(files);
@@ -55,6 +57,13 @@ t.test('an import with sizes repeats no entry of one without them, as release 0.
 t.test('a missing untagged song is named after its file', async (t) => {
   const expected = { artist: 'Ada Reed', title: 'Swan', album: '', durationMs: 1_000 };
   t.strictSame(calledBy(untagged('Ada Reed - Swan', 100)), expected);
+});
+
+t.test('the wishlist recommends no placeholder', async (t) => {
+  const music = new MissingMusic((song) => song);
+  for (const title of ['Track 01', 'Ada Reed - Swan']) music.addSong(calledBy(untagged(title, 100)), 'like');
+  const artists = (await music.rank()).albums.flat().map(({ artist }) => artist);
+  t.strictSame(artists, ['Ada Reed']);
 });
 
 t.test('nothing waits for a missing song that only has a date', async (t) => {

@@ -344,3 +344,9 @@ t.test('a dash may divide a remaster from its year', async (t) => {
   for (const album of ['Dusk', ''])
     t.strictSame(await find(titles.map((title) => byAda(album, title))), ['Owl', 'Bat', undefined]);
 });
+
+t.test('a file with the same path and size is the song, however a server read its tags', async (t) => {
+  const { find } = await house(t, { '/music/Dusk/a.mp3': { title: 'Owl', seconds: 10 } });
+  const garbled = { path: 'Dusk/a.mp3', title: '½ÇÂä', artist: 'ËÕÔÆ', durationMs: 90_000 };
+  t.strictSame(await find([1, 2].map((sizeBytes) => ({ ...garbled, sizeBytes }))), ['/music/Dusk/a.mp3', undefined]);
+});

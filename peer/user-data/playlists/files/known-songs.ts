@@ -21,6 +21,8 @@ export interface KnownSong {
   readonly latinAlbum?: string;
   readonly advisory?: string | undefined;
   readonly durationMs: number;
+  /** Set for a song that was found by its path. */
+  readonly sizeBytes?: number;
 }
 
 export interface KnownSongs {
@@ -103,13 +105,13 @@ export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise
   return {
     paths: () => files.paths(),
     async at(path) {
-      const description = (await files.get(path))?.description;
+      const { description, sizeBytes = 0 } = (await files.get(path)) ?? {};
       if (!description) return undefined;
       // The same audio may be on several albums, and the path means the one in this file's tags.
       const album = plainName(splitDisc(description.tags.album).album);
       const isOnAlbum = (id: SongId): boolean => plainName(library.song(id)?.album?.text ?? '') === album;
       const song = [description.song, ...library.recordings.tracksOf(description.song)].find(isOnAlbum);
-      return { ...knownSong(description), ...(song && { song }) };
+      return { ...knownSong(description), sizeBytes, ...(song && { song }) };
     },
     titled: finderBy((title) => readTitle(title).name),
     withMainTitle: finderBy(mainTitle),

@@ -93,8 +93,10 @@ export async function matchEntries(
   };
   const findUntagged = async (entry: PlaylistEntry, real: PlaylistEntry): Promise<KnownSong | undefined> => {
     const meaning = meaningOf(real, guesses);
-    const file = bySize(meaning, songs) ?? (await amongFiles({ entry: real, whole: real }, { files, guesses, songs }));
-    if (file && hasLengthOf(real, file)) return file;
+    const sized = bySize(meaning, songs);
+    if (sized) return sized;
+    const file = await amongFiles({ entry: real, whole: real }, { files, guesses, songs });
+    if (file && (hasSizeOf(real, file) || hasLengthOf(real, file))) return file;
     if (isNameless(meaning)) return real.artist ? findTagged(entry, entry) : undefined;
     // Some files really have "[unknown]" in their tags.
     return (await findTagged(entry, entry)) ?? byTags(meaning);
@@ -125,6 +127,7 @@ async function amongFiles(
   const known: KnownSong[] = [];
   for (const path of paths) {
     const song = await songs.at(path);
+    if (song && hasSizeOf(entry, song)) return song;
     if (song === undefined || isOtherSong(entry, song)) continue;
     if (isNameAlone ? fitsFolders(song) : !namesOtherArtist(meaningOf(written, guesses), song, path)) known.push(song);
   }
@@ -149,13 +152,18 @@ function certainArtist({ artist, path = '' }: PlaylistEntry, guesses: PathGuesse
   return artist ?? (guess.album === '' ? '' : guess.artist);
 }
 
-/** The only song with the entry's size, length and name. At a constant bitrate, unrelated songs may share a size. */
-function bySize({ entry, title }: Meaning, songs: KnownSongs): KnownSong | undefined {
+const hasSizeOf = ({ sizeBytes }: PlaylistEntry, song: KnownSong): boolean =>
+  Boolean(sizeBytes) && sizeBytes === song.sizeBytes;
+
+/** The only song with the entry's size and name. At a constant bitrate, unrelated songs may share a size. The length
+ *  must agree only for a vague name, because servers misjudge the lengths of some old MP3 files. */
+function bySize(meaning: Meaning, songs: KnownSongs): KnownSong | undefined {
+  const { entry, title } = meaning;
   if (!entry.sizeBytes) return undefined;
   const names = plainName(title) + plainName(partsOf(entry.path ?? '').at(-1) ?? '');
   const fitting = songs
     .sized(entry.sizeBytes)
-    .filter((song) => hasLengthOf(entry, song) && names.includes(plainName(song.title)));
+    .filter((song) => names.includes(plainName(song.title)) && (hasLengthOf(entry, song) || !isNameless(meaning)));
   return new Set(fitting.map(({ song }) => song)).size === 1 ? fitting[0] : undefined;
 }
 

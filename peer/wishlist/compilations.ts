@@ -1,5 +1,6 @@
 // Joins the releases that are one album. Exports name each song's artist, so a compilation arrives in many parts.
 import { groupBy } from '../../lib/collections/group-by.ts';
+import { namesIn } from '../user-data/playlists/files/artist-names.ts';
 import { matchName } from '../user-data/playlists/files/match-name.ts';
 import { isLiveAlbum } from '../user-data/playlists/files/store-title.ts';
 import { byText, type Release } from './releases.ts';
@@ -14,7 +15,7 @@ const COMMON_WORDS = [
   '\\d+(?:th)?|i+|a|all|and|of|the|de|lo|album|ep|vol|volume|series|songs|singles?|sessions?|recordings|remixes|demos?',
   'greatest|super|hits|very|best|essentials?|definitive|ultimate|complete|gold|platinum|collection|anthology|classics',
   'century|masters|millennium|early|years|b|sides|rarities|love|merry|christmas|acoustic|original|soundtrack',
-  'spotify|itunes|bbc|peel|unknown|untitled|self|titled|grandes|exitos|mejor',
+  'spotify|itunes|bbc|peel|unknown|untitled|self|titled|number|ones|grandes|exitos|mejor',
 ];
 const COMMON_WORD = new RegExp(`^(?:${COMMON_WORDS.join('|')})$`);
 
@@ -33,10 +34,14 @@ function isCompilation(namesakes: readonly Release[]): boolean {
   return titleTracks.length < 2 && titles.size > DISTINCT_TITLES_MIN * songs.size;
 }
 
+/** Without an album, "A, B" and "A & B" are one artist, and "A" is another. */
+const artistOf = ({ album, artist, artistKey }: Release): string =>
+  (album === '' && namesIn(artist).join()) || artistKey;
+
 export function groupByAlbum(releases: Iterable<Release>): Release[][] {
   const sorted = [...releases].sort((a, b) => byText(a.id, b.id));
   return [...groupBy(sorted, ({ album }) => matchName(album)).values()].flatMap((namesakes) => {
-    const byArtist = [...groupBy(namesakes, ({ artistKey }) => artistKey).values()];
+    const byArtist = [...groupBy(namesakes, artistOf).values()];
     return byArtist.length >= ARTISTS_MIN && isCompilation(namesakes) ? [namesakes] : byArtist;
   });
 }

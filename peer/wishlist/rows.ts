@@ -22,6 +22,8 @@ export interface Rows {
 }
 
 const SONGS_LISTED = 50;
+/** An artist with more of a joined album's songs is its artist, and the others are guests. */
+const MAIN_ARTIST_SHARE = 2 / 3;
 
 export const playsOf = (all: Iterable<{ readonly plays: number }>): number =>
   [...all].reduce((sum, { plays }) => sum + plays, 0);
@@ -76,10 +78,10 @@ function creditSongs(rows: readonly Row[]): void {
 }
 
 function albumArtist(releases: readonly Release[]): string {
-  if (releases.every(({ artistKey }) => artistKey === releases[0]?.artistKey))
+  if (releases.every(({ album, artistKey }) => album === '' || artistKey === releases[0]?.artistKey))
     return releases.map(({ artist }) => artist).reduce(plainer);
   const total = releases.reduce((sum, { songs }) => sum + songs.size, 0);
-  return releases.find(({ songs }) => songs.size > total / 2)?.artist ?? VARIOUS_ARTISTS;
+  return releases.find(({ songs }) => songs.size > MAIN_ARTIST_SHARE * total)?.artist ?? VARIOUS_ARTISTS;
 }
 
 function toJson({ ids: [id = '', ...otherIds], releases, songs: all }: Row, artists: Artist[]): WishlistAlbumJson {

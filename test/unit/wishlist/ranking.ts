@@ -133,10 +133,27 @@ t.test('a compilation is one row, which the mark on any of its parts dismisses',
 });
 
 t.test('albums that share a name by chance stay apart', async (t) => {
-  for (const album of ['Greatest Hits, Vol. 2', 'The Definitive Collection', 'Freedom', 'Let Go', 'MTV Unplugged', ''])
+  for (const album of [
+    'Greatest Hits, Vol. 2',
+    'The Definitive Collection',
+    'Number Ones',
+    'Freedom',
+    'Let Go',
+    'MTV Unplugged',
+    '',
+  ])
     t.equal(listOf(await rank(...byCast(album))).total, 4, album);
   t.equal(listOf(await rank(...byCast('Night Ferry').slice(2))).total, 2);
   t.equal(listOf(await rank(...CAST.map((artist) => streamed(1, `${artist}/Goldberg Variations/Aria`)))).total, 4);
+});
+
+t.test('a joined row is named after its main artist, if it has one', async (t) => {
+  const solos = Array.from({ length: 6 }, (_, i) => streamed(1, `Cal/Night Ferry/Solo ${i}`));
+  const cast = byCast('Night Ferry');
+  t.strictSame(rowsOf(await rank(...cast, ...solos)), ['Cal/Night Ferry/26']);
+  t.strictSame(rowsOf(await rank(...cast, ...solos.slice(3))), ['Various Artists/Night Ferry/23']);
+  const paths = ['Cal, Eva//Dock', 'CAL & EVA//Deck', 'Cal//Fog', 'Bo/Wood - EP/Pine', 'Bo/Wood/Oak'];
+  t.strictSame(rowsOf(await rank(...paths.map((path) => streamed(1, path)))), ['Bo/Wood/2', 'Cal, Eva//2', 'Cal//1']);
 });
 
 t.test('a single counts for its album', async (t) => {

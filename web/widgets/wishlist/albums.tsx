@@ -65,7 +65,11 @@ export function WishlistRow({ row, action }: { readonly row: WishlistAlbumJson; 
             ))}
           </p>
         )}
-        {libraryAlbum && <a href={`/albums/${libraryAlbum}`}>{words.goToAlbum}</a>}
+        {libraryAlbum && (
+          <p>
+            <a href={`/albums/${libraryAlbum}`}>{words.goToAlbum}</a>
+          </p>
+        )}
         {action}
       </div>
       <ul>

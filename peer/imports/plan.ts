@@ -17,6 +17,7 @@ import type { MarkEntry, PlayEntry } from '../user-data/imports/entries.ts';
 import { MARK_COUNTS, MARK_TYPES, markChange } from '../user-data/imported-marks.ts';
 import { encodeLateLike, storedTags, whole } from '../user-data/late-likes.ts';
 import { calledBy } from '../user-data/playlists/files/entries.ts';
+import { isGenericTitle } from '../user-data/playlists/files/store-title.ts';
 import type { CalledSong } from '../user-data/playlists/playlist-records.ts';
 import type { Collected, NamedMark } from './collected.ts';
 import { dateSteps } from './dates-added.ts';
@@ -82,8 +83,11 @@ export class Plan {
     // An artist's songs stay together, so that a new album changes few parts of the record.
     for (const collected of [...missingByArtist.values()].flat())
       yield { changes: [], entries: [...waitingPlayEntries(collected)] };
-    for (const { all } of this.#missing.values()) {
-      this.#tallies.plays.missing += this.#countPlays(all.flatMap((one) => [...playEntries('' as SongId, one)]));
+    for (const { title, all } of this.#missing.values()) {
+      const entries = all.map((one) => [...playEntries('' as SongId, one)]);
+      // Each album's "Intro" has its own play count.
+      const songs = all.some((one) => one.playCount) && isGenericTitle(title) ? entries : [entries.flat()];
+      for (const one of songs) this.#tallies.plays.missing += this.#countPlays(one);
       yield NO_STEP;
     }
     for (const mark of collection.namedMarks) yield this.#namedMark(mark);

@@ -2,7 +2,7 @@
 import { PeerError } from '../../../lib/errors.ts';
 import { IMPORT_SONGS_MAX } from '../../../lib/limits.ts';
 import { nameOf, refuseMoreThan } from '../../user-data/playlists/files/entries.ts';
-import { countField, creditField, playTimeField, songOf, textField, unclearTime } from './fields.ts';
+import { countField, creditField, playTimeField, songOf, textField, unclearTime, withDateAdded } from './fields.ts';
 import { type ImportedSong, type ImportRecord, leftOut, playRecord } from './records.ts';
 import type { Reader } from './source.ts';
 import { PLAY_MIN_MS } from './spotify.ts';
@@ -14,6 +14,7 @@ const HEADINGS = {
   artist: [/^(track)?artists?(names?)?$/, /^(artist[ae]s?|interprete?|kunstler|performer|band)$/, /^albumartist/],
   album: [/^(track)?album(title|name)?$/],
   list: [/^playlist(title|name)?$/],
+  addedAt: [/^(added(at|on)?|dateadded|tagtime)$/],
   listenedMs: [/^msplayed$/],
   end: [/^(endtime|ts)$/],
   start: [/^(uts|utctime|(played|listened|scrobbled)(at|on)(utc)?|dateplayed|playdate)$/],
@@ -51,7 +52,7 @@ export const songTable: Reader = tableReader({
       HEADINGS[field].map((name) => headings.findIndex((one) => name.test(one))).find((at) => at >= 0 && fits(at)) ??
       -1;
     // "Track" may also head the track numbers.
-    const title = find('title', (at) => headings[at] !== 'track' || has(at, /[^\d/]/));
+    const title = find('title', (at) => headings[at] !== 'track' || following.length === 0 || has(at, /[^\d/]/));
     const artist = find('artist');
     if (title < 0 || artist < 0) return undefined;
     // A date alone may be that of a release, and a time alone the length of a song.
@@ -61,7 +62,8 @@ export const songTable: Reader = tableReader({
       [end, find('start'), find('date', (at) => has(at, MOMENT) || hasClock(at))].find((at) => at >= 0) ?? -1;
     const times = { time, end, clock: hasClock(time) ? time + 1 : -1, listenedMs: find('listenedMs') };
     const others = { list: find('list'), isPrivate: headings.indexOf('incognitomode'), surplus: row.length };
-    return { columns: { title, artist, album: find('album'), ...times, ...others }, headings: row, isGuess: true };
+    const columns = { title, artist, album: find('album'), addedAt: find('addedAt'), ...times, ...others };
+    return { columns, headings: row, isGuess: true };
   },
   async *read(rows, fileName, columns) {
     const playlists = new Map<string, ImportedSong[]>();
@@ -72,7 +74,7 @@ export const songTable: Reader = tableReader({
         const problem = `the row of "${textField(row.title).slice(0, 40)}" has more cells than there are headings`;
         throw new PeerError('BAD_FILE', `${problem}; put quotes around names that contain commas`);
       }
-      const song = songOf({ ...row, artist: creditField(row.artist) });
+      const song = withDateAdded(songOf({ ...row, artist: creditField(row.artist) }), row.addedAt);
       if (!song?.artist) yield leftOut('incomplete');
       else if (/^(?:true|1)$/i.test(row.isPrivate)) yield leftOut('private');
       else if (columns.time >= 0) yield playOf(song, row);

@@ -2,6 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
+import { RECORDS_FILE_HEADER } from '../../../peer/imports/readers/records-file.ts';
 import { commandHouse } from '../../fixtures/command-house.ts';
 
 const timeOf = (i: number): string => `2021-03-${10 + i} 18:00`;
@@ -58,6 +59,13 @@ t.test('rows of an import', async (t) => {
     const account = await save('a.json', [...short(3, PINE), ...short(1, OWNED), ...short(1, OWNED), ...odd]);
     const output = await preview(account, await save('b.json', extended(2, 'Pine')));
     t.match(output, /Plays +1 +0 +3\n\nLeft out:\n.*than once: 3\n.*or time: 1\n.*future: 1\n/);
+  });
+
+  await t.test('the play counts of two intros are not repeats', async (t) => {
+    const intro = (album: string): string =>
+      JSON.stringify({ type: 'playCount', song: { title: 'Intro', artist: 'Bo Lund', album }, count: 3 });
+    const file = await save('counts', [RECORDS_FILE_HEADER, intro('Wood'), intro('Stone')].join('\n'));
+    t.match(await preview(file), /Plays +0 +0 +6\n/);
   });
 
   await t.test("Spotify's podcast and audiobook files are skipped", async (t) => {

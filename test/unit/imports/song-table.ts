@@ -34,6 +34,10 @@ await t.test('a column of playlists gives one for each name', async (t) => {
   t.strictSame(await read('Playlist,Title,Artist\nA,Oak,Tess\nB,Oak,Tess'), [playlist('A'), playlist('B')]);
 });
 
+await t.test('an entry keeps the time at which it was added', async (t) => {
+  t.has(await read('Added at,Title,Artist\n2024-03-01 18:05,Oak,Tess'), [{ songs: [{ addedAt: play.at }] }]);
+});
+
 await t.test('times of plays make a history', async (t) => {
   for (const text of [
     'played_at,Title,Artist\n2024-03-01T20:05:00+02:00,Oak,Tess',
@@ -47,6 +51,7 @@ await t.test('times of plays make a history', async (t) => {
 });
 
 await t.test('rows without an artist or a time are reported', async (t) => {
+  t.strictSame(await read('Track,Artist\n'), []);
   const text = 'Date,Title,Artist\n,Elm,Tess\n2024-03-01 18:05,Oak,Tess\n,Total,';
   t.strictSame(await read(text), [incomplete, play, incomplete]);
 });

@@ -91,8 +91,6 @@ async function readAll(readers: ReturnType<typeof readersOf>, turn: number): Pro
 }
 
 t.test('every reader lists the same songs, whether the import or the music came first', async (t) => {
-  const laptop = await computer(t, 'laptop');
-  const app = await MusicApp.of(laptop.peer);
   const entry = fc.record({
     title: fc.constantFrom(...TITLES, 'CAFE DUNE', 'Reef'),
     note: fc.constantFrom('', '', ' - 2011 Remaster', ' (feat. Bo Lund)', ' - Live'),
@@ -101,14 +99,18 @@ t.test('every reader lists the same songs, whether the import or the music came 
   });
   let turn = 0;
   const property = fc.asyncProperty(fc.array(entry), fc.subarray(TITLES, { minLength: 1 }), async (entries, owned) => {
-    const artist = `Wren${100 + (turn += 1)}`;
+    turn += 1;
+    // Each run has its own computer, because all runs together would exceed the API's rate limit.
+    const laptop = await computer(t, 'laptop');
+    const app = await MusicApp.of(laptop.peer);
+    const artist = 'Ida Wren';
     const songs: ImportedSong[] = entries.map(({ title, note, guest, hasAlbum }) => ({
       artist: artist + guest,
       title: title + note,
       ...(hasAlbum && { album: `Tides of ${artist}` }),
     }));
     songs.push({ artist, title: owned[0]! });
-    const early = await importPlaylist(laptop, `Early ${turn}`, songs);
+    const early = await importPlaylist(laptop, 'Early', songs);
     // Reading before the music arrives fills the caches.
     await readAll(readersOf(laptop, app, early, ['0'.repeat(32) as SongId]), turn);
     const album = await buy(laptop, artist, owned);
@@ -116,9 +118,9 @@ t.test('every reader lists the same songs, whether the import or the music came 
     t.match((await laptop.api.get(`playlists/${early.id}`)).items.at(-1), { songId: album[0], called: { artist } });
     await early.undo();
 
-    const late = await importPlaylist(laptop, `Late ${turn}`, songs);
+    const late = await importPlaylist(laptop, 'Late', songs);
     t.strictSame(seen, await readAll(readersOf(laptop, app, late, album), turn), JSON.stringify({ songs, owned }));
-    await late.undo();
+    await laptop.peer.stop();
     const { page, alarm, duplicates, smartRule, copyPriority } = seen;
     t.strictSame(alarm, page);
     for (const ids of [duplicates, smartRule, copyPriority]) t.strictSame(ids.toSorted(), [...new Set(page)].sort());

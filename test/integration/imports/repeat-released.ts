@@ -14,7 +14,7 @@ import { settled } from '../../fixtures/settled.ts';
 
 const artist = 'Ida Wren';
 const OWNED = ['Pier', 'Cliff', 'Dune'];
-/** Reef is bought after the upgrade, and Fog never. Release 0.6 doesn't understand every note. */
+/** Reef is bought after the upgrade, and Fog never. Release 0.6 doesn't recognise Dune. */
 const TITLES = ['Pier', 'Cliff - 2011 Remaster', 'Dune - 2012 - Remaster', 'Reef', 'Fog'];
 const album = 'Tides - EP';
 const table = (header: string, row: (title: string, day: number) => string): string =>
@@ -84,8 +84,7 @@ for (const first of ['older', 'newer'])
       await writeAlbum(old.music, { artist, album: 'Shoals', year: 2003, titles: ['Reef'], format: 'flac' });
       const laptop = await computer(t, 'laptop', old);
       const before = await contentsOn(laptop);
-      t.comment(JSON.stringify(before.plays));
-      t.match(before, { playlists: [{ length: 5 }, { length: 5 }, { length: 6 }], plays: [2, 2, 2] });
+      t.match(before, { playlists: [{ length: 5 }, { length: 5 }, { length: 6 }], plays: [2, 2, 2, 2] });
       t.match(await laptop.run(...command), { code: 0 });
       t.strictSame(await contentsOn(laptop), before);
 

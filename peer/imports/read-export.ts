@@ -37,6 +37,12 @@ const READERS: readonly Reader[] = [
 /** Small enough that one chunk is parsed in a few milliseconds. */
 const CHUNK_BYTES = 32 * 1_024;
 
+/** Whether headings put the titles or artists in other columns than Last.fm's plain file does. */
+function hasOtherColumnOrder(head: string): boolean {
+  const [byOrder, byName] = [lastFmPlainCsv, songTable].map((reader) => reader.fitOf?.(head)?.headings);
+  return byName !== undefined && (byName.title !== byOrder?.title || byName.artist !== byOrder.artist);
+}
+
 /** @returns whether a reader recognised the file */
 async function* readSource(
   source: Source,
@@ -50,6 +56,7 @@ async function* readSource(
     if (head.trim() === '' && !upload.isArchive) throw new PeerError('UNSUPPORTED', 'it is empty');
     reader = readers.find((one) => one.recognises(head, source.name));
     if (reader?.fitOf?.(head)?.isLookalike) reader = songTable;
+    if (reader === lastFmPlainCsv && hasOtherColumnOrder(head)) reader = songTable;
     if (reader === undefined) return false;
     const fit = reader.fitOf?.(head);
     const guessed = fit?.isGuess && {

@@ -78,6 +78,7 @@ export const CI_TESTS = [
   'test/integration/lookup/switch.ts',
   'test/integration/recovery/personal-backups.ts',
   'test/browser/logging-in.ts',
+  'test/browser/moving-in.ts',
 
   // Released versions: their data, their API, and networks of old and new computers.
   'test/integration/backup-disks/older-computers.ts',
@@ -85,6 +86,7 @@ export const CI_TESTS = [
   'test/integration/backup-disks/turns-with-older.ts',
   'test/integration/copies/older-release.ts',
   'test/integration/http/contract.ts',
+  'test/integration/imports/repeat-released.ts',
   'test/integration/project/released-data.ts',
   'test/integration/project/released-privacy.ts',
   'test/integration/project/released-recordings.ts',

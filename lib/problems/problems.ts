@@ -12,7 +12,15 @@ export interface Extras {
 }
 
 /** With `attention`, no song lacks a copy, but there is a critical problem. */
-export type Headline = 'not-restored' | 'counting' | 'attention' | 'empty' | 'all-safe' | 'some-safe' | 'none-safe';
+export type Headline =
+  | 'retiring'
+  | 'not-restored'
+  | 'counting'
+  | 'attention'
+  | 'empty'
+  | 'all-safe'
+  | 'some-safe'
+  | 'none-safe';
 
 function* dataProblems({ database, disk = 'ok', trash, trashAtRisk }: StatusJson): Iterable<Detected> {
   if (database?.damaged) yield { kind: 'database-damaged', backup: database.backup };
@@ -24,7 +32,7 @@ function* dataProblems({ database, disk = 'ok', trash, trashAtRisk }: StatusJson
   if (trashAtRisk) yield { kind: 'trash-at-risk', songs: trashAtRisk };
 }
 
-function* fileProblems({ peer, copies, copyOnly, verification }: StatusJson): Iterable<Detected> {
+function* fileProblems({ peer, members, copies, copyOnly, verification }: StatusJson): Iterable<Detected> {
   const { damaged = 0, damagedSongs = [], notVerifying = [] } = verification ?? {};
   if (damaged > 0) yield { kind: 'damaged-files', songs: damaged, examples: damagedSongs };
   let repairable = damaged;
@@ -36,8 +44,10 @@ function* fileProblems({ peer, copies, copyOnly, verification }: StatusJson): It
     else continue;
     repairable += Math.max(0, songs - damagedThere);
   }
+  // Files that are restored on a retiring computer would be erased with it.
+  const staying = peer.leaving ? members.find(({ state, leaving }) => state === 'alive' && !leaving) : peer;
   // Damaged and unplugged songs also exist only as copies, but their own problems have better remedies.
-  if (copyOnly && copyOnly.songs > repairable) yield { kind: 'copy-only', songs: copyOnly.songs };
+  if (copyOnly && copyOnly.songs > repairable) yield { kind: 'copy-only', songs: copyOnly.songs, computer: staying };
   if (copyOnly?.leftBehind) yield { kind: 'left-behind', songs: copyOnly.leftBehind };
   for (const { reason, ...computer } of notVerifying) yield { kind: 'not-verifying', computer, reason };
 }
@@ -73,6 +83,8 @@ export function headlineOf(status: StatusJson, { backups }: Extras = {}): Headli
   const problems = problemsOf(status, { backups });
   const isRestoring = backups?.isBusy && backups.disks.some(({ missing }) => missing.songs > 0);
   if (isRestoring || problems.some(({ kind }) => kind === 'restore-offer')) return 'not-restored';
+  // A retiring computer doesn't count its own disks, and has a separate verdict on whether it may be erased.
+  if (status.peer.leaving) return 'retiring';
   // Files that the scan hasn't reached are missing from the total.
   if (!copies?.protection || catalog.scanning || catalog.indexingPercent != null) return 'counting';
   const { songs, total } = copies.protection;

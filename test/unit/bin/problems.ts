@@ -156,6 +156,13 @@ t.test('music is only called safe once all of it is counted and restored, and no
   t.equal(house(CASES['database-loss'][0]).headline, 'attention');
 });
 
+t.test('a retiring computer says so, and sends people to another one to restore its songs', async (t) => {
+  const members = [{ ...STATUS.members[0], ...ATTIC, state: 'alive', leaving: false }];
+  const { headline, problems } = house({ ...CASES.leaving[0], members, copyOnly: { songs: 7 } });
+  t.equal(headline, 'retiring');
+  t.match(problems[0], { kind: 'copy-only', computer: ATTIC });
+});
+
 t.test("an older peer's status needs none of the optional fields", async (t) => {
   const { peer, members, catalog } = STATUS;
   const oldest = { peer, members, catalog, network: { open: true }, replication: { behind: 0 } } as StatusJson;

@@ -29,7 +29,7 @@ export const jobs = {
 export const house = {
   counting: 'Checking your music…',
   empty: 'There’s no music in your house yet.',
-  retiring: 'This computer is being retired.',
+  retiring: (name: string): string => `Retiring ${name}.`,
   notRestored: 'There’s more to restore.',
   needsAttention: 'Your house needs attention.',
   allSafe: 'Your music is safe.',

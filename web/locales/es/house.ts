@@ -17,7 +17,7 @@ export const jobs: Texts['jobs'] = {
 export const house: Texts['house'] = {
   counting: 'Comprobando tu música…',
   empty: 'Todavía no hay música en tu casa.',
-  retiring: 'Este ordenador se está retirando.',
+  retiring: (name) => `Retirando ${name}.`,
   notRestored: 'Aún queda algo por restaurar.',
   needsAttention: 'Tu casa requiere atención.',
   allSafe: 'Tu música está a salvo.',

@@ -18,7 +18,7 @@ export function Safety({ now }: { readonly now: StatusJson }): VNode {
   const { songs = 0, total = 0, offline = [] } = now.copies?.protection ?? {};
   const headlines: Record<Headline, string> = {
     'not-restored': words.notRestored,
-    retiring: words.retiring,
+    retiring: words.retiring(now.peer.name),
     counting: words.counting,
     attention: words.needsAttention,
     empty: words.empty,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Network } from '../../../lib/crypto/network-key.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { openDatabase } from '../../../storage/database.ts';
-import { exists, makeFolder, saveFile, syncFolder } from '../../../storage/files/durable.ts';
+import { exists, isReachable, makeFolder, saveFile, syncFolder } from '../../../storage/files/durable.ts';
 import { readFile, rename, rm } from '../../../storage/gate/fs.ts';
 import { backupsFolder, backupsIn } from '../backup/automatic.ts';
 import { readContents } from '../backup/contents.ts';
@@ -20,7 +20,7 @@ export interface RecoveryNote {
 const stagingIn = (data: string): string => join(data, 'recovery');
 export const notePath = (data: string): string => join(data, 'db', 'recovery.json');
 export const requestRecovery = (data: string): Promise<void> => makeFolder(join(stagingIn(data), 'db'));
-export const isRecoveryRequested = (data: string): Promise<boolean> => exists(join(stagingIn(data), 'db'));
+export const isRecoveryRequested = (data: string): Promise<boolean> => isReachable(join(stagingIn(data), 'db'));
 export const notDamaged = (): PeerError =>
   new PeerError('BAD_USAGE', "found no damage in this computer's database, so nothing was changed");
 

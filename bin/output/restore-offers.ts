@@ -23,10 +23,11 @@ async function privacyCommands(client: Client, from: string, house: string): Pro
   if (hasAccounts) return [];
   const { backups } = await client.api('POST /api/backup-disk/list', { body: { from } });
   const accounts = backups.find((one) => one.house === house && one.isPrivate)?.accounts ?? [];
-  // The first account always becomes an owner.
+  // Once there is an owner, only owners may add people.
+  const owners = accounts.filter(({ rank }) => rank === 'owner').map(({ name }) => quoted(name));
   const additions = [
-    ...accounts.filter(({ rank }) => rank === 'owner').map(({ name }) => `user add ${quoted(name)} --owner`),
     ...accounts.filter(({ rank }) => rank !== 'owner').map(({ name }) => `user add ${quoted(name)}`),
+    ...owners.map((name, i) => `user add ${name} --owner${i > 0 ? ` --as ${owners[0]}` : ''}`),
   ];
   return open ? ['network close', ...additions] : additions;
 }

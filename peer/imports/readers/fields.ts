@@ -31,6 +31,8 @@ export function countField(value: unknown): number {
 
 /** As seconds this is the year 5138, and as milliseconds 1973, so it tells the two apart. */
 const SECONDS_MAX = 1e11;
+/** A number with fewer digits than Unix time, which may be a year or a spreadsheet's day number. */
+export const SMALL_NUMBER = /^[1-9]\d{0,7}(?:[.,]\d+)?$/;
 const ISO_TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?)?$/;
 export const LAST_FM_TIME = /^\d\d? [a-z]{3} \d{4},? \d\d?:\d\d$/i;
 
@@ -86,6 +88,7 @@ export function songOf(raw: RawSong): ImportedSong | undefined {
 
 /** A date without a time is read as noon UTC, which is the same day in nearly every time zone. */
 export function withDateAdded<Song extends ImportedSong | undefined>(song: Song, date: unknown): Song {
+  if (SMALL_NUMBER.test(textField(date))) return song;
   const addedAt = timeField(textField(date).replace(/^\d{4}-\d\d-\d\d$/, '$&T12:00'));
   return song && addedAt ? { ...song, addedAt } : song;
 }

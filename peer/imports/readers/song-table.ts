@@ -2,7 +2,16 @@
 import { PeerError } from '../../../lib/errors.ts';
 import { IMPORT_SONGS_MAX } from '../../../lib/limits.ts';
 import { nameOf, refuseMoreThan } from '../../user-data/playlists/files/entries.ts';
-import { countField, creditField, playTimeField, songOf, textField, unclearTime, withDateAdded } from './fields.ts';
+import {
+  countField,
+  creditField,
+  playTimeField,
+  SMALL_NUMBER,
+  songOf,
+  textField,
+  unclearTime,
+  withDateAdded,
+} from './fields.ts';
 import { type ImportedSong, type ImportRecord, leftOut, playRecord } from './records.ts';
 import type { Reader } from './source.ts';
 import { PLAY_MIN_MS } from './spotify.ts';
@@ -23,8 +32,6 @@ const HEADINGS = {
 
 /** A date with a time other than midnight, Unix time, or a spreadsheet's day number with a fraction. */
 const MOMENT = /\d.*[\sT](?!0?0:00(?!:(?!00)))\d\d?[:.]\d\d|^(?:\d[,.' ]?){9}|^\d{5}[.,]\d|\dE\+\d/;
-/** A number with fewer digits than Unix time, which may be a year or a spreadsheet's day number. */
-const SMALL_NUMBER = /^[1-9]\d{0,7}(?:[.,]\d+)?$/;
 const MARKDOWN_RULE = /^:?-{2,}:?$/;
 
 /** "Artist Name 1" becomes "artistname", unlike "Artist Name 2". "Track #" stays different from "Track". */
@@ -79,6 +86,7 @@ export const songTable: Reader = tableReader({
       else if (/^(?:true|1)$/i.test(row.isPrivate)) yield leftOut('private');
       else if (columns.time >= 0) yield playOf(song, row);
       else {
+        if (row.addedAt && !song.addedAt) throw unclearTime(row.addedAt);
         if (++count > IMPORT_SONGS_MAX) refuseMoreThan(IMPORT_SONGS_MAX, 'songs');
         const name = textField(row.list || nameOf(fileName)).normalize();
         if (!playlists.get(name)?.push(song)) playlists.set(name, [song]);

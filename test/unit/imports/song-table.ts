@@ -38,6 +38,11 @@ await t.test('an entry keeps the time at which it was added', async (t) => {
   t.has(await read('Added at,Title,Artist\n2024-03-01 18:05,Oak,Tess'), [{ songs: [{ addedAt: play.at }] }]);
 });
 
+await t.test('an unclear date added is reported, rather than dropped or read as 1970', async (t) => {
+  for (const date of ['01/02/2024', '44190'])
+    await t.rejects(read(`Added,Title,Artist\n${date},Oak,Tess`), { message: `"${date}" is unclear` });
+});
+
 await t.test('times of plays make a history', async (t) => {
   for (const text of [
     'played_at,Title,Artist\n2024-03-01T20:05:00+02:00,Oak,Tess',

@@ -12,6 +12,7 @@ import {
   unclearTime,
   withDateAdded,
 } from './fields.ts';
+import { LIKED } from './exportify.ts';
 import { type ImportedSong, type ImportRecord, leftOut, playRecord } from './records.ts';
 import type { Reader } from './source.ts';
 import { PLAY_MIN_MS } from './spotify.ts';
@@ -92,6 +93,9 @@ export const songTable: Reader = tableReader({
         if (!playlists.get(name)?.push(song)) playlists.set(name, [song]);
       }
     }
-    for (const [name, songs] of playlists) yield { type: 'playlist', name, songs };
+    for (const [name, songs] of playlists) {
+      if (!LIKED.test(name.replaceAll('_', ' '))) yield { type: 'playlist', name, songs };
+      else for (const { addedAt, ...song } of songs) yield { type: 'like', song, at: addedAt };
+    }
   },
 });

@@ -43,6 +43,11 @@ await t.test('an unclear date added is reported, rather than dropped or read as 
     await t.rejects(read(`Added,Title,Artist\n${date},Oak,Tess`), { message: `"${date}" is unclear` });
 });
 
+await t.test('a list called Liked Songs becomes likes', async (t) => {
+  const records = await read('Playlist,Title,Artist\nLiked_Songs,Oak,Tess\nLiked once,Oak,Tess');
+  t.strictSame(records, [{ type: 'like', song, at: undefined }, playlist('Liked once')]);
+});
+
 await t.test('times of plays make a history', async (t) => {
   for (const text of [
     'played_at,Title,Artist\n2024-03-01T20:05:00+02:00,Oak,Tess',

@@ -1,4 +1,4 @@
-// What the connected backups have that the library never had, and the commands that restore it.
+// Prints the songs and user data that only a connected backup has, with the commands that restore them.
 import type { RestoreDiskJson, RestoreDisksJson } from '../../lib/api/restore-offers.ts';
 import type { Client } from '../client.ts';
 import { program } from '../program.ts';

@@ -1,4 +1,4 @@
-// What the connected backups could bring back.
+// Routes that list the connected backups, and dismiss their offers to restore.
 import { count, diskPath, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, nullable, object } from './schema.ts';

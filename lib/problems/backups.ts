@@ -4,7 +4,7 @@ import type { ProtectionJson } from '../api/protection.ts';
 import type { StatusJson } from '../api/status.ts';
 import { type Detected, type DiskProblemKind, named } from './kinds.ts';
 
-/** What keeps a disk from protecting songs. A disk in a drawer is fine until the house depends on it for something. */
+/** The problems that keep a disk from protecting songs. An unplugged disk is fine until the house needs it. */
 function* obstaclesOf(disk: DiskJson, hasUnsafeSongs: boolean): Iterable<DiskProblemKind> {
   const { state } = disk;
   const isShared = Boolean(disk.sharedBy?.length);

@@ -118,7 +118,7 @@ interface Facts extends Record<DiskProblemKind, { disk: DiskJson }> {
   'not-verifying': { reason: 'older-release' | 'off' };
 }
 
-/** What a check reports. Without a `computer`, the problem is on this one. */
+/** A problem as a check reports it. `computer` defaults to this computer. */
 export type Detected<K extends ProblemKind = ProblemKind> = {
   [P in K]: Readonly<{ kind: P; computer?: Named } & Facts[P]>;
 }[K];

@@ -5,7 +5,7 @@ import { backupProblems } from './backups.ts';
 import { type Detected, KINDS, type Named, named, type Problem } from './kinds.ts';
 import { networkProblems } from './network.ts';
 
-/** What the status doesn't include. A caller leaves out whatever its user may not see. */
+/** Facts that the status doesn't include. A caller leaves out whatever its user may not see. */
 export interface Extras {
   readonly backups?: RestoreDisksJson;
   readonly profiles?: readonly (Named & { readonly locked?: boolean })[];

@@ -15,7 +15,7 @@ import type { People } from '../user-data/user-data.ts';
 export interface Totals {
   /** The tracks in order, including those that are not in the library. */
   readonly songs: readonly SongId[];
-  /** How many of them are not in the library. */
+  /** The number of the playlist's songs that are not in the library. */
   readonly missing: number;
   readonly durationMs: Millis;
   readonly covers: readonly string[];

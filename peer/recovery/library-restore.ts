@@ -19,7 +19,7 @@ export interface LibraryRestoreOptions {
   readonly plan: Plan;
   readonly to: string;
   readonly isShared: boolean;
-  /** Where a music folder has this file. It is not written into a music folder again. */
+  /** The file's path in a music folder, if any. Such a file is not written into a music folder again. */
   readonly findOriginal: (file: FileIds) => Promise<string | undefined>;
   /** The parts of the current session, which may change during a long restore. */
   readonly session: () => Promise<{

@@ -1,4 +1,4 @@
-// One run of a restore, from the library's copies or from a backup disk.
+// Runs a restore, from the library's copies or from a backup disk.
 import type { RestoreJson } from '../../lib/api/recovery.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import { TimeLeft } from '../../lib/time-left.ts';

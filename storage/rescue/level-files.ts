@@ -3,7 +3,7 @@
 
 export interface Row {
   readonly key: string;
-  /** Of several rows with one key, the one with the highest sequence number counts. */
+  /** The sequence number decides between rows with the same key: the highest wins. */
   readonly sequence: number;
   /** Null for a deletion. */
   readonly value: Buffer | null;

@@ -31,7 +31,7 @@ export interface DiskFile extends DiskSidecar, FolderMember {
   readonly siblings?: readonly FileId[];
   readonly dateAdded?: readonly [FileId, WallClock] | undefined;
   readonly isDeleted: boolean;
-  /** When it stopped being current, if it has and the index says so. */
+  /** The time at which the file stopped being current, if the index records one. */
   readonly untilMs?: WallClock | undefined;
   /** Whether the disk has it in its true folder, which no other album can then take. */
   readonly isInPlace?: boolean;

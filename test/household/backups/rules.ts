@@ -66,7 +66,7 @@ export function divergedData(model: Model, { reportedData: [reported] }: BackupD
   return later.filter((history) => history.some(isRelated) && !history.includes(reported)).flat();
 }
 
-/** What a disk's offers have to bring back: every house's reported data, unless a person removed it afterwards. */
+/** A disk's offers must bring back every house's reported data, unless a person removed it afterwards. */
 export const owedItems = (model: Model, { reportedData }: BackupDisk): string[] =>
   reportedData.flatMap((reported) =>
     itemsOf(reported.data).filter((item) =>

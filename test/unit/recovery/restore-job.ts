@@ -1,4 +1,4 @@
-// What a restore does with a file that fails, and what it says about the files that it wrote.
+// A restore's handling of files that fail, and its report on the files that it wrote.
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';

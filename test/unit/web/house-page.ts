@@ -1,4 +1,4 @@
-// What Your house says about problems, and about switching a computer off.
+// The House page's texts about problems, and about switching a computer off.
 import t from 'tap';
 import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';

@@ -1,4 +1,4 @@
-// One disk, computer or backup file on the Restore page.
+// The row for a disk, computer or backup file on the Restore page.
 import type { VNode } from 'preact';
 import { Button } from '../../components/controls.tsx';
 import { backups as words } from '../../locales/later-texts.ts';

@@ -33,7 +33,7 @@ const ADVICE: { readonly [K in KindWith<'advice'>]: (problem: Problem<K>) => Act
   'other-house': () => settings(words.openSettings, 'network'),
 };
 
-/** Where a remedy has a dialog, its page is for a browser that lacks the login, and explains how to get it. */
+/** A remedy with a dialog also has a page, which tells a browser without the login how to get it. */
 const ACTIONS: { readonly [R in Remedy]: (problem: Problem<KindWith<R>>) => Action } = {
   advice: (problem) => (ADVICE[problem.kind] as (one: Problem) => Action)(problem),
   'recover-database': () => settings(words.recover, 'logins'),

@@ -1,4 +1,4 @@
-// What the web app says about each kind of problem.
+// The web app's text for each kind of problem.
 import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import type { Problem, ProblemKind } from '../../../lib/problems/kinds.ts';
 import { date, size } from '../../locales/format.ts';

@@ -35,6 +35,7 @@ export function declareBrowseAndPlay(program: Command): void {
     .addOption(seed)
     .option('--artist <words...>', 'Filter by artist')
     .option('--genre <words...>', 'Filter by genre')
+    .option('--computer <name>', 'Only music whose originals are on that computer')
     .option('--limit <n>', 'Maximum number of albums to show')
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('albums --genre folk --order year'))
@@ -44,9 +45,10 @@ export function declareBrowseAndPlay(program: Command): void {
     .command('artists')
     .description('List artists')
     .argument('[words...]', 'Artist name to search for')
+    .option('--computer <name>', 'Only music whose originals are on that computer')
     .option('--limit <n>', 'Maximum number of artists to show')
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('artists'))
+    .addHelpText('after', examples('artists', 'artists --computer laptop'))
     .action(async (words, options) => (await import('../commands/albums.ts')).artists(words, all(options)));
 
   program

@@ -1,5 +1,6 @@
 // Lists of albums, artists and genres.
 import { PeerError } from '../../lib/errors.ts';
+import type { PeerId } from '../../lib/ids.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { wholeNumber } from '../options/whole-number.ts';
@@ -7,8 +8,10 @@ import { albumTable, albumText, artistTable, genreTable } from '../output/librar
 import { type Look, lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { findOne, isIdOf, list, type Listed, type Lists, SINGULAR, type Query } from '../resolve/albums.ts';
+import { findComputer } from '../resolve/peer.ts';
 
 export interface ListOptions extends DataOptions {
+  readonly computer?: string;
   readonly limit?: string;
   readonly json?: boolean;
 }
@@ -45,8 +48,19 @@ export async function albums(words: readonly string[], options: AlbumsOptions): 
   process.stdout.write(`${options.json ? JSON.stringify([withSongs]) : albumText(page, lookOf(process.stdout))}\n`);
 }
 
-async function narrowed(client: Client, { artist, genre }: AlbumsOptions): Promise<Query<'albums'>> {
+async function computerId(client: Client, name: string | undefined): Promise<PeerId | undefined> {
+  if (name === undefined) return undefined;
+  const { id, forgotten, replacedBy } = await findComputer(client, name, [(computer) => !computer.forgotten]);
+  if (replacedBy === undefined)
+    throw new PeerError('UNSUPPORTED', 'the running spotify-peer is too old for --computer; update and restart it');
+  if (forgotten && !replacedBy)
+    throw new PeerError('NOT_FOUND', printable(`'${name}' was forgotten; choose another computer`));
+  return id as PeerId;
+}
+
+async function narrowed(client: Client, { artist, genre, computer }: AlbumsOptions): Promise<Query<'albums'>> {
   return {
+    computer: await computerId(client, computer),
     artist: artist && (await findOne(client, 'artists', artist.join(' '))).id,
     genre: genre && (await findOne(client, 'genres', genre.join(' '))).id,
   };
@@ -61,7 +75,8 @@ export async function artists(words: readonly string[], options: ListOptions): P
   const asked = words.join(' ');
   const limit = limitOf(options);
   const client = await Client.any(dataFolder(options));
-  show('artists', await list(client, 'artists', { q: asked }, limit), artistTable, { asked, ...options });
+  const computer = await computerId(client, options.computer);
+  show('artists', await list(client, 'artists', { q: asked, computer }, limit), artistTable, { asked, ...options });
 }
 
 export async function genres(words: readonly string[], options: ListOptions): Promise<void> {

@@ -32,6 +32,10 @@ export const maybeId = nullable(id);
 export const songId = idOf<SongId>();
 export const fileId = idOf<FileId>();
 export const peerId = idOf<PeerId>();
+export const originalsOn = {
+  ...peerId,
+  description: 'Only music whose originals are on this computer or its replacement. A forgotten computer is ignored.',
+};
 export const deviceId = idOf<DeviceId>();
 export const albumId = string({ pattern: '^al-[0-9a-f]{32}$' });
 export const artistId = string({ pattern: '^ar-[0-9a-f]{32}$' });

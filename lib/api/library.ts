@@ -1,6 +1,6 @@
 // Albums, artists and genres.
 import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
-import { albumId, artistId, count, genreId, id, text } from './fields.ts';
+import { albumId, artistId, count, genreId, id, originalsOn, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
 import { SongSchema } from './songs.ts';
@@ -113,8 +113,6 @@ const q = string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to searc
 
 const TracksQuerySchema = input({}, { ...page, limit: { ...page.limit, maximum: HTTP_PAGE_SONGS_MAX } });
 
-const NamesQuerySchema = input({}, { q, ...page });
-
 export const ArtistParamsSchema = input({ id: artistId });
 
 const GenreParamsSchema = input({ id: genreId });
@@ -135,6 +133,7 @@ export const libraryRoutes = {
         },
         artist: artistId,
         genre: genreId,
+        computer: originalsOn,
         ...page,
       },
     ),
@@ -149,7 +148,7 @@ export const libraryRoutes = {
   'GET /api/artists': {
     summary: 'List artists by name (paginated)',
     audience: 'listener',
-    query: NamesQuerySchema,
+    query: input({}, { q, computer: originalsOn, ...page }),
     response: ArtistsSchema,
   },
   'GET /api/artists/:id': {
@@ -168,7 +167,7 @@ export const libraryRoutes = {
   'GET /api/genres': {
     summary: 'List genres by name (paginated)',
     audience: 'listener',
-    query: NamesQuerySchema,
+    query: input({}, { q, ...page }),
     response: GenresSchema,
   },
   'GET /api/genres/:id': {

@@ -15,13 +15,16 @@ const MachinesSchema = object({
 });
 
 const ComputersSchema = array(
-  object({
-    id,
-    name: { ...text, description: 'Empty if it is unknown' },
-    online: flag,
-    forgotten: flag,
-    files: { ...count, description: 'Files in its music folders, as it last reported them' },
-  }),
+  object(
+    {
+      id,
+      name: { ...text, description: 'Empty if it is unknown' },
+      online: flag,
+      forgotten: flag,
+      files: { ...count, description: 'Files in its music folders, as it last reported them' },
+    },
+    { replacedBy: { ...nullable(id), description: 'The computer that took its place. Absent up to release 0.6.' } },
+  ),
 );
 export type ComputerJson = Infer<typeof ComputersSchema>[number];
 

@@ -1,6 +1,6 @@
 // The sorted list of all songs.
 import { HTTP_PAGE_SONGS_MAX, PLAYLIST_ITEMS_MAX, PROFILE_CHARACTERS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
-import { count, songId, text } from './fields.ts';
+import { count, originalsOn, songId, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, extend, flag, type Infer, input, integer, object, string } from './schema.ts';
 import { SongSchema } from './songs.ts';
@@ -52,6 +52,7 @@ const list = {
     description:
       "loved: the profile's liked songs. unplayed: songs the profile has never played, or that nobody has played if no profile is given. alone: songs that only one online computer has. Default: all songs.",
   },
+  computer: originalsOn,
   profile: string({
     minLength: 1,
     maxLength: 4 * PROFILE_CHARACTERS_MAX,

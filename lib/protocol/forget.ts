@@ -3,8 +3,9 @@
 // ahead of everybody's is not followed, and an ordinary later write would not come after it.
 import { checker } from '../check.ts';
 import { decode, encode } from '../codec.ts';
-import type { PeerId } from '../ids.ts';
+import { idToBytes, type PeerId } from '../ids.ts';
 import type { Lamport } from '../lamport.ts';
+import { VALUE_BYTES_MAX } from '../limits.ts';
 import type { Operation, Value } from './operation.ts';
 
 const FORGET = 'forget/';
@@ -17,6 +18,19 @@ export const forgottenPeer = (key: string): PeerId | undefined => (key.startsWit
 
 const HERE_BYTES_MAX = 64;
 const check = checker('BAD_OPERATION');
+
+/** Releases up to 0.6 take any value for `true`. */
+export const encodeForget = (replacedBy: PeerId | undefined): Value =>
+  replacedBy ? encode([idToBytes(replacedBy)]) : FORGET_VALUE;
+
+export function replacementIn({ value }: Operation): PeerId | undefined {
+  if (!value) return undefined;
+  try {
+    return check.id<PeerId>(check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1)[0]);
+  } catch {
+    return undefined;
+  }
+}
 
 /** @param answered the greatest time of a forget that is met */
 export const encodeHere = (answered: Lamport): Value => encode([answered]);

@@ -21,6 +21,7 @@ export async function computersOf(session: Session, nameOf: (peer: PeerId) => st
     name: nameOf(id) || (members.find(({ peer }) => peer === id)?.name ?? ''),
     online: id === replica.self || members.some(({ peer, state }) => peer === id && state === 'alive'),
     forgotten: catalog.isForgotten(id),
+    replacedBy: (catalog.isForgotten(id) && catalog.currentComputer(id)) || null,
     files: files.get(id) ?? 0,
   }));
 }

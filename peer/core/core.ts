@@ -13,7 +13,7 @@ import { expandHome } from '../../lib/system/home-path.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import { FILE_PROBLEMS_MAX, VERIFY_PROBLEMS_MAX } from '../../lib/limits.ts';
 import { displayPath } from '../../lib/system/path-bytes.ts';
-import { FORGET_VALUE, forgetKey } from '../../lib/protocol/forget.ts';
+import { encodeForget, forgetKey } from '../../lib/protocol/forget.ts';
 import { isEvent, isUserData } from '../../lib/protocol/kinds.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
@@ -596,7 +596,8 @@ export class Core {
     const session = await this.session();
     if (peer === this.id) throw new PeerError('BAD_USAGE', 'a computer cannot forget itself');
     if (!session.members.knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
-    await session.replica.write([{ key: forgetKey(peer), value: FORGET_VALUE }]);
+    const value = encodeForget(await this.replacement.replacementOf(peer));
+    await session.replica.write([{ key: forgetKey(peer), value }]);
     await session.catalog.settled();
   }
 

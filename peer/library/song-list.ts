@@ -17,6 +17,7 @@ import {
   type TextOrder,
 } from '../../storage/library/song-orders.ts';
 import { playersOf } from '../../storage/library/earlier-files.ts';
+import { musicOn } from '../../storage/library/originals.ts';
 import { SongSelection } from '../../storage/library/song-selection.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -29,6 +30,7 @@ export interface SongListQuery {
   readonly order: 'title' | 'artist' | 'album' | 'added' | 'plays' | 'length';
   readonly descending: boolean;
   readonly only?: 'loved' | 'unplayed' | 'alone' | undefined;
+  readonly computer?: PeerId | undefined;
   /** The person whose plays, likes and hidden songs apply. Default: everyone's plays, and no hidden songs. */
   readonly profile?: Profile | undefined;
   /** The version of an earlier response, to continue paging through the same list. */
@@ -36,7 +38,7 @@ export interface SongListQuery {
 }
 
 export interface SongListOptions {
-  readonly catalog: Pick<Catalog, 'orders' | 'soFar'>;
+  readonly catalog: Pick<Catalog, 'currentComputer' | 'orders' | 'soFar'>;
   readonly people: Pick<People, 'settled' | 'plays' | 'stars' | 'hidden'>;
   /** Whether a machine is online. */
   readonly isOnline: (peer: PeerId) => boolean;
@@ -128,7 +130,8 @@ export class SongList {
     const { catalog, people } = this.#options;
     const orders = await catalog.orders();
     await people.settled();
-    const asked = JSON.stringify([words, order, descending, only, profile]);
+    const computer = query.computer && catalog.currentComputer(query.computer);
+    const asked = JSON.stringify([words, order, descending, only, profile, computer]);
     const earlier = version === undefined ? undefined : this.#lists.get(version);
     if (earlier?.asked === asked && earlier.orders === orders && orders.areNumbersValid(earlier.moment)) return earlier;
 
@@ -144,13 +147,14 @@ export class SongList {
             .join();
     // Another encoding can bring a like or a play to a song without changing the orders.
     const links = usesListening || hidden !== '' ? library.version : '';
-    const state = `${orders.version} ${links} ${usesListening ? this.#userData : ''} ${hidden} ${lone?.state ?? ''}`;
+    const files = computer && library.filesVersion;
+    const state = [orders.version, links, usesListening && this.#userData, hidden, lone?.state, files].join(' ');
     for (const [known, list] of this.#lists.entries())
       if (list.asked === asked && list.state === state && list.orders === orders) return this.#lists.get(known) ?? list;
     const key = `${asked} ${state}`;
     const known = this.#building.get(key);
     if (known !== undefined) return known;
-    const building = this.#build(query, { orders, isLone: lone?.isLone }).then((built) => {
+    const building = this.#build({ ...query, computer }, { orders, isLone: lone?.isLone }).then((built) => {
       const list = { ...built, version: ++this.#versions, orders, asked, state };
       this.#lists.set(list.version, list);
       return list;
@@ -187,7 +191,8 @@ export class SongList {
   }
 
   /** All songs in the order of a list. Alphabetical orders are always ascending here, and `#build` reverses them. */
-  async #ordered({ words, order, descending, only, profile }: SongListQuery, orders: SongOrders): Promise<SongOrder> {
+  async #ordered(query: SongListQuery, orders: SongOrders): Promise<SongOrder> {
+    const { words, order, descending, only, profile, computer } = query;
     if (order === 'plays') {
       const { recordings } = await this.#options.catalog.soFar();
       const times = new Uint32Array(orders.end);
@@ -196,7 +201,7 @@ export class SongList {
           times[song] = count;
       return orders.byValue((song) => times[song] ?? 0, { descending });
     }
-    const isWhole = words === '' && only === undefined && profile === undefined;
+    const isWhole = words === '' && only === undefined && profile === undefined && computer === undefined;
     if (isByText(order)) {
       if (isWhole && !descending) return orders.byText(order);
       return this.#list({ words: '', order, descending: false });
@@ -208,15 +213,16 @@ export class SongList {
 
   /** Songs that a list may show. Undefined for all. */
   async #select(
-    { words, only, profile }: SongListQuery,
+    { words, only, profile, computer }: SongListQuery,
     { orders, isLone }: Sources,
   ): Promise<SongSelection | undefined> {
     const { catalog, people } = this.#options;
     const hidden = profile === undefined ? [] : people.hidden.songsAndArtistsOf(profile);
-    if (words === '' && only === undefined && hidden.length === 0) return undefined;
+    if (words === '' && only === undefined && computer === undefined && hidden.length === 0) return undefined;
     const library = await catalog.soFar();
     const onAllAlbums = (ids: Iterable<SongId>): SongId[] => [...ids].flatMap((id) => library.recordings.tracksOf(id));
     const selection = new SongSelection(orders, words);
+    if (computer) selection.only(musicOn(library, computer).songIds());
     if (isLone !== undefined) selection.onlyIf(isLone);
     if (only === 'loved') selection.only(starredBy(people, profile).map((id) => library.recordings.trackOf(id)));
     if (only === 'unplayed') selection.without(onAllAlbums(people.plays.times(profile).keys()));

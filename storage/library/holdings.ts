@@ -8,7 +8,7 @@ import {
   parseCopyKey,
   parseDescriptionKey,
 } from '../../lib/music/song.ts';
-import { answeredUntil, forgottenAt, forgottenPeer, HERE_KEY } from '../../lib/protocol/forget.ts';
+import { answeredUntil, forgottenAt, forgottenPeer, HERE_KEY, replacementIn } from '../../lib/protocol/forget.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { RegisterId } from '../operation-batch.ts';
 import { registerRow } from '../operation-rows.ts';
@@ -31,6 +31,7 @@ export class Holdings {
   readonly #store: OperationStore;
   /** Set by `readForgotten`. */
   forgotten: readonly PeerId[] = [];
+  replacedBy: ReadonlyMap<PeerId, PeerId | undefined> = new Map();
 
   constructor(store: OperationStore) {
     this.#store = store;
@@ -91,10 +92,15 @@ export class Holdings {
       }
     }
     const forgotten: PeerId[] = [];
+    const replacedBy = new Map<PeerId, PeerId | undefined>();
     for (const [peer, operations] of forgets) {
       const [here] = await this.#store.held([{ origin: peer, key: HERE_KEY }]);
       if (answeredUntil(here) < forgottenAt(operations)) forgotten.push(peer);
+      const valid = operations.filter(({ lamport }) => lamport > answeredUntil(here));
+      const latestFirst = valid.sort((a, b) => b.lamport - a.lamport);
+      replacedBy.set(peer, latestFirst.map(replacementIn).find(Boolean));
     }
+    this.replacedBy = replacedBy;
     return (this.forgotten = forgotten);
   }
 

@@ -120,6 +120,22 @@ export class Replacement {
       });
   }
 
+  /** Names the computer that takes the place of one that is being forgotten, after the dialog or a restore by hand. */
+  async replacementOf(peer: PeerId): Promise<PeerId | undefined> {
+    const { core, known, settings } = this.#options;
+    const { catalog } = await core.session();
+    const { holders } = await catalog.library();
+    const { started, answered = [] } = settings.replacement;
+    if (catalog.isForgotten(peer)) return catalog.currentComputer(peer);
+    if (started?.peer === peer) return core.id;
+    // A computer that has met the old one may simply have the same music.
+    if (known.versionOf(peer) || answered.includes(peer)) return undefined;
+    const areHere = Array.from(holders.filesOn(peer), ({ audio }) =>
+      holders.filesOf(audio).some(({ origin }) => origin === core.id),
+    );
+    return areHere.filter(Boolean).length > areHere.length / 2 ? core.id : undefined;
+  }
+
   /** Ends the question about a computer, and any work on it. */
   async close(peer: PeerId): Promise<void> {
     const { core, settings } = this.#options;

@@ -17,6 +17,7 @@ async function queryOf(caller: Caller, query: InputOf<'GET /api/songs', 'query'>
     order,
     descending,
     only,
+    computer: query.computer,
     profile: profile === undefined ? fallback : await readableProfile(caller, profile),
     version,
   };

@@ -276,7 +276,11 @@ t.test('discs that only the names of albums tell apart play one after the other'
   const songOf = (id: SongId) => songs.find((each) => each.id === id);
   const catalog = { soFar: async () => library, songs: async (ids: readonly SongId[]) => ids.map(songOf) };
   const people = { plays: { times: () => new Map() } };
-  const api = new LibraryApi({ catalog, people, isOnline: () => true });
+  const api = new LibraryApi({
+    catalog: { ...catalog, currentComputer: (peer) => peer },
+    people,
+    isOnline: () => true,
+  });
   const page = await api.album(library.albums('name')[0]?.id as string);
   t.same(
     page?.tracks.map(({ title }) => title),

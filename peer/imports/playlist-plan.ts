@@ -8,10 +8,11 @@ import { importedId, restoredId } from '../user-data/playlists/derived-ids.ts';
 import { calledBy } from '../user-data/playlists/files/entries.ts';
 import { type ItemRecord, mergePlaylist, type PlaylistRecord } from '../user-data/playlists/playlist-backup.ts';
 import { calledItem, calledSongOf, decodeItem, parseItemKey } from '../user-data/playlists/playlist-records.ts';
-import type { Item, Playlist } from '../user-data/playlists/playlist.ts';
+import type { Playlist } from '../user-data/playlists/playlist.ts';
 import { type Position, positionsBetween } from '../user-data/playlists/position.ts';
 import { type CollectedPlaylist, keyOf } from './collected.ts';
 import { nameHash } from './following/file-ref.ts';
+import { placeItems } from './place-items.ts';
 import { halfId, itemEntries, itemFingerprint, playlistFingerprint, recordedPlaylists } from './recorded-playlists.ts';
 import { type EntryIds, SameNamePlaylists } from './same-playlist.ts';
 import { counter, NO_STEP, type PlanOptions, type Step } from './step.ts';
@@ -104,8 +105,9 @@ export class PlaylistPlan {
   }
 
   #step(name: string, listed: PlaylistRecord): Step {
-    const record = { ...listed, items: listed.items.map((item) => this.#withOwnFingerprint(listed.id, item)) };
     const { people, library } = this.#options;
+    const { items, alreadyThere } = placeItems(listed, people.playlists);
+    const record = { ...listed, items: items.map((item) => this.#withOwnFingerprint(listed.id, item)) };
     const { changes, isNew } = mergePlaylist(record, { people, library, idOf: (song) => song, unknown: new Map() });
     const added = changes.flatMap(({ key, value }) => {
       const id = parseItemKey(key)?.item;
@@ -123,23 +125,9 @@ export class PlaylistPlan {
       entries: [
         { type: 'playlist', playlist, name, fingerprint, isPrivate: record.visibility === 'private', isOwned: isNew },
         ...itemEntries({ playlist, isOwned: true }, added),
-        ...itemEntries({ playlist, isOwned: false }, this.#alreadyThere(record)),
+        ...itemEntries({ playlist, isOwned: false }, alreadyThere),
       ],
     };
-  }
-
-  /** The playlist's items that stand for the record's: those with the same id, and then those with the same recording. */
-  #alreadyThere(record: PlaylistRecord): Item[] {
-    const { playlists } = this.#options.people;
-    const present = playlists.items(record.id);
-    const [presentIds, wantedIds] = [new Set(present.map(({ id }) => id)), new Set(record.items.map(({ id }) => id))];
-    const numbered = (song: SongId, count: (key: string) => number): string =>
-      `${playlists.recordingOf(song)} ${count(playlists.recordingOf(song))}`;
-    const [inRecord, inPlaylist] = [counter(), counter()];
-    const others = new Set(
-      record.items.flatMap(({ id, song }) => (presentIds.has(id) ? [] : numbered(song, inRecord))),
-    );
-    return present.filter(({ id, song }) => wantedIds.has(id) || others.has(numbered(song, inPlaylist)));
   }
 
   /** Finds earlier imports of a name. Ids derive from the name, so that every computer chooses the same ones. */

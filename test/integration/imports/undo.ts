@@ -249,6 +249,21 @@ for (const where of ['in two homes', 'on two unsynced computers'])
       t.strictSame([keptPlaylists, await dataOf(one)], [[], NOTHING]);
     });
 
+t.test('a newer export puts its new songs in their places, and undoing it removes only those', async (t) => {
+  const { attic } = await withMusic(t);
+  const titles = async (): Promise<string[]> => {
+    const [{ id }] = await attic.api.get('playlists?profile=Anna');
+    const { items } = await attic.api.get(`playlists/${id}`);
+    return items.map((item: any) => (item.song ?? item.called).title);
+  };
+  await add(attic, [list('Seaside', 'Pier', 'Dunes')]);
+  const edited = ['Cliff', 'Tide', 'Kelp', 'Pier', 'Gull', 'Dunes', 'Foam'];
+  const id = await add(attic, [list('Seaside', ...edited)]);
+  t.strictSame(await titles(), edited);
+  await undo(attic, id);
+  t.strictSame(await titles(), ['Pier', 'Dunes']);
+});
+
 t.test("an import follows its person into a namesake's household, without its cleared plays", async (t) => {
   const { attic: theirs } = await withMusic(t);
   await theirs.peer.core.network.close({ newKey: false });

@@ -76,7 +76,9 @@ export const OFFER_ACTIONS = {
       const before = await shownBy(world, client);
       const saved = house.contentsOf(disk).data;
       const revisions = model.networks.flatMap(({ revision }) => historyOf(revision));
-      const removed = [...network.deletedSongs.keys(), ...itemsOf(removedIn(network))];
+      // Sharing a backup as music puts its deleted songs back in the library, and nobody has deleted them since.
+      const deleted = [...network.deletedSongs.keys()].filter((song) => !network.unshared.has(song));
+      const removed = [...deleted, ...itemsOf(removedIn(network))];
       const songs = [...disk.reportedSongs].flatMap(([song, reported]) => (mustBeInMusic(reported) ? song : []));
       const owed = [...songs, ...owedItems(model, disk)].filter((item) => !removed.includes(item));
 

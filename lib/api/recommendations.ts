@@ -1,6 +1,6 @@
 // Similar songs, radio, mixes and charts. Each song comes with the reason why it was chosen.
 import { HTTP_BODY_BYTES_MAX, HTTP_SONGS_MAX, SUGGESTIONS_MAX } from '../limits.ts';
-import { count, id, profile, songId, songIds, text } from './fields.ts';
+import { count, id, originalsOn, profile, songId, songIds, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, type Infer, input, integer, nullable, number, object, oneOf, string } from './schema.ts';
 import { SongParamsSchema, SongSchema } from './songs.ts';
@@ -180,6 +180,7 @@ export const recommendationRoutes = {
           description: 'Start of the period, in milliseconds since the Unix epoch. Default: the first of this month.',
         },
         to: { ...time, description: 'End of the period. Default: now.' },
+        computer: originalsOn,
         limit,
       },
     ),

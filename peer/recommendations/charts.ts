@@ -1,10 +1,11 @@
 // Charts of what this house played most in some time. People who keep their history to themselves are left out.
-import type { SongId } from '../../lib/ids.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Artist } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/base/profile.ts';
+import { originalsOf } from '../../storage/library/originals.ts';
 
 export interface Ranked<T> {
   readonly thing: T;
@@ -21,17 +22,20 @@ export interface Charts {
   readonly artists: readonly Ranked<Artist>[];
 }
 
+export interface ChartsQuery {
+  readonly from: WallClock;
+  readonly to: WallClock;
+  readonly limit: number;
+  readonly computer?: PeerId | undefined;
+}
+
 export function chartsOf(
   histories: ReadonlyMap<Profile, TimesOfSongs>,
-  {
-    from,
-    to,
-    limit,
-    library,
-  }: { readonly from: WallClock; readonly to: WallClock; readonly limit: number; readonly library: Library },
+  { from, to, limit, computer, library }: ChartsQuery & { readonly library: Library },
 ): Charts {
   const songs = new Tally<SongId>();
   const artists = new Tally<Artist>();
+  const tracksOf = (id: SongId) => library.recordings.tracksOf(id).flatMap((track) => library.song(track) ?? []);
   let plays = 0;
   let durationMs = 0;
   for (const [profile, history] of histories) {
@@ -41,6 +45,7 @@ export function chartsOf(
       for (let i = all.length - 1; i >= 0 && (all[i] as number) >= from; i--) if ((all[i] as number) < to) times += 1;
       const song = times === 0 ? undefined : library.song(id);
       if (song === undefined) return;
+      if (computer && !tracksOf(id).some((track) => originalsOf(library, track).includes(computer))) return;
       plays += times;
       durationMs += times * song.durationMs;
       songs.add(id, profile, times);

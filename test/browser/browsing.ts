@@ -8,5 +8,6 @@ import './app-parts/playlist-details.ts';
 import './app-parts/versions.ts';
 import './app-parts/touch.ts';
 import './app-parts/phone-player.ts';
+import './app-parts/computer-filter.ts';
 import './app-parts/finding.ts';
 import './app-parts/widths.ts';

@@ -99,6 +99,8 @@ export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
   'GET /api/charts': async (call) => {
     const { from = monthBegan(), to = Date.now(), limit = LIMIT_DEFAULT } = call.query;
     const { isGuest, profile } = await viewerOf(call);
-    return (await call.core.session()).suggestions.charts({ from, to, limit, only: isGuest ? profile : undefined });
+    const { catalog, suggestions } = await call.core.session();
+    const computer = call.query.computer && catalog.currentComputer(call.query.computer);
+    return suggestions.charts({ from, to, limit, computer, only: isGuest ? profile : undefined });
   },
 };

@@ -25,6 +25,8 @@ import { NewSongs } from './new-songs.tsx';
 import { Shortcuts } from './shortcuts.tsx';
 import type { RecentSourceJson } from '../../../lib/api/plays.ts';
 import { SourceTile, withAlbums } from './recent-sources.tsx';
+import { chosenComputer } from '../../state/library/computer-filter.ts';
+import { ComputerFilter } from '../../widgets/library/computer-filter.tsx';
 
 const ALBUMS = 6;
 const DAY_MS = 24 * 60 * 60_000;
@@ -57,7 +59,7 @@ type Albums = readonly AlbumJson[] | undefined;
 
 /** A shelf's albums, without those that the shelves above it show. Undefined until all of them have loaded. */
 function useShelf(query: QueryOf<'GET /api/albums'>, above: Albums, hidden?: ReadonlySet<string>): Albums {
-  const { value } = useQuery('GET /api/albums', { query }).value;
+  const { value } = useQuery('GET /api/albums', { query: { ...query, computer: chosenComputer.value } }).value;
   const wanted = value?.albums.filter(({ id }) => !hidden?.has(id));
   return above && wanted?.filter(({ id }) => !above.some((one) => one.id === id)).slice(0, ALBUMS);
 }
@@ -123,6 +125,7 @@ export function Home() {
       {soundsOnTop.current && <ListeningNow />}
       {played.length > 0 && <RecentlyPlayed sources={played} />}
       <MixesShelf />
+      <ComputerFilter />
       {newest?.length !== 0 && (
         <section>
           <div class="heading">

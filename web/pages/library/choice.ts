@@ -10,6 +10,7 @@ import { isLiked } from '../../state/library/marks.ts';
 import { useEffect, useState } from 'preact/hooks';
 import { downloaded } from '../../api/offline.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
+import { chosenComputer } from '../../state/library/computer-filter.ts';
 
 export interface Choice {
   /** Words that names have to contain. */
@@ -51,7 +52,7 @@ export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T
   const isLovedOnly = only === 'loved';
   // Both routes support paging, but the compiler can't see that while the route is generic.
   const inputOf = (page?: Pick<QueryOf<'GET /api/albums' | 'GET /api/artists'>, 'limit' | 'offset'>) =>
-    ({ query: { ...query, ...page } }) as Input<Name> & RequestOptions;
+    ({ query: { ...query, computer: chosenComputer.value, ...page } }) as Input<Name> & RequestOptions;
   const pages = usePages(urlOf(name, inputOf()), async (offset, limit) => {
     const answer = await api(name, inputOf({ offset, limit }));
     return { total: answer.total, items: itemsOf(answer) };

@@ -11,6 +11,7 @@ import { DownloadedToggle, LibraryBar, NoDownloads } from '../../widgets/library
 import { signal } from '@preact/signals';
 import { store, stored } from '../../api/stored.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
+import { ComputerFilter } from '../../widgets/library/computer-filter.tsx';
 
 const VIEW = 'library-view';
 const isList = signal(stored(VIEW) === 'list');
@@ -67,6 +68,7 @@ export function ListPage<T>({
         <IconButton icon="rows" label={words.asList} aria-pressed={isList.value} onClick={toggleView} />
         {action && <span class="wide">{action}</span>}
       </LibraryBar>
+      <ComputerFilter />
       <h2 class="unseen">{heading}</h2>
       {error !== undefined ? (
         <LoadError error={error} />

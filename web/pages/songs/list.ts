@@ -5,6 +5,7 @@ import { api, askDownloads, type QueryOf } from '../../api/client.ts';
 import { ownerChanges } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
 import { Pages } from '../../components/lists/pages.ts';
+import { chosenComputer } from '../../state/library/computer-filter.ts';
 
 type SongsQuery = QueryOf<'GET /api/songs'>;
 export type Order = NonNullable<SongsQuery['order']>;
@@ -18,6 +19,9 @@ export const order = signal<{ readonly by: Order; readonly isDescending: boolean
 });
 export const only = signal<Only | null>(null);
 export const isDownloadedOnly = signal(false);
+/** The list also shows all results of a search, which covers every computer. */
+export const isSearch = signal(false);
+export const computer = computed(() => (isSearch.value ? undefined : chosenComputer.value));
 /** Length of all songs in the list. */
 export const lengthMs = signal(0);
 
@@ -27,6 +31,7 @@ export const query = computed((): SongsQuery => ({
   descending: order.value.isDescending,
   only: only.value ?? undefined,
   profile: profile.value,
+  computer: computer.value,
 }));
 
 const NO_SONGS = { total: 0, durationMs: 0, version: 0, songs: [] };

@@ -19,6 +19,8 @@ import { common, songs as words } from '../../locales/texts.ts';
 import { day, number } from '../../locales/format.ts';
 import { LetterRail } from './letters.tsx';
 import {
+  computer,
+  isSearch,
   lengthMs,
   type ListedSong,
   type Only,
@@ -39,6 +41,7 @@ import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { downloaded } from '../../api/offline.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
+import { ComputerFilter } from '../../widgets/library/computer-filter.tsx';
 
 const ROW_PIXELS = 34;
 const PHONE_ROW_PIXELS = 56;
@@ -82,7 +85,7 @@ async function firstOfShuffle(): Promise<readonly SongJson[]> {
 }
 
 async function shuffleAll(): Promise<void> {
-  if (only.value === null && !isDownloadedOnly.value && filter.value.trim() === '') return shuffleLibrary();
+  if (!only.value && !computer.value && !isDownloadedOnly.value && filter.value.trim() === '') return shuffleLibrary();
   const start = async (songs: readonly SongJson[]): Promise<PlayRequest> => {
     const rest = async (): Promise<readonly string[]> => (await queuedFrom(0)).filter((id) => id !== songs[0]?.id);
     return { songs, source: SOURCE, isShuffled: true, rest };
@@ -176,6 +179,7 @@ export function Songs() {
     isDownloadedOnly.value = isFiltered;
   }, [isFiltered]);
   useEffect(() => {
+    isSearch.value = query['q'] !== undefined;
     if (query['q'] !== undefined) filter.value = query['q'];
   }, [query['q']]);
   useSignalEffect(() => {
@@ -207,6 +211,7 @@ export function Songs() {
           {words.shuffleAll}
         </RoundButton>
       </LibraryBar>
+      {!isSearch.value && <ComputerFilter />}
       <div class="song-table" ref={table}>
         <SongGrid
           list={{ ...ROWS, items, ...(!isPhone && { numberOf: () => 0 }) }}

@@ -1,0 +1,51 @@
+// Tests the choice of one computer's music.
+import { replaceComputer, twoCollections } from '../../fixtures/two-collections.ts';
+import { faultsOf, go } from './accessibility.ts';
+import { appTest } from './app-test.ts';
+import { labels } from './labels.ts';
+import { titlesBecome, UNREACHABLE, visit } from './visitor.ts';
+
+appTest(
+  "one computer's music stays chosen until that computer is forgotten without a replacement",
+  async (t, watch) => {
+    const { desk, laptop } = await twoCollections(t);
+    const page = await watch.open();
+    const filter = page.getByLabel(labels.home.computerFilter);
+    const shows = (...albums: string[]): Promise<unknown> =>
+      titlesBecome(async () => {
+        const text = await page.locator('main').innerText();
+        return ['Both', 'Punk', 'Waltz'].filter((album) => text.includes(album));
+      }, albums);
+    await visit(page, desk.peer.httpUrl, 'Anna');
+    await shows('Both', 'Punk', 'Waltz');
+    await filter.selectOption({ label: labels.home.onlyFrom('laptop') });
+    await shows('Both', 'Punk');
+    t.strictSame(await faultsOf(page), []);
+    await page.reload();
+    await filter.waitFor();
+    for (const path of ['/albums', '/artists', '/songs']) {
+      await go(page, '/search?q=waltz');
+      await shows('Waltz');
+      await go(page, path);
+      await shows('Both', 'Punk');
+      t.equal(await filter.inputValue(), laptop.peer.core.id);
+    }
+
+    const queued = page.waitForResponse(/\/api\/songs\/ids/);
+    await page.locator('main').getByRole('button', { name: labels.songs.shuffleAll }).click();
+    t.match(await (await queued).json(), { total: 4 }, 'Shuffle queues the filtered list');
+    await go(page, '/songs?q=waltz');
+    await shows('Waltz');
+
+    watch.expect(UNREACHABLE);
+    await go(page, '/albums');
+    await laptop.peer.stop();
+    const fresh = await replaceComputer(t, laptop, [desk]);
+    await titlesBecome(async () => [await filter.inputValue()], [fresh.peer.core.id]);
+    await shows('Both', 'Punk');
+    await fresh.peer.stop();
+    await desk.peer.core.forget(fresh.peer.core.id);
+    await filter.waitFor({ state: 'detached' });
+    await shows('Both', 'Punk', 'Waltz');
+  },
+);

@@ -1,6 +1,6 @@
 // The web app with a large catalog, in a real browser: how long results take to show after each key, how much memory
 // the page takes once somebody has looked at everything, and whether it slows down when it stays open.
-//   node build/bench/web-app.js
+//   node build/bench/web-app.js [scroll]
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -139,11 +139,14 @@ try {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(peer.http);
   await counted(peer.http);
-  await typeWords(page, 'first searches since the start');
-  await typeWords(page, 'later');
-  await scrollSongs(page);
-  await lookAtAll(page);
-  await stayOpen(page);
+  if (process.argv[2] === 'scroll') await scrollSongs(page);
+  else {
+    await typeWords(page, 'first searches since the start');
+    await typeWords(page, 'later');
+    await scrollSongs(page);
+    await lookAtAll(page);
+    await stayOpen(page);
+  }
 } finally {
   await browser.close();
   await peer.stop();

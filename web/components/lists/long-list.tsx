@@ -1,9 +1,10 @@
 // A virtualised list. Only visible rows are rendered, and their items are fetched page by page.
 import { type Signal, useSignal } from '@preact/signals';
-import type { RefObject, VNode } from 'preact';
+import { cloneElement, type RefObject, type VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import './long-list.css';
 import type { Pages } from './pages.ts';
+import { assignSlots, type Slot } from './row-slots.ts';
 
 /** Extra rows rendered beyond the viewport, so that fast scrolling shows no gaps. */
 const MARGIN_ROWS = 15;
@@ -18,7 +19,7 @@ interface LongListProps<T> {
   /** Role for screen readers. A list within a table is a `rowgroup`; rows without keys of their own make a `list`. */
   readonly role?: 'grid' | 'list' | 'presentation' | 'rowgroup';
   readonly label?: string;
-  /** Draws one row. An item that has not come yet is undefined: its row has the same height. */
+  /** Draws a row as one keyed element, which is later reused for other items. An item that is loading is undefined. */
   readonly row: (item: T | undefined, index: number) => VNode;
 }
 
@@ -50,7 +51,9 @@ export function useVisibleRows(
     },
     [rowPixels],
   );
-  useLayoutEffect(look);
+  useLayoutEffect(look, [look]);
+  // Measuring straight after each render would add the browser's layout to the same task.
+  useEffect(look);
   useEffect(() => {
     addEventListener('scroll', look, { passive: true });
     addEventListener('resize', look);
@@ -70,6 +73,15 @@ export function LongList<T>({ pages, top, rowPixels, role = 'grid', label, row }
   const total = Math.min(pages.total.value, Math.floor(PIXELS_MAX / rowPixels));
   const end = Math.min(last, total - 1);
   useEffect(() => pages.want(first, Math.max(first, end)), [pages, first, end, version]);
+  const rows = Array.from({ length: Math.max(0, end - first + 1) }, (_, i) => row(pages.at(first + i), first + i));
+  const keys = rows.map(({ key }): unknown => key);
+  const slots = useRef<Slot[]>([]);
+  slots.current = assignSlots(slots.current, keys);
+  const touch = ({ currentTarget, target }: Event): void => {
+    const index = [...(currentTarget as Element).children].findIndex((child) => child.contains(target as Node));
+    if (slots.current[index]) slots.current[index].isTouched = true;
+  };
+  const transform = `translateY(${first * rowPixels}px)`;
   return (
     <div
       class="long-list"
@@ -79,8 +91,8 @@ export function LongList<T>({ pages, top, rowPixels, role = 'grid', label, row }
       aria-rowcount={role === 'grid' ? total : undefined}
       style={{ height: `${total * rowPixels}px` }}
     >
-      <div role="presentation" style={{ transform: `translateY(${first * rowPixels}px)` }}>
-        {Array.from({ length: Math.max(0, end - first + 1) }, (_, i) => row(pages.at(first + i), first + i))}
+      <div role="presentation" style={{ transform }} onFocusIn={touch} onPointerDown={touch}>
+        {rows.map((one, i) => cloneElement(one, { key: slots.current[i] }))}
       </div>
     </div>
   );

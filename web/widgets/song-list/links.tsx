@@ -13,7 +13,7 @@ export function ArtistLinks({ song }: LinkProps): VNode {
   return (
     <>
       {artists.map(({ id, name }, i) => (
-        <Fragment key={id}>
+        <Fragment key={i}>
           {i > 0 && ', '}
           <a class="name-link" href={`/artists/${id}`} draggable={false}>
             {name}

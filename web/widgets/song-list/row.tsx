@@ -1,5 +1,6 @@
 // A row of a song list.
 import type { VNode } from 'preact';
+import { useRef } from 'preact/hooks';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -30,12 +31,18 @@ const Bars = (): VNode => (
   </span>
 );
 
-export function Row<T>({
-  item,
-  index,
-  isStop,
-  ...keyboard
-}: Picked<T> & Keyboard<T> & { readonly isStop: boolean }): VNode {
+type RowProps<T> = Picked<T | undefined> & Keyboard<T> & { readonly isStop: boolean };
+
+/** While its song loads, a reused row hides its cells instead of removing them, because they are slow to create. */
+export function Row<T>({ item: loaded, index, isStop, ...keyboard }: RowProps<T>): VNode {
+  const latest = useRef(loaded);
+  const item = loaded ?? latest.current;
+  latest.current = item;
+  const place = { role: 'row', 'aria-rowindex': index + 1, 'aria-busy': loaded === undefined || undefined } as const;
+  const skeleton = loaded === undefined && (
+    <span role="gridcell" class="waiting later" style={{ width: `${30 + ((index * 17) % 40)}%` }} />
+  );
+  if (item === undefined) return <div {...place} class="song" children={skeleton} />;
   const { list, selection } = keyboard;
   const row = { item, index };
   const song = list.songOf(item);
@@ -56,19 +63,19 @@ export function Row<T>({
     else if (isCurrent) toggle();
     else play();
   };
+  const attributes = loaded !== undefined && {
+    class: `song ${look.filter(Boolean).join(' ')} ${list.classOf?.(item) ?? ''}`,
+    tabIndex: isStop ? 0 : -1,
+    'data-index': index,
+    'aria-current': isCurrent || undefined,
+    'aria-selected': selection.rows.value.has(list.keyOf(item)),
+    onFocusIn: () => (selection.focused.value = index),
+    onKeyDown: (event: KeyboardEvent) => pressKey(event, row, keyboard),
+    ...pointerHandlers(row, { list, selection, title, play }),
+  };
   return (
-    <div
-      role="row"
-      class={`song ${look.filter(Boolean).join(' ')} ${list.classOf?.(item) ?? ''}`}
-      tabIndex={isStop ? 0 : -1}
-      data-index={index}
-      aria-rowindex={index + 1}
-      aria-current={isCurrent ? 'true' : undefined}
-      aria-selected={selection.rows.value.has(list.keyOf(item))}
-      onFocusIn={() => (selection.focused.value = index)}
-      onKeyDown={(event) => pressKey(event, row, keyboard)}
-      {...pointerHandlers(row, { list, selection, title, play })}
-    >
+    <div {...place} class="song" {...attributes}>
+      {skeleton}
       <span role="gridcell">
         <button
           type="button"
@@ -125,11 +132,3 @@ export function Row<T>({
     </div>
   );
 }
-
-/** A row whose song has not arrived yet. */
-export const SkeletonRow = ({ index }: { readonly index: number }): VNode => (
-  <div role="row" class="song with-cover" aria-rowindex={index + 1} aria-busy="true">
-    <span role="gridcell" />
-    <span role="gridcell" class="waiting later" style={{ width: `${30 + ((index * 17) % 40)}%` }} />
-  </div>
-);

@@ -4,7 +4,7 @@ import { type ComponentChildren, Fragment, type VNode } from 'preact';
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { LongList } from '../../components/lists/long-list.tsx';
 import { isShort, lengthOf, type List } from './list.ts';
-import { Row, SkeletonRow } from './row.tsx';
+import { Row } from './row.tsx';
 import { Selection } from './selection.ts';
 import { SelectionBar } from './selection-bar.tsx';
 
@@ -71,12 +71,10 @@ export function SongGrid<T>({ list, class: more = '', head, rowPixels = ROW_PIXE
   const isOnScreen = isShort(items) || (focused >= topRow.value && focused < topRow.value + innerHeight / rowPixels);
   const stop = isOnScreen ? focused : topRow.value;
   void [wanted.value, isShort(items) || items.version.value];
-  const row = (item: T | undefined, index: number): VNode =>
-    item === undefined ? (
-      <SkeletonRow key={`waiting ${index}`} index={index} />
-    ) : (
-      <Row key={list.keyOf(item)} {...{ item, index, list, selection, focusRow }} isStop={index === stop} />
-    );
+  const row = (item: T | undefined, index: number): VNode => {
+    const key = item === undefined ? `waiting ${index}` : list.keyOf(item);
+    return <Row key={key} {...{ item, index, list, selection, focusRow }} isStop={index === stop} />;
+  };
   return (
     <>
       <div

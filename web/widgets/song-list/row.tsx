@@ -42,7 +42,7 @@ export function Row<T>({ item: loaded, index, isStop, ...keyboard }: RowProps<T>
   const skeleton = loaded === undefined && (
     <span role="gridcell" class="waiting later" style={{ width: `${30 + ((index * 17) % 40)}%` }} />
   );
-  if (item === undefined) return <div {...place} class="song" children={skeleton} />;
+  if (item === undefined) return <div {...place} class="song with-cover" children={skeleton} />;
   const { list, selection } = keyboard;
   const row = { item, index };
   const song = list.songOf(item);
@@ -74,7 +74,7 @@ export function Row<T>({ item: loaded, index, isStop, ...keyboard }: RowProps<T>
     ...pointerHandlers(row, { list, selection, title, play }),
   };
   return (
-    <div {...place} class="song" {...attributes}>
+    <div {...place} class="song with-cover" {...attributes}>
       {skeleton}
       <span role="gridcell">
         <button

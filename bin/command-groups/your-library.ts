@@ -62,23 +62,30 @@ export function declareYourLibrary(program: Command): void {
 
   program
     .command('hide')
-    .description('Hide a song, artist, album or genre, or list what you have hidden')
+    .description('Hide a song or other music, or list what you have hidden')
     .argument('[words-or-id...]', 'Search terms or ID (omit to list what you have hidden)')
     .option('--artist', 'Hide an artist instead of a song')
     .option('--album', 'Keep an album out of shuffle, radio and mixes')
     .option('--genre', 'Keep a genre out of shuffle, radio and mixes')
+    .option('--computer', "Keep a computer's music out of shuffle, radio and mixes")
+    .option('--playlist', "Keep a playlist's songs out of shuffle, radio and mixes")
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('hide please hold', 'hide --artist paper lanterns', 'hide --genre christmas'))
+    .addHelpText(
+      'after',
+      examples('hide please hold', 'hide --artist paper lanterns', 'hide --genre christmas', 'hide --computer attic'),
+    )
     .action(async (words, options) => (await import('../commands/hide.ts')).hide(words, all(options)));
 
   program
     .command('unhide')
-    .description('Unhide a song, artist, album or genre')
+    .description('Unhide a song or other music')
     .argument('<words-or-id...>', 'Search terms or ID')
     .option('--artist', 'Only match artists')
     .option('--album', 'Only match albums')
     .option('--genre', 'Only match genres')
+    .option('--computer', 'Only match computers')
+    .option('--playlist', 'Only match playlists')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('unhide please hold', 'unhide --genre christmas'))

@@ -1,4 +1,4 @@
-// Hides and unhides songs, artists, albums and genres for one person.
+// Hides and unhides songs, artists, albums, genres, computers and playlists for one person.
 import type { HiddenJson } from '../../lib/api/hidden.ts';
 import type { Input } from '../../lib/api/request.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -12,12 +12,14 @@ import { tellWritten, titleOf } from '../output/user-data.ts';
 import { program } from '../program.ts';
 import { findOne } from '../resolve/albums.ts';
 import { matchNamed } from '../resolve/named.ts';
+import { findComputer } from '../resolve/peer.ts';
+import { findPlaylist } from '../resolve/playlist.ts';
 import { chooseSongs } from '../resolve/songs.ts';
 
 type Hidden = HiddenJson['hidden'][number];
 type Ids = Pick<Input<'POST /api/hidden'>['body'], `${Hidden['what']}s`>;
 
-const KINDS = ['artist', 'album', 'genre'] as const;
+const KINDS = ['artist', 'album', 'genre', 'computer', 'playlist'] as const;
 type Kind = (typeof KINDS)[number];
 type HideOptions = ProfileOptions & Partial<Readonly<Record<Kind, boolean>>>;
 
@@ -28,13 +30,18 @@ function kindIn(options: HideOptions): Kind | undefined {
   return kind;
 }
 
+function find(client: Client, kind: Kind, asked: string, profile: string): Promise<Pick<Hidden, 'id' | 'name'>> {
+  if (kind === 'computer') return findComputer(client, asked, [({ forgotten }) => !forgotten]);
+  return kind === 'playlist' ? findPlaylist(client, asked, profile) : findOne(client, `${kind}s`, asked);
+}
+
 export async function hide(words: readonly string[], options: HideOptions): Promise<void> {
   const kind = kindIn(options);
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   if (words.length === 0) return list(await hiddenBy(client, profile), profile, options);
   const found: { readonly ids: Ids; readonly name: string } = kind
-    ? await findOne(client, `${kind}s`, words.join(' ')).then(({ id, name }) => ({
+    ? await find(client, kind, words.join(' '), profile).then(({ id, name }) => ({
         ids: { [`${kind}s`]: [id] },
         name: printable(name),
       }))

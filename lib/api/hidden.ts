@@ -1,23 +1,23 @@
 // The music that a person has hidden, and whether explicit songs play for them.
-import { HTTP_BODY_BYTES_MAX } from '../limits.ts';
+import { HTTP_BODY_BYTES_MAX, HTTP_SONGS_MAX } from '../limits.ts';
 import { albumId, albumIds, artistIds, genreIds, id, profile, songIds, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, object, oneOf } from './schema.ts';
 import { song } from './songs.ts';
 
+const what = oneOf(['song', 'artist', 'album', 'genre', 'computer', 'playlist']);
+const sourceIds = array(id, { maxItems: HTTP_SONGS_MAX });
+
 const HiddenSchema = object(
   {
-    hidden: array(
-      object({ what: oneOf(['song', 'artist', 'album', 'genre']), id: text, name: text, hiddenAtMs: time, song }),
-      {
-        description: 'Hidden songs, artists, albums and genres, most recent first',
-      },
-    ),
+    hidden: array(object({ what, id: text, name: text, hiddenAtMs: time, song }), {
+      description: 'Hidden songs, artists, albums, genres, computers and playlists, most recent first',
+    }),
     songs: array(id, { description: 'IDs of all songs to exclude: hidden songs and songs by hidden artists' }),
   },
   {
     notShuffled: array(id, {
-      description: 'IDs of the songs of hidden albums and genres, which play only when chosen',
+      description: 'IDs of the songs of hidden albums, genres, computers and playlists, which play only when chosen',
     }),
     notSuggested: array(albumId, { description: 'IDs of the albums that have only such songs' }),
     explicitOff: { ...flag, description: 'Set if explicit songs are turned off; see POST /api/explicit/check' },
@@ -27,15 +27,25 @@ export type HiddenJson = Infer<typeof HiddenSchema>;
 
 export const hiddenRoutes = {
   'GET /api/hidden': {
-    summary: "List a profile's hidden songs, artists, albums and genres",
+    summary: "List a profile's hidden music",
     audience: 'listener',
     query: input({ profile }),
     response: HiddenSchema,
   },
   'POST /api/hidden': {
-    summary: 'Hide or unhide songs, artists, albums and genres for a profile',
+    summary: 'Hide or unhide songs, artists, albums, genres, computers and playlists for a profile',
     audience: 'member',
-    body: input({ profile, hidden: flag }, { songs: songIds, artists: artistIds, albums: albumIds, genres: genreIds }),
+    body: input(
+      { profile, hidden: flag },
+      {
+        songs: songIds,
+        artists: artistIds,
+        albums: albumIds,
+        genres: genreIds,
+        computers: sourceIds,
+        playlists: sourceIds,
+      },
+    ),
     bodyBytesMax: 2 * HTTP_BODY_BYTES_MAX,
     response: WrittenSchema,
   },

@@ -120,7 +120,7 @@ function factsOf(operation: Pick<Operation, 'key' | 'value'>): EventFacts {
   // Without a time, the value is one of a newer version.
   if (value === null || facts['playlist'] === undefined || facts.at === null) return facts;
   if (facts.kind === 'playlist') return rulesIn(decodePlaylist(value)) === null ? facts : { ...facts, smart: true };
-  const profile = adderOf(decodeItem(value));
+  const profile = facts.kind === 'item' ? adderOf(decodeItem(value)) : undefined;
   return profile === undefined ? facts : { ...facts, profile };
 }
 

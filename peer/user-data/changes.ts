@@ -6,13 +6,15 @@ import { REGISTERS } from './kinds.ts';
 import { parseProfilePart } from './base/profile.ts';
 import { startedPathOf } from './queues/started.ts';
 
+const HIDDEN_PLAYLIST = /^hidden\/([^/]+)\/playlist\/([^/]+)/;
+
 /** Lists each change once, however many registers it took. */
 export class Changes {
   readonly #changes = new Map<string, UserDataChange>();
   #lastPrefix: string | undefined;
 
   add(change: UserDataChange): void {
-    this.#changes.set(`${change.kind} ${change.profile ?? change.playlist ?? ''}`, change);
+    this.#changes.set(`${change.kind} ${change.profile} ${change.playlist}`, change);
   }
 
   /** Adds the change of a register. Queues, devices and parties have an event of their own, and are left out. */
@@ -20,6 +22,9 @@ export class Changes {
     // Starting a playlist moves it to the top of the person's library.
     if (startedPathOf(key)?.startsWith('/playlists/'))
       return this.add({ kind: 'placements', profile: parseProfilePart(key.split('/')[1]) });
+    // The playlist decides who may learn that it was hidden.
+    const [, person, playlist] = HIDDEN_PLAYLIST.exec(key) ?? [];
+    if (playlist) return this.add({ kind: 'hidden', profile: parseProfilePart(person), playlist });
     // A bulk edit has thousands of keys in a row that begin alike.
     if (this.#lastPrefix !== undefined && key.startsWith(this.#lastPrefix)) return;
     const [first, second = ''] = key.split('/', 2);

@@ -1,9 +1,11 @@
-// Hidden songs and artists never play for a person. Hidden albums and genres play only when chosen (see unwanted.ts).
+// Hidden songs and artists never play for a person. Other hidden music plays only when chosen (see unwanted.ts).
 //
 // `hidden/<profile>/song/<song>`                    -> [hidden-at wall ms, '', …]
 // `hidden/<profile>/<artist, album or genre>/<id>`  -> [hidden-at wall ms, name, …]
+// `hidden/<profile>/<computer or playlist>/<id>`    -> [hidden-at wall ms, '', …]
 //
-// Releases up to 0.4 ignore hidden albums and genres. Sharing the register makes them guard and move those like songs.
+// Releases up to 0.4 ignore hidden albums and genres, and those up to 0.6 computers and playlists. Sharing the register
+// makes them guard and move those like songs.
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
@@ -23,17 +25,14 @@ export const hidden = defineMarks({
     const of = (profile: Profile, only?: Thing['what']): readonly HiddenThing[] =>
       marks.of(profile, only).map(({ what, id, name, number }) => ({ what, id, name, at: number }));
     return {
-      /** Everything that a person has hidden, the latest first. */
-      of: (profile: Profile): readonly HiddenThing[] => of(profile),
+      /** Everything that a person has hidden, the latest first. Use `Viewer.hiddenBy` to show or apply it. */
+      of,
+
+      currentId: (thing: Thing): string => marks.currentId(thing),
 
       songsAndArtistsOf: (profile: Profile): readonly HiddenThing[] => [
         ...of(profile, 'song'),
         ...of(profile, 'artist'),
-      ],
-
-      albumsAndGenresOf: (profile: Profile): readonly HiddenThing[] => [
-        ...of(profile, 'album'),
-        ...of(profile, 'genre'),
       ],
 
       /** The recordings that a person has hidden one by one, without those of hidden artists. */

@@ -1,7 +1,7 @@
 // Backs up likes, ratings and hidden things, whose records have the same fields.
 import type { SongId } from '../../lib/ids.ts';
 import type { RestoreCount } from '../../lib/user-data/kinds.ts';
-import { type Backup, type Fields, type MergeTarget, parse, winnersByKey } from './base/backup.ts';
+import { type Backup, type Fields, type MergeContext, type MergeTarget, parse, winnersByKey } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
 import { checkProfile, type Profile } from './base/profile.ts';
 import type { hidden } from './hidden.ts';
@@ -9,9 +9,15 @@ import { encodeMark, markKey, parseMarkKey, storedMarks, type Thing } from './ma
 import { checkRating, type ratings } from './rating.ts';
 import type { stars } from './star.ts';
 
+/** These things have types of their own, because older releases skip an unknown type but refuse an unknown `what`. */
+const OWN_TYPES = new Map<Thing['what'], MarkRecord['type']>([
+  ['genre', 'hiddenGenre'],
+  ['computer', 'hiddenComputer'],
+  ['playlist', 'hiddenPlaylist'],
+]);
+
 export interface MarkRecord extends Required<Thing> {
-  /** A genre has its own type, because releases up to 0.4 skip unknown types but refuse an unknown `what`. */
-  readonly type: 'like' | 'rating' | 'hidden' | 'hiddenGenre';
+  readonly type: 'like' | 'rating' | 'hidden' | 'hiddenGenre' | 'hiddenComputer' | 'hiddenPlaylist';
   readonly profile: Profile;
   /** The rating, or the time at which it was liked or hidden. */
   readonly value: number;
@@ -45,9 +51,14 @@ function parseMark(type: MarkRecord['type'], register: string, line: Fields): Ma
   return mark;
 }
 
+function restoredIdOf(thing: Thing, { idOf, playlistIds, people }: MergeContext<People>): string {
+  if (thing.what === 'song') return idOf(thing.id as SongId);
+  return playlistIds.get(thing.id) ?? people.hidden.currentId(thing);
+}
+
 function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
   const { type, register, countedAs, existing } = options;
-  const types = type === 'hidden' ? ([type, 'hiddenGenre'] as const) : [type];
+  const types = type === 'hidden' ? [type, ...OWN_TYPES.values()] : [type];
   const parsers = types.map((one) => [one, (line: Fields) => parseMark(one, register, line)]);
   return {
     parsers: Object.fromEntries(parsers) as Backup<People, MarkRecord>['parsers'],
@@ -67,9 +78,9 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
         const album = type === 'hidden' && marked.what === 'album' ? library.album(marked.id) : undefined;
         all.push({
           record: {
-            type: marked.what === 'genre' ? 'hiddenGenre' : type,
+            type: OWN_TYPES.get(marked.what) ?? type,
             ...marked,
-            id: album?.id ?? marked.id,
+            id: album?.id ?? people.hidden.currentId(marked),
             name: album?.name ?? (typeof name === 'string' ? name : ''),
             value,
           },
@@ -83,7 +94,7 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
       let stored: Set<string> | undefined;
       return async (record) => {
         const { profile, what, name, value } = record;
-        const id = what === 'song' ? context.idOf(record.id as SongId) : record.id;
+        const id = restoredIdOf(record, context);
         if (exists({ ...record, id })) {
           if (type === 'rating' && context.people.ratings.ratingOf(profile, id) !== value) context.skip('changedSince');
           return [];
@@ -94,7 +105,7 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
           stored = new Set();
           for await (const [one] of winnersByKey(context.store, register)) stored.add(one);
         }
-        if (stored?.has(key)) return [];
+        if (stored?.has(key) || stored?.has(markKey(register, record))) return [];
         if (!context.isPending(key)) context.count(countedAs);
         return [
           { key, value: encodeMark({ number: value, rest: what === 'song' && type !== 'hidden' ? [] : [name] }) },
@@ -135,7 +146,7 @@ export const hiddenBackup = markBackup({
       const ids = idsByProfile.get(profile) ?? new Set(people.hidden.of(profile).map((thing) => thing.id));
       idsByProfile.set(profile, ids);
       if (what === 'song') return ids.has(library.recordings.idOf(id as SongId));
-      return ids.has(what === 'genre' ? id : (library[what](id)?.id ?? id));
+      return ids.has(what === 'album' || what === 'artist' ? (library[what](id)?.id ?? id) : id);
     };
   },
 });

@@ -4,12 +4,12 @@
 // A recording may have marks under several of its ids, and the newest one counts. A tombstone ends only the mark under
 // its own id: in older versions, unliking the MP3 of a song after liking its FLAC meant tidying up a duplicate.
 //
-// `<kind>/<profile>/<song, album, artist or genre>/<id>` -> [number, …]
+// `<kind>/<profile>/<what>/<id>` -> [number, …]
 import { setImmediate } from 'node:timers/promises';
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { isId, type SongId } from '../../lib/ids.ts';
+import { isId, type PeerId, type PlaylistId, type SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import { compareStamps, type Operation, type Value } from '../../lib/protocol/operation.ts';
@@ -19,15 +19,15 @@ import { winnersByKey } from './base/backup.ts';
 import { defineKind, defineRegister, type Facts, type Kind, type Said } from './base/kind.ts';
 import { actionKeyOf, laterAction, misleadsOlderReleases, rewrite, timedChanges } from './base/later-action.ts';
 import { setWithin, type Stamped, type Winners } from './base/merge.ts';
-import { unchanged } from './base/move.ts';
+import type { Move } from './base/move.ts';
 import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 import { allIdsOf } from './base/song-relations.ts';
 import type { Writer } from './base/writer.ts';
 
 export interface Thing {
-  readonly what: 'song' | 'album' | 'artist' | 'genre';
+  readonly what: 'song' | 'album' | 'artist' | 'genre' | 'computer' | 'playlist';
   readonly id: string;
-  /** Name of an album, artist or genre, for display when nobody has songs of it any more. Songs keep none. */
+  /** Name of an album, artist or genre, for display when nobody has songs of it any more. Others keep none. */
   readonly name?: string;
 }
 
@@ -69,11 +69,12 @@ const check = checker('BAD_OPERATION');
 const THINGS_PER_TURN = 1_000;
 /** A mark that is dated further ahead than this came from a wrong clock, and must not block late reports. */
 const AHEAD_MS_MAX: Millis = 300_000;
-const PREFIXES = { song: '', album: 'al-', artist: 'ar-', genre: 'ge-' } as const;
+const PREFIXES = { song: '', album: 'al-', artist: 'ar-', genre: 'ge-', computer: '', playlist: '' } as const;
+/** These can be hidden, but not liked or rated. */
+const ONLY_HIDDEN: ReadonlySet<Thing['what']> = new Set(['genre', 'computer', 'playlist']);
 
-/** A genre can be hidden, but not liked or rated. */
 const isThing = (kind: string, { what, id }: Thing): boolean =>
-  (what !== 'genre' || kind === 'hidden') &&
+  (!ONLY_HIDDEN.has(what) || kind === 'hidden') &&
   Object.hasOwn(PREFIXES, what) &&
   id.startsWith(PREFIXES[what]) &&
   isId(id.slice(PREFIXES[what].length));
@@ -154,6 +155,12 @@ export class Marks {
     return isDated ? [...listed.values()].sort((a, b) => b.number - a.number) : [...listed.values()];
   }
 
+  /** Follows a computer that was replaced, or a playlist that returned from the trash. Other ids stay as they are. */
+  currentId({ what, id }: Thing): string {
+    if (what === 'computer') return this.#writer.currentComputer(id as PeerId);
+    return what === 'playlist' ? this.#writer.currentPlaylist(id as PlaylistId) : id;
+  }
+
   /** All ids of the recordings that a person has marked, in no particular order. */
   songIdsOf(profile: Profile): readonly SongId[] {
     const ids = new Set<SongId>();
@@ -218,7 +225,7 @@ export class Marks {
       const id = this.#writer.recordings.idOf(thing.id as SongId);
       return id === thing.id ? thing : { ...thing, id };
     }
-    if (thing.what === 'genre') return thing;
+    if (ONLY_HIDDEN.has(thing.what)) return { ...thing, id: this.currentId(thing) };
     const { id, name } = this.#writer.albumOrArtist(thing.id) ?? thing;
     // Albums that were merged may each have a mark, and the list must agree with `get` about which one counts.
     return { ...(this.get(profile, id) ?? thing), id, name };
@@ -243,6 +250,13 @@ export class Marks {
     return isSong ? found.sort(latestFirst) : found;
   }
 
+  #replacedBy(profile: Profile, thing: Thing): readonly MarkedThing[] {
+    if (thing.what !== 'computer' && thing.what !== 'playlist') return this.#stored(profile, thing.id);
+    const id = this.currentId(thing);
+    const marks = [...(this.#marks().things.get(profile)?.values() ?? [])];
+    return marks.filter((mark) => mark.what === thing.what && this.currentId(mark) === id);
+  }
+
   #write(
     who: NamedProfile,
     things: readonly Thing[],
@@ -260,7 +274,7 @@ export class Marks {
         if (i % THINGS_PER_TURN === THINGS_PER_TURN - 1) await setImmediate();
         const key = keyOf(thing.what === 'song' ? { ...thing, id: recordings.idToStore(thing.id as SongId) } : thing);
         if (reportedAt !== undefined && this.#hasChangedSince(reportedAt, { ...who, ...thing })) continue;
-        const stored = this.#stored(who.profile, thing.id);
+        const stored = this.#replacedBy(who.profile, thing);
         const value = valueOf(thing, stored[0], at);
         for (const mark of stored) removed.add(keyOf(mark));
         if (value !== null) values.set(key, value);
@@ -278,6 +292,23 @@ export class Marks {
   }
 }
 
+/** A playlist's mark and its time follow the playlist to its new id, or stay behind with it. */
+const moveMark: Move = (operation, to) => {
+  const parts = operation.key.split('/');
+  if (parts[2] !== 'playlist') return operation;
+  const id = to.arrivingPlaylist(parts[3] as PlaylistId);
+  return id && { ...operation, key: parts.with(3, id).join('/') };
+};
+
+/** The event log looks up the names of the ids in these fields. */
+const EVENT_FIELDS: Partial<Record<Thing['what'], string>> = { song: 'song', computer: 'peer', playlist: 'playlist' };
+
+async function thingInEvent({ what, id = '', ...facts }: Record<string, string>, { names }: Said): Promise<string> {
+  if (what === 'song') return names.song(id);
+  if (what === 'playlist') return `playlist ${await names.playlist(id)}`;
+  return what === 'computer' ? `computer ${names.peer(id)}` : `${what} ${facts[what ?? ''] ?? id.slice(0, 11)}`;
+}
+
 export function defineMarks<Actions>(kind: MarkKind<Actions>): Kind<AllMarks, Actions & Pick<Marks, 'concede'>> {
   const read = (value: Value): Mark => decodeMark(value, kind.check);
   return defineKind({
@@ -285,9 +316,10 @@ export function defineMarks<Actions>(kind: MarkKind<Actions>): Kind<AllMarks, Ac
       [kind.kind]: defineRegister<AllMarks, Marked>({
         parts: (key) => {
           const marked = parseMarkKey(kind.kind, actionKeyOf(key));
-          return marked && { ...marked, ...(marked.what === 'song' && { song: marked.id }) };
+          const field = marked && EVENT_FIELDS[marked.what];
+          return field ? { ...marked, [field]: marked.id } : marked;
         },
-        move: unchanged,
+        move: moveMark,
         put: (marks, { profile, what, id }, changed) => {
           const { key: changedKey } = changed[0] as Operation;
           const key = actionKeyOf(changedKey);
@@ -307,12 +339,7 @@ export function defineMarks<Actions>(kind: MarkKind<Actions>): Kind<AllMarks, Ac
         },
         sentence: {
           needs: ['profile', 'what', 'id'],
-          words: async ({ profile = '', what = '', id = '', ...names }, said) =>
-            kind.words(
-              profile,
-              what === 'song' ? await said.names.song(id) : `${what} ${names[what] ?? id.slice(0, 11)}`,
-              said,
-            ),
+          words: async ({ profile = '', ...thing }, said) => kind.words(profile, await thingInEvent(thing, said), said),
         },
       }),
     },

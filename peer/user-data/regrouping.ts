@@ -76,7 +76,7 @@ function albumAndArtistIds({ profiles, stars, hidden }: People): readonly string
     .flatMap(({ profile }) => [
       ...stars.albumsOf(profile),
       ...stars.artistsOf(profile),
-      ...hidden.of(profile).filter(({ what }) => what !== 'song'),
+      ...hidden.of(profile).filter(({ what }) => what !== 'song' && what !== 'playlist'),
     ]);
   return albumsAndArtists.map(({ id }) => id);
 }

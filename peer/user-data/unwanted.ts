@@ -1,21 +1,17 @@
 // Decides which songs and albums are left out when the program picks music for a person. Shuffle, radio, mixes,
 // autoplay and random lists all ask here.
-import type { SongId } from '../../lib/ids.ts';
+import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
 import { broaderGenres } from '../../lib/music/broader-genres.ts';
 import type { Album } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { genreIdOf } from '../../storage/library/names.ts';
+import { musicOn, originalsOf } from '../../storage/library/originals.ts';
 import { albumOrOthersWith } from '../../storage/library/other-songs.ts';
-import type { ActionsOf } from './base/kind.ts';
 import type { Profile } from './base/profile.ts';
-import type { hidden, HiddenThing } from './hidden.ts';
-import type { privacy } from './privacy.ts';
+import type { HiddenThing } from './hidden.ts';
 import { explicitRecordings } from './queues/explicit.ts';
-
-interface People {
-  readonly hidden: ActionsOf<typeof hidden>;
-  readonly privacy: ActionsOf<typeof privacy>;
-}
+import type { People } from './user-data.ts';
+import { Viewer } from './viewer.ts';
 
 /** The recordings that don't play for a person even when someone else asks for them: hidden songs, those of hidden
  *  artists, and explicit ones if those are turned off. */
@@ -30,9 +26,11 @@ export function refusedRecordings(people: People, profile: Profile, library: Lib
   return refused;
 }
 
-/** A genre describes the recording, so it covers every album that has it. An album covers only its own tracks, or
+/** A genre or playlist covers its recordings on every album that has them. An album covers only its own tracks, or
  *  hiding a compilation would also hide the originals. */
-function tracksIn({ what, id }: HiddenThing, library: Library): ReadonlySet<SongId> {
+function tracksIn({ what, id }: HiddenThing, { playlists }: People, library: Library): ReadonlySet<SongId> {
+  if (what === 'playlist')
+    return new Set(playlists.items(id as PlaylistId).flatMap(({ track }) => library.recordings.tracksOf(track)));
   if (what === 'album') return new Set(Array.from(library.album(id)?.songs ?? [], (song) => song.id));
   const narrower = library.genres.filter((genre) =>
     genre.spellings.flatMap(broaderGenres).some((name) => genreIdOf(name) === id),
@@ -42,17 +40,72 @@ function tracksIn({ what, id }: HiddenThing, library: Library): ReadonlySet<Song
   return new Set(tagged.flatMap((track) => library.recordings.tracksOf(track)));
 }
 
-/** Returns the songs that a person asked for, such as those that a radio starts from. */
-export type Chosen = () => readonly SongId[];
+/** A hidden computer may have half of the library, which is too much to look up again for every pick. */
+interface Lookups {
+  readonly state: string;
+  readonly tracksByComputers: Map<string, readonly SongId[]>;
+  /** Each of these tracks is the only one of its recording, and shares its id. */
+  readonly soleTracks: Set<SongId>;
+}
 
-/** The tracks of a person's hidden albums and genres. One that contains all the chosen songs counts as chosen too. */
-export function hiddenTracks(people: People, profile: Profile, library: Library, chosen?: Chosen): Set<SongId> {
-  const groups = people.hidden.albumsAndGenresOf(profile).map((thing) => tracksIn(thing, library));
-  if (groups.length === 0) return new Set();
+const lookups = new WeakMap<Library, Lookups>();
+
+function lookupsIn(library: Library): Lookups {
+  const state = `${library.version} ${library.filesVersion} ${library.recordings.version}`;
+  let known = lookups.get(library);
+  if (known?.state !== state) known = { state, tracksByComputers: new Map(), soleTracks: new Set() };
+  lookups.set(library, known);
+  return known;
+}
+
+/** A track that a wanted computer also has in its music folders stays wanted. */
+function tracksOnlyOn(computers: readonly PeerId[], library: Library): readonly SongId[] {
+  const isOnlyThere = (id: SongId): boolean => {
+    const track = library.song(id);
+    return track !== undefined && originalsOf(library, track).every((peer) => computers.includes(peer));
+  };
+  const known = lookupsIn(library).tracksByComputers;
+  const key = computers.toSorted().join();
+  const tracks = known.get(key) ?? computers.flatMap((one) => [...musicOn(library, one).songIds()].filter(isOnlyThere));
+  known.set(key, tracks);
+  return tracks;
+}
+
+/** Yields the recordings that have nothing but these tracks. */
+function* recordingsWithOnly(tracks: ReadonlySet<SongId>, library: Library): Generator<SongId> {
+  const { soleTracks } = lookupsIn(library);
+  for (const track of tracks) {
+    if (soleTracks.has(track)) {
+      yield track;
+      continue;
+    }
+    const [id, all] = [library.recordings.idOf(track), library.recordings.tracksOf(track)];
+    if (id === track && all.every((one) => one === track)) soleTracks.add(track);
+    if (all.every((one) => tracks.has(one))) yield id;
+  }
+}
+
+interface Request {
+  /** Returns the songs that a person asked for, such as those that a radio starts from. */
+  readonly chosen?: () => readonly SongId[];
+  /** The viewer gets the result, and could work out a private playlist's songs from its gaps. Default: the person. */
+  readonly viewer?: Viewer | undefined;
+}
+
+const GROUPS = ['album', 'genre', 'playlist'] as const;
+
+/** The tracks that play only when a person chooses them. An album, genre or playlist that contains all the chosen songs
+ *  counts as chosen too. A computer never does, because its songs have nothing else in common. */
+export function hiddenTracks(people: People, profile: Profile, library: Library, request: Request = {}): Set<SongId> {
+  const { chosen, viewer = Viewer.of(people, profile) } = request;
+  const groups = GROUPS.flatMap((what) => viewer.hiddenBy(profile, what)).map((one) => tracksIn(one, people, library));
+  const computers = viewer.hiddenBy(profile, 'computer').map(({ id }) => id as PeerId);
+  if (groups.length + computers.length === 0) return new Set();
   const picked = (chosen?.() ?? []).map((song) => library.recordings.trackOf(song));
   const isChosen = (group: ReadonlySet<SongId>): boolean => picked.length > 0 && picked.every((id) => group.has(id));
   const tracks = new Set(groups.flatMap((group) => (isChosen(group) ? [] : [...group])));
-  // A choice that is spread over several hidden albums or genres must still play.
+  for (const track of tracksOnlyOn(computers, library)) tracks.add(track);
+  // A choice that is on a hidden computer, or spread over several groups, must still play.
   if (isChosen(tracks)) for (const track of picked) tracks.delete(track);
   return tracks;
 }
@@ -71,12 +124,10 @@ export class Unwanted {
   readonly #library: Library;
 
   /** @param profile undefined to leave nothing out */
-  constructor(people: People, profile: Profile | undefined, library: Library, chosen?: Chosen) {
+  constructor(people: People, profile: Profile | undefined, library: Library, request?: Request) {
     const recordings = profile ? refusedRecordings(people, profile, library) : new Set<SongId>();
-    const tracks = profile ? hiddenTracks(people, profile, library, chosen) : new Set<SongId>();
-    for (const track of tracks)
-      if (library.recordings.tracksOf(track).every((one) => tracks.has(one)))
-        recordings.add(library.recordings.idOf(track));
+    const tracks = profile ? hiddenTracks(people, profile, library, request) : new Set<SongId>();
+    for (const id of recordingsWithOnly(tracks, library)) recordings.add(id);
     this.recordings = recordings;
     this.#tracks = tracks;
     this.#library = library;

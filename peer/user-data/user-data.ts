@@ -33,6 +33,7 @@ export interface PeopleOptions extends Pick<
   | 'knowsSong'
   | 'formerAlbums'
   | 'albumOrArtist'
+  | 'currentComputer'
   | 'filesOf'
   | 'matchNames'
   | 'catalogSettled'
@@ -82,11 +83,12 @@ const emptyData = (): Shown => Object.fromEntries(kinds.map(([name, kind]) => [n
 
 export function openPeople(options: PeopleOptions): People {
   const index = new PeopleIndex(options);
-  const writer = new Writer({
+  const writer: Writer = new Writer({
     ...options,
     registers: (prefix) => options.store.registers(prefix),
     settled: () => index.settled(),
     recordings: () => index.recordings(),
+    currentPlaylist: (id) => actions.playlists.currentId(id),
     directory: new Directory(
       () => index.shown.profiles,
       (profile) => firstAccountName(index.shown.accounts, profile),
@@ -96,8 +98,8 @@ export function openPeople(options: PeopleOptions): People {
   });
   const actions = Object.fromEntries(
     kinds.map(([name, kind]) => [name, kind.actions(writer, () => index.shown[name])]),
-  );
-  return Object.assign(index, actions as Actions);
+  ) as Actions;
+  return Object.assign(index, actions);
 }
 
 class PeopleIndex {

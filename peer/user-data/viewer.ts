@@ -5,6 +5,7 @@ import type { PlaylistId } from '../../lib/ids.ts';
 import { command } from '../../lib/system/command.ts';
 import { OWNED_EVENTS } from '../../lib/protocol/kinds.ts';
 import { declarationOf, type KindName, USER_DATA_KINDS } from '../../lib/user-data/kinds.ts';
+import type { HiddenThing } from './hidden.ts';
 import type { Playlist } from './playlists/playlist.ts';
 import { textTest } from './playlists/smart/fits.ts';
 import { sourcesOf } from './playlists/smart/sources.ts';
@@ -32,6 +33,10 @@ export class Viewer {
     this.hasAccounts = people.accounts.all().length > 0;
     this.#people = people;
     this.#identity = this.hasAccounts ? identity : { kind: 'unrestricted' };
+  }
+
+  static of(people: People, profile: Profile): Viewer {
+    return new Viewer(people, { kind: 'member', profile });
   }
 
   get isUnrestricted(): boolean {
@@ -88,6 +93,20 @@ export class Viewer {
     );
   }
 
+  /** A mark on a playlist, its events and its effect on songs need access to both the playlist and the listening. The
+   *  mark is dormant while its own person can't see the playlist, or it would reveal the songs to them. */
+  seesHiddenPlaylist(person: string, id: string): boolean {
+    const { playlists, profiles } = this.#people;
+    const playlist = playlists.find(playlists.currentId(id as PlaylistId));
+    if (!playlist || !this.seesListeningOf(person) || !this.seesPlaylist(playlist)) return false;
+    return Viewer.of(this.#people, profiles.idOf(person)).seesPlaylist(playlist);
+  }
+
+  hiddenBy(profile: Profile, only?: HiddenThing['what']): readonly HiddenThing[] {
+    const things = this.seesListeningOf(profile) ? this.#people.hidden.of(profile, only) : [];
+    return things.filter(({ what, id }) => what !== 'playlist' || this.seesHiddenPlaylist(profile, id));
+  }
+
   mayEdit({ profile, visibility }: Playlist): boolean {
     return !this.isGuest && (this.#actsAs(profile) || visibility === 'collaborative');
   }
@@ -118,6 +137,7 @@ export class Viewer {
   /** An event of an undeclared kind is hidden, because a newer version may have written private data. */
   seesEvent({ kind, playlist, profile }: Readonly<Record<string, unknown>>): boolean {
     if (this.isUnrestricted || NETWORK_EVENTS.has(kind)) return true;
+    if (kind === 'hidden' && typeof playlist === 'string') return this.seesHiddenPlaylist(String(profile), playlist);
     switch (declarationOf(String(kind))?.privacy) {
       case 'public':
         return true;

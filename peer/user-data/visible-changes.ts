@@ -31,21 +31,36 @@ export class VisibleChanges {
     const [before, now] = [this.#playlists, statesOf(playlists, viewer)];
     this.#playlists = now;
     if (changes === undefined) return undefined;
-    const edited = new Set(changes.map(({ playlist }) => playlist));
+    const edited = new Set(changes.flatMap(({ kind, playlist }) => (kind === 'hidden' ? [] : playlist)));
+    const changed = [...new Set([...before.keys(), ...now.keys()])].filter(
+      (id) => edited.has(id) || before.get(id) !== now.get(id),
+    );
     const visible: UserDataChange[] = [
       ...changes.filter((change) => change.kind !== 'playlists' && seesChange(viewer, change)),
-      ...[...new Set([...before.keys(), ...now.keys()])]
-        .filter((id) => edited.has(id) || before.get(id) !== now.get(id))
-        .map((playlist) => ({ kind: 'playlists', playlist }) as const),
+      ...changed.map((playlist) => ({ kind: 'playlists', playlist }) as const),
     ];
     const smart = playlists.filter((playlist) => mayHaveOtherSongs(playlist, visible));
     visible.push(...smart.map(({ id }) => ({ kind: 'smartSongs', playlist: id }) as const));
+    visible.push(...hiddenSongChanges(changed, viewer, people));
     return visible.length > HTTP_EVENT_CHANGES_MAX ? undefined : visible;
   }
 }
 
-const seesChange = (viewer: Viewer, { kind, profile }: UserDataChange): boolean =>
-  !profile || kind === 'smartSongs' || viewer.seesDataOf(profile as Profile, kind);
+function seesChange(viewer: Viewer, { kind, profile, playlist }: UserDataChange): boolean {
+  if (!profile || kind === 'smartSongs') return true;
+  return playlist ? viewer.seesHiddenPlaylist(profile, playlist) : viewer.seesDataOf(profile as Profile, kind);
+}
+
+/** A change to a playlist also changes the hidden songs of everyone who has hidden it. */
+function hiddenSongChanges(changed: readonly string[], viewer: Viewer, { hidden, profiles }: People): UserDataChange[] {
+  if (changed.length === 0) return [];
+  const ids = new Set(changed.map((id) => hidden.currentId({ what: 'playlist', id })));
+  return profiles
+    .all()
+    .filter(({ profile }) => viewer.seesListeningOf(profile))
+    .filter(({ profile }) => hidden.of(profile, 'playlist').some(({ id }) => ids.has(id)))
+    .map(({ profile }) => ({ kind: 'hidden', profile }));
+}
 
 /** A playlist's name depends on its namesakes, and the right to edit it on whether there are accounts. */
 const statesOf = (playlists: readonly Playlist[], viewer: Viewer): ReadonlyMap<string, string> =>

@@ -242,6 +242,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'movePlaylistFile',
       'importExport',
       'getWishedMusic',
+      'leaveOutOfShuffle',
     ],
     rules: ['privacy'],
   },

@@ -79,6 +79,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     knowsSong: (song) => catalog.recordings.playable(song) !== undefined,
     formerAlbums: (album) => catalog.formerAlbums(album),
     albumOrArtist: (id) => catalog.albumOrArtist(id),
+    currentComputer: (id) => catalog.currentComputer(id) ?? id,
     recordings: () => catalog.recordings,
     filesOf: (song) => catalog.uncorrected(song),
     matchNames: (names) => matchNames(names, { files: machine.files, catalog }),

@@ -1,14 +1,16 @@
 // Routes for what a person doesn't want to hear: hidden music, and explicit songs.
 import type { HiddenJson, hiddenRoutes } from '../../../lib/api/hidden.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { parseId, type SongId } from '../../../lib/ids.ts';
+import { parseId, type PeerId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { allIdsOf } from '../../user-data/base/song-relations.ts';
+import type { Thing } from '../../user-data/marks.ts';
 import { allowedVersionOf } from '../../user-data/queues/explicit.ts';
 import { albumsWithOnly, hiddenTracks } from '../../user-data/unwanted.ts';
 import type { People } from '../../user-data/user-data.ts';
-import { readableProfile } from '../auth/viewers.ts';
+import { Viewer } from '../../user-data/viewer.ts';
+import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { songData, thingsOf, withNames, written } from '../shared.ts';
 
@@ -23,13 +25,31 @@ export async function songsHiddenBy(core: Core, who: Profile): Promise<ReadonlyS
 }
 
 /** The songs and albums that clients leave out of their own shuffles and suggestions. */
-async function leftOutFor(core: Core, who: Profile): Promise<Pick<HiddenJson, 'notShuffled' | 'notSuggested'>> {
+async function leftOutFor(core: Core, who: Profile, viewer: Viewer): Promise<Partial<HiddenJson>> {
   const library = await (await core.session()).catalog.soFar();
-  const tracks = await core.people((people) => hiddenTracks(people, who, library));
+  const tracks = await core.people((people) => hiddenTracks(people, who, library, { viewer }));
   if (tracks.size === 0) return {};
   // Playlists and downloads may name a track by another of its encodings.
   const ids = [...tracks].flatMap((id) => [id, ...library.recordings.idsOfTrack(id)]);
   return { notShuffled: [...new Set(ids)], notSuggested: [...albumsWithOnly(tracks, library)] };
+}
+
+/** Marks store no name for a playlist or computer, so it is looked up for each viewer. */
+async function currentName({ what, id, name }: Required<Thing>, core: Core): Promise<string> {
+  if (what === 'computer') return core.eventLog.nameOf(id as PeerId) ?? '';
+  if (what !== 'playlist') return name;
+  return core.people(({ playlists }) => playlists.find(id as PlaylistId)?.shownName ?? '');
+}
+
+/** @throws PeerError BAD_USAGE, NOT_FOUND */
+async function checkCanHide(sources: readonly Thing[], core: Core, who: Profile): Promise<void> {
+  const viewer = await core.people((people) => Viewer.of(people, who));
+  for (const { what, id } of sources) {
+    if (what === 'playlist' && viewer.playlist(id as PlaylistId).rules !== null)
+      throw new PeerError('BAD_USAGE', "a smart playlist can't be hidden; hide its genres or albums instead");
+    if (what === 'computer' && !(await core.computers()).some((one) => one.id === id && !one.forgotten))
+      throw new PeerError('NOT_FOUND', 'there is no such computer in this house; it may have been removed');
+  }
 }
 
 /** After a move, the person may have no account or be an owner. The songs stay off until they turn them on. */
@@ -42,16 +62,18 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
     const { query, core } = call;
     const who = await readableProfile(call, query.profile);
     const shown: HiddenJson['hidden'][number][] = [];
-    const things = await songData(core, ({ hidden }) => hidden.of(who));
+    const viewer = await viewerOf(call);
+    const things = await songData(core, () => viewer.hiddenBy(who));
     const { recordings } = (await core.session()).catalog;
-    for (const { what, id: thing, name, at } of things) {
+    for (const mark of things) {
+      const { what, id: thing, at } = mark;
       const found = what === 'song' ? await core.songs.get(parseId<SongId>(thing)) : null;
       const title = what === 'song' ? (found ?? recordings.missing(thing as SongId))?.title : undefined;
-      shown.push({ what, id: thing, name: title ?? name, hiddenAtMs: at, song: found });
+      shown.push({ what, id: thing, name: title ?? (await currentName(mark, core)), hiddenAtMs: at, song: found });
     }
     const explicitOff = await core.people(({ privacy }) => privacy.avoidsExplicit(who));
     const songs = [...(await songsHiddenBy(core, who))];
-    return { hidden: shown, songs, ...(await leftOutFor(core, who)), ...(explicitOff && { explicitOff }) };
+    return { hidden: shown, songs, ...(await leftOutFor(core, who, viewer)), ...(explicitOff && { explicitOff }) };
   },
 
   'POST /api/hidden': async ({ body, who, core }) => {
@@ -61,10 +83,13 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
       ...thingsOf('album', body.albums),
       ...thingsOf('genre', body.genres),
     ];
-    if (things.length === 0) throw new PeerError('BAD_USAGE', 'specify a song, artist, album or genre');
-    if (!body.hidden) return written(core.people(({ hidden }) => hidden.unhide(who, things)));
+    const sources = [...thingsOf('computer', body.computers), ...thingsOf('playlist', body.playlists)];
+    if (things.length + sources.length === 0)
+      throw new PeerError('BAD_USAGE', 'specify a song, artist, album, genre, computer or playlist');
+    if (!body.hidden) return written(core.people(({ hidden }) => hidden.unhide(who, [...things, ...sources])));
+    await checkCanHide(sources, core, who.profile);
     const named = await withNames(core, things);
-    return written(core.people(({ hidden }) => hidden.hide(who, named)));
+    return written(core.people(({ hidden }) => hidden.hide(who, [...named, ...sources])));
   },
 
   'GET /api/explicit': async (call) => {

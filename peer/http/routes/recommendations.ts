@@ -20,6 +20,7 @@ const queryOf = async (
 ): Promise<SuggestionQuery> => ({
   limit,
   profile: profile === undefined ? undefined : await readableProfile(caller, profile),
+  viewer: await viewerOf(caller),
 });
 
 /** First moment of the present month, by the clock of this machine. */
@@ -43,8 +44,8 @@ export async function visibleMixes(
   profile: Profile,
   options?: { readonly onlyExisting: boolean },
 ): Promise<MixesJson> {
-  const { day, mixes } = await (await caller.core.session()).suggestions.mixes(profile, options);
   const viewer = await viewerOf(caller);
+  const { day, mixes } = await (await caller.core.session()).suggestions.mixes(profile, viewer, options);
   return { day, mixes: mixes.filter((mix) => seesMix(viewer, mix)).map(withKey) };
 }
 
@@ -90,7 +91,7 @@ export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
     const { suggestions } = await core.session();
     const profile = await readableProfile(call, query.profile);
     const mix = (await visibleMixes(call, profile)).mixes.find(({ id, key }) => [id, key].includes(params.id));
-    const found = mix && (await suggestions.mix(profile, mix.id));
+    const found = mix && (await suggestions.mix(profile, mix.id, await viewerOf(call)));
     if (found === undefined || !seesMix(await viewerOf(call), found.mix))
       throw new PeerError('NOT_FOUND', 'there is no such mix today');
     return { ...found, mix: withKey(found.mix), suggestions: await screened(call, found.suggestions) };

@@ -4,6 +4,7 @@ import type { Library } from '../../../storage/library/library.ts';
 import type { BackupSource } from '../../user-data/base/backup.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
+import { Viewer } from '../../user-data/viewer.ts';
 import {
   backupOf,
   type BackupRecord,
@@ -43,12 +44,15 @@ function songRecord(id: SongId, library: Library): SongRecord | undefined {
   );
 }
 
+const isVisibleToOwner = (record: KindRecord, people: People): boolean =>
+  record.type !== 'hiddenPlaylist' || Viewer.of(people, record.profile).seesHiddenPlaylist(record.profile, record.id);
+
 /** Everyone's records, or those of one person without anyone else's name. */
 export async function* recordsOf(data: UserData, only?: Profile): AsyncGenerator<KindRecord> {
   for (const backup of KIND_BACKUPS) {
     for await (const record of backup.export(data)) {
       if (only === undefined) yield record;
-      else if (hasOwner(record) && ownerOf(record) === only)
+      else if (hasOwner(record) && ownerOf(record) === only && isVisibleToOwner(record, data.people))
         yield withPeople(record, (profile) => (profile === only ? only : undefined));
     }
   }

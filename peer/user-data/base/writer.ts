@@ -48,6 +48,9 @@ export interface WriterOptions {
   readonly formerAlbums?: (album: string) => readonly string[];
   /** Finds an album or artist by its current id or a former one. Default: finds none. */
   readonly albumOrArtist?: (id: string) => { readonly id: string; readonly name: string } | undefined;
+  /** Finds the computer that has replaced another. Default: none was replaced. */
+  readonly currentComputer?: (id: PeerId) => PeerId;
+  readonly currentPlaylist: (id: PlaylistId) => PlaylistId;
   /** The files of one encoding of a track, with their own tags. Default: none. */
   readonly filesOf?: (song: SongId) => Promise<readonly FileDescription[]>;
   /** Finds the songs of playlist entries that were stored by name. Default: finds none. */
@@ -115,6 +118,14 @@ export class Writer {
 
   albumOrArtist(id: string): { readonly id: string; readonly name: string } | undefined {
     return this.#options.albumOrArtist?.(id);
+  }
+
+  currentComputer(id: PeerId): PeerId {
+    return this.#options.currentComputer?.(id) ?? id;
+  }
+
+  currentPlaylist(id: PlaylistId): PlaylistId {
+    return this.#options.currentPlaylist(id);
   }
 
   async filesOf(song: SongId): Promise<readonly FileDescription[]> {

@@ -27,7 +27,9 @@ async function listeningOf(visitor: Visitor, names: readonly [string, ...string[
   // An imported play is on the wishlist until its song arrives, and then in the history.
   const waiting = (wishlist?.albums ?? []).flatMap(({ songs }) => songs.map((song) => ({ song, plays: song.plays })));
   return [
-    ...(hidden?.hidden ?? []).map(({ what, name }) => sighting(`hidden ${what}` as Item['kind'], name, names)),
+    ...(hidden?.hidden ?? []).map(({ what, name }) =>
+      what === 'playlist' ? sighting(what, name) : sighting(`hidden ${what}` as Item['kind'], name, names),
+    ),
     ...(alarms ?? []).map(({ time }) => sighting('alarm', time, names)),
     ...(recent?.sources ?? []).map(({ name }) => sighting('playlist', name)),
     ...(placed ?? []).flatMap(({ folder }) => (folder ? sighting('playlist', folder) : [])),
@@ -56,6 +58,7 @@ async function sightingsOf(visitor: Visitor, skipped: readonly string[]): Promis
     ...deleted.map(({ name }) => sighting('playlist', name)),
     ...events.flatMap(({ kind, names = {}, what, album, genre }) => {
       const name = album ?? genre;
+      if (what === 'playlist') return names['playlist'] ? sighting(what, names['playlist']) : [];
       if (kind === 'hidden') return name ? sighting(`hidden ${String(what)}` as Item['kind'], String(name)) : [];
       const shown = names[kind === 'playlist' ? 'playlist' : 'song'];
       return shown ? sighting(kind === 'star' ? 'like' : (kind as Item['kind']), shown) : [];

@@ -68,6 +68,19 @@ t.test('a private playlist causes no event for other people, from its creation t
   t.same([deleted.Ben, deleted.Gil], [[], []]);
 });
 
+t.test('hiding a playlist causes events only for those who see both it and the listening', async (t) => {
+  const body = { profile: 'Ben', name: 'Lullabies', songs, visibility: 'private' };
+  const { id } = (await as.Ben.ask('POST /api/playlists', { body })).json;
+  const hide = (profile: 'Anna' | 'Ben') =>
+    as[profile].ask('POST /api/hidden', { body: { profile, playlists: [id], hidden: true } });
+  t.same(await told(t, () => hide('Ben')), { Anna: [], Ben: ['hidden ben'], Gil: [], machine: ['hidden ben'] });
+  const edited = await told(t, () => as.Ben.ask('POST /api/playlists/:id/add', { params: { id }, body: { songs } }));
+  t.same([edited.Anna, edited.Ben], [[], ['hidden ben', `playlists ${id}`]], 'an edit changes the hidden songs');
+  const shared = { profile: 'Ben', visibility: 'visible' };
+  await as.Ben.ask('POST /api/playlists/:id/visibility', { params: { id }, body: shared });
+  t.same(await told(t, () => hide('Anna')), { Anna: ['hidden anna'], Ben: [], Gil: [], machine: ['hidden anna'] });
+});
+
 t.test('people who could see a playlist are told when it becomes private', async (t) => {
   const { id } = (await as.Anna.ask('POST /api/playlists', { body: { profile: 'Anna', name: 'Shared', songs } })).json;
   const body = { profile: 'Anna', visibility: 'private' };

@@ -4,8 +4,18 @@ import { plural } from './intl.ts';
 
 export const marks = {
   hidden: (songs: number): string => plural(songs, { one: 'Song hidden', other: `${common.songs(songs)} hidden` }),
-  hide: { album: 'Hide album', genre: 'Hide genre' },
-  unhide: { album: 'Unhide album', genre: 'Unhide genre' },
+  hide: {
+    album: 'Hide album',
+    genre: 'Hide genre',
+    computer: 'Hide from shuffle and mixes',
+    playlist: 'Hide from shuffle and mixes',
+  },
+  unhide: {
+    album: 'Unhide album',
+    genre: 'Unhide genre',
+    computer: 'Include in shuffle and mixes',
+    playlist: 'Include in shuffle and mixes',
+  },
   leftOut: 'Hidden from your shuffle, radio and mixes',
   includedAgain: 'No longer hidden',
   explicitOff: 'Explicit songs are turned off',

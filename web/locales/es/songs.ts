@@ -4,8 +4,18 @@ import { plural } from './intl.ts';
 
 export const marks: Texts['marks'] = {
   hidden: (songs: number): string => plural(songs, { one: 'Canción oculta', other: `${common.songs(songs)} ocultas` }),
-  hide: { album: 'Ocultar álbum', genre: 'Ocultar género' },
-  unhide: { album: 'Dejar de ocultar el álbum', genre: 'Dejar de ocultar el género' },
+  hide: {
+    album: 'Ocultar álbum',
+    genre: 'Ocultar género',
+    computer: 'Excluir del aleatorio y los mixes',
+    playlist: 'Excluir del aleatorio y los mixes',
+  },
+  unhide: {
+    album: 'Dejar de ocultar el álbum',
+    genre: 'Dejar de ocultar el género',
+    computer: 'Incluir en el aleatorio y los mixes',
+    playlist: 'Incluir en el aleatorio y los mixes',
+  },
   leftOut: 'No sonará en tu modo aleatorio, tu radio ni tus mixes',
   includedAgain: 'Ya no está oculto',
   explicitOff: 'Las canciones explícitas están desactivadas',

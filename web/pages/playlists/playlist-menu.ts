@@ -18,6 +18,7 @@ import { session } from '../../api/session.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { copyLinkItem } from '../../state/copy-link.ts';
 import { placementItems } from '../../widgets/playlists/placement-menu.tsx';
+import { hideItem } from '../../widgets/library/hide-item.ts';
 import { isMine } from '../../state/playlists/your-library.ts';
 import { currentAddress } from '../../storage/address.ts';
 
@@ -81,6 +82,7 @@ export function playlistMenu(playlist: PlaylistJson): MenuItem[] {
         ] satisfies MenuItem[])),
     ...(playlist.visibility === 'private' ? [] : [copyLinkItem(`/playlists/${playlist.id}`)]),
     ...placementItems(playlist),
+    ...(playlist.rules ? [] : [hideItem('playlist', playlist.id)]),
     ...(canEdit(playlist) ? own : []),
   ];
 }

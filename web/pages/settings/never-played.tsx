@@ -1,4 +1,4 @@
-// The list of hidden songs, artists, albums and genres, with buttons to unhide them.
+// The list of hidden music, with buttons to unhide it.
 import type { HiddenJson } from '../../../lib/api/hidden.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { api, type BodyOf } from '../../api/client.ts';
@@ -24,7 +24,7 @@ export function NeverPlayed() {
         {things.map(({ what, id, name }) => (
           <li key={id} class="setting">
             <span class="setting-text" dir="auto">
-              {name || common.unknownTitle}
+              {name || (what === 'computer' ? id.slice(0, 8) : common.unknownTitle)}
               <span class="soft small">{words.hiddenKinds[what]}</span>
             </span>
             <Button onClick={() => void show(what, id)}>{words.playAgain}</Button>

@@ -17,13 +17,13 @@ export { isAmong, recordingOf, withoutHidden } from '../player/hidden-songs.ts';
 
 const loved = signal<ReadonlySet<string>>(new Set());
 const hiddenIds = signal<ReadonlySet<string>>(new Set());
-/** The albums that are hidden, or that have only songs of hidden genres. */
+/** The albums that are hidden, or that have only songs that are left out of shuffle. */
 export const notSuggested = signal<ReadonlySet<string>>(new Set());
 ownerChanges.subscribe(() => {
   for (const ids of [loved, hidden, hiddenIds, notShuffled, notSuggested]) ids.value = new Set();
 });
 
-/** Whether this person has hidden an album or a genre. */
+/** Whether this person has hidden an album, genre, computer or playlist. */
 export const hasHidden = (id: string): boolean => hiddenIds.value.has(id);
 
 /** Changes when songs are hidden, or shown again. */

@@ -4,7 +4,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 
 export const hidden = signal<ReadonlySet<string>>(new Set());
 
-/** The songs of hidden albums and genres, which play only when chosen. */
+/** The songs of hidden albums, genres, computers and playlists, which play only when chosen. */
 export const notShuffled = signal<ReadonlySet<string>>(new Set());
 
 export const isLeftOutOfShuffle = (id: string): boolean => notShuffled.peek().has(id);

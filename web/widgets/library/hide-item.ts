@@ -1,4 +1,4 @@
-// The menu item that hides or unhides an album or a genre.
+// The menu item that hides or unhides an album, genre, computer or playlist.
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import type { MenuItem } from '../../components/menu.tsx';
@@ -17,7 +17,7 @@ async function removeFromShuffle(): Promise<void> {
   removeEntries(upcoming.flatMap(({ id, song, isAdded }) => (!isAdded && hidden.has(song.id) ? id : [])));
 }
 
-export function hideItem(what: 'album' | 'genre', id: string): MenuItem {
+export function hideItem(what: keyof typeof words.hide, id: string): MenuItem {
   const save = (hidden: boolean): Promise<unknown> =>
     api('POST /api/hidden', { body: { profile: profile.peek(), [`${what}s`]: [id], hidden } });
   const hide = async (): Promise<void> => {

@@ -42,7 +42,7 @@ const marking = (icon: IconName, text: (event: EventJson) => string, undone: str
   together: ({ event }) =>
     personOf(event) === undefined || textIn(event, 'id') === undefined
       ? undefined
-      : [event.kind, event['profile'], event['what'], event['rating'], event.deleted],
+      : [event.kind, event['profile'], event['what'], event['rating'], event.deleted, event['playlist'], event['peer']],
   sentence: (group) => {
     const [{ event }] = group;
     return say(event.deleted ? undone : text(event), { who: who(event), what: thingsIn(group) });

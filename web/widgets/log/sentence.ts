@@ -80,6 +80,8 @@ export function thingsIn(group: Group): Part {
   const [{ event }] = group;
   if (event['what'] === 'song') return songsIn(group);
   if (event['what'] === 'genre') return genresIn(group);
+  if (event['what'] === 'playlist') return listIn(group[0]);
+  if (event['what'] === 'computer') return machineIn(event, 'peer');
   const isAlbum = event['what'] === 'album';
   if (group.length > 1) return say(isAlbum ? common.albums(group.length) : words.artists(group.length));
   const name = textIn(event, isAlbum ? 'album' : 'artist');

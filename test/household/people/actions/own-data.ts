@@ -74,6 +74,7 @@ export async function makePlaylist(
     : await visitor.api('POST /api/playlists', { body });
   // The folder has the playlist's name, so that the checks recognise it.
   await visitor.api('POST /api/playlists/placements', { body: { profile, playlists: [id], folder: name } });
+  await visitor.api('POST /api/hidden', { body: { profile, playlists: [id], hidden: true } });
   const source = { name, href: `/playlists/${id}` };
   await visitor.api('POST /api/queues/:person/:id', { params: { person: profile, id }, body: { songs, source } });
   world.model.people.addItem(profileOf(world.model, choice), { kind: 'playlist', name, isPrivate, fileOn });
@@ -98,7 +99,7 @@ export const OWN_DATA_ACTIONS = {
         isPrivate: profileOf(model, choice).account !== undefined,
       })),
     tell: (choice) =>
-      `${subject(choice)} makes the ${choice.isPrivate ? 'private ' : ''}playlist "${choice.playlist}", files it and starts it.`,
+      `${subject(choice)} makes the ${choice.isPrivate ? 'private ' : ''}playlist "${choice.playlist}", files, hides and starts it.`,
     run: makePlaylist,
   }),
 
@@ -142,6 +143,33 @@ export const OWN_DATA_ACTIONS = {
       await visitor.api('POST /api/playlists/:id/restore', { params: { id: found.id as PlaylistId } });
       Object.assign(itemOf(world.model, choice), { state: 'kept', isEdited: true });
       return undefined;
+    },
+  }),
+
+  leaveOutOfShuffle: action({
+    weight: 0,
+    choices: (model) => playlistsOf(model, peopleWho(model), isKept),
+    tell: (choice) =>
+      `${subject(choice)} hides the computer and "${choice.playlist}" from shuffle, then deletes and restores it.`,
+    async run(world, choice) {
+      const { house, model } = world;
+      const { visitor, params, item } = await openPlaylist(world, choice);
+      const query = { profile: choice.name };
+      const known = await house.client(choice.computer).api('GET /api/computers');
+      const computers = known.flatMap(({ id, name, online }) => (online && name === choice.computer ? id : []));
+      await visitor.api('POST /api/hidden', { body: { ...query, computers, playlists: [params.id], hidden: true } });
+      await visitor.api('POST /api/playlists/:id/delete', { params, body: query });
+      const restored = await visitor.api('POST /api/playlists/:id/restore', { params });
+      item.isEdited = true;
+      for (const { name } of [model.computer(choice.computer), ...model.onlineOthersOf(choice.computer)]) {
+        await house.time.until(async () => {
+          const { hidden } = await house.client(name).api('GET /api/hidden', { query });
+          const areHidden = [...computers, restored.id].every((id) => hidden.some((one) => one.id === id));
+          return areHidden ? [] : [{ rule: 'loss', text: `On ${name}, the computer or playlist is no longer hidden.` }];
+        });
+      }
+      // The model has no hidden computers.
+      await visitor.api('POST /api/hidden', { body: { ...query, computers, hidden: false } });
     },
   }),
 

@@ -46,8 +46,8 @@ t.test('hiding a genre covers its bracketed forms, but not the reverse', async (
     [PEAK_TIME, 'Techno', 'Techno Pop', 'Dub (Techno)'].map((name) => file(name, { genre: [name] })),
   );
   const hiding = (name: string) => {
-    const hidden = { albumsAndGenresOf: () => [{ what: 'genre', id: genreIdOf(name) }] };
-    return hiddenTracks({ hidden } as never, profileNamed('Anna').profile, library);
+    const hiddenBy = (_: string, what: string) => (what === 'genre' ? [{ what, id: genreIdOf(name) }] : []);
+    return hiddenTracks({} as never, profileNamed('Anna').profile, library, { viewer: { hiddenBy } as never });
   };
   t.same(hiding('Techno'), new Set([PEAK_TIME, 'Techno'].map(audioNamed)));
   t.same(hiding(PEAK_TIME), new Set([audioNamed(PEAK_TIME)]));

@@ -3,14 +3,17 @@
 /** An album or a search has exactly the songs that the listener asked for. */
 const CHOSEN_SOURCE = /^\/(?:albums\/|search\b)/;
 
-/** Leaves out the songs of hidden albums and genres, unless the list has nothing else.
+/** The list of songs has this source while it is limited to a hidden computer, which the listener then wants. */
+export const CHOSEN_COMPUTER_HREF = '/songs?computer';
+
+/** Leaves out the songs that play only when chosen, unless the list has nothing else.
  *  @param href the page that the list is from */
 export function songsToShuffle<Song>(
   songs: readonly Song[],
   isHidden: (song: Song) => boolean,
   href = '',
 ): readonly Song[] {
-  if (CHOSEN_SOURCE.test(href)) return songs;
+  if (CHOSEN_SOURCE.test(href) || href === CHOSEN_COMPUTER_HREF) return songs;
   const wanted = songs.filter((song) => !isHidden(song));
   return wanted.length > 0 ? wanted : songs;
 }

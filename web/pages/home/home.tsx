@@ -14,7 +14,7 @@ import { SkeletonTile } from '../../components/lists/tile.tsx';
 import { common, home as words } from '../../locales/texts.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { JoinBanner } from './join-banner.tsx';
-import { notSuggested } from '../../state/library/marks.ts';
+import { hasHidden, notSuggested } from '../../state/library/marks.ts';
 import { isFirstRun } from '../../state/first-run.ts';
 import { ContinueListening } from './continue-listening.tsx';
 import './home.css';
@@ -102,7 +102,7 @@ export function Home() {
   const random = useShelf(
     { order: 'random', seed: seedOfDay(), limit: (notSuggested.value.size > 0 ? 12 : 3) * ALBUMS },
     newest && playedAlbums?.concat(newest),
-    notSuggested.value,
+    hasHidden(chosenComputer.value ?? '') ? undefined : notSuggested.value,
   );
   const openedAt = useRef(performance.now());
   /** Music that begins later must not push the page down under a finger, so it shows further below. */

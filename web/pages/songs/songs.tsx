@@ -5,7 +5,7 @@ import { useLocation } from 'preact-iso';
 import { shuffle } from '../../../lib/music/queue-edits.ts';
 import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
-import { hiddenCount } from '../../state/library/marks.ts';
+import { hasHidden, hiddenCount } from '../../state/library/marks.ts';
 import { RoundButton } from '../../components/controls.tsx';
 import { FilterField } from '../../components/filter-field.tsx';
 import { DownloadedToggle, LibraryBar } from '../../widgets/library/library-bar.tsx';
@@ -38,6 +38,7 @@ import './songs.css';
 import { AlbumCell, ArtistLinks } from '../../widgets/song-list/links.tsx';
 import type { List, LongItems } from '../../widgets/song-list/list.ts';
 import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
+import { CHOSEN_COMPUTER_HREF } from '../../../lib/playback/hidden-in-shuffle.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { downloaded } from '../../api/offline.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
@@ -76,10 +77,12 @@ function playFrom(index: number): void {
   if (song) playSongs([song], { at: 0, source: SOURCE, rest: () => queuedFrom(index + 1) });
 }
 
-/** Draws the song that starts a shuffle, and draws again if its album or genre is hidden. */
+const isHiddenComputerChosen = (): boolean => hasHidden(computer.value ?? '');
+
+/** Draws the song that starts a shuffle, and draws again if it is left out of shuffle. */
 async function firstOfShuffle(): Promise<readonly SongJson[]> {
   const drawn = await pages.value.slice(Math.floor(Math.random() * pages.value.total.value), 1);
-  if (!drawn.some(({ id }) => isLeftOutOfShuffle(id))) return drawn;
+  if (isHiddenComputerChosen() || !drawn.some(({ id }) => isLeftOutOfShuffle(id))) return drawn;
   const id = shuffle((await idsFrom(0)).songs).find((one) => !isLeftOutOfShuffle(one));
   return id === undefined ? drawn : [await api('GET /api/songs/:id', { params: { id } })];
 }
@@ -88,7 +91,8 @@ async function shuffleAll(): Promise<void> {
   if (!only.value && !computer.value && !isDownloadedOnly.value && filter.value.trim() === '') return shuffleLibrary();
   const start = async (songs: readonly SongJson[]): Promise<PlayRequest> => {
     const rest = async (): Promise<readonly string[]> => (await queuedFrom(0)).filter((id) => id !== songs[0]?.id);
-    return { songs, source: SOURCE, isShuffled: true, rest };
+    const source = isHiddenComputerChosen() ? { ...SOURCE, href: CHOSEN_COMPUTER_HREF } : SOURCE;
+    return { songs, source, isShuffled: true, rest };
   };
   await playWhenLoaded(firstOfShuffle().then(start));
 }

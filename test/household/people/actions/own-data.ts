@@ -99,7 +99,8 @@ export const OWN_DATA_ACTIONS = {
         isPrivate: profileOf(model, choice).account !== undefined,
       })),
     tell: (choice) =>
-      `${subject(choice)} makes the ${choice.isPrivate ? 'private ' : ''}playlist "${choice.playlist}", files, hides and starts it.`,
+      `${subject(choice)} makes the ${choice.isPrivate ? 'private ' : ''}playlist "${choice.playlist}", ` +
+      'and files, hides and starts it.',
     run: makePlaylist,
   }),
 

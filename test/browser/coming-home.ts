@@ -39,7 +39,7 @@ async function setUp(t: Test, album = SALT) {
     },
     async leave(): Promise<void> {
       phone.link.set('refuse');
-      await phone.page.locator('.no-answer').waitFor();
+      await phone.page.locator('.no-answer').waitFor({ state: 'attached' });
     },
     async press(button: string): Promise<void> {
       await phone.page.locator('main').getByRole('button', { name: button, exact: true }).first().tap();

@@ -7,3 +7,5 @@ const runs = (name: RegExp, disguise: string): boolean =>
 export const isIos = (): boolean => runs(/iPhone|iPad|iPod/, 'Macintosh');
 export const isAndroid = (): boolean => runs(/Android/, 'Linux');
 export const isWebKit = (): boolean => navigator.vendor.startsWith('Apple');
+/** WebKit stops Web Audio when the screen is locked, so an <audio> element must not play through it there. */
+export const canProcessAudio = (): boolean => !isIos() && !isWebKit();

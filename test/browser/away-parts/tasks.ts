@@ -81,6 +81,7 @@ export async function runTasks(t: Test, state: State, library: Library, phone: D
   for (const [title, run] of Object.entries(LISTENING))
     await task(title, () => startAlbum(scene).then(() => run(scene)));
 
+  await screen.go('/');
   t.equal(await screen.has('.no-answer'), scene.isAway, 'the app says whether it is offline');
   link.set('pass');
   await task('the like reaches the computer', () =>

@@ -75,7 +75,7 @@ export async function comeHome(world: World): Promise<void> {
   setLink(world, 'pass');
   const expected = { isAway: false, unsent: [], plays: plays ? [`Jingle ×${plays}`] : [], likes: [...likes].sort() };
   const read = async () => ({
-    isAway: await phone.page.locator('.no-answer').isVisible(),
+    isAway: (await phone.page.locator('.no-answer').count()) > 0,
     unsent: await phone.page.evaluate("Object.keys(localStorage).filter((key) => key.startsWith('unsent/'))"),
     plays: (await house.api('plays')).plays.map((one: any) => `${one.song.title} ×${one.plays}`),
     likes: (await house.api('stars')).stars.map((one: any) => one.song.title).sort(),

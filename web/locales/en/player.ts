@@ -41,6 +41,7 @@ export const player = {
   alsoFrom: (computer: string, other: string): string =>
     `Streaming from ${computer}. If it goes offline, ${other} has this song too.`,
   fromSource: 'From',
+  similarTo: 'Similar to',
   allSongs: 'All songs',
   nowPlaying: 'Now playing',
   history: 'Previously played',

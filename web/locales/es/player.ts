@@ -40,6 +40,7 @@ export const player: Texts['player'] = {
   onlyFrom: (computer) => `Sonando desde ${computer}.`,
   alsoFrom: (computer, other) => `Sonando desde ${computer}. Si se desconecta, ${other} también tiene esta canción.`,
   fromSource: 'De',
+  similarTo: 'Similar a',
   allSongs: 'Todas las canciones',
   nowPlaying: 'Sonando ahora',
   history: 'Ya reproducidas',

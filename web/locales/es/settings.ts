@@ -12,6 +12,9 @@ export const settings: Texts['settings'] = {
     'Solo afecta a las etiquetadas como explícitas, y no a las aplicaciones de música ni a los ordenadores sin actualizar.',
   explicitLocked: 'Un propietario lo ha desactivado para ti.',
   levelling: 'Normalizar volumen',
+  equaliser: 'Ecualizador',
+  resetEqualiser: 'Restablecer',
+  bands: { bass: 'Graves', middle: 'Medios', treble: 'Agudos' },
   crossfade: (seconds: number) =>
     seconds === 0 ? 'Fundido entre canciones: desactivado' : `Fundido entre canciones: ${seconds} s`,
   quality: 'Calidad de streaming',

@@ -29,7 +29,7 @@ import { common, home as words } from '../../locales/texts.ts';
 import { clock, day } from '../../locales/format.ts';
 import './continue-listening.css';
 import type { RecentSourceJson } from '../../../lib/api/plays.ts';
-import type { Source } from '../../state/player/queue.ts';
+import { isFromSource, type Source } from '../../state/player/queue.ts';
 import { nameOfSource } from './recent-sources.tsx';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 
@@ -55,7 +55,8 @@ const resumeLabel = (song: SongJson, seconds: number): string =>
 function stoppedHere(): Stopped | undefined {
   const song = current.value;
   if (song === undefined) return undefined;
-  const { entries, index, source } = queue.value;
+  const { entries, index } = queue.value;
+  const source = isFromSource(entries[index], queue.value.source) ? queue.value.source : undefined;
   const then = entries.slice(index + 1, index + 1 + FOLLOWING).map((entry) => entry.song);
   const restart = (): void => {
     seek(0);
@@ -101,9 +102,10 @@ function stoppedElsewhere(place: QueueJson, context: Context): Stopped | undefin
 }
 
 async function contextOf(place: QueueJson): Promise<Context> {
-  const query = { offset: place.index + 1, limit: FOLLOWING };
+  const query = { offset: place.index, limit: 1 + FOLLOWING };
   const { entries = [], source } = await api('GET /api/queues/:person/:id/entries', { params: place, query });
-  return { source, then: entries.flatMap(({ song }) => song ?? []) };
+  const then = entries.slice(1).flatMap(({ song }) => song ?? []);
+  return { source: source && isFromSource(entries[0], source) ? source : undefined, then };
 }
 
 /** Renders nothing for somebody who has not played anything yet. */
@@ -117,7 +119,7 @@ export function ContinueListening({ recent }: { readonly recent: readonly Recent
   if (elsewhere !== undefined || isFromElsewhere) isShown.current = true;
   useEffect(() => {
     if (elsewhere) contextOf(elsewhere).then((found) => (context.value = found), console.warn);
-  }, [elsewhere?.savedAtMs]);
+  }, [elsewhere?.savedAtMs, elsewhere?.index]);
   const there = elsewhere && stoppedElsewhere(elsewhere, context.value);
   const here = isShown.current ? stoppedHere() : undefined;
   // A playing queue takes priority over a paused one.

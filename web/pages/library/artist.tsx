@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { useRoute } from 'preact-iso';
 import type { AlbumJson, ArtistJson, ArtistPageJson, TrackJson } from '../../../lib/api/library.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { isNotFound } from '../../api/client.ts';
 import { SimilarArtists } from '../../widgets/recommendations/similar-artists.tsx';
@@ -12,6 +13,7 @@ import { Icon } from '../../components/icon.tsx';
 import { NotFound } from '../../components/empty-state.tsx';
 import { useRowKeys } from '../../components/lists/row-keys.ts';
 import { Tiles } from '../../components/lists/tile.tsx';
+import { TOP_SONGS, topFirst } from '../../state/library/artist-play.ts';
 import { playSongs } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { artistPage as words } from '../../locales/later-texts.ts';
@@ -32,7 +34,6 @@ import { headingClass } from '../../components/names.ts';
 const SONGS = 1_000;
 /** Songs to show before somebody asks for all. */
 const FIRST_SONGS = 10;
-const TOP_SONGS = 5;
 
 function Actions({
   artist,
@@ -40,7 +41,7 @@ function Actions({
   source,
 }: {
   readonly artist: ArtistJson;
-  readonly songs: readonly TrackJson[];
+  readonly songs: readonly SongJson[];
   readonly source: Source;
 }) {
   const play = (isShuffled: boolean): void => playSongs(withoutHidden(songs), { source, isShuffled });
@@ -139,7 +140,7 @@ export function Artist() {
     'members',
   ]).value;
   const topQuery = { params: { id }, query: { limit: TOP_SONGS, profile: profile.value } };
-  const top = useQuery('GET /api/artists/:id/top', topQuery, ['catalog', 'members']).value.value ?? [];
+  const topSongs = useQuery('GET /api/artists/:id/top', topQuery, ['catalog', 'members']).value;
   if (error !== undefined && (page === undefined || isNotFound(error)))
     return (
       <NotFound error={error} title={words.gone} text={words.goneMore} href="/artists" others={words.allArtists} />
@@ -148,6 +149,8 @@ export function Artist() {
   const { artist, albums, appearsOn } = page;
   const source = { name: artist.name, href: `/artists/${id}` };
   const songs = tracks?.songs ?? [];
+  const top = topSongs.value ?? [];
+  const queue = topFirst(top, songs);
   return (
     <>
       <section class="artist-head" style={{ '--light': coverColor(artist.cover, artist.name) }}>
@@ -158,17 +161,12 @@ export function Artist() {
           </h1>
           <p>{words.has(artist.albums, artist.songs)}</p>
         </div>
-        <Actions artist={artist} songs={songs} source={source} />
+        <Actions artist={artist} songs={tracks && (topSongs.value || topSongs.error) ? queue : []} source={source} />
       </section>
       {top.length > 0 && (
         <section>
           <h2 class="heading-line">{words.topSongs}</h2>
-          <SongList
-            songs={top}
-            queue={[...top, ...songs.filter((song) => !top.some((one) => one.id === song.id))]}
-            source={source}
-            detail={(song) => <AlbumLink song={song} />}
-          />
+          <SongList songs={top} queue={queue} source={source} detail={(song) => <AlbumLink song={song} />} />
         </section>
       )}
       {albums.length > 0 && <ByYear {...page} />}

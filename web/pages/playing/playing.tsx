@@ -1,5 +1,5 @@
 // The Now playing page: cover, lyrics or chapters, and queue.
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -30,7 +30,7 @@ import { SleepButton } from '../../widgets/player/sleep-button.tsx';
 import { elsewhere } from '../../state/player/devices.ts';
 import { playsHere } from '../../state/player/shared-queue.ts';
 import { followSwipe } from '../../components/swipe.ts';
-import { placeInSource } from '../../state/player/queue.ts';
+import { isAutoplayed, placeInSource } from '../../state/player/queue.ts';
 import { SongLyrics } from './song-lyrics.tsx';
 
 /** A phone shows one of these at a time, and a larger screen shows all three. */
@@ -134,13 +134,23 @@ function Deck({ song, view, lyricsLabel, onView }: DeckProps): VNode {
   );
 }
 
+function Origin(): ComponentChildren {
+  const { source, index, entries } = queue.value;
+  const link = source.name && <a href={source.href || undefined}>{source.name}</a>;
+  if (entries[index]?.isAdded) return words.fromQueue;
+  if (isAutoplayed(entries[index], source)) return link ? [words.similarTo, ' ', link] : words.autoplayed;
+  const { at, of } = placeInSource(queue.value);
+  const place = words.songOf(number(at), number(of));
+  return link ? [words.fromSource, ' ', link, ', ', place] : place;
+}
+
 export function Playing() {
   const [chosen, setView] = useState<View>(useLocation().query['view'] === 'queue' ? 'queue' : 'cover');
   const song = current.value;
   const chapters = useChapters(song);
   const lyricsLabel = chapters ? words.chapters : words.lyrics;
-  const { source, index, entries } = queue.value;
-  const place = placeInSource(queue.value);
+  // The layout stays as it is while the next song's lyrics load, so that the cover doesn't jump back and forth.
+  const [hasLyrics, setHasLyrics] = useState(false);
   if (song === undefined) {
     return (
       <section>
@@ -154,24 +164,13 @@ export function Playing() {
   const view = song.isStation && chosen === 'lyrics' ? 'cover' : chosen;
   const areLyricsOpen = view === 'lyrics' || (view === 'cover' && !phone.matches);
   const light = coverColor(song.cover, song.album || song.title);
-  const isOfSource = entries[index]?.isAdded === false;
+  const isCentred = song.isStation || !(chapters || hasLyrics);
   return (
-    <div class="playing-page" data-view={view} style={{ '--light': light }}>
+    <div class={isCentred ? 'playing-page centred' : 'playing-page'} data-view={view} style={{ '--light': light }}>
       <div class="line playing-top">
         <IconButton icon="down" label={common.close} onClick={goBack} />
         <span class="soft small cut">
-          {source.name !== '' && isOfSource && !song.isStation && (
-            <>
-              {words.fromSource} <a href={source.href || undefined}>{source.name}</a>,{' '}
-            </>
-          )}
-          {song.isStation ? (
-            <a href="/stations">{common.internetRadio}</a>
-          ) : isOfSource ? (
-            words.songOf(number(place.at), number(place.of))
-          ) : (
-            words.fromQueue
-          )}
+          {song.isStation ? <a href="/stations">{common.internetRadio}</a> : <Origin />}
         </span>
       </div>
       <section class="playing-disc">
@@ -184,7 +183,9 @@ export function Playing() {
       <section class="playing-lyrics" aria-label={song.isStation ? undefined : lyricsLabel}>
         {/* Hidden lyrics can't scroll, so the key makes them find the current line when they appear. */}
         {chapters && <Chapters key={`${view} ${song.id}`} chapters={chapters} />}
-        {!chapters && !song.isStation && <SongLyrics key={`${view} ${song.id}`} song={song} isOpen={areLyricsOpen} />}
+        {!chapters && !song.isStation && (
+          <SongLyrics key={`${view} ${song.id}`} song={song} isOpen={areLyricsOpen} onLoad={setHasLyrics} />
+        )}
       </section>
       <QueueList />
     </div>

@@ -1,6 +1,6 @@
 // The lyrics on Now playing, or the reason why there are none.
 import type { VNode } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { LyricsJson } from '../../../lib/api/artwork.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { api, ApiError, isNotFound } from '../../api/client.ts';
@@ -34,8 +34,14 @@ function NoLyrics({ error, lookUp }: { readonly error?: Error; readonly lookUp: 
   );
 }
 
+interface SongLyricsProps {
+  readonly song: SongJson;
+  readonly isOpen: boolean;
+  readonly onLoad: (hasLyrics: boolean) => void;
+}
+
 /** Its state belongs to one song, so it needs a key. */
-export function SongLyrics({ song, isOpen }: { readonly song: SongJson; readonly isOpen: boolean }): VNode {
+export function SongLyrics({ song, isOpen, onLoad }: SongLyricsProps): VNode {
   const params = { id: song.id };
   const wasSeen = useRef(false);
   wasSeen.current ||= isOpen && isVisible.value;
@@ -44,6 +50,11 @@ export function SongLyrics({ song, isOpen }: { readonly song: SongJson; readonly
   const [requested, setRequested] = useState<QueryResult<LyricsJson>>();
   const [isRejected, setRejected] = useState(false);
   const { value: lyrics, error } = requested ?? fetched;
+  // A cached response may hold lyrics that someone has rejected since.
+  const hasLyrics = !!lyrics && !isRejected && !(lyrics.source && isNotFound(error));
+  useLayoutEffect(() => {
+    if (lyrics || error) onLoad(hasLyrics);
+  }, [lyrics, error, hasLyrics]);
 
   const lookUp = (): void => {
     setRequested({});
@@ -59,8 +70,7 @@ export function SongLyrics({ song, isOpen }: { readonly song: SongJson; readonly
   };
 
   if (!lyrics && !error) return <p class="soft">{status.value?.lookup && words.loading}</p>;
-  // A cached response may hold lyrics that someone has rejected since.
-  if (!lyrics || isRejected || (lyrics.source && isNotFound(error))) return <NoLyrics error={error} lookUp={lookUp} />;
+  if (!hasLyrics) return <NoLyrics error={error} lookUp={lookUp} />;
   return (
     <>
       <Lyrics {...lyrics} />

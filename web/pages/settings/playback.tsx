@@ -9,8 +9,12 @@ import { settings as words } from '../../locales/later-texts.ts';
 import { OwnExplicit } from './explicit.tsx';
 import { StreamingQuality } from './streaming-quality.tsx';
 import { hasFixedVolume } from '../../state/engine/fixed-volume.ts';
-import { isIos } from '../../api/platform.ts';
+import { canProcessAudio, isIos } from '../../api/platform.ts';
 import { isConnected } from '../../api/connection.ts';
+import { Button } from '../../components/controls.tsx';
+import { BAND_DB_MAX, equaliser, isFlat, setEqualiser } from '../../state/engine/equaliser.ts';
+import { BANDS } from '../../state/engine/filters.ts';
+import { playsHere } from '../../state/player/shared-queue.ts';
 
 const Crossfade = (): VNode => (
   <label class="setting-control">
@@ -24,11 +28,35 @@ const Crossfade = (): VNode => (
   </label>
 );
 
+const Equaliser = (): VNode => (
+  <div role="group" aria-label={words.equaliser}>
+    <div class="setting-control">
+      <b>{words.equaliser}</b>
+      <Button disabled={isFlat.value} onClick={() => setEqualiser({})}>
+        {words.resetEqualiser}
+      </Button>
+    </div>
+    {BANDS.map((band) => (
+      <label key={band} class="setting-control">
+        {`${words.bands[band]}: ${equaliser.value[band] > 0 ? '+' : ''}${equaliser.value[band]} dB`}
+        <input
+          type="range"
+          min={-BAND_DB_MAX}
+          max={BAND_DB_MAX}
+          value={equaliser.value[band]}
+          onInput={({ currentTarget }) => setEqualiser({ ...equaliser.value, [band]: currentTarget.valueAsNumber })}
+        />
+      </label>
+    ))}
+  </div>
+);
+
 export const Playback = () => (
   <Section worksOffline id="playback" title={words.playback}>
     {!hasFixedVolume.value && <Switch label={words.levelling} isOn={isLevelled.value} save={setLevelling} />}
     {isConnected.value && <OwnExplicit />}
-    {!isIos() && <Crossfade />}
     <StreamingQuality />
+    {!isIos() && <Crossfade />}
+    {canProcessAudio() && playsHere.value && <Equaliser />}
   </Section>
 );

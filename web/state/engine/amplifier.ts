@@ -1,19 +1,24 @@
-// Makes an <audio> element louder than its file, which its own volume can't.
-import { isIos, isWebKit } from '../../api/platform.ts';
+// Equalises an <audio> element and makes it louder than its file, neither of which it can do by itself.
+import { canProcessAudio } from '../../api/platform.ts';
+import { connectEqualised, isFlat } from './equaliser.ts';
 
-/** An element that plays through Web Audio can never leave it again, so it only goes there for a song that needs it.
- *  It never does in WebKit, which stops Web Audio when the screen is locked. */
+/** An element that plays through Web Audio can never leave it again, so it only goes there for a song that needs it. */
 export class Amplifier {
   readonly #audio: HTMLAudioElement;
   #node: GainNode | undefined;
 
   constructor(audio: HTMLAudioElement) {
     this.#audio = audio;
+    const equalise = (): void => {
+      if (!isFlat.peek() && !audio.paused && canProcessAudio()) this.#node ??= this.#open();
+    };
+    audio.addEventListener('play', equalise);
+    isFlat.subscribe(equalise);
   }
 
   /** @param factor 1 or more */
   set(factor: number): void {
-    if (factor > 1 && !isIos() && !isWebKit()) this.#node ??= this.#open();
+    if (factor > 1 && canProcessAudio()) this.#node ??= this.#open();
     if (this.#node) this.#node.gain.value = factor;
   }
 
@@ -21,11 +26,12 @@ export class Amplifier {
     const audio = this.#audio;
     const context = new AudioContext();
     const node = context.createGain();
+    connectEqualised(node);
     // A context that the browser doesn't allow to run would silence the element.
     context
       .resume()
       .then(() => {
-        context.createMediaElementSource(audio).connect(node).connect(context.destination);
+        context.createMediaElementSource(audio).connect(node);
         audio.addEventListener('pause', () => audio.paused && void context.suspend());
       })
       .catch(console.warn);

@@ -1,4 +1,5 @@
 // Fades one song into the next. The ramps are linear, so the two levels add up to one and loud songs can't clip.
+import { atAudioTime } from './audio-timer.ts';
 import type { Speaker } from './speaker.ts';
 
 /** The time in which a cancelled fade returns to full volume. */
@@ -20,19 +21,14 @@ export class Fader {
 
   /** @param at seconds on the speaker's clock */
   fadeIn(at: number, seconds: number, onBegin: () => void): void {
-    const { context, gain } = this.input;
+    const { gain } = this.input;
     this.overlapSeconds = seconds;
     gain.value = 0;
     gain.setValueAtTime(0, at).linearRampToValueAtTime(1, at + seconds);
-    // Unlike a timeout, a silent source waits during a pause, and isn't delayed in a hidden page.
-    const cue = new ConstantSourceNode(context, { offset: 0 });
-    cue.connect(this.input);
-    cue.onended = () => {
+    atAudioTime(this.input, at, () => {
       this.hasBegun = true;
       onBegin();
-    };
-    cue.start();
-    cue.stop(at);
+    });
   }
 
   /** @param end seconds on the speaker's clock */

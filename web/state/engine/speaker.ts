@@ -1,4 +1,5 @@
 // An audio output for one sample rate. Slices only join without a click in a context of their own rate.
+import { connectEqualised } from './equaliser.ts';
 
 /** Time in which the volume reaches a new level, so that no change clicks. */
 const RAMP_SECONDS = 0.005;
@@ -22,7 +23,7 @@ export class Speaker {
     void this.context.suspend().catch(() => undefined);
     this.input = this.context.createGain();
     this.input.gain.value = 0;
-    this.input.connect(this.context.destination);
+    connectEqualised(this.input);
   }
 
   /** Lets the time of this speaker run, or stops it. */

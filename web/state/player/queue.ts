@@ -84,9 +84,18 @@ export function indexAfter(queue: Queue, repeat: Repeat, { isAsked, isSkipped }:
   return nextPlayable(queue, wraps, (entry) => !isSkipped?.(entry.song));
 }
 
+type Choice = Pick<Entry, 'isAdded' | 'reason'>;
+
+export const isAutoplayed = (entry: Choice | undefined, source: QueueSourceJson): boolean =>
+  !source.radio && entry?.reason !== undefined;
+
+/** Songs added by hand or by autoplay don't belong to the album or playlist that the queue is named after. */
+export const isFromSource = (entry: Choice | undefined, source: QueueSourceJson): boolean =>
+  !entry?.isAdded && !isAutoplayed(entry, source);
+
 /** The upcoming songs that autoplay has chosen. */
 export const autoplayed = ({ entries, index, source }: Queue): readonly Entry[] =>
-  source.radio ? [] : entries.slice(index + 1).filter(({ reason }) => reason !== undefined);
+  entries.slice(index + 1).filter((entry) => isAutoplayed(entry, source));
 
 /** The current song's number in its album or playlist, and their length. Songs added by hand don't count, and neither
  *  do those that autoplay has lined up. */

@@ -4,7 +4,7 @@ import { Button, RoundButton } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
 import { isPlaying, queue } from '../../state/player/now.ts';
 import { toggle } from '../../state/player/player.ts';
-import type { Source } from '../../state/player/queue.ts';
+import { currentOf, isAutoplayed, type Source } from '../../state/player/queue.ts';
 import { common, songMenu as words } from '../../locales/texts.ts';
 import { useTitleBar } from '../layout/title-bar.tsx';
 
@@ -28,7 +28,7 @@ interface PlayLampProps {
 }
 
 export function PlayButton({ source, disabled = false, isOnCover = false, isInRow = false, play }: PlayLampProps) {
-  const isHere = queue.value.source.href === source.href;
+  const isHere = queue.value.source.href === source.href && !isAutoplayed(currentOf(queue.value), queue.value.source);
   const sounds = isHere && isPlaying.value;
   const press = (): unknown => (isHere ? toggle() : attempt(play));
   const label = sounds ? common.pause : words.playNow(source.name);

@@ -55,11 +55,14 @@ function UpNext(): VNode {
   const more = Math.max(0, entries.length - index - 1 - SHOWN) + after;
   const [firstAutoplayed] = autoplayed(queue.value);
   const added = nextInQueue(queue.value).length;
-  const nextFrom =
-    source.name === '' || upcoming[added] === firstAutoplayed ? words.comesNext : words.nextFrom(source.name);
+  const nextFrom = source.name === '' || upcoming.length === 0 ? words.comesNext : words.nextFrom(source.name);
+  const headingAt = (i: number): string | undefined => {
+    if (firstAutoplayed && upcoming[i] === firstAutoplayed) return words.autoplayed;
+    return i === added ? nextFrom : undefined;
+  };
   const list: List<Entry> = {
     ...listOf(upcoming, words.comesNext),
-    heading: (entry, i) => (entry === firstAutoplayed ? words.autoplayed : i > 0 && i === added ? nextFrom : undefined),
+    heading: (_, i) => (i > 0 ? headingAt(i) : undefined),
     more: (entry) => (
       <IconButton icon="close" label={words.takeOut(titleOf(entry.song))} onClick={() => remove([entry])} />
     ),
@@ -72,7 +75,7 @@ function UpNext(): VNode {
   return (
     <>
       <div class="heading">
-        <h3>{added > 0 ? words.nextInQueue : nextFrom}</h3>
+        <h3>{added > 0 ? words.nextInQueue : headingAt(0)}</h3>
         {added > 0 && !isAtParty.value && (
           <button
             type="button"

@@ -1,0 +1,150 @@
+// Measures the equaliser in rendered audio, and in the app while a song is playing.
+import type { Page } from 'playwright-core';
+import { SOON_MS } from '../fixtures/whole-peer.ts';
+import { until } from '../lab/until.ts';
+import { faultsOf, go } from './app-parts/accessibility.ts';
+import { appTest } from './app-parts/app-test.ts';
+import { machineWith, WINDOW } from './app-parts/house.ts';
+import { heardTo, visit, type Watch } from './app-parts/visitor.ts';
+import { type Call, callIn, pageScript } from './engine-parts/browser.ts';
+
+const script = await pageScript('test/browser/engine-parts/equaliser-page.ts');
+const LEVELS = [-9, 0, 9];
+const EXTREMES = LEVELS.flatMap((bass) =>
+  LEVELS.flatMap((middle) => LEVELS.map((treble) => ({ bass, middle, treble }))),
+);
+
+/** Each call loads the script again, so that earlier contexts don't follow the setting. */
+async function renderer(watch: Watch): Promise<Call> {
+  const page = await watch.open();
+  return async (name, ...args) => {
+    await page.evaluate(`${script}; globalThis.tests = tests;`);
+    return callIn(page)(name, ...args);
+  };
+}
+
+appTest('each band changes its frequencies by the chosen gain', async (t, watch) => {
+  const call = await renderer(watch);
+  for (const [band, inside, outside] of [
+    ['bass', 50, 1_000],
+    ['middle', 1_000, 50],
+    ['treble', 12_000, 1_000],
+  ] as const) {
+    for (const gainDb of [-9, 3, 9]) {
+      const rest = await call<number>('gainDbAt', { [band]: gainDb }, outside);
+      const measured = (await call<number>('gainDbAt', { [band]: gainDb }, inside)) - rest;
+      t.ok(
+        Math.abs(measured - gainDb) < 0.2,
+        `${band} ${gainDb}: ${measured.toFixed(2)} dB, with the rest at ${rest.toFixed(1)} dB`,
+      );
+    }
+  }
+});
+
+appTest('no setting clips, or lowers the volume more than it must', async (t, watch) => {
+  const call = await renderer(watch);
+  for (const rate of [8_000, 22_050, 44_100, 96_000]) {
+    const all: Record<string, number>[] = [];
+    for (const setting of EXTREMES)
+      if (Object.values(setting).some(Boolean)) all.push(await call('peaks', setting, rate));
+    for (const signal of ['square', 'limited', 'levelledCrossfade', 'worst']) {
+      const peak = Math.max(...all.map((peaks) => peaks[signal]!));
+      t.ok(peak <= 1, `${signal} at ${rate} Hz peaks at ${peak.toFixed(4)}`);
+    }
+    t.ok(
+      all.every(({ worst }) => worst! > 0.99),
+      'the worst signal always reaches full scale',
+    );
+  }
+});
+
+appTest('changes do not click, and flat changes no sample', async (t, watch) => {
+  const call = await renderer(watch);
+  const { peak, stepRatio, before, during, after } = await call<Record<string, number>>('drag', [...EXTREMES, {}]);
+  t.ok(during! > 0.5, 'the changes are heard');
+  t.ok(peak! <= 1, `the peak is ${peak}`);
+  t.ok(stepRatio! < 1.05, `the largest step between samples is ${stepRatio} times that of the tone`);
+  t.strictSame([before, after], [0, 0], 'the samples are untouched before and afterwards');
+});
+
+const TAP_OUTPUTS = `{
+  const connect = AudioNode.prototype.connect;
+  const analysers = new Map();
+  AudioNode.prototype.connect = function (to) {
+    if (this instanceof MediaElementAudioSourceNode) window.usesElement = true;
+    if (to === this.context.destination) {
+      if (!analysers.has(to)) analysers.set(to, new AnalyserNode(this.context));
+      connect.call(this, analysers.get(to));
+    }
+    return connect.call(this, to);
+  };
+  window.levelDb = () => 20 * Math.log10(Math.max(0, ...[...analysers.values()].flatMap((analyser) => {
+    const samples = new Float32Array(analyser.fftSize);
+    analyser.getFloatTimeDomainData(samples);
+    return [...samples];
+  })));
+}`;
+
+/** Takes a median, because the test song has a gap every second. */
+async function levelDbOf(page: Page): Promise<number> {
+  const levels: number[] = [];
+  while (levels.length < 9)
+    levels.push(await page.evaluate('new Promise((done) => setTimeout(done, 60)).then(levelDb)'));
+  return levels.sort((a, b) => a - b)[4]!;
+}
+
+appTest('the sliders change the playing song, also in an audio element', async (t, watch) => {
+  const cutDb = await (await renderer(watch))<number>('gainDbAt', { bass: -9 }, 300);
+  const peer = await machineWith(t, [WINDOW]);
+  const page = await watch.open();
+  await page.addInitScript(TAP_OUTPUTS);
+  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
+  await page.getByRole('button', { name: 'Play Kitchen Window' }).click();
+  await heardTo(page, 1);
+  await go(page, '/settings');
+  const { value: flatDb } = await until(
+    'the song is heard',
+    SOON_MS,
+    () => levelDbOf(page),
+    (db) => db > -40,
+  );
+  const changesBy = (db: number): Promise<unknown> =>
+    until(
+      `the level changes by ${db} dB`,
+      SOON_MS,
+      () => levelDbOf(page),
+      (now) => Math.abs(now - flatDb - db) < 0.5,
+    );
+  const bass = page.getByRole('slider', { name: 'Bass' });
+  const reset = page.getByRole('button', { name: 'Reset', exact: true });
+  await bass.fill('-9');
+  await changesBy(cutDb);
+  t.strictSame(await faultsOf(page), []);
+  await reset.click();
+  await changesBy(0);
+  await bass.fill('-9');
+  await page.locator('.player').getByRole('button', { name: 'Pause', exact: true }).click();
+  await until(
+    'the queue is paused',
+    SOON_MS,
+    () => peer.core.remote.queues(),
+    ([one]) => one?.place.playing === false,
+  );
+
+  // The element takes over the songs that Web Audio can't decode.
+  await page.addInitScript(
+    "AudioContext.prototype.decodeAudioData = () => Promise.reject(new DOMException('', 'EncodingError'))",
+  );
+  await page.reload();
+  await page.locator('.playing-song strong').waitFor();
+  await page.locator('.player .lamp').click();
+  await changesBy(cutDb);
+  t.ok(await page.evaluate('window.usesElement'), 'the stored setting applies to the element');
+  await reset.click();
+  await changesBy(0);
+
+  await page.addInitScript("Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' })");
+  await page.reload();
+  await page.getByRole('slider', { name: 'Crossfade' }).waitFor();
+  t.equal(await bass.count(), 0, 'Safari has no equaliser');
+});

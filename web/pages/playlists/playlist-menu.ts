@@ -14,7 +14,7 @@ import { detailsSheet } from '../../widgets/playlists/details-sheet.tsx';
 import { canEdit, removePlaylist, renamePlaylist, restorePlaylist } from '../../state/playlists/edit-playlists.ts';
 import { allItems } from './play.ts';
 import { saveFile } from './save-file.ts';
-import { session } from '../../api/session.ts';
+import { isGuest, session } from '../../api/session.ts';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { copyLinkItem } from '../../state/copy-link.ts';
 import { placementItems } from '../../widgets/playlists/placement-menu.tsx';
@@ -82,7 +82,7 @@ export function playlistMenu(playlist: PlaylistJson): MenuItem[] {
         ] satisfies MenuItem[])),
     ...(playlist.visibility === 'private' ? [] : [copyLinkItem(`/playlists/${playlist.id}`)]),
     ...placementItems(playlist),
-    ...(playlist.rules ? [] : [hideItem('playlist', playlist.id)]),
+    ...(playlist.rules || isGuest.value ? [] : [hideItem('playlist', playlist.id)]),
     ...(canEdit(playlist) ? own : []),
   ];
 }

@@ -69,19 +69,19 @@ export function declarePlaylists(program: Command): void {
     .action(async (words, options) => (await commands()).create(words, all(options)));
   playlist
     .command('import')
-    .description('Import M3U, PLS, XSPF, WPL, ZPL or NSP playlists')
-    .argument('[file...]', 'Playlist files (omit to list those in your music folders)', (file, files?: string[]) =>
+    .description('Import M3U, PLS, XSPF, WPL, ZPL or NSP playlists, or the songs in a folder')
+    .argument('[file...]', 'Playlist files or folders (omit to list suggestions)', (file, files?: string[]) =>
       collect(filePath(file), files),
     )
-    .option('--name <name...>', 'Playlist name (default: taken from the file)')
-    .option('--follow', 'Keep the playlist the same as its file, which must be in a music folder')
+    .option('--name <name...>', 'Playlist name (default: taken from the file or folder)')
+    .option('--follow', 'Keep the playlist the same as its file or folder, which must be in a music folder')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('playlist import ~/Music/road.m3u', 'playlist import ~/Music/road.m3u --follow'))
+    .addHelpText('after', examples('playlist import ~/Music/road.m3u', 'playlist import ~/Music/Wedding --follow'))
     .action(async (files, options) => (await fileCommands()).importFiles(files, all(options)));
   playlist
     .command('detach')
-    .description('Stop a playlist from following its file, and keep its songs')
+    .description('Stop a playlist from following its file or folder, and keep its songs')
     .argument('<name-or-id...>', 'Playlist name or ID')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')

@@ -1,4 +1,5 @@
 // Imports and exports playlist files.
+import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import type { ImportedJson } from '../../lib/api/imports.ts';
@@ -39,16 +40,13 @@ export async function importFiles(
   const imported: ImportedJson[] = [];
   for (const path of paths) {
     try {
-      const content = await base64Of(path, PLAYLIST_FILE_BYTES_MAX).catch((error: unknown) => {
-        // A file to follow may be on another computer, whose paths may have another form.
-        if (follow && codeOf(error) === 'ENOENT') return undefined;
-        throw error;
-      });
-      const playlist = await client.api('POST /api/playlists/import', {
-        body: { profile, path: content === undefined ? path : resolve(path), content, name: name?.join(' '), follow },
-      });
+      const isFolder = (await stat(path).catch(() => undefined))?.isDirectory();
+      const body = { profile, path, name: name?.join(' '), follow };
+      const playlist = isFolder
+        ? await client.api('POST /api/folders/playlist', { body: { ...body, path: resolve(path) } })
+        : await client.api('POST /api/playlists/import', { body: { ...body, ...(await fileAt(path, { follow })) } });
       imported.push(playlist);
-      if (!options.json) process.stdout.write(describe(playlist, { follow }));
+      if (!options.json) process.stdout.write(describe(playlist, { follow, source: isFolder ? 'folder' : 'file' }));
     } catch (error) {
       // An unreadable file doesn't stop the others from being imported.
       process.stderr.write(`${printable(`spotify-peer: ${failureText(error, path)}`)}\n`);
@@ -58,12 +56,20 @@ export async function importFiles(
   if (options.json) process.stdout.write(`${JSON.stringify(imported)}\n`);
 }
 
+async function fileAt(path: string, { follow = false }): Promise<{ path: string; content?: string }> {
+  try {
+    return { path: resolve(path), content: await base64Of(path, PLAYLIST_FILE_BYTES_MAX) };
+  } catch (error) {
+    // A file to follow may be on another computer, whose paths may have another form.
+    if (follow && codeOf(error) === 'ENOENT') return { path };
+    throw error;
+  }
+}
+
 function failureText(error: unknown, path: string): string {
   switch (codeOf(error)) {
     case 'EXISTS':
       return `${path}: ${messageOf(error)} (use --name)`;
-    case 'EISDIR':
-      return `${path} is a folder, not a playlist file`;
     case 'ENOENT':
       return `file not found: ${path}`;
     default:
@@ -73,12 +79,12 @@ function failureText(error: unknown, path: string): string {
 
 function describe(
   { name, songs, missing, streams, usesTagPath, isConverted }: ImportedJson,
-  { follow = false },
+  { follow = false, source = 'file' },
 ): string {
   const count = plural(songs, 'song');
   const lines = [isConverted ? `Updated ${name}, which now has ${count}` : `Imported ${name} with ${count}`];
   if (follow)
-    lines.push(`It follows its file. To edit its songs here, run: ${program} playlist detach ${quoted(name)}`);
+    lines.push(`It follows its ${source}. To edit its songs here, run: ${program} playlist detach ${quoted(name)}`);
   if (missing.length > 0) {
     const many = missing.length === songs ? 'All' : missing.length;
     lines.push(
@@ -97,10 +103,17 @@ function describe(
   return lines.map((line) => `${printable(line)}\n`).join('');
 }
 
-/** Lists the playlist files in the music folders. They are only imported on request. */
-async function listPlaylistFiles(client: Client, { json }: ProfileOptions): Promise<void> {
+/** Lists the playlist files and mixes in the music folders. They are only imported on request. */
+async function listPlaylistFiles(client: Client, options: ProfileOptions): Promise<void> {
   const paths = await client.api('GET /api/playlists/files');
-  if (json) return void process.stdout.write(`${JSON.stringify(paths)}\n`);
+  if (options.json) return void process.stdout.write(`${JSON.stringify(paths)}\n`);
+  // Release 0.6 lacks this route.
+  const mixes = await client.api('GET /api/folders/mixes', { query: { profile: profileOf(options) } }).catch(() => []);
+  for (const { path } of mixes) process.stdout.write(`${printable(path)}\n`);
+  if (mixes.length > 0)
+    process.stdout.write(
+      `These folders look like mixes. To follow one, run: ${program} playlist import DIR --follow\n\n`,
+    );
   if (paths.length === 0)
     return void process.stdout.write(
       `No playlist files found in your music folders. To import one from elsewhere, run: ${program} playlist import FILE\n`,
@@ -113,7 +126,7 @@ export async function detach(name: readonly string[], options: ProfileOptions): 
   const client = await Client.any(dataFolder(options));
   const playlist = await findPlaylist(client, name.join(' '), profileOf(options), 'edit');
   const written = await client.api('POST /api/playlists/:id/detach', { params: { id: playlist.id } });
-  tellWritten(options, written, `Detached ${printable(playlist.name)} from its file. Its songs can now be edited.`);
+  tellWritten(options, written, `Detached ${printable(playlist.name)}. Its songs can now be edited.`);
 }
 
 export async function exportFile(

@@ -38,10 +38,11 @@ const FILE_PROBLEMS: Record<FileProblem, string> = {
   unreadable: 'cannot be read',
 };
 
-function fileProblemLines({ id, name, fileProblem }: Pick<PlaylistJson, 'id' | 'name' | 'fileProblem'>): string[] {
+function fileProblemLines({ id, name, fileProblem, followsFolder }: PlaylistJson): string[] {
   if (!fileProblem) return [];
+  const source = followsFolder ? 'folder' : 'file';
   return [
-    `${printable(name)} is not being updated, because its file ${FILE_PROBLEMS[fileProblem]}.`,
+    `${printable(name)} is not being updated, because its ${source} ${FILE_PROBLEMS[fileProblem]}.`,
     `To keep it as an ordinary playlist, run: ${program} playlist detach ${shortId(id)}`,
   ];
 }
@@ -68,15 +69,13 @@ export function playlistTable(
   return [...table(columns, rows, { width, colors }), ...playlists.flatMap(fileProblemLines)].join('\n');
 }
 
-export function playlistText(
-  { id, name, owner, items, rules, comment, isFollowing, fileProblem, visibility = 'collaborative' }: PlaylistPageJson,
-  { width, colors }: Look,
-): string {
+export function playlistText(playlist: PlaylistPageJson, { width, colors }: Look): string {
+  const { name, owner, items, rules, comment, isFollowing, fileProblem, visibility = 'collaborative' } = playlist;
   const restriction = visibility === 'collaborative' ? '' : ` (${visibility})`;
   const title = `${colors.bold(printable(name))}, ${plural(items.length, 'song')}, by ${printable(owner)}${restriction}`;
   const notes = [...(comment ? [comment] : []), ...(rules ? [rulesLine(rules)] : [])];
-  if (fileProblem) notes.push(...fileProblemLines({ id, name, fileProblem }));
-  else if (isFollowing) notes.push('Follows a playlist file');
+  if (fileProblem) notes.push(...fileProblemLines(playlist));
+  else if (isFollowing) notes.push(playlist.followsFolder ? 'Follows a folder' : 'Follows a playlist file');
   const head = [title, ...notes.map((note) => colors.dim(printable(note)))].join('\n');
   return items.length === 0 ? head : [head, numberedSongs(items, { width, colors })].join('\n');
 }

@@ -146,6 +146,8 @@ export const importRoutes = {
 
 const path = string({ minLength: 1, maxLength: PATH_CHARACTERS_MAX });
 
+const name = string({ minLength: 1, maxLength: 4 * PLAYLIST_NAME_CHARACTERS_MAX });
+
 const FilesSchema = array(text, { description: 'Paths on this computer' });
 
 const ImportedSchema = object(
@@ -204,14 +206,25 @@ export const playlistFileRoutes = {
           description:
             "True to follow the file in any computer's music folder that has this path, or this name and content",
         },
-        name: string({
-          minLength: 1,
-          maxLength: 4 * PLAYLIST_NAME_CHARACTERS_MAX,
-          description: 'Name of the new playlist. Default: the name in the file.',
-        }),
+        name: { ...name, description: 'Name of the new playlist. Default: the name in the file.' },
       },
     ),
     bodyBytesMax: Math.ceil((PLAYLIST_FILE_BYTES_MAX * 4) / 3) + 4 * PATH_CHARACTERS_MAX,
+    response: ImportedSchema,
+  },
+  'GET /api/folders/mixes': {
+    summary: "List this computer's folders that look like mixes, except those that a profile's playlists follow",
+    audience: 'machine',
+    query: input({ profile }),
+    response: array(object({ path: text, name: text })),
+  },
+  'POST /api/folders/playlist': {
+    summary: 'Create a playlist of the scanned songs in a folder on this computer, including its subfolders',
+    audience: 'machine',
+    body: input(
+      { profile, path },
+      { name, follow: { ...flag, description: 'True to keep it the same as the folder' } },
+    ),
     response: ImportedSchema,
   },
   'POST /api/songs/paths': {

@@ -92,6 +92,7 @@ const PlaylistSchema = object(
     rules,
     visibility: { ...oneOf(VISIBILITIES), description: VISIBILITY },
     isFollowing: { ...flag, description: 'Set if it follows a playlist file, so that its songs cannot be edited' },
+    followsFolder: { ...flag, description: 'Set with `isFollowing` if it follows a folder instead of a file' },
     fileProblem: { ...oneOf(FILE_PROBLEMS), description: 'Why its file cannot be followed at the moment' },
     editable: { ...flag, description: 'Whether you can edit it' },
     comment: { ...text, description: 'Description of the playlist; absent if it has none' },

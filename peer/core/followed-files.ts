@@ -1,4 +1,4 @@
-// Connects the playlists that follow files to the scanner, the library and the network.
+// Connects the playlists that follow files and folders to the scanner, the library and the network.
 import type { ApiEvent } from '../../lib/api/events.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
@@ -42,6 +42,11 @@ export function openFollowedFiles(core: Host, { music, clock, tasks, log, shutdo
   const followed = new FollowedFiles({
     clock,
     tasks,
+    music,
+    pathsOf: async (id) => {
+      const song = await (await session()).catalog.song(id);
+      return music.files.pathsOfSong(song?.shown.description.song ?? id);
+    },
     self: () => core.id,
     roots: music.roots,
     folders: () => core.folders.paths,
@@ -55,11 +60,18 @@ export function openFollowedFiles(core: Host, { music, clock, tasks, log, shutdo
     },
     onError: (error) => log('trouble', { what: 'cannot follow a playlist file', why: messageOf(error) }),
   });
-  const { follower } = followed;
-  music.onLook = (folders) => follower.foldersChanged(folders);
+  const { follower, folderFollower } = followed;
+  music.onLook = (folders) => {
+    follower.foldersChanged(folders);
+    folderFollower.scanChanged();
+  };
+  music.files.onChange(() => folderFollower.scanChanged());
   core.onEvent(({ kind, changes }) => {
     if (kind === 'catalog') follower.libraryChanged();
-    if (kind === 'userData' && (changes?.some((change) => change.kind === 'playlists') ?? true)) follower.check();
+    if (kind === 'userData' && (changes?.some((change) => change.kind === 'playlists') ?? true)) {
+      follower.check();
+      folderFollower.task.request();
+    }
   });
   return followed;
 }

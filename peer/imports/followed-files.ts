@@ -1,4 +1,5 @@
-// Starts to follow a playlist file on whichever computer has it in a music folder, and runs this computer's follower.
+// Starts to follow a playlist file on whichever computer has it in a music folder, and runs this computer's followers.
+// A folder can only be followed on its own computer, or members could guess the names of folders.
 import * as codec from '../transport/requests/codecs.ts';
 import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
@@ -9,7 +10,7 @@ import type { PlaylistId, SongId } from '../../lib/ids.ts';
 import { FRAME_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX, PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { stat } from '../../storage/gate/fs.ts';
-import { lookUpRealPath } from '../../storage/gate/look-up.ts';
+import { lookUpRealPath, unlessStalled } from '../../storage/gate/look-up.ts';
 import type { Members } from '../members/members.ts';
 import { checkProfile, type Profile } from '../user-data/base/profile.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
@@ -18,7 +19,9 @@ import type { People } from '../user-data/user-data.ts';
 import { recordedPlaylists } from './recorded-playlists.ts';
 import { type FileRef, nameHash, pathHash } from './following/file-ref.ts';
 import { FollowableFiles, type FollowableFilesOptions } from './following/files.ts';
-import { Follower, type FollowerOptions } from './following/follower.ts';
+import { FolderFollower, type FolderFollowerOptions } from './following/folder-follower.ts';
+import { foldersUpFrom, mixFolders, type ReadFolder, readFolder } from './following/folders.ts';
+import { Follower } from './following/follower.ts';
 import { type Followed, type FollowRequest, missingIn, startFollowing } from './start-following.ts';
 
 const ARRIVAL = { tries: 200, everyMs: 50 } as const;
@@ -44,10 +47,7 @@ const REQUESTS = {
   },
 } satisfies RequestTable;
 
-const foldersUpFrom = (folder: string): string[] =>
-  folder === dirname(folder) ? [folder] : [folder, ...foldersUpFrom(dirname(folder))];
-
-export interface FollowedFilesOptions extends FollowableFilesOptions, Omit<FollowerOptions, 'files' | 'match'> {
+export interface FollowedFilesOptions extends FollowableFilesOptions, Omit<FolderFollowerOptions, 'files'> {
   /** The music folders as they were given, which may be links. */
   readonly folders: () => readonly string[];
   readonly members: () => Promise<Pick<Members, 'ask' | 'online'>>;
@@ -56,6 +56,7 @@ export interface FollowedFilesOptions extends FollowableFilesOptions, Omit<Follo
 
 export class FollowedFiles {
   readonly follower: Follower;
+  readonly folderFollower: FolderFollower;
   readonly #options: FollowedFilesOptions;
   readonly #files: FollowableFiles;
   /** Two requests for one file must not each create a playlist. */
@@ -67,6 +68,42 @@ export class FollowedFiles {
     this.#options = options;
     this.#files = new FollowableFiles(options);
     this.follower = new Follower({ ...options, files: this.#files });
+    this.folderFollower = new FolderFollower({ ...options, files: this.#files });
+  }
+
+  /** Lists the folders that look like mixes, except those that this person's playlists follow. */
+  async offeredFolders(person: string): Promise<string[]> {
+    const { playlists, profiles } = await this.#options.people();
+    const own = playlists.all(profiles.named(person).profile).filter(({ isFollowing }) => isFollowing);
+    const readers = new Set(own.flatMap(({ id }) => playlists.following.sourcesOf(id).map(({ reader }) => reader)));
+    return (await mixFolders(this.#options.music)).filter((path) => !readers.has(this.#files.readerOf(path)));
+  }
+
+  /** Waits briefly for the scanner, because the folder may just have been filled. @throws PeerError */
+  async readFolder(typed: string): Promise<ReadFolder> {
+    const { music } = this.#options;
+    for (let i = 0; i < ARRIVAL.tries && music.hasChangesToScan; i++) await sleep(ARRIVAL.everyMs);
+    await unlessStalled(music.scanSettled());
+    const path = await music.sharedAs(typed);
+    if (path !== undefined) return readFolder(path, music, this.#files);
+    throw new PeerError('NOT_FOUND', `${typed} is not in this computer's music folders; share it first`);
+  }
+
+  followFolder(file: ReadFolder, request: FollowRequest): Promise<Followed> {
+    return this.#queue.run(async () => {
+      const [people, files] = [await this.#options.people(), this.folderFollower];
+      await files.search();
+      const followed = await startFollowing({
+        ...request,
+        people,
+        files,
+        file,
+        songs: file.songs,
+        imported: new Set(),
+      });
+      files.scanChanged();
+      return followed;
+    });
   }
 
   /** @returns undefined if no online computer has the file in a music folder

@@ -1,6 +1,7 @@
 // Decides which of a person's playlists follows a file: one that follows it already, an earlier import of it, or a new
 // one.
 import type { ImportedJson } from '../../lib/api/imports.ts';
+import { PeerError } from '../../lib/errors.ts';
 import { type PlaylistId, randomId, type SongId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
@@ -11,7 +12,7 @@ import type { Playlist } from '../user-data/playlists/playlist.ts';
 import type { People } from '../user-data/user-data.ts';
 import { SameNamePlaylists } from './same-playlist.ts';
 import type { FollowableFiles, ReadFile } from './following/files.ts';
-import { isEditedCopy, isExactCopy } from './following/moved-file.ts';
+import { isEditedCopy, isExactCopy, lacksSongsOf } from './following/moved-file.ts';
 
 export interface FollowRequest {
   readonly who: NamedProfile;
@@ -29,7 +30,7 @@ export interface Followed extends ImportedJson {
 
 interface Start extends FollowRequest {
   readonly people: People;
-  readonly files: FollowableFiles;
+  readonly files: Pick<FollowableFiles, 'pathOf'>;
   readonly file: ReadFile;
   readonly songs: readonly (SongId | undefined)[];
   /** The playlists that imports have made from a list with the file's name, whatever they are called now. */
@@ -53,7 +54,9 @@ function followerOf({ people, files, file, songs, who }: Start): Playlist | unde
     const hasSameName = following.sourcesOf(id).some(({ name }) => name === file.source.name);
     return isExactCopy(people, id, { file, songs }) || (hasSameName && isEditedCopy(people, id, { file, songs }));
   };
-  return own.find(isSameFile) ?? own.find(isSameElsewhere) ?? own.find(isMoved);
+  // A folder's hashes leave out its name, so the playlist's name has to tell it from an album with the same songs.
+  const alike = own.filter(({ id, name }) => !following.isFolder(id) || comparable(name) === comparable(file.name));
+  return own.find(isSameFile) ?? alike.find(isSameElsewhere) ?? alike.find(isMoved);
 }
 
 /** An import doesn't record its file, so it is recognised as for a repeated import: by its name and its songs. */
@@ -108,11 +111,13 @@ export const missingIn = ({ playlists }: People, id: PlaylistId): string[] =>
     .flatMap((item) => calledSongOf(item) ?? [])
     .map(describedSong);
 
-/** @throws PeerError BAD_USAGE */
+/** @throws PeerError BAD_USAGE, BUSY */
 export async function startFollowing(start: Start): Promise<Followed> {
   const { people, file, songs, who, isPrivate } = start;
   const name = playlistName(start.name ?? file.name);
   const existing = followerOf(start) ?? earlierImport(start);
+  if (existing && file.isPartial && lacksSongsOf(people, existing.id, songs))
+    throw new PeerError('BUSY', `${file.name} is still being scanned, or is partly unreadable; try again later`);
   if (existing && (!existing.isFollowing || existing.fileProblem === 'missing'))
     await trashEarlierVersion(existing, start);
   const id = existing?.id ?? freeId(start);

@@ -24,6 +24,7 @@ export const computerHandlers: Handlers<typeof computerRoutes> = {
   'POST /api/folders/rescan': async ({ core }) => {
     await core.folders.rescan();
     await unlessStalled(core.followedFiles.follower.checkNow());
+    await unlessStalled(core.followedFiles.folderFollower.task.runNow());
     return { ok: true };
   },
 

@@ -2,6 +2,9 @@
 import type { ImportedJson, playlistFileRoutes } from '../../../lib/api/imports.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
+import { fullPath } from '../../core/this-computer/folder-browser.ts';
+import { folderName } from '../../imports/following/folders.ts';
+import type { Followed } from '../../imports/start-following.ts';
 import { copyOf, isFollowable } from '../../imports/following/file-ref.ts';
 import { calledBy, describedSong, nameOf } from '../../user-data/playlists/files/entries.ts';
 import { readPlaylistFile } from '../../user-data/playlists/files/read.ts';
@@ -35,6 +38,18 @@ export const playlistFileHandlers: Handlers<typeof playlistFileRoutes> = {
     };
   },
 
+  'GET /api/folders/mixes': async ({ query, core }) =>
+    (await core.followedFiles.offeredFolders(query.profile)).map((path) => ({ path, name: folderName(path) })),
+
+  'POST /api/folders/playlist': async ({ body, who, core }) => {
+    const folder = await core.followedFiles.readFolder(fullPath(body.path));
+    if (body.follow)
+      return jsonOf(await core.followedFiles.followFolder(folder, { who, name: body.name, isPrivate: false }));
+    const wanted = { name: body.name ?? folder.name, songs: folder.songs };
+    const { id, acknowledged } = await core.people(({ playlists }) => playlists.create(who, wanted));
+    return { id, name: wanted.name, songs: folder.songs.length, missing: [], streams: 0, acknowledged };
+  },
+
   'POST /api/songs/paths': async ({ body, core }) => {
     const paths: Record<string, string> = {};
     for (const song of body.songs) {
@@ -53,7 +68,11 @@ interface Wanted {
 }
 
 async function follow(core: Core, { who, path, content, name }: Wanted): Promise<ImportedJson> {
-  if (!isFollowable(path)) throw new PeerError('BAD_USAGE', 'only M3U, PLS, XSPF, WPL and ZPL files can be followed');
+  if (!isFollowable(path))
+    throw new PeerError(
+      'BAD_USAGE',
+      'only M3U, PLS, XSPF, WPL and ZPL files can be followed, or a folder on its own computer',
+    );
   const copy = content === undefined ? undefined : copyOf(path, Buffer.from(content, 'base64'));
   const followed = await core.followedFiles.follow({ path, copy }, { who, name, isPrivate: false });
   if (followed === undefined)
@@ -61,7 +80,10 @@ async function follow(core: Core, { who, path, content, name }: Wanted): Promise
       'NOT_FOUND',
       `cannot follow ${path}: it is not in a music folder of any computer that is online and up to date`,
     );
-  const { was, ...imported } = followed;
+  return jsonOf(followed);
+}
+
+function jsonOf({ was, ...imported }: Followed): ImportedJson {
   return { ...imported, ...(was !== 'new' && { isConverted: true }) };
 }
 

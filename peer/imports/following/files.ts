@@ -32,6 +32,8 @@ export interface ReadFile extends PlaylistFile {
   readonly mtimeMs: number;
   readonly bytes: Uint8Array;
   readonly describe: typeof calledBy;
+  /** A folder may have more songs than these while it is being scanned, or while a part of it is unreadable. */
+  readonly isPartial?: boolean;
 }
 
 /** File systems without stable inode numbers count up from 1, so small numbers identify no folder. */
@@ -53,6 +55,12 @@ export function problemFrom(error: unknown): FileProblem | null {
   if (code === 'ENOENT') return null;
   if (code === 'TOO_LARGE') return 'tooLarge';
   return code === 'BAD_USAGE' ? 'incomplete' : 'unreadable';
+}
+
+export async function placeOf(folder: string, name: string): Promise<string | null> {
+  const { ino, birthtimeMs } = await withGate(folder, () => stat(folder, { bigint: true }));
+  const isTelling = birthtimeMs > 0n || ino >= TELLING_INODE_MIN;
+  return isTelling ? contentId('follow', `${ino} ${birthtimeMs} ${name}`) : null;
 }
 
 export class FollowableFiles {
@@ -97,12 +105,6 @@ export class FollowableFiles {
     this.#paths = new Map(paths.map((path) => [readers.get(path) ?? this.readerOf(path), path]));
   }
 
-  async placeOf(path: string): Promise<string | null> {
-    const { ino, birthtimeMs } = await withGate(path, () => stat(dirname(path), { bigint: true }));
-    const isTelling = birthtimeMs > 0n || ino >= TELLING_INODE_MIN;
-    return isTelling ? contentId('follow', `${ino} ${birthtimeMs} ${nameHash(path)}`) : null;
-  }
-
   /** @throws PeerError if it is no complete playlist, or the file system's error */
   async read(path: string): Promise<ReadFile> {
     const name = basename(path);
@@ -111,7 +113,7 @@ export class FollowableFiles {
     if (file.entries.length === 0) throw new PeerError('BAD_USAGE', `${name} contains no songs`);
     if (isCutOff(textOf(bytes)))
       throw new PeerError('BAD_USAGE', `${name} looks incomplete; save it again, with a line break at its end`);
-    const place = await this.placeOf(path);
+    const place = await placeOf(dirname(path), nameHash(path));
     const source = { reader: this.readerOf(path), name: nameHash(path), place, content: contentHash(path, bytes) };
     return { ...file, path, source, bytes, mtimeMs, describe: calledBy };
   }

@@ -13,7 +13,7 @@ import { nameHash } from './file-ref.ts';
 import { type FollowableFiles, problemFrom, type ReadFile } from './files.ts';
 import { type Candidate, hasSameBytes, movedFile } from './moved-file.ts';
 
-const DELAY_MS: Millis = 200;
+export const DELAY_MS: Millis = 200;
 /** A changed file counts once it has stayed the same for this long, because its writer may not have finished. */
 const SETTLE_MS: Millis = 1_000;
 
@@ -83,7 +83,8 @@ export class Follower {
 
   async #update(signal: AbortSignal): Promise<void> {
     const people = await this.#options.people();
-    if (people.playlists.following.all().length === 0) {
+    const { following } = people.playlists;
+    if (following.all().every((id) => following.isFolder(id))) {
       this.#looked = 'all';
       this.#listed = undefined;
       return;
@@ -107,7 +108,7 @@ export class Follower {
     const followed = [...this.#paths.values()].flatMap((path) => (path ? dirname(path) : []));
     if (looked === 'all') await files.search();
     else if (looked.size > 0) await files.search([...new Set([...looked, ...followed])]);
-    const ids = following.all();
+    const ids = following.all().filter((id) => !following.isFolder(id));
     const before = this.#paths;
     const shared = new Set(files.paths);
     const known = (id: PlaylistId): string | undefined =>

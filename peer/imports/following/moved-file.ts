@@ -28,6 +28,12 @@ export function isEditedCopy(people: People, id: PlaylistId, { songs }: Candidat
   return 2 * kept > items.length && 2 * kept >= songs.length;
 }
 
+export function lacksSongsOf(people: People, id: PlaylistId, songs: Candidate['songs']): boolean {
+  const recordings = people.recordings();
+  const listed = new Set(songs.map((song) => song && recordings.idOf(song)));
+  return people.playlists.items(id).some(({ track }) => !listed.has(recordings.idOf(track)));
+}
+
 /** Undefined unless one candidate fits better than all others. */
 export function movedFile(people: People, id: PlaylistId, candidates: readonly Candidate[]): string | undefined {
   const exact = candidates.filter((one) => isExactCopy(people, id, one));

@@ -18,6 +18,9 @@ import { newest, setOrDelete, setWithin, type Stamped, type Winners } from '../b
 import { unchanged } from '../base/move.ts';
 import type { ItemRecord } from './playlist-records.ts';
 
+/** Every followed folder has this as its source's `name`, because a folder's name could be guessed from its hash. */
+export const ANY_FOLDER = '0'.repeat(32);
+
 /** The hashes by which a followed file is recognised. */
 export interface FileSource {
   /** Identifies one path on one computer, which alone can work it out. */

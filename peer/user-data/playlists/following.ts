@@ -31,6 +31,7 @@ import {
 } from './playlist-records.ts';
 import { arrange } from './reorder.ts';
 import {
+  ANY_FOLDER,
   choiceChange,
   type FileSource,
   type FileStatus,
@@ -89,6 +90,10 @@ export class Following {
   /** Whether a file chooses its songs. A restored playlist is an ordinary one until a computer finds its file. */
   isFollowed(id: PlaylistId): boolean {
     return this.isOn(id) && this.sourcesOf(id).some(({ isRestored }) => !isRestored);
+  }
+
+  isFolder(id: PlaylistId): boolean {
+    return this.sourcesOf(id)[0]?.name === ANY_FOLDER;
   }
 
   all(): PlaylistId[] {
@@ -168,8 +173,9 @@ export class Following {
   async prepareEdit({ id, shownName }: { readonly id: PlaylistId; readonly shownName: string }): Promise<void> {
     if (!this.isOn(id)) return;
     if (!this.isFollowed(id)) return void (await this.#turnOff(id));
-    const problem = `${shownName} follows a playlist file, so songs cannot be added, moved or removed`;
-    const advice = `edit the file, or detach it in the web app or with: ${command()} playlist detach ${shortId(id)}`;
+    const source = this.isFolder(id) ? 'folder' : 'playlist file';
+    const problem = `${shownName} follows a ${source}, so songs cannot be added, moved or removed`;
+    const advice = `change that, or detach it in the web app or with: ${command()} playlist detach ${shortId(id)}`;
     throw new PeerError('BAD_USAGE', `${problem}; ${advice}`, { reason: 'followsFile' });
   }
 
@@ -221,7 +227,7 @@ export class Following {
   /** Makes it an ordinary playlist with the songs that it has. @throws PeerError BAD_USAGE */
   detach(id: PlaylistId): Promise<Acknowledgement> {
     return this.#options.writer.inTurn(playlistKey(id), async () => {
-      if (!this.isOn(id)) throw new PeerError('BAD_USAGE', 'this playlist does not follow a file');
+      if (!this.isOn(id)) throw new PeerError('BAD_USAGE', 'this playlist does not follow a file or folder');
       return this.#turnOff(id);
     });
   }

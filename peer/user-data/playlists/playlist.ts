@@ -80,6 +80,7 @@ export interface Playlist extends PlaylistRecord, Details {
   readonly rules: unknown;
   /** Whether a file chooses its songs. */
   readonly isFollowing: boolean;
+  readonly followsFolder?: boolean;
   readonly fileProblem?: FileProblem | undefined;
 }
 
@@ -214,6 +215,7 @@ class Playlists {
           owner: this.#writer.nameOf(playlist.profile),
           rules: rulesIn(playlist),
           isFollowing: this.following.isFollowed(playlist.id),
+          ...(this.following.isFolder(playlist.id) && { followsFolder: true }),
           fileProblem: this.following.problemOf(playlist.id),
           songs: this.#shown().items.get(playlist.id)?.size ?? 0,
         }));

@@ -1,8 +1,10 @@
 // Someone brings a Spotify export to the import page.
-import { readdir, readFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { homeWithPlaylist, save } from '../../fixtures/followed-playlist.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { wav } from '../../lab/music.ts';
+import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, knowsSongs, SALT } from './house.ts';
 import { labels } from './labels.ts';
@@ -117,6 +119,37 @@ appTest('a playlist file is followed from the import page, and its playlist is d
   await page.getByRole('dialog').getByRole('button', { name: 'Detach from file' }).click();
   await addSongs.waitFor();
   t.same(await page.locator('.item .song-title').allTextContents(), ['Toad', 'Owl']);
+});
+
+appTest('a playlist is made from a folder that is offered, and from one that is picked', async (t, watch) => {
+  const where = await homeWithPlaylist(t, ['Owl']);
+  await mkdir(join(where.music, 'Wedding'));
+  for (const title of ['Ash', 'Elm', 'Fir', 'Oak', 'Yew'])
+    await writeFile(
+      join(where.music, 'Wedding', `${title}.wav`),
+      wav({ title, artist: 'Bo Lund', album: title }, title, 2_000),
+    );
+  const peer = await startPeerOf(t, where);
+  await knowsSongs(peer, 10);
+  const page = await watch.open();
+  await visit(page, peer.loginLink(), 'Anna');
+  await page.goto(`${peer.httpUrl}/import`);
+  await page.getByRole('button', { name: 'Look in music folders' }).click();
+  const offer = page.getByRole('button', { name: 'Make playlist: Wedding' });
+  await offer.waitFor();
+  t.same(await faultsOf(page), []);
+  await offer.click();
+  await page.getByText('Follows a folder').waitFor();
+
+  await page.goBack();
+  await page.getByRole('button', { name: 'Make a playlist from a folder' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: 'Dusk (flac)' }).click();
+  await dialog.getByText(labels.picker.empty).waitFor();
+  await dialog.getByRole('button', { name: 'Make playlist' }).click();
+  await dialog.waitFor({ state: 'hidden' });
+  await page.locator('.item .song-title', { hasText: 'Toad' }).waitFor();
+  t.same(await page.locator('.item .song-title').allTextContents(), ['Bat', 'Fox', 'Moth', 'Owl', 'Toad']);
 });
 
 appTest('the preview says how a table was read, and which rows were left out', async (t, watch) => {

@@ -260,6 +260,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   writeFileSync(path, '1.wav\n');
   const followed = await api('POST /api/playlists/import', { body: { profile, path, follow: true } });
   await api('POST /api/playlists/:id/detach', idOf([followed]));
+  await api('GET /api/folders/mixes', { query: { profile } });
+  await api('POST /api/folders/playlist', { body: { profile, path: join(path, '..'), follow: true } });
 
   // Playback, with a connected device.
   const events = new AbortController();

@@ -87,6 +87,8 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/computers': ['guest'],
   'GET /api/work': ['machine'],
   'GET /api/folders': ['machine'],
+  'GET /api/folders/mixes': ['machine', own('Anna')],
+  'POST /api/folders/playlist': ['machine', DRY],
   'POST /api/folders/browse': ['machine', DRY],
   'POST /api/folders/add': ['machine', DRY],
   'POST /api/folders/remove': ['machine', DRY],

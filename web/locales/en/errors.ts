@@ -77,7 +77,7 @@ export const errorReasons: ReasonTexts = {
   tooLong: ({ max }) => `That’s too long. Use at most ${max} characters.`,
   invalidName: 'Enter a name made of visible characters.',
   notPlaylist: 'That file is not a playlist. Choose an M3U, PLS, XSPF, WPL or NSP file.',
-  followsFile: 'This playlist follows a file. Edit the file, or detach the playlist from it.',
+  followsFile: 'This playlist follows a file or folder. Change that, or detach the playlist from it.',
   partyLinkExpired: 'This invitation has expired. Ask someone at the party for a new one.',
   partyFull: 'This party is full.',
   partySongLimit: ({ max }) => `You can have ${max} songs in the queue at a time. Give the others a turn.`,

@@ -12,6 +12,12 @@ export const imports = {
     'Spotify, Exportify, TuneMyMusic, Apple Music and iTunes, Last.fm, ListenBrainz, CSV tables, or playlist files such as M3U',
   choose: 'Choose files',
   fromFolders: 'Look in music folders',
+  fromFolder: 'Make a playlist from a folder',
+  makePlaylist: 'Make playlist',
+  mixes: 'Folders that look like mixes',
+  noScannedSongs: 'That folder has no scanned songs. Choose one inside your music folders.',
+  folderTooLarge: 'That folder has too many songs for a playlist. Choose a smaller one.',
+  folderIncomplete: 'That folder is still being scanned, or part of it can’t be read. Try again later.',
   follow: 'Follow playlist files',
   followMore: 'Playlists stay the same as their files in your music folders. To edit one here, detach it.',
   albumPlaylists: (files: number): string =>

@@ -92,7 +92,7 @@ export const errorReasons: Texts['errorReasons'] = {
   tooLong: ({ max }) => `Es demasiado largo. Usa ${max} caracteres como máximo.`,
   invalidName: 'Escribe un nombre con caracteres visibles.',
   notPlaylist: 'Ese archivo no es una lista. Elige un archivo M3U, PLS, XSPF, WPL o NSP.',
-  followsFile: 'Esta lista sigue un archivo. Edita el archivo o desvincula la lista.',
+  followsFile: 'Esta lista sigue un archivo o una carpeta. Cambia su contenido o desvincula la lista.',
   partyLinkExpired: 'Esta invitación ha caducado. Pide una nueva a alguien de la fiesta.',
   partyFull: 'La fiesta está completa.',
   partySongLimit: ({ max }) => `Puedes tener ${max} canciones en la cola a la vez. Deja turno a los demás.`,

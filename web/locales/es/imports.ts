@@ -11,6 +11,12 @@ export const imports: Texts['imports'] = {
   formats: 'Spotify, Exportify, TuneMyMusic, Apple Music e iTunes, Last.fm, ListenBrainz, tablas CSV o listas como M3U',
   choose: 'Elegir archivos',
   fromFolders: 'Buscar en las carpetas de música',
+  fromFolder: 'Crear una lista a partir de una carpeta',
+  makePlaylist: 'Crear lista',
+  mixes: 'Carpetas que parecen recopilaciones',
+  noScannedSongs: 'Esa carpeta no tiene canciones analizadas. Elige una dentro de tus carpetas de música.',
+  folderTooLarge: 'Esa carpeta tiene demasiadas canciones para una lista. Elige una más pequeña.',
+  folderIncomplete: 'Esa carpeta aún se está analizando o no se puede leer entera. Inténtalo más tarde.',
   follow: 'Seguir los archivos de listas',
   followMore:
     'Las listas se mantienen iguales a sus archivos en tus carpetas de música. Para editar una aquí, desvincúlala.',

@@ -10,8 +10,19 @@ import { Meter } from '../../components/forms/meter.tsx';
 import { Switch } from '../../components/forms/switch.tsx';
 import '../../components/forms/forms.css';
 import './import-page.css';
+import { MixFolders, pickPlaylistFolder } from './folder-playlists.tsx';
 import { PastImports } from './past-imports.tsx';
-import { addFiles, addMusicFolders, apply, current, isBusy, problems, reading, startOver } from './session.ts';
+import {
+  addFiles,
+  addMusicFolders,
+  apply,
+  current,
+  hasLooked,
+  isBusy,
+  problems,
+  reading,
+  startOver,
+} from './session.ts';
 import { hasAnythingNew, Summary, WishlistPreview } from './summary.tsx';
 import { imports as words, wishlist } from '../../locales/later-texts.ts';
 
@@ -35,6 +46,7 @@ function DropZone(): VNode {
             {words.fromFolders}
           </Button>
         )}
+        {session.value?.machine && <Button onClick={() => void pickPlaylistFolder()}>{words.fromFolder}</Button>}
       </div>
       <input ref={picker} type="file" multiple hidden onChange={({ currentTarget }) => picked(currentTarget)} />
     </div>
@@ -143,6 +155,7 @@ export function ImportPage(): VNode {
           {problem}
         </p>
       ))}
+      {mayImport && session.value?.machine && hasLooked.value && !isBusy.value && <MixFolders />}
       {isBusy.value ? <Progress /> : current.value && <Result state={current.value} />}
       {mayImport && <PastImports key={ownName.value} />}
       <details>

@@ -18,6 +18,8 @@ export const current = signal<ImportJson | undefined>(undefined);
 /** The name of the file that is being read; undefined if none is. */
 export const reading = signal<string | undefined>(undefined);
 export const isBusy = signal(false);
+/** Mixes are only offered after a look in the music folders. */
+export const hasLooked = signal(false);
 /** Why files were refused, or why the import stopped. */
 export const problems = signal<readonly string[]>([]);
 
@@ -96,8 +98,12 @@ function add(sources: readonly { readonly name: string; send(id: string): Promis
 export const addFiles = (files: readonly File[]): Promise<void> =>
   add(files.map((file) => ({ name: file.name, send: (id) => upload(id, file) })));
 
-export const addMusicFolders = (): Promise<void> =>
-  add([{ name: words.musicFolders, send: (id) => apiHere('POST /api/imports/:id/folders', { params: { id } }) }]);
+export function addMusicFolders(): Promise<void> {
+  hasLooked.value = true;
+  return add([
+    { name: words.musicFolders, send: (id) => apiHere('POST /api/imports/:id/folders', { params: { id } }) },
+  ]);
+}
 
 export const apply = (id: string, { followsFiles }: { readonly followsFiles: boolean }): Promise<void> =>
   busyWith(async () =>

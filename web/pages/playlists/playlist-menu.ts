@@ -31,11 +31,11 @@ export async function rename({ id, name }: PlaylistJson, wanted: string): Promis
   }
 }
 
-export const detach = ({ id, name }: PlaylistJson): void =>
+export const detach = ({ id, name, followsFolder }: PlaylistJson): void =>
   askToConfirm({
     title: words.detachTitle(name),
     text: words.detachMore,
-    action: words.detach,
+    action: followsFolder ? words.detachFolder : words.detach,
     act: () => api('POST /api/playlists/:id/detach', { params: { id } }),
   });
 

@@ -105,7 +105,9 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
       <div>
         <p class="soft">
           {isSmart ? words.smartOf(isMine ? null : owner) : words.playlistOf(isMine ? null : owner)}
-          {about.isFollowing && !about.fileProblem && ` · ${words.followsFile}`}
+          {about.isFollowing &&
+            !about.fileProblem &&
+            ` · ${about.followsFolder ? words.followsFolder : words.followsFile}`}
           {access && ` · ${access}`}
         </p>
         <h1 class={headingClass(name)}>
@@ -144,7 +146,7 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
           <DownloadButton source={sourceOf(about)} />
           {canEdit(about) && about.isFollowing && (
             <Button icon="pen" {...needsComputer(() => detach(about))}>
-              {words.detach}
+              {about.followsFolder ? words.detachFolder : words.detach}
             </Button>
           )}
           {canEditSongs(about) && (

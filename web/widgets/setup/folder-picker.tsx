@@ -8,7 +8,7 @@ import { status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
-import { useAttempt } from '../../components/forms/attempt.tsx';
+import { type Reasons, useAttempt } from '../../components/forms/attempt.tsx';
 import { picker as words, settings as page } from '../../locales/later-texts.ts';
 import './setup.css';
 
@@ -60,11 +60,13 @@ interface Purpose {
   /** The label of the confirm button. */
   readonly action: string;
   readonly act: (path: string) => Promise<unknown>;
+  readonly start?: string | undefined;
+  readonly reasons?: Reasons;
   /** Runs after `act`, instead of closing the dialog. */
   readonly onDone?: () => void;
 }
 
-function FolderPicker({ title, action, act, onDone = closeSheet }: Purpose): VNode {
+function FolderPicker({ title, action, act, start, reasons = REASONS, onDone = closeSheet }: Purpose): VNode {
   const listing = useSignal<ListingJson | undefined>(undefined);
   /** A path that has been typed but not opened yet. */
   const typed = useSignal<string | undefined>(undefined);
@@ -88,7 +90,7 @@ function FolderPicker({ title, action, act, onDone = closeSheet }: Purpose): VNo
     await act(chosen.path).finally(() => (isAdding.value = false));
     onDone();
   };
-  useEffect(open, []);
+  useEffect(() => open(start), []);
 
   return (
     <Sheet title={title} onClose={closeSheet}>
@@ -143,7 +145,7 @@ function FolderPicker({ title, action, act, onDone = closeSheet }: Purpose): VNo
         <Button
           class={isWarning.value ? 'bad' : 'main'}
           aria-disabled={isBusy}
-          onClick={(event) => isSecondClick(event) || void attempt(add, REASONS)}
+          onClick={(event) => isSecondClick(event) || void attempt(add, reasons)}
         >
           {isAdding.value ? words.adding : isWarning.value ? words.addAnyway : action}
         </Button>

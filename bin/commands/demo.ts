@@ -54,7 +54,7 @@ export async function demo(): Promise<void> {
         `  web app: ${http}\n` +
         `  search:  ${program} --data ${first.data} search rain\n` +
         `  play:    ${program} --data ${first.data} play rain\n\n` +
-        'Play a song, open Your house, and cut the power to the computer that it comes from.\n' +
+        'Play a song, open House, and cut the power to the computer that it comes from.\n' +
         'Press Ctrl-C to stop the demo and delete its files.\n',
     );
     await ended;

@@ -1,4 +1,4 @@
-// The model behind the Your house page: each computer is a room, with its listeners, songs and roles.
+// The model behind the House page: each computer is a room, with its listeners, songs and roles.
 import { computed } from '@preact/signals';
 import type { HouseJson } from '../../lib/api/house.ts';
 import type { StatusJson } from '../../lib/api/status.ts';

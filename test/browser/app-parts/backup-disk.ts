@@ -59,7 +59,7 @@ appTest('the first run restores a private house from its backup disk', async (t,
   );
 });
 
-appTest('a connected disk is added from Your house, appears in the house, and can be forgotten', async (t, watch) => {
+appTest('a connected disk is added from House, appears in the house, and can be forgotten', async (t, watch) => {
   const folders = await home(t);
   await addAlbums(folders, [WINDOW]);
   const disk = join(dirname((await home(t)).music), 'RED');

@@ -2,10 +2,10 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { asMachine } from '../../fixtures/closed-house.ts';
-import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
-import { addAlbums, knowsSongs, SALT, WINDOW } from './house.ts';
+import { addAlbums, knowsSongs, machineWith, SALT, WINDOW } from './house.ts';
 import { shows, visit } from './visitor.ts';
 
 appTest('Liked Songs and listening history', async (t, watch) => {
@@ -54,6 +54,9 @@ appTest('Liked Songs and listening history', async (t, watch) => {
     await lists(['Kettle', 'Blue Plates']);
     t.same(await section('Top artists').locator('h3').allTextContents(), [WINDOW.artist]);
     t.same(await section('Top albums').locator('h3').allTextContents(), [WINDOW.name]);
+    await page.getByLabel('Period').selectOption('All time');
+    await section('Top songs').getByText('Low Tide').waitFor();
+    t.equal(await page.locator('main .song-title').count(), 3);
     await ask('/api/history/forget', { profile: 'Anna' });
     await page.getByText('Nothing played yet').waitFor();
   });
@@ -74,4 +77,21 @@ appTest('Liked Songs and listening history', async (t, watch) => {
     await page.locator('.playlist-head').getByRole('button', { name: 'Play', exact: true }).click();
     await shows(page, 'Kettle');
   });
+});
+
+appTest('Most played opens on the month of the last play, or on all time if that was long ago', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  const [song] = await songsOf(peer);
+  const page = await watch.open();
+  const lastYear = new Date().getFullYear() - 1;
+  for (const [year, period] of [
+    [lastYear - 5, 'All time'],
+    [lastYear, `June ${lastYear}`],
+  ] as const) {
+    const at = new Date(year, 5, 15).getTime();
+    await asMachine(peer, '/api/plays', { profile: 'Anna', song: song!.id, listenedMs: 120_000, at });
+    await visit(page, `${peer.httpUrl}/history/top`, 'Anna');
+    await page.locator('main .song-title').waitFor();
+    t.equal(await page.getByLabel('Period').inputValue(), period);
+  }
 });

@@ -58,28 +58,32 @@ appTest('a low window shows five links and six playlists, and Back when it is sc
   t.equal(await page.evaluate('location.pathname'), '/search', 'the search field leads to the page with the genres');
 });
 
-appTest('a small phone has at most two rows of controls above the first cover, and keeps Back', async (t, watch) => {
-  const peer = await machineWith(t, [WINDOW, ...SINGLES]);
-  await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Car' });
-  for (const [locale, back] of Object.entries({ en: 'Go back', es: 'Volver' })) {
-    const phone = await watch.open({ ...SMALL_PHONE, locale });
-    await visit(phone, `${peer.httpUrl}/stations`, 'Anna');
-    for (const path of ['/playlists', '/artists', '/songs', '/albums']) {
-      await go(phone, '/nowhere');
-      await phone.locator('.tabs a').nth(2).tap();
-      await phone.locator(`.shelves a[href="${path}"]`).tap();
-      await phone
-        .getByRole('heading', { level: 1, name: await phone.locator(`.shelves a[href="${path}"]`).innerText() })
-        .waitFor();
-      const rows = await rowsAboveFirstCover(phone);
-      t.ok(rows >= 1 && rows <= 2, `${path} has ${rows} in ${locale}`);
-      t.equal(await countInReach(phone.locator('.shelves [aria-current]')), 1, 'its chip is in view');
+appTest(
+  'a small phone has at most two rows of controls above the first cover, and keeps the chips',
+  async (t, watch) => {
+    const peer = await machineWith(t, [WINDOW, ...SINGLES]);
+    await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Car' });
+    for (const [locale, back] of Object.entries({ en: 'Go back', es: 'Volver' })) {
+      const phone = await watch.open({ ...SMALL_PHONE, locale });
+      await visit(phone, `${peer.httpUrl}/stations`, 'Anna');
+      for (const path of ['/playlists', '/artists', '/songs', '/albums']) {
+        await go(phone, '/nowhere');
+        await phone.locator('.tabs a').nth(2).tap();
+        await phone.locator(`.shelves a[href="${path}"]`).tap();
+        await phone
+          .getByRole('heading', { level: 1, name: await phone.locator(`.shelves a[href="${path}"]`).innerText() })
+          .waitFor();
+        const rows = await rowsAboveFirstCover(phone);
+        t.ok(rows >= 1 && rows <= 2, `${path} has ${rows} in ${locale}`);
+        t.equal(await countInReach(phone.locator('.shelves [aria-current]')), 1, 'its chip is in view');
+      }
+      await phone.evaluate('scrollTo(0, 500)');
+      await becomesTrue(phone, 'scrollY === 500');
+      t.equal(await countInReach(phone.getByRole('button', { name: back })), 0);
+      t.equal(await countInReach(phone.locator('.shelves a')), 5);
     }
-    await phone.evaluate('scrollTo(0, 500)');
-    await becomesTrue(phone, 'scrollY === 500');
-    t.equal(await countInReach(phone.getByRole('button', { name: back })), 1);
-  }
-});
+  },
+);
 
 appTest('the person’s menu leads to the rare pages, and to Alarms once there is a speaker', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);

@@ -72,9 +72,9 @@ appTest('a radio goes on and learns, and mixes say what they were made from', as
   await page.getByRole('link', { name: 'Home', exact: true }).click();
   await page.locator('.arched-tile').first().click();
   await page.getByRole('heading', { name: 'About this mix' }).waitFor();
-  const reasons = await page.locator('.because .why').allTextContents();
-  t.ok(reasons.length >= 8 && reasons.every((reason) => reason !== ''), 'each song of a mix has its reason');
-  const [title = ''] = await page.locator('.because .song-title').allTextContents();
+  const [title = '', ...others] = await page.locator('main .song-title').allTextContents();
+  t.ok(others.length >= 7);
+  t.equal(await page.locator('main .why').count(), 0, 'a mix gives no reason for each song');
   await page.locator('main').getByRole('button', { name: 'Play', exact: true }).click();
   await shows(page, title);
 

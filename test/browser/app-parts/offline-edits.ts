@@ -85,6 +85,6 @@ void tap.test('a mix is marked as downloaded once it is stored, and shuffles off
   await phone.hears(...suggestions.map(({ song }: any) => song.title));
   await phone.restart();
   await phone.go(path);
-  await phone.page.locator('.because .song').first().waitFor();
+  await phone.page.locator('main:has(.basis) .song').first().waitFor();
   t.strictSame(phone.errors, []);
 });

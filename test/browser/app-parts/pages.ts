@@ -83,7 +83,7 @@ appTest('an open page shows the door when the house is closed, and a guest chang
   page.on('response', (answer) => (isRefused ||= /queues/.test(answer.url()) && isChange(answer.request())));
   await logIn(page, 'Nora');
   await page.getByRole('button', { name: 'Nora: settings and more' }).waitFor();
-  // Your house polls this route once a second, by when the page has also fetched the queues.
+  // House polls this route once a second, by when the page has also fetched the queues.
   await page.locator('.side a[href="/house"]').click();
   const nextPoll = (): Promise<unknown> => page.waitForResponse('**/api/house');
   await nextPoll();

@@ -6,7 +6,7 @@ import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
 import { heardTo, secondOf, visit } from './visitor.ts';
 
-/** Longer than two polls of Your house. */
+/** Longer than two polls of House. */
 const QUIET_MS = 2_500;
 
 /** Headless Chromium never hides a page. @returns the second that the player shows straight afterwards */
@@ -49,7 +49,7 @@ appTest('a playing page has no animations and does not poll, and a hidden page i
   await page.locator('.window').first().waitFor();
   for (let polls = 0; polls < 2; polls += 1) await page.waitForRequest('**/api/house');
   const hiddenAt = await setHidden(page, true);
-  await fallsSilent('Your house stops polling while it is hidden');
+  await fallsSilent('House stops polling while it is hidden');
   t.equal(await secondOf(page), hiddenAt, 'the seek bar is not updated while the page is hidden');
   t.ok((await setHidden(page, false)) > hiddenAt, 'and catches up as soon as the page is shown');
 });

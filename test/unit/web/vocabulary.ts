@@ -70,7 +70,7 @@ const RETIRED: readonly Rule[] = [
   },
 ];
 
-/** Groups and texts that only Settings > Advanced shows, or the technical details of Your house. */
+/** Groups and texts that only Settings > Advanced shows, or the technical details of House. */
 const ADVANCED = ['settings.sharedAddress', 'jobs', 'logins', 'network', 'backups.backups', 'errors.BAD_CODE'];
 
 const isIn = (path: string, prefixes: readonly string[] = []): boolean =>

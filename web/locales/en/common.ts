@@ -32,7 +32,7 @@ export const common = {
   downloadsPage: 'Downloads',
   likedPage: 'Liked Songs',
   historyPage: 'Listening history',
-  housePage: 'Your house',
+  housePage: 'House',
   settingsPage: 'Settings',
   play: 'Play',
   pause: 'Pause',

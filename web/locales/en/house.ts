@@ -1,4 +1,4 @@
-// Texts of the Your house page.
+// Texts of the House page.
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { common } from './common.ts';
 import { number, plural } from './intl.ts';

@@ -7,7 +7,6 @@ export const frame = {
   noPlaylists: 'Your playlists and shared ones will appear here.',
   library: 'Library',
   pages: 'Main navigation',
-  house: 'House',
   on: (on: number, all: number): string =>
     on === all ? `${number(all)} online` : `${number(on)} of ${number(all)} online`,
   account: (name: string): string => `${name}: settings and more`,

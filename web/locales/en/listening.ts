@@ -14,6 +14,7 @@ export const liked = {
 export const history = {
   recent: 'Recently played',
   top: 'Most played',
+  allTime: 'All time',
   topSongs: 'Top songs',
   topArtists: 'Top artists',
   topAlbums: 'Top albums',

@@ -6,8 +6,7 @@ import { number, plural } from './intl.ts';
 export const network = {
   title: 'Joining and moving',
   code: 'Join code',
-  codeMore: 'Anyone with this code has full access. To add a computer with it, run this there:',
-  joinCommand: (): string => `${command()} network join CODE`,
+  codeMore: 'Anyone with this code has full access. To add a computer, select “Join another house” there.',
   outside: (computers: number): string =>
     `${plural(computers, { one: 'Your other computer stays open to everyone until it joins', other: `Your ${number(computers)} other computers stay open to everyone until they join` })}.`,
   openIt: 'Make open',

@@ -49,6 +49,7 @@ export const playlists = {
   changeRules: 'Edit rules',
   songsInOrder: 'Songs in this playlist',
   filter: 'Search in playlist',
+  searchAndSort: 'Search and sort',
   sortBy: 'Sort by',
   customOrder: 'Custom order',
   defaultOrder: 'Default order',

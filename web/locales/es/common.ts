@@ -30,7 +30,7 @@ export const common: Texts['common'] = {
   downloadsPage: 'Descargas',
   likedPage: 'Canciones que te gustan',
   historyPage: 'Historial',
-  housePage: 'Tu casa',
+  housePage: 'Casa',
   settingsPage: 'Ajustes',
   play: 'Reproducir',
   pause: 'Pausar',

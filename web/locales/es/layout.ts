@@ -7,7 +7,6 @@ export const frame: Texts['frame'] = {
   noPlaylists: 'Aquí aparecerán tus listas y las compartidas.',
   library: 'Biblioteca',
   pages: 'Navegación principal',
-  house: 'Casa',
   on: (on, all) => (on === all ? `${number(all)} en línea` : `${number(on)} de ${number(all)} en línea`),
   account: (name) => `${name}: ajustes y más`,
   noPage: 'Página no encontrada',

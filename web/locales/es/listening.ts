@@ -14,6 +14,7 @@ export const liked: Texts['liked'] = {
 export const history: Texts['history'] = {
   recent: 'Escuchado recientemente',
   top: 'Lo más escuchado',
+  allTime: 'Desde siempre',
   topSongs: 'Canciones más escuchadas',
   topArtists: 'Artistas más escuchados',
   topAlbums: 'Álbumes más escuchados',

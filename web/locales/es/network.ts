@@ -6,8 +6,7 @@ import { plural } from './intl.ts';
 export const network: Texts['network'] = {
   title: 'Unirse y mudarse',
   code: 'Código de acceso',
-  codeMore: 'Quien tenga este código tendrá acceso total. Para añadir un ordenador con él, ejecuta allí:',
-  joinCommand: () => `${command()} network join CÓDIGO`,
+  codeMore: 'Quien tenga este código tendrá acceso total. Para añadir un ordenador, elige allí «Unirse a otra casa».',
   outside: (computers) =>
     `${plural(computers, { one: 'Tu otro ordenador seguirá abierto a cualquiera hasta que se una', other: `Tus otros ${common.computers(computers)} seguirán abiertos a cualquiera hasta que se unan` })}.`,
   openIt: 'Abrir la casa',

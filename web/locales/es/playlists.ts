@@ -47,6 +47,7 @@ export const playlists: Texts['playlists'] = {
   changeRules: 'Editar reglas',
   songsInOrder: 'Canciones de esta lista',
   filter: 'Buscar en la lista',
+  searchAndSort: 'Buscar y ordenar',
   sortBy: 'Ordenar por',
   customOrder: 'Orden personalizado',
   defaultOrder: 'Orden predeterminado',

@@ -81,7 +81,7 @@ export const smartRules: Texts['smartRules'] = {
   orders: {
     artist: 'por artista',
     random: 'en orden aleatorio',
-    heardLongAgo: 'primero las que llevan más tiempo sin sonar',
+    heardLongAgo: 'primero las más olvidadas',
     mostPlayed: 'primero las más escuchadas',
     newest: 'primero las últimas añadidas',
     bestRated: 'primero las mejor valoradas',

@@ -51,7 +51,7 @@ export const songs: Texts['songs'] = {
   shuffleAll: 'Aleatorio',
   filter: 'Filtrar canciones',
   all: 'Todas',
-  loved: 'Canciones que te gustan',
+  loved: 'Te gustan',
   unplayed: 'Sin escuchar',
   state: 'Estado',
   title: 'Título',

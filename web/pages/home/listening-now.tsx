@@ -18,7 +18,7 @@ import './listening-now.css';
 import { displayName } from '../../components/names.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 
-/** The Your house page shows the rest. */
+/** The House page shows the rest. */
 const SHOWN = 3;
 /** How late the song of a music app may appear. Other players cause events. */
 const MUSIC_APPS_MS = 10_000;

@@ -37,7 +37,7 @@ export function Shortcuts({ recent }: { readonly recent: readonly RecentSourceJs
     <nav class="shortcuts slim" aria-label={common.playlistsPage}>
       <a class="chip" href="/liked">
         <Icon name="heart" />
-        <span class="cut">{common.likedPage}</span>
+        {common.likedPage}
         <PageMark href="/liked" />
       </a>
       {shown.map(({ href, name, cover }) => (

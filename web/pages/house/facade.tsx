@@ -7,6 +7,7 @@ import { OtherFiles } from '../../widgets/backup-disks/other-files.tsx';
 import { RoomWindow } from './window.tsx';
 import { rowsOf, Wires } from './wires.tsx';
 import { house as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 
 /** From so many computers on, the windows are small. */
 const MANY = 9;
@@ -29,12 +30,13 @@ export function Facade({
   const versionsDiffer = new Set(rooms.flatMap(({ version }) => version ?? [])).size > 1;
   // The wires of the chosen window are seen, whatever else is on its way.
   const inOrder = [...wires].sort((a, b) => Number(touches(b, chosen)) - Number(touches(a, chosen)));
+  const name = status.value?.network.name;
   const self = status.value?.peer.id;
   const isDiskAdvised = problems.value.some(({ remedy, computer }) => remedy === 'add-disk' && computer.id === self);
   return (
     <div class={`facade night ${isMany ? 'many' : ''}`} style={{ '--rows': rowsOf(rooms.length, isMany) }}>
       <div class="roof">
-        <b dir="auto">{status.value?.network.name}</b>
+        <b dir="auto">{name === 'home' ? common.housePage : name}</b>
       </div>
       <div class="floors" role="radiogroup" aria-label={words.rooms}>
         {rooms.map((room: Room) => (

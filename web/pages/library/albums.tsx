@@ -7,6 +7,7 @@ import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { UploadLink } from '../../widgets/library/upload-link.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
+import { Icon } from '../../components/icon.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
 
 const ORDERS = ['newest', 'artist', 'name', 'year', 'played'] as const;
@@ -16,18 +17,23 @@ const withYear = ({ year, artist }: AlbumJson): string =>
 
 function Order({ order, choose }: { readonly order: string; readonly choose: (change: Choice) => void }) {
   return (
-    <select
-      class="button"
-      aria-label={words.order}
-      value={order}
-      onChange={({ currentTarget }) => choose({ order: ORDERS[currentTarget.selectedIndex] })}
-    >
-      {ORDERS.map((one) => (
-        <option key={one} value={one}>
-          {words.albumOrders[one]}
-        </option>
-      ))}
-    </select>
+    <span class="library-order">
+      <span class="icon-button slim">
+        <Icon name="sort" />
+      </span>
+      <select
+        class="button"
+        aria-label={words.order}
+        value={order}
+        onChange={({ currentTarget }) => choose({ order: ORDERS[currentTarget.selectedIndex] })}
+      >
+        {ORDERS.map((one) => (
+          <option key={one} value={one}>
+            {words.albumOrders[one]}
+          </option>
+        ))}
+      </select>
+    </span>
   );
 }
 

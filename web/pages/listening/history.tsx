@@ -26,12 +26,13 @@ const Recent = ({ songs }: Pick<RecentJson, 'songs'>) => (
 );
 
 function Content({ isTop }: { readonly isTop: boolean }) {
-  // The top lists only need the time of the first play.
+  // The top lists only need the times of the first and last play.
   const query = { profile: profile.value, limit: isTop ? 1 : RECENT_SONGS };
   const { value, error } = useQuery('GET /api/history/recent', { query }, ['catalog', 'ownPlays']).value;
   if (value === undefined) return error === undefined ? <div aria-busy="true" /> : <LoadError error={error} />;
   if (value.firstPlayedAtMs === null) return <EmptyState title={words.none} text={words.noneMore} />;
-  return isTop ? <MostPlayed since={value.firstPlayedAtMs} /> : <Recent songs={value.songs} />;
+  if (!isTop) return <Recent songs={value.songs} />;
+  return <MostPlayed since={value.firstPlayedAtMs} latest={value.songs[0]?.playedAtMs ?? 0} />;
 }
 
 export function History() {

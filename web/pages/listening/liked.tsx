@@ -10,6 +10,7 @@ import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { playSongs } from '../../state/player/player.ts';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import '../../widgets/playlists/playlist.css';
+import { ViewToggle } from '../../widgets/playlists/view-toggle.tsx';
 import { Waiting } from '../../widgets/playlists/states.tsx';
 import { useLikedSongs } from './use-liked-songs.ts';
 import { FilterField } from '../../components/filter-field.tsx';
@@ -52,6 +53,7 @@ export function Liked() {
               play={(isShuffled) => playSongs(withoutHidden(shown), { source, isShuffled })}
             />
             <DownloadButton source={source} />
+            {songs.length > 0 && <ViewToggle isSorted={sort !== 'added'} onClose={() => setFilter('')} />}
           </div>
         </div>
       </section>

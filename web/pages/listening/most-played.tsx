@@ -1,4 +1,4 @@
-// The current person's top songs, artists and albums of a month or a year.
+// The current person's top songs, artists and albums of a month, a year or all time.
 import type { ComponentChildren } from 'preact';
 import { useLocation } from 'preact-iso';
 import type { TopJson } from '../../../lib/api/plays.ts';
@@ -66,13 +66,15 @@ const Lists = ({ top: { songs, artists, albums }, period }: { readonly top: TopJ
   </>
 );
 
-/** @param since time of the person's first play */
-export function MostPlayed({ since }: { readonly since: number }) {
+/** `since` and `latest` are the times of the person's first and last play. The page opens on the month of the last. */
+export function MostPlayed({ since, latest }: { readonly since: number; readonly latest: number }) {
   const { query, route } = useLocation();
   const sinceThen = (length: number, periodOf: (ago: number) => Period): readonly Period[] =>
     Array.from({ length }, (_, ago) => periodOf(ago)).filter(({ to }, ago) => ago === 0 || to > since);
-  const [months, years] = [sinceThen(MONTHS_MAX, monthsAgo), sinceThen(YEARS_MAX, yearsAgo)];
-  const period = [...months, ...years].find(({ name }) => name === query['period']) ?? monthsAgo(0);
+  const allTime = { name: words.allTime, from: 0, to: yearsAgo(0).to };
+  const [months, years] = [sinceThen(MONTHS_MAX, monthsAgo), [allTime, ...sinceThen(YEARS_MAX, yearsAgo)]];
+  const initial = months.find(({ from }) => from <= latest) ?? allTime;
+  const period = [...months, ...years].find(({ name }) => name === query['period']) ?? initial;
   const { value: top, error } = useQuery(
     'GET /api/history/top',
     { query: { profile: profile.value, from: period.from, to: period.to, limit: TOP } },

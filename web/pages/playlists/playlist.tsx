@@ -29,6 +29,7 @@ import { NoPlaylist, Waiting } from '../../widgets/playlists/states.tsx';
 import { inWords } from './rule-words.tsx';
 import type { View, ViewedPlaylist } from './view.ts';
 import { ViewBar } from './view-bar.tsx';
+import { ViewToggle } from '../../widgets/playlists/view-toggle.tsx';
 import { number } from '../../locales/format.ts';
 import { Suggested } from './suggested.tsx';
 import { headingClass } from '../../components/names.ts';
@@ -160,6 +161,7 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
               {words.changeRules}
             </a>
           )}
+          {songs > 0 && <ViewToggle isSorted={Boolean(view?.sort)} onClose={() => onView({ ...view, q: undefined })} />}
           <IconButton
             icon="more"
             label={words.moreAbout(name)}

@@ -1,4 +1,4 @@
-// A daily mix, with the reason for each song.
+// The page of a daily mix.
 import { useRoute } from 'preact-iso';
 import type { MixJson } from '../../../lib/api/recommendations.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -15,7 +15,7 @@ import { playSongs } from '../../state/player/player.ts';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import '../../widgets/playlists/playlist.css';
 import { Waiting } from '../../widgets/playlists/states.tsx';
-import { Because } from './because.tsx';
+import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { HistoryChoice } from '../../widgets/recommendations/history-choice.tsx';
 import { saveSongsAsPlaylist } from '../../state/playlists/save-as-playlist.ts';
 import './mix.css';
@@ -107,7 +107,7 @@ export function Mix() {
           </div>
         </div>
       </section>
-      <Because suggestions={suggestions} source={source} />
+      <SongList songs={songs} source={source} hasHeadings />
       <Basis {...page} />
     </>
   );

@@ -13,7 +13,8 @@ import { artistOf, titleOf, headingClass } from '../../components/names.ts';
 import { current } from '../../state/player/now.ts';
 import { playSongs } from '../../state/player/player.ts';
 import { common, near as words, radio } from '../../locales/texts.ts';
-import { Because } from './because.tsx';
+import { WhyThis } from '../../widgets/recommendations/why.tsx';
+import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { startSongRadio } from '../../state/player/radio.ts';
 
 const SONGS = 30;
@@ -83,7 +84,14 @@ export function Similar() {
       {found?.length === 0 ? (
         <EmptyState title={words.none} text={words.noneMore} />
       ) : (
-        <Because suggestions={found ?? []} source={source} />
+        <div class="because">
+          <SongList
+            songs={(found ?? []).map(({ song, reason }) => ({ ...song, reason }))}
+            source={source}
+            hasHeadings
+            more={(one) => <WhyThis reason={one.reason} song={one} />}
+          />
+        </div>
       )}
     </>
   );

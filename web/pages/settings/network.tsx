@@ -89,9 +89,7 @@ function Manage() {
             <code>{network.code}</code>
             <CopyButton text={network.code} what={words.code} />
           </div>
-          <p class="soft">
-            {words.codeMore} <code>{words.joinCommand()}</code>
-          </p>
+          <p class="soft">{words.codeMore}</p>
         </>
       )}
       {network.heldBack && (

@@ -1,6 +1,6 @@
-// The row above the page. It holds the library's chips and, on a phone, Back and the person's button.
+// The row above the page. It holds the library's chips or a phone's Back button, and the person's button.
 import type { VNode } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { IconButton } from '../../components/controls.tsx';
 import { goBack } from '../../components/navigate.ts';
@@ -15,20 +15,9 @@ export const BackButton = (): VNode => <IconButton icon="back" label={words.back
 
 function LibraryChips({ path }: { readonly path: string }): VNode {
   const isDownloadedOnly = useDownloadedOnly();
-  const row = useRef<HTMLElement>(null);
-  useLayoutEffect(() => {
-    rememberLibraryPage(path);
-    const nav = row.current as HTMLElement;
-    // The row has no size yet while Now playing, which hides it, is still on the screen.
-    const observer = new ResizeObserver(() => {
-      const chip = nav.querySelector<HTMLElement>('[aria-current]');
-      if (chip) nav.scrollTo(chip.offsetLeft - (nav.clientWidth - chip.offsetWidth) / 2, 0);
-    });
-    observer.observe(nav);
-    return () => observer.disconnect();
-  }, [path]);
+  useLayoutEffect(() => rememberLibraryPage(path), [path]);
   return (
-    <nav class="shelves" aria-label={words.library} ref={row}>
+    <nav class="shelves" aria-label={words.library}>
       {Object.entries(LIBRARY_CHIPS).map(([place, name]) => (
         <a
           key={place}
@@ -50,8 +39,7 @@ export function Header(): VNode {
     <>
       <TitleBar />
       <header class={`top ${hasChips ? '' : 'slim'}`}>
-        <span class="slim">{path === '/' ? <Logo /> : <BackButton />}</span>
-        {hasChips && <LibraryChips path={path} />}
+        {hasChips ? <LibraryChips path={path} /> : <span>{path === '/' ? <Logo /> : <BackButton />}</span>}
         <span class="slim push">
           <AccountButton />
         </span>

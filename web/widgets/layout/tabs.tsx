@@ -69,7 +69,7 @@ export function Tabs(): VNode {
       {link('home', '/', <Icon name="home" />, common.home)}
       {link('search', withQuery('/search', { q: searched.value || undefined }), <Icon name="search" />, common.search)}
       {link('library', libraryHref(path), <Icon name="album" />, words.library)}
-      {link('house', '/house', <SmallHouse />, words.house)}
+      {link('house', '/house', <SmallHouse />, common.housePage)}
     </nav>
   );
 }

@@ -42,7 +42,7 @@ export function DownloadedToggle(): VNode {
   const toggle = (): void =>
     route(withQuery(libraryHref(path), { ...query, downloaded: isOn ? undefined : '1' }), true);
   return (
-    <Button icon="download" class={isOn ? 'main' : ''} aria-pressed={isOn} onClick={toggle}>
+    <Button class={isOn ? 'main' : ''} aria-pressed={isOn} onClick={toggle}>
       {common.downloaded}
     </Button>
   );

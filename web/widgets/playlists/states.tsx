@@ -17,7 +17,7 @@ export const Waiting = () => (
       <h1>
         <span class="waiting">{common.playlistsPage}</span>
       </h1>
-      <p>
+      <p class="soft">
         <span class="waiting">{common.songs(10)}</span>
       </p>
     </div>

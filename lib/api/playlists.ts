@@ -138,6 +138,15 @@ export type ItemJson = PlaylistPageJson['items'][number];
 
 const items = array(itemId);
 
+const clientId = {
+  ...id,
+  description:
+    'A random ID, so that the request can be repeated on any computer. A repeat returns the same playlist ID and ' +
+    'changes nothing, even after a deletion. A name that is taken gets a number instead of being refused.',
+};
+
+const once = { ...flag, description: 'True if the request may be late or repeated. Missing items are then no error.' };
+
 const CreatedSchema = object({ id, items, acknowledged });
 
 const AddedSchema = object({ items, acknowledged });
@@ -236,7 +245,7 @@ export const playlistRoutes = {
   'POST /api/playlists': {
     summary: 'Create a playlist',
     audience: 'member',
-    body: input({ profile, name }, { songs: songIds, rules, visibility, comment }),
+    body: input({ profile, name }, { songs: songIds, rules, visibility, comment, clientId, networkTag }),
     response: CreatedSchema,
   },
   'GET /api/playlists/:id': {
@@ -287,14 +296,17 @@ export const playlistRoutes = {
     summary: 'Remove items from a playlist',
     audience: 'member',
     params: ParamsSchema,
-    body: input({
-      items: {
-        ...items,
-        minItems: 1,
-        maxItems: HTTP_SONGS_MAX,
-        description: 'IDs of the items to remove. IDs stay valid while others edit the playlist; positions do not.',
+    body: input(
+      {
+        items: {
+          ...items,
+          minItems: 1,
+          maxItems: HTTP_SONGS_MAX,
+          description: 'IDs of the items to remove. IDs stay valid while others edit the playlist; positions do not.',
+        },
       },
-    }),
+      { once, networkTag },
+    ),
     response: RemovedSchema,
   },
   'POST /api/playlists/:id/move': {

@@ -1,5 +1,5 @@
 // A seeded random walk of taps, link cuts, restarts and returns. After every step, what is marked as downloaded plays,
-// and nothing shows as playing while silent. After every return, each play and like has arrived once.
+// and nothing shows as playing while silent. After every return, each change has arrived once.
 import t from 'tap';
 import type { Random } from '../../lib/random.ts';
 import { effort, isLong, oneOf, seed, seeded, timeLimit } from '../fixtures/effort.ts';

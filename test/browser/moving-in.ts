@@ -73,6 +73,7 @@ appTest('pages lead to the wishlist, which opens away from home until its owner 
   await page.reload();
   await follow(frame.openWishlist);
   await lists(WINDOW.name, SALT.name);
+  t.equal(await page.locator('.no-answer a').count(), 0, 'the wishlist has no link to itself');
   await page.getByRole('searchbox', { name: wishlist.filter }).pressSequentially('marta dri');
   await lists(SALT.name);
 

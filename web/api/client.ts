@@ -56,7 +56,8 @@ export async function send(
   request = fetchWithFailover,
 ): Promise<unknown> {
   const content = method === 'POST' && { method, headers: { 'content-type': 'application/json' }, body };
-  const response = await request(path, { ...content, signal });
+  const unsaved = offline.respondUnsaved?.(path);
+  const response = (unsaved && (await unsaved)) ?? (await request(path, { ...content, signal }));
   if (!response.ok) throw await readApiError(response);
   return response.json();
 }

@@ -17,6 +17,8 @@ export const offline: {
   withUnsentLikes?: (liked: ReadonlySet<string>) => ReadonlySet<string>;
   /** Answers a GET request from the downloads. Undefined if it needs a computer. */
   respond?: (path: string) => Promise<Response | undefined>;
+  /** Answers a request for a playlist that no computer has yet. It returns undefined for any other path. */
+  respondUnsaved?: (path: string) => Promise<Response | undefined> | undefined;
   forgetLyrics?: (song: string) => Promise<unknown>;
   /** Removes all that is stored for the listener. */
   forgetAfter?: (logout: Promise<unknown>) => Promise<void>;

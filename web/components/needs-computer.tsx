@@ -20,9 +20,12 @@ export const runOrExplain = (action: MayWorkOffline & { readonly act: () => unkn
   lacksComputer(action) ? showToast(common.needsComputer) : action.act();
 
 /** The props of a button that needs a computer. It is never `disabled`, so that pressing it can give the reason. */
-export const needsComputer = (act: () => unknown): { 'aria-disabled': true | undefined; onClick(): void } => ({
-  'aria-disabled': lacksComputer() || undefined,
-  onClick: () => void runOrExplain({ act }),
+export const needsComputer = (
+  act: () => unknown,
+  worksOffline = false,
+): { 'aria-disabled': true | undefined; onClick(): void } => ({
+  'aria-disabled': lacksComputer({ worksOffline }) || undefined,
+  onClick: () => void runOrExplain({ act, worksOffline }),
 });
 
 /** Renders nothing while a computer is in reach. */

@@ -30,6 +30,7 @@ export interface Remembered {
   readonly hidden?: Output<'GET /api/hidden'>;
   readonly placements?: Output<'GET /api/playlists/placements'>;
   readonly playlists?: Output<'GET /api/playlists'>;
+  readonly autoplay?: Output<'GET /api/autoplay'>;
   readonly genres?: Output<'GET /api/genres'>;
 }
 

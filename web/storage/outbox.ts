@@ -1,19 +1,46 @@
-// Plays, likes and playlist additions that no computer has confirmed yet. Each has its own key in `localStorage`, which
+// Plays, likes and playlist changes that no computer has confirmed yet. Each has its own key in `localStorage`, which
 // is written at once, so neither a second tab nor closing the page loses one.
+import type { Visibility } from '../../lib/api/playlists.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
+
+export interface ChangedPlaylist {
+  readonly id: string;
+  readonly name: string;
+  readonly createdAtMs?: number;
+  /** This is set if the id is a client id, because no computer had the playlist yet. */
+  readonly isNew?: boolean;
+}
 
 /** Each song has its own addition, so that a song that has left the library doesn't take others with it. */
 export interface Addition {
   readonly kind: 'addition';
-  readonly playlist: { readonly id: string; readonly name: string; readonly createdAtMs?: number };
   /** The id of the new item, by which computers recognise a repeat. */
   readonly item: string;
   readonly track: SongJson;
-  readonly at: number;
 }
 
-type Change =
+export type PlaylistEdit =
   | Addition
+  | { readonly kind: 'creation'; readonly visibility?: Visibility | undefined }
+  | { readonly kind: 'removal'; readonly items: readonly string[] };
+
+export type PlaylistChange = PlaylistEdit & { readonly playlist: ChangedPlaylist; readonly at: number };
+
+/** Playlists must also open in a browser that forbids storage. */
+function stored(key: string): string | null {
+  try {
+    return localStorage.getItem(key);
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the id that a computer gave a playlist that was created offline. Any other id is returned unchanged. */
+export const savedId = (id: string): string => stored(`playlist-id/${id}`) ?? id;
+export const saveId = (clientId: string, id: string): void => localStorage.setItem(`playlist-id/${clientId}`, id);
+
+type Change =
+  | PlaylistChange
   | { readonly kind: 'plays' | 'skips'; readonly song: string; readonly listenedMs: number; readonly at: number }
   | {
       readonly kind: 'songs' | 'albums' | 'artists';
@@ -29,11 +56,14 @@ export class Outbox {
   readonly #prefix: string;
   /** Releases 0.4 and 0.5 take everything under the other prefix for a play or a like. */
   readonly #additionPrefix: string;
+  /** Release 0.6 would drop creations, removals, and additions to a playlist that doesn't exist yet. */
+  readonly #playlistPrefix: string;
 
   /** @param store the name of the person's `DownloadStore` */
   constructor(store: string) {
     this.#prefix = `unsent/${store}/`;
     this.#additionPrefix = `unsent-additions/${store}/`;
+    this.#playlistPrefix = `unsent-playlists/${store}/`;
   }
 
   /** @throws if the browser's storage is full */
@@ -52,23 +82,28 @@ export class Outbox {
   /** The oldest first. */
   all(): Report[] {
     return Object.keys(localStorage)
-      .filter((key) => key.startsWith(this.#prefix) || key.startsWith(this.#additionPrefix))
+      .filter((key) => [this.#prefix, this.#additionPrefix, this.#playlistPrefix].some((one) => key.startsWith(one)))
       .flatMap((key) => (JSON.parse(localStorage.getItem(key) ?? 'null') as Report | null) ?? [])
       .sort((a, b) => a.at - b.at);
   }
 
-  additions(): Addition[] {
-    return this.all().filter((report) => report.kind === 'addition');
+  playlistChanges(): PlaylistChange[] {
+    return this.all().filter((report) => 'playlist' in report);
+  }
+
+  /** Checks whether a playlist was created offline, and no computer has confirmed it. */
+  isUnsaved(id: string): boolean {
+    return stored(this.#playlistPrefix + id) !== null && savedId(id) === id;
   }
 
   /** Marks every report as taken over, after moving in those of `other`. */
-  takeOver(other: Outbox, playlists: readonly Addition['playlist'][]): void {
+  takeOver(other: Outbox, playlists: readonly ChangedPlaylist[]): void {
     const created = new Map(playlists.map(({ id, createdAtMs }) => [id, createdAtMs]));
     const likes = new Map<string, Report>();
     for (const original of [...this.all(), ...other.all()]) {
       const report = { ...original, isTakenOver: true };
-      if (report.kind === 'addition')
-        report.playlist = { createdAtMs: created.get(report.playlist.id), ...report.playlist };
+      if ('playlist' in report)
+        report.playlist = { createdAtMs: created.get(savedId(report.playlist.id)), ...report.playlist };
       if (!('ids' in report)) this.add(report);
       // Songs come back one by one, so each gets its own report, with only its latest like or unlike.
       for (const id of 'ids' in report ? [...report.ids].reverse() : []) {
@@ -82,7 +117,10 @@ export class Outbox {
   }
 
   #keyOf(report: Report): string {
-    if (report.kind === 'addition') return this.#additionPrefix + report.item;
+    if (report.kind === 'creation') return this.#playlistPrefix + report.playlist.id;
+    if (report.kind === 'removal') return `${this.#playlistPrefix}${report.at}/${report.items[0]}`;
+    if (report.kind === 'addition')
+      return (report.playlist.isNew ? this.#playlistPrefix : this.#additionPrefix) + report.item;
     return `${this.#prefix}${report.at}/${report.kind}/${'song' in report ? report.song : report.ids[0]}`;
   }
 }

@@ -1,6 +1,6 @@
 // Derives the ids that imports, restores and moves give a playlist, and finds a playlist again afterwards. Computers
 // must agree on these ids without talking to each other, and they are stored, so the derivations can never change.
-import { contentId, hex, idToBytes, type PlaylistId } from '../../../lib/ids.ts';
+import { contentId, hex, idToBytes, type ItemId, type PlaylistId } from '../../../lib/ids.ts';
 import type { Profile } from '../base/profile.ts';
 import type { PlaylistRecord } from './playlist-records.ts';
 
@@ -29,7 +29,16 @@ export const copiedId = (id: PlaylistId, profile: Profile): PlaylistId => conten
 
 /** The id that a playlist gets when a move gives its owner another profile. XOR makes this reversible, so the playlist
  *  has its old id again if it returns. */
-export function movedId(id: PlaylistId, profiles: readonly [Profile, Profile]): PlaylistId {
+export const movedId = (id: PlaylistId, profiles: readonly [Profile, Profile]): PlaylistId => masked(id, profiles);
+
+/** A client's id leads to another playlist for each person, and still leads to theirs after a move. */
+export const requestedId = (profile: Profile, clientId: string): PlaylistId =>
+  masked(contentId('client', clientId), [profile]);
+
+export const requestedItemId = (clientId: string, index: number): ItemId =>
+  contentId('client item', `${clientId}/${index}`).slice(0, 16) as ItemId;
+
+function masked(id: PlaylistId, profiles: readonly Profile[]): PlaylistId {
   const masks = profiles.map((profile) => idToBytes(contentId<PlaylistId>('owner', profile)));
   return hex(idToBytes(id).map((byte, i) => masks.reduce((all, mask) => all ^ (mask[i] ?? 0), byte))) as PlaylistId;
 }

@@ -67,7 +67,7 @@ import {
   putDeletion,
   readItems,
 } from './deleted.ts';
-import { restoredId } from './derived-ids.ts';
+import { requestedId, requestedItemId, restoredId } from './derived-ids.ts';
 
 export interface Playlist extends PlaylistRecord, Details {
   readonly id: PlaylistId;
@@ -106,6 +106,8 @@ export interface NewPlaylist extends Partial<Details> {
   readonly songs?: readonly (SongId | CalledSong)[];
   /** Rules that choose the songs of a smart playlist. */
   readonly rules?: unknown;
+  /** Repeating a creation with the same client id changes nothing. */
+  readonly clientId?: string | undefined;
 }
 
 export interface Created {
@@ -369,14 +371,19 @@ class Playlists {
   }
 
   /** @throws PeerError BAD_USAGE, EXISTS, NOT_FOUND */
-  async create(owner: NamedProfile, { name: typed, songs = [], rules = null, ...details }: NewPlaylist): Promise<Created> {
+  async create(owner: NamedProfile, wanted: NewPlaylist): Promise<Created> {
+    const { name: typed, songs = [], rules = null, clientId, ...details } = wanted;
     const name = playlistName(typed);
     return this.#writer.inTurn(`playlists of ${profilePart(owner.profile)}`, async () => {
       await this.#writer.settledRecordings();
-      this.#refuseTaken(owner.profile, name);
+      const id = clientId ? requestedId(owner.profile, clientId) : randomId<PlaylistId>();
+      const ids = clientId ? songs.map((_, i) => requestedItemId(clientId, i)) : randomHalfIds<ItemId>(songs.length);
+      if (this.#shown().playlists.has(id) || this.#shown().gone.has(id))
+        return { id, items: ids, acknowledged: await this.#writer.write([]) };
+      // A request that has waited on a phone can't ask for another name.
+      if (!clientId) this.#refuseTaken(owner.profile, name);
       this.#writer.checkSongs(songs.filter((song) => typeof song === 'string'));
-      const id = randomId<PlaylistId>();
-      const { changes, added } = this.#insert(id, [], { songs, at: 0, by: owner });
+      const { changes, added } = this.#insert(id, [], { songs, at: 0, by: owner, ids });
       const detailed = detailChanges(this.#shown(), { id, self: this.#writer.self }, details);
       // `isMaking` relies on the playlist's own register being written right after `born`.
       const born = this.#writer.lamport() + detailed.length;
@@ -411,6 +418,15 @@ class Playlists {
       if (removed.length === 0) throw new PeerError('NOT_FOUND', 'this item is no longer in the playlist');
       const acknowledged = await this.#writer.write(removed.flatMap((item) => removal(id, item)));
       return { removed: removed.length, acknowledged };
+    });
+  }
+
+  /** Removes items for a late or repeated request, including those that have yet to reach this computer. */
+  removeOnce(id: PlaylistId, items: readonly ItemId[]): ReturnType<Playlists['remove']> {
+    return this.#itemsInTurn(id, async () => {
+      const left = [...new Set(items)].filter((item) => !this.isRemoved(id, item));
+      const removed = left.filter((item) => this.#shown().items.get(id)?.has(item)).length;
+      return { removed, acknowledged: await this.#writer.write(left.flatMap((item) => removal(id, item))) };
     });
   }
 

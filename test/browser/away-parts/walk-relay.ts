@@ -19,7 +19,7 @@ export async function lossyRelay(t: Test, peerUrl: () => string): Promise<LossyR
     let isReport = false;
     phone.on('data', (bytes) => {
       const [request] = /^(GET|POST) \S+/.exec(bytes.toString('latin1')) ?? [];
-      if (request) isReport = /^POST \/api\/(plays|stars)$/.test(request);
+      if (request) isReport = /^POST \/api\/(plays|stars|playlists.*)$/.test(request);
       computer.write(bytes);
     });
     computer.on('data', (bytes) => {

@@ -102,7 +102,7 @@ const CUTS: readonly Step[] = [
   step('packets are dropped', (world) => setLink(world, 'drop')),
   step('all responses are lost', (world) => setLink(world, 'pass', 'all')),
 ];
-const loseConfirmations = step('responses to plays and likes are lost', (world) => setLink(world, 'pass', 'reports'));
+const loseConfirmations = step('responses to changes are lost', (world) => setLink(world, 'pass', 'reports'));
 export const returnHome = step('come home', comeHome);
 
 /** A like that the phone sent again later would undo this. */
@@ -156,6 +156,30 @@ const tapWhileLeaving: Step = async (world) => {
   if (wasMarked) await phone.hears(title);
 };
 
+const createAndTrim: Step = async (world) => {
+  const { phone, playlists, random, steps } = world;
+  const name = `Trail ${playlists.length}`;
+  const choose = async (title: string, action: RegExp): Promise<void> => {
+    await rowOf(world, title).locator('[aria-haspopup=menu]').tap();
+    await phone.page.getByRole('menuitem', { name: action }).tap();
+  };
+  await oneOf(random, CUTS)(world);
+  steps.push(`create "${name}" with "Alder" and "Beech", and remove "Alder"`);
+  await openDownloaded(world, KEPT);
+  await choose('Alder', /^Add to playlist/);
+  await phone.page.getByRole('dialog').getByRole('textbox').fill(name);
+  await phone.page.getByRole('dialog').getByRole('button', { name }).tap();
+  await phone.page.locator('.toast', { hasText: name }).waitFor();
+  await choose('Beech', /^Add to playlist/);
+  await phone.page.getByRole('dialog').getByRole('button', { name }).tap();
+  await phone.go('/playlists');
+  await phone.page.locator('main .playlist-tiles a', { hasText: name }).tap();
+  await rowOf(world, 'Beech').waitFor();
+  await choose('Alder', /^Remove from (this )?playlist/);
+  await rowOf(world, 'Alder').waitFor({ state: 'detached' });
+  playlists.push(name);
+};
+
 const restartBrowser = step('restart the browser', async (world) => {
   const { phone, isCut } = world;
   await phone.restart();
@@ -191,4 +215,5 @@ export const EVENTS: readonly Step[] = [
   likeElsewhere,
   changeDownload,
   tapWhileLeaving,
+  createAndTrim,
 ];

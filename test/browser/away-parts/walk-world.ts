@@ -35,6 +35,8 @@ export interface World {
   /** The steps so far, for the report of a failure. */
   readonly steps: string[];
   readonly likes: Set<string>;
+  /** Each of these playlists must end up with one song. */
+  readonly playlists: string[];
   plays: number;
   isCut: boolean;
   hasChangingAlbum: boolean;
@@ -53,6 +55,7 @@ export async function startWorld(t: Test, random: Random): Promise<World> {
     random,
     steps: [],
     likes: new Set<string>(),
+    playlists: [],
     plays: 0,
     isCut: false,
     hasChangingAlbum: false,
@@ -69,17 +72,24 @@ export function setLink(world: World, state: LinkState, losses: Losses = 'none')
   world.isCut = state !== 'pass' || losses === 'all';
 }
 
-/** Restores the link, and checks that each play and like has arrived once when the phone has no more to send. */
+/** Restores the link, and checks that each change has arrived once when the phone has no more to send. */
 export async function comeHome(world: World): Promise<void> {
   const { house, phone, plays, likes } = world;
   setLink(world, 'pass');
-  const expected = { isAway: false, unsent: [], plays: plays ? [`Jingle ×${plays}`] : [], likes: [...likes].sort() };
+  const expected = {
+    isAway: false,
+    unsent: [],
+    plays: plays ? [`Jingle ×${plays}`] : [],
+    likes: [...likes].sort(),
+    playlists: world.playlists.map((name) => `${name}: 1`),
+  };
   const read = async () => ({
     isAway: (await phone.page.locator('.no-answer').count()) > 0,
-    unsent: await phone.page.evaluate("Object.keys(localStorage).filter((key) => key.startsWith('unsent/'))"),
+    unsent: await phone.page.evaluate("Object.keys(localStorage).filter((key) => key.startsWith('unsent'))"),
     plays: (await house.api('plays')).plays.map((one: any) => `${one.song.title} ×${one.plays}`),
     likes: (await house.api('stars')).stars.map((one: any) => one.song.title).sort(),
+    playlists: (await house.api('playlists')).map((one: any) => `${one.name}: ${one.songs}`),
   });
-  const claim = `each play and like arrives once, ${JSON.stringify(expected)}`;
+  const claim = `each change arrives once, ${JSON.stringify(expected)}`;
   await until(claim, SOON_MS, read, (found) => isDeepStrictEqual(found, expected));
 }

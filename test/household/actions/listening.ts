@@ -1,5 +1,5 @@
 // Actions of a listener: playing, likes and playlists.
-import type { PlaylistId, SongId } from '../../../lib/ids.ts';
+import { contentId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import { action, computersThat, quoted, withEach } from '../action.ts';
 import { PROFILE as profile } from '../checks.ts';
 import { fetchAll } from '../drill.ts';
@@ -91,7 +91,9 @@ export const LISTENING_ACTIONS = {
     tell: ({ computer, name, song }) => `On ${computer}, the playlist "${name}" is made from the album of "${song}".`,
     async run({ house, model }, { computer, name, song }) {
       const songs = model.playableOn(computer).filter((other) => model.song(other).album === model.song(song).album);
-      await house.client(computer).api('POST /api/playlists', { body: { profile, name, songs: idsOf(model, songs) } });
+      const body = { profile, name, songs: idsOf(model, songs), clientId: contentId(name) };
+      // A phone repeats a creation whose response was lost.
+      for (const _ of [1, 2]) await house.client(computer).api('POST /api/playlists', { body });
       model.usedPlaylistNames.add(name);
       model.networkOf(computer).playlists.set(name, songs);
       return `It has ${quoted(songs)}.`;

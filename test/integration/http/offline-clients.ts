@@ -34,6 +34,27 @@ t.test('late reports count once, with their times, and only in their own network
   t.equal((await get('stars?profile=Anna')).stars[0]?.starredAtMs, at, 'an earlier unlike leaves the like alone');
 });
 
+t.test('late playlist changes apply once, only in their own network, and follow a restored playlist', async (t) => {
+  const [networkTag] = (await get('session')).networkTags;
+  const listed = async () => (await get('playlists')).map(({ name, songs }: any) => `${name}: ${songs}`);
+  const creation = { name: 'Trip', songs: [song, song], clientId: 'c'.repeat(32), networkTag };
+  await post('playlists', { name: 'Trip' });
+  t.equal(await post('playlists', { ...creation, networkTag: song }), 403);
+  t.equal(await post('playlists', { ...creation, clientId: 'short' }), 400);
+  t.strictSame(await Promise.all([post('playlists', creation), post('playlists', creation)]), [200, 200]);
+  t.strictSame(await listed(), ['Trip: 0', 'Trip-2: 2']);
+
+  const path = `playlists/${(await get('playlists'))[1].id}`;
+  const removal = { profile: undefined, items: [(await get(path)).items[0].id], once: true, networkTag };
+  t.equal(await post(`${path}/remove`, { ...removal, networkTag: song }), 403);
+  await post(`${path}/delete`, {});
+  t.equal(await post('playlists', creation), 200);
+  t.equal(await post(`${path}/remove`, removal), 404);
+  await post(`${path}/restore`, { profile: undefined });
+  for (const _ of [1, 2]) t.equal(await post(`${path}/remove`, removal), 200);
+  t.strictSame(await listed(), ['Trip: 0', 'Trip-2: 1']);
+});
+
 t.test('only a browser that asks gets the launcher, and proxies may not keep it', async (t) => {
   const { headers } = await fetch(peer.httpUrl, { headers: { 'x-launcher': '1' } });
   t.equal(headers.get('cache-control'), 'private, max-age=31536000');

@@ -49,6 +49,21 @@ async function editsThatWork(visibility: string, editor: Editor): Promise<string
   return worked;
 }
 
+t.test("another person's client id or playlist id creates a separate playlist", async (t) => {
+  const clientId = 'c'.repeat(32);
+  const id = await create({ name: 'Diary', visibility: 'private', songs, clientId });
+  const read = async () => (await as.Anna.ask('GET /api/playlists/:id', { params: { id } })).json;
+  const before = await read();
+  for (const borrowed of [clientId, id]) {
+    const body = { profile: 'Ben', name: borrowed, clientId: borrowed };
+    const params = { id: (await as.Ben.ask('POST /api/playlists', { body })).json.id };
+    t.has((await as.Ben.ask('GET /api/playlists/:id', { params })).json, { owner: 'Ben', name: borrowed, songs: 0 });
+  }
+  const body = { items: [before.items[0].id], once: true };
+  t.equal((await as.Ben.ask('POST /api/playlists/:id/remove', { params: { id }, body })).status, 404);
+  t.strictSame(await read(), before);
+});
+
 t.test('only its owner can edit a private or visible playlist, and guests can edit none', async (t) => {
   const all = await editsThatWork('private', 'Anna');
   t.equal(all.length, 8, 'every edit works for the owner');

@@ -7,6 +7,8 @@ const KITCHEN = 'kitchen';
 const openPage = await webPage(
   'state/player/away.ts',
   'state/player/edit-queue.ts',
+  'state/player/explicit.ts',
+  'state/player/hidden-songs.ts',
   'state/player/now.ts',
   'state/player/player.ts',
   'api/connection.ts',
@@ -132,4 +134,44 @@ t.test('a phone that only played on rejoins its group without changing the queue
   await pass(10_000);
   await comeHome();
   t.strictSame(computer.updates, []);
+});
+
+/** The phone has these further downloads, and moves on to the last song of its queue. */
+async function atLastSong(t: Test, downloads: readonly { id: string }[], setting: object = { isDefault: true }) {
+  const phone = await phoneAway(t);
+  const { web } = phone;
+  web.offline.respond = async (path: string) => (path.startsWith('/api/autoplay') ? Response.json(setting) : undefined);
+  const songs = new Map([HERON, OTTER, ...downloads].map((one) => [one.id, one]));
+  web.downloaded.value = { songs, pages: new Map() };
+  web.hidden.value = new Set(['hidden']);
+  web.notShuffled.value = new Set(['carol']);
+  web.isExplicitOff.value = true;
+  web.next();
+  await pass();
+  return { ...phone, queued: () => web.queue.value.entries.map((entry: any) => entry.song.id) };
+}
+
+t.test('autoplay continues with the downloads that are neither hidden, turned off nor played', async (t) => {
+  const explicit = { ...song('curse'), explicit: 'explicit' };
+  const { queued } = await atLastSong(t, [song('hidden'), song('carol'), explicit, WILLOW]);
+  t.strictSame(queued(), ['heron', 'otter', 'willow']);
+});
+
+t.test('autoplay stays off for someone who has turned it off', async (t) => {
+  const { queued } = await atLastSong(t, [WILLOW], { isOn: false });
+  t.strictSame(queued(), ['heron', 'otter']);
+});
+
+t.test('downloads that autoplay has only lined up are not sent home', async (t) => {
+  const { computer, comeHome } = await atLastSong(t, [WILLOW]);
+  await comeHome();
+  t.strictSame(computer.sentSongs, []);
+});
+
+t.test('the download that autoplay is playing carries on at home', async (t) => {
+  const { web, computer, comeHome } = await atLastSong(t, [WILLOW, song('yew')]);
+  web.next();
+  const playing = web.current.value.id;
+  await comeHome();
+  t.strictSame(computer.sentSongs, ['heron', 'otter', playing]);
 });

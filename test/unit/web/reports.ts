@@ -27,7 +27,7 @@ async function phoneWith(t: Test, reports: readonly object[]) {
     if (request.path === '/api/session') return Response.json({ open: true, networkTags: [computer.networkTag] });
     const refusal = computer.refuse(request);
     if (!refusal) computer.received.push(request.body);
-    return refusal ?? Response.json({});
+    return refusal ?? Response.json({ id: 'saved' });
   });
   web.setProfile('Anna');
   await web.openSession();
@@ -137,7 +137,7 @@ t.test("an addition to a deleted playlist is reported, and doesn't hold up the r
   computer.refuse = ({ path }) => (path.includes('gone') ? errorResponse(404, 'NOT_FOUND') : undefined);
   await pass(RETRY_MS);
   t.match(computer.received, [{ items: ['b'] }]);
-  t.equal(web.refusedAddition.value.item, 'a');
+  t.equal(web.refusedChange.value.item, 'a');
   t.strictSame(waiting(), []);
 });
 
@@ -158,4 +158,53 @@ t.test('additions are stored apart from the keys that the app of release 0.5 rea
     keys.map((key) => JSON.parse(storage.getItem(key))),
     [LIKE],
   );
+});
+
+const NEW = { id: 'client', name: 'Picnic', isNew: true };
+const CREATION = { kind: 'creation', playlist: NEW, visibility: 'private', at: 0 };
+const FIRST_SONG = { ...addition('client', 'a', 1), playlist: NEW };
+const REMOVAL = { kind: 'removal', playlist: { id: 'trip', name: 'Trip' }, items: ['b'], at: 1.5 };
+
+t.test('a creation is repeated until its songs have reached the playlist under its new id', async (t) => {
+  const { computer, waiting } = await phoneWith(t, [CREATION, FIRST_SONG]);
+  const paths: string[] = [];
+  computer.refuse = ({ path }) => (paths.push(path) === 2 ? errorResponse(500, 'INTERNAL') : undefined);
+  for (let i = 0; i < 3; i++) await pass(RETRY_MS);
+  const attempt = ['/api/playlists', '/api/playlists/saved/add'];
+  t.strictSame(paths, [...attempt, ...attempt]);
+  const body = { profile: 'Anna', networkTag: 'home', clientId: 'client', name: 'Picnic', visibility: 'private' };
+  t.strictSame(computer.received.slice(0, 2), [body, body]);
+  t.strictSame(waiting(), []);
+});
+
+t.test('new playlists and removals wait for a release after 0.6, while likes and other additions pass', async (t) => {
+  const changes = [CREATION, FIRST_SONG, REMOVAL];
+  const { web, computer, waiting } = await phoneWith(t, [...changes, LIKE, addition('trip', 'c', 3)]);
+  const error = { code: 'BAD_USAGE', message: 'unknown parameter networkTag' };
+  computer.refuse = ({ body }) => (body.clientId || body.once ? Response.json({ error }, { status: 400 }) : undefined);
+  await pass(RETRY_MS);
+  await web.offline.report(UNLIKE);
+  t.match(computer.received, [{ starred: true }, { items: ['c'] }, { starred: false }]);
+  t.strictSame(waiting(), changes);
+  t.ok(web.needsNewerComputer.value);
+  const keys = Object.keys(Reflect.get(globalThis, 'localStorage'));
+  t.notOk(
+    keys.some((key) => /^unsent(-additions)?\//.test(key)),
+    'the app of release 0.6 reads none of them',
+  );
+
+  computer.refuse = () => undefined;
+  await pass(RETRY_MS);
+  t.match(computer.received.slice(3), [{ clientId: 'client' }, { items: ['a'] }, { items: ['b'], once: true }]);
+  t.strictSame(waiting(), []);
+});
+
+t.test('changes to deleted playlists are dropped with one notice for each playlist', async (t) => {
+  const { web, computer, waiting } = await phoneWith(t, [REMOVAL, addition('trip', 'c', 2), addition('gone', 'd', 3)]);
+  const notices: string[] = [];
+  web.refusedChange.subscribe((change: any) => change && notices.push(change.playlist.id));
+  computer.refuse = () => errorResponse(404, 'NOT_FOUND');
+  await pass(RETRY_MS);
+  t.strictSame(notices, ['trip', 'gone']);
+  t.strictSame(waiting(), []);
 });

@@ -72,6 +72,10 @@ export const playlists = {
   allPlaylists: 'All playlists',
   notAdded: (song: string, name: string): string =>
     `Couldn’t add ${song} to ${name}. The song or playlist was changed or deleted while you were offline.`,
+  notRemoved: (name: string): string =>
+    `Couldn’t remove songs from ${name}. The playlist was changed or deleted while you were offline.`,
+  notCreated: (name: string): string => `Couldn’t save ${name}, which you created offline. Try creating it again.`,
+  waitsForUpdate: 'Your offline playlist changes will sync once your computers are updated.',
   renamed: (name: string): string => `Playlist renamed to ${name}`,
   delete: 'Delete playlist',
   deleted: (name: string): string => `Deleted ${name}`,

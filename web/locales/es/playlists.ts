@@ -76,6 +76,10 @@ export const playlists: Texts['playlists'] = {
   allPlaylists: 'Todas las listas',
   notAdded: (song, name) =>
     `No se ha podido añadir ${song} a ${name}. La canción o la lista cambió o se eliminó mientras estabas sin conexión.`,
+  notRemoved: (name) =>
+    `No se han podido quitar canciones de ${name}. La lista cambió o se eliminó mientras estabas sin conexión.`,
+  notCreated: (name) => `No se ha podido guardar ${name}, que creaste sin conexión. Prueba a crearla de nuevo.`,
+  waitsForUpdate: 'Los cambios que hiciste sin conexión en tus listas se sincronizarán al actualizar tus ordenadores.',
   renamed: (name) => `La lista ahora se llama ${name}`,
   delete: 'Eliminar lista',
   deleted: (name) => `Se ha eliminado ${name}`,

@@ -9,6 +9,7 @@ import { common } from '../../locales/texts.ts';
 import { DOWNLOAD_QUALITIES, type Downloader, downloadQuality } from '../../state/downloads/downloader.ts';
 import { downloader, progressOf } from '../../state/downloads/downloads.ts';
 import { hasLaunchFailed } from '../../state/downloads/launch.ts';
+import { withChanges } from '../../state/downloads/library/playlists.ts';
 import { playSongs } from '../../state/player/player.ts';
 import { isMine } from '../../state/playlists/your-library.ts';
 import type { Download } from '../../storage/downloads.ts';
@@ -79,6 +80,7 @@ function Content({ filter }: { readonly filter: string }): VNode {
   const lists = active?.lists.value;
   if (!lists) return <p class="soft">{words.checking}</p>;
   void active.version.value;
+  const edits = active.owner.outbox.playlistChanges();
   const shown = lists.filter(({ name }) => filter.trim() === '' || containsWords(name, filter));
   return (
     <>
@@ -95,7 +97,7 @@ function Content({ filter }: { readonly filter: string }): VNode {
         {shown
           .sort((a, b) => Number(isOthers(a)) - Number(isOthers(b)))
           .map((list) => (
-            <Row key={list.href} list={list} active={active} />
+            <Row key={list.href} list={withChanges(list, edits)} active={active} />
           ))}
       </ul>
     </>

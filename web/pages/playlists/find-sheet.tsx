@@ -9,7 +9,7 @@ import { Icon } from '../../components/icon.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { showError } from '../../components/toast.tsx';
 import { setLastUsed } from '../../state/playlists/last-used.ts';
-import { addSongs, removeItems } from '../../state/playlists/edit-playlists.ts';
+import { addSong, isDownloaded, removeItems } from '../../state/playlists/edit-playlists.ts';
 import '../../widgets/playlists/sheets.css';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { songMenu } from '../../locales/texts.ts';
@@ -27,7 +27,8 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
     [],
   ).value;
 
-  const toggle = async ({ id: song }: SongJson): Promise<void> => {
+  const toggle = async (chosen: SongJson): Promise<void> => {
+    const song = chosen.id;
     const items = added.value.get(song);
     // Still on its way.
     if (items?.length === 0) return;
@@ -35,10 +36,10 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
     if (items !== undefined) {
       now.delete(song);
       added.value = now;
-      await removeItems(id, items);
+      await removeItems({ id, name }, items);
     } else {
       added.value = now.set(song, []);
-      const made = await addSongs(id, [song]).catch((error: unknown) => {
+      const made = await addSong({ id, name }, chosen).catch((error: unknown) => {
         added.value = new Map([...added.value].filter(([one]) => one !== song));
         throw error;
       });
@@ -47,7 +48,7 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
     }
   };
   return (
-    <Sheet title={songMenu.addTo(name)} onClose={closeSheet}>
+    <Sheet worksOffline={isDownloaded({ id, name })} title={songMenu.addTo(name)} onClose={closeSheet}>
       <label class="field">
         <Icon name="search" />
         <input

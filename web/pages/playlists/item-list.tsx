@@ -9,6 +9,7 @@ import { showToast, showError } from '../../components/toast.tsx';
 import { playlists as words, wishlist } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { titleOf } from '../../components/names.ts';
+import { isDownloaded } from '../../state/playlists/edit-playlists.ts';
 import { AlbumCell } from '../../widgets/song-list/links.tsx';
 import type { List, LongItems, Move } from '../../widgets/song-list/list.ts';
 import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
@@ -108,7 +109,9 @@ export function ItemList({ playlist, about, canEdit }: ItemListProps): VNode {
     classOf: ({ id }) => (playlist.fresh.value.has(id) ? 'item fresh' : 'item'),
     onPlay: (_item, at) => void playPlaylist(about, { at }).catch(showError),
     onMove: canEdit && playlist.isReorderable.value ? (moves) => move(playlist, moves) : undefined,
-    remove: canEdit ? { label: words.takeOut, act: (items) => remove(playlist, items) } : undefined,
+    remove: canEdit
+      ? { label: words.takeOut, worksOffline: isDownloaded(about), act: (items) => remove(playlist, items) }
+      : undefined,
   };
   return (
     <SongGrid

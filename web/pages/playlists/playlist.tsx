@@ -1,7 +1,11 @@
 // The playlist page.
+import { useEffect } from 'preact/hooks';
 import { lazy, useLocation, useRoute } from 'preact-iso';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import { isNotFound } from '../../api/client.ts';
+import { isConnected } from '../../api/connection.ts';
+import { changes } from '../../api/live.ts';
+import { savedId } from '../../storage/outbox.ts';
 import { profile } from '../../api/session.ts';
 import { NoMatches } from '../../components/no-matches.tsx';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
@@ -19,7 +23,7 @@ import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import { detailsSheet } from '../../widgets/playlists/details-sheet.tsx';
 import { FindSheet } from './find-sheet.tsx';
 import { ItemList } from './item-list.tsx';
-import { canEdit, canEditSongs } from '../../state/playlists/edit-playlists.ts';
+import { canEdit, canEditSongs, isDownloaded } from '../../state/playlists/edit-playlists.ts';
 import { Name } from './name.tsx';
 import { usePlaylist } from './use-playlist.ts';
 import { playPlaylist, sourceOf } from './play.ts';
@@ -43,7 +47,11 @@ const SmartEditor = lazy(() => editor().then((module) => pageNeedingComputer(mod
 /** Also the way to the editor of smart playlists: at /playlists/smart for a new one. */
 export function Playlist() {
   const { id = '' } = useRoute().params;
-  const { query } = useLocation();
+  const { query, route } = useLocation();
+  // A playlist that was created offline gets another address once a computer has saved it.
+  useEffect(() => {
+    if (isConnected.value && savedId(id) !== id) route(`/playlists/${savedId(id)}`, true);
+  }, [id, isConnected.value, changes.playlists.value]);
   if (id === 'smart') return <SmartEditor />;
   return query['rules'] === undefined ? <OnePlaylist key={id} id={id} /> : <SmartEditor key={id} id={id} />;
 }
@@ -151,7 +159,10 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
             </Button>
           )}
           {canEditSongs(about) && (
-            <Button icon="addSongs" {...needsComputer(() => openSheet(<FindSheet playlist={about} />))}>
+            <Button
+              icon="addSongs"
+              {...needsComputer(() => openSheet(<FindSheet playlist={about} />), isDownloaded(about))}
+            >
               {words.addSongs}
             </Button>
           )}
@@ -181,7 +192,11 @@ const Empty = ({ about }: { readonly about: PlaylistJson }) =>
       text={(about.visibility ?? 'collaborative') === 'collaborative' ? words.emptyMore : words.emptyRestricted}
     >
       {canEditSongs(about) && (
-        <Button icon="search" class="main" {...needsComputer(() => openSheet(<FindSheet playlist={about} />))}>
+        <Button
+          icon="search"
+          class="main"
+          {...needsComputer(() => openSheet(<FindSheet playlist={about} />), isDownloaded(about))}
+        >
           {words.findSongs}
         </Button>
       )}

@@ -27,6 +27,7 @@ import { DownloadedToggle, LibraryBar, NoDownloads } from '../../widgets/library
 import { playlistMenu } from './playlist-menu.ts';
 import { folderItems } from '../../widgets/playlists/placement-menu.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
+import { isFromDownloads } from '../../api/offline.ts';
 import { needsComputer } from '../../components/needs-computer.tsx';
 import { downloadStateOf } from '../../api/offline.ts';
 import { containsWords } from '../../components/search-matches.ts';
@@ -160,7 +161,7 @@ const Waiting = () => (
 const None = () => (
   <EmptyList title={words.none} text={words.noneMore}>
     {!isGuest.value && (
-      <Button icon="plus" class="main" {...needsComputer(() => openSheet(newSheet()))}>
+      <Button icon="plus" class="main" {...needsComputer(() => openSheet(newSheet()), isFromDownloads.value)}>
         {words.makeOne}
       </Button>
     )}
@@ -183,7 +184,7 @@ export function Playlists() {
             <a class="button wide" href="/import">
               {imports.title}
             </a>
-            <Button icon="plus" {...needsComputer(() => openSheet(newSheet()))}>
+            <Button icon="plus" {...needsComputer(() => openSheet(newSheet()), isFromDownloads.value)}>
               {words.new}
             </Button>
             <More name={common.playlistsPage} items={pageItems} />

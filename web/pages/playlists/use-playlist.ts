@@ -132,19 +132,20 @@ export class OpenPlaylist {
     readonly undo: (() => Promise<void>) | undefined;
   } {
     const removed = items.map((item) => ({ item, place: this.#placeOf(item) })).sort((a, b) => a.place - b.place);
+    let cancel: () => boolean;
     const saved = this.#change(
       () => {
         for (const { id } of items) this.#cut(id);
         this.#closeGaps(removed.map(({ place }) => place));
       },
-      () =>
-        removeItems(
-          this.id,
-          items.map(({ id }) => id),
-        ),
+      async () => {
+        const ids = items.map(({ id }) => id);
+        cancel = await removeItems({ id: this.id, name: this.about.peek()?.name ?? '' }, ids);
+      },
     );
     const putBack = async (): Promise<void> => {
       await saved;
+      if (cancel()) return;
       // Neighbours go back together, if one person added them.
       for (let i = 0, end = 0; i < removed.length; i = end) {
         const { item: first, place: at } = removed[i] as (typeof removed)[number];

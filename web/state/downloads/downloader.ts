@@ -85,8 +85,11 @@ export class Downloader {
   }
 
   async add({ href, name }: Omit<Download, 'songs'>): Promise<void> {
-    const list = await currentList({ href, name, songs: [] }, await rememberListener(this.owner));
-    await this.owner.store.set('list', href, list);
+    await this.keep(await currentList({ href, name, songs: [] }, await rememberListener(this.owner)));
+  }
+
+  async keep(list: Download): Promise<void> {
+    await this.owner.store.set('list', list.href, list);
     await this.#listsChanged();
     this.retry();
   }
@@ -167,6 +170,7 @@ export class Downloader {
     const hidden = await rememberListener(this.owner);
     const remembered = await store.get('remembered', '');
     for (const list of this.lists.peek() ?? []) {
+      if (list.playlist && this.owner.outbox.isUnsaved(list.playlist.id)) continue;
       const now = await currentList(followRestore(list, remembered?.playlists), hidden).catch((error: Error) =>
         error instanceof ApiError && error.route?.startsWith('GET') && isNotFound(error)
           ? { ...list, isGone: true }

@@ -3,13 +3,13 @@ import { computed, effect, signal, untracked } from '@preact/signals';
 import { changes, reconnections } from '../../api/live.ts';
 import { hasStoredWishlist, offline } from '../../api/offline.ts';
 import { titleOf } from '../../components/names.ts';
-import { showToast } from '../../components/toast.tsx';
+import { queueToast, showToast } from '../../components/toast.tsx';
 import { downloads as words, playlists } from '../../locales/later-texts.ts';
 import type { Download } from '../../storage/downloads.ts';
 import { Downloader } from './downloader.ts';
 import { prepareLaunch, rememberComputers, uninstallPlayer } from './launch.ts';
 import { owner } from './owner.ts';
-import { refusedAddition } from './reports.ts';
+import { needsNewerComputer, refusedChange } from './reports.ts';
 import { serveFrom } from './source.ts';
 import { keepWishlistStored } from './wishlist.ts';
 
@@ -62,7 +62,12 @@ effect(() => {
   if (downloader.value?.isBroken.value && hasDownloads.peek()) untracked(() => showToast(words.broken));
 });
 
-refusedAddition.subscribe((one) => one && showToast(playlists.notAdded(titleOf(one.track), one.playlist.name)));
+refusedChange.subscribe((change) => {
+  if (change?.kind === 'addition') queueToast(playlists.notAdded(titleOf(change.track), change.playlist.name));
+  if (change?.kind === 'removal') queueToast(playlists.notRemoved(change.playlist.name));
+  if (change?.kind === 'creation') queueToast(playlists.notCreated(change.playlist.name));
+});
+needsNewerComputer.subscribe((isWaiting) => isWaiting && queueToast(playlists.waitsForUpdate));
 
 effect(() => owner.value && rememberComputers());
 

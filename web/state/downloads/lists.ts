@@ -86,17 +86,18 @@ export async function currentList(download: Download, hidden: HiddenJson): Promi
 export async function rememberListener(who: Owner): Promise<HiddenJson> {
   const query = { profile: profile.peek() };
   const before = await who.store.get('remembered', '');
-  const [hidden, liked, placements, genres, playlists] = await Promise.all([
+  const [hidden, liked, placements, genres, playlists, autoplay] = await Promise.all([
     askComputer('GET /api/hidden', { query }),
     askComputer('GET /api/stars/ids', { query }).catch(() => undefined),
     askComputer('GET /api/playlists/placements', { query }).catch(() => before?.placements),
     askComputer('GET /api/genres', { query: { limit: HTTP_PAGE_ALBUMS_MAX } }).catch(() => before?.genres),
     askComputer('GET /api/playlists', { query: { countSmart: false } }).catch(() => before?.playlists),
+    askComputer('GET /api/autoplay', { query }).catch(() => before?.autoplay),
   ]);
   if (!(await isAtHome(who))) throw new NoResponseError(undefined);
   // A device with no space left must still update its lists, because that may free space.
   await Promise.all([
-    who.store.set('remembered', '', { hidden, placements, genres, playlists }),
+    who.store.set('remembered', '', { hidden, placements, genres, playlists, autoplay }),
     liked && who.store.set('liked', '', [...liked.songs, ...liked.albums, ...liked.artists]),
   ]).catch(console.warn);
   return hidden;

@@ -1,4 +1,4 @@
-// Sends plays, likes and playlist additions, and keeps them until a computer of their own network has them.
+// Sends plays, likes and playlist changes, and keeps them until a computer of their own network has them.
 import { effect, signal } from '@preact/signals';
 import { api, ApiError, askComputer, isNotFound } from '../../api/client.ts';
 import { isConnected, isUnreachable } from '../../api/connection.ts';
@@ -7,22 +7,33 @@ import { NoResponseError } from '../../api/machines.ts';
 import { offline } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { profile, session } from '../../api/session.ts';
-import type { Addition, Report } from '../../storage/outbox.ts';
+import { type PlaylistChange, type Report, savedId, saveId } from '../../storage/outbox.ts';
 import { isAtHome, type Owner, owner } from './owner.ts';
 import { restoredId } from './restored-playlists.ts';
 
 const RETRY_MS = 30_000;
 const TOO_MANY_REQUESTS = 429;
 
-/** The latest addition that had to be dropped, for example because its playlist was deleted. */
-export const refusedAddition = signal<Addition | undefined>(undefined);
+/** The latest change that had to be dropped, for example because its playlist was deleted. */
+export const refusedChange = signal<PlaylistChange | undefined>(undefined);
+export const needsNewerComputer = signal(false);
 
 /** @param isLate whether a like has waited. Otherwise it gets the computer's time, as the phone's clock may be wrong. */
 function send(report: Report, { networkTag }: Owner, isLate: boolean): Promise<unknown> {
   const [common, { at }] = [{ profile: profile.peek(), networkTag }, report];
+  if (report.kind === 'creation') {
+    const { id: clientId, name } = report.playlist;
+    const body = { ...common, clientId, name, visibility: report.visibility };
+    return api('POST /api/playlists', { body }).then(({ id }) => saveId(clientId, id));
+  }
+  if (report.kind === 'removal')
+    return api('POST /api/playlists/:id/remove', {
+      params: { id: savedId(report.playlist.id) },
+      body: { networkTag, items: report.items, once: true },
+    });
   if (report.kind === 'addition')
     return api('POST /api/playlists/:id/add', {
-      params: { id: report.playlist.id },
+      params: { id: savedId(report.playlist.id) },
       body: { ...common, songs: [report.track.id], items: [report.item] },
     });
   return 'song' in report
@@ -58,7 +69,8 @@ const waitingOf = ({ outbox }: Owner): Report[] =>
 
 /** @returns the report as a rebuilt house needs it, or undefined for an unlike that a later restore would undo */
 async function forRebuiltHouse(report: Report): Promise<Report | undefined> {
-  if (report.kind === 'addition') {
+  if (report.kind === 'creation') return report;
+  if ('playlist' in report) {
     const playlists = await askComputer('GET /api/playlists', { query: { countSmart: false } });
     return { ...report, playlist: { ...report.playlist, id: restoredId(report.playlist, playlists) } };
   }
@@ -72,11 +84,14 @@ export const sendWaiting = oneAtATime(async () => {
   if (!who || waitingOf(who).length === 0 || !isConnected.peek() || !(await canSend(who))) return;
   const waiting = waitingOf(who);
   const tooEarly = postponed;
-  let takesAdditions = true;
+  const unsupported = new Set<Report['kind']>();
+  const refusedPlaylists = new Set<string>();
+  const created: Report[] = [];
   for (const report of waiting) {
     if (owner.peek() !== who) return;
-    const isAddition = report.kind === 'addition';
-    if (!who.outbox.has(report) || (isAddition && !takesAdditions)) continue;
+    const isEdit = 'playlist' in report;
+    if (!who.outbox.has(report) || unsupported.has(report.kind)) continue;
+    if (isEdit && report.kind !== 'creation' && who.outbox.isUnsaved(report.playlist.id)) continue;
     try {
       const ready = report.isTakenOver ? await forRebuiltHouse(report) : report;
       if (!ready || owner.peek() !== who) {
@@ -84,30 +99,38 @@ export const sendWaiting = oneAtATime(async () => {
         continue;
       }
       await send(ready, who, true);
+      if (report.kind === 'creation') created.push(report);
     } catch (error) {
-      // Releases before 0.6 can't recognise a repeated addition, so additions wait for a newer computer.
-      if (isAddition && isUnsupported(error)) {
-        takesAdditions = false;
+      // Release 0.6 can't recognise a repeated creation or removal, and earlier ones not even an addition.
+      if (isEdit && isUnsupported(error)) {
+        unsupported.add(report.kind);
         continue;
       }
       // What the right network refuses, such as a like of a deleted song, must not hold up the rest.
       const isRefused = error instanceof ApiError && error.status < TOO_MANY_REQUESTS;
-      if (isRefused && report.isTakenOver && (!isAddition || isNotFound(error))) {
+      if (isRefused && report.isTakenOver && (!isEdit || isNotFound(error))) {
         tooEarly.add(JSON.stringify(report));
         continue;
       }
       if (!isRefused || !(await canSend(who))) throw error;
-      if (isAddition) refusedAddition.value = report;
+      if (isEdit && !refusedPlaylists.has(report.playlist.id)) {
+        refusedPlaylists.add(report.playlist.id);
+        refusedChange.value = report;
+      }
     }
-    who.outbox.remove(report);
+    if (!created.includes(report)) who.outbox.remove(report);
   }
+  // A creation stays until its songs are sent, because the next attempt may reach a computer that lacks the playlist.
+  for (const report of created) who.outbox.remove(report);
+  if (created.length > 0) changes.playlists.value += 1;
+  needsNewerComputer.value = unsupported.size > 0;
   // The computer ignores a report that is older than the last change, and then announces no change.
   if (waiting.some((report) => 'ids' in report && !who.outbox.has(report))) changes.ownStars.value += 1;
 });
 
 /** @throws if a like is refused */
 async function attempt(report: Report, who: Owner): Promise<'sent' | 'later' | 'unsupported'> {
-  const wouldOvertake = waitingOf(who).some(({ kind, isTakenOver }) => kind !== 'addition' && !isTakenOver);
+  const wouldOvertake = waitingOf(who).some((one) => !('playlist' in one) && !one.isTakenOver);
   if (owner.peek() !== who || isUnreachable.peek() || isOlderComputer() || wouldOvertake) return 'later';
   try {
     await send(report, who, false);

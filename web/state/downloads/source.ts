@@ -45,6 +45,11 @@ export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): v
     return response && active === downloader.peek() ? response : undefined;
   };
 
+  offline.respondUnsaved = (path) => {
+    const [, id] = /^\/api\/playlists\/(\w+)(?:\?|$)/.exec(path) ?? [];
+    return id && downloader.peek()?.owner.outbox.isUnsaved(id) ? offline.respond?.(path) : undefined;
+  };
+
   offline.setLiked = (ids, isLiked) => {
     if (library.peek().lists.size === 0) return;
     downloader.peek()?.owner.store.setLiked(ids, isLiked).catch(console.warn);

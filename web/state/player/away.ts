@@ -14,6 +14,7 @@ import { preloadModules } from '../../components/lazy-module.ts';
 import { showToast } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
 import { freeQueueId, isUsedElsewhere, snapshotOf } from '../../../lib/playback/homecoming.ts';
+import { withoutLocalAutoplay } from './local-autoplay.ts';
 import { applyLocally, runLocalQueue } from './local-queue.ts';
 import * as now from './now.ts';
 import { keptPlace, unsent } from './place.ts';
@@ -38,6 +39,9 @@ function record({ devices: _devices, ...update }: Update): void {
   if (applyLocally(update)) missed = undefined;
   // The earlier updates may have been meant for someone else's queue.
   if (update.songs && !missed?.every(isPlace)) missed = undefined;
+  // An update can't be replayed if it may name an entry that the peers lack.
+  if (queue.peek().entries.some(({ id, isLocal }) => isLocal && (id === update.entry || !isPlace(update))))
+    missed = undefined;
   hasChosen ||= update.playing !== undefined;
   // These fields needn't be replayed, because their final values are sent anyway.
   const isState = Object.keys(update).every((field) => ['sleep', 'repeat', 'ended'].includes(field));
@@ -84,7 +88,7 @@ function sleepUpdate(): NonNullable<Update['sleep']> {
 
 /** Sends this page's music to a queue that no other device is using. */
 function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer: Update['sleep']): Promise<void> {
-  const list = withWholeList(queue.peek());
+  const list = withoutLocalAutoplay(withWholeList(queue.peek()));
   const isSameList = list.entries.some(({ id }) => id === home?.entry) || missed?.some(({ songs }) => songs);
   const replay = isSameList && !isUsedElsewhere(home, device) ? missed : undefined;
   const snapshot = replay ? undefined : snapshotOf(list);

@@ -6,6 +6,7 @@ import { downloaded } from '../../api/offline.ts';
 import { networkNow } from '../../api/time.ts';
 import { bookmarkLocally, resumeSeconds } from './bookmarks.ts';
 import { isTurnedOff } from './explicit.ts';
+import { autoplayDownloads, isRunningOut } from './local-autoplay.ts';
 import {
   current,
   engine,
@@ -114,6 +115,7 @@ export function runLocalQueue(): void {
       queue.value.source.isLibrary && isPlaying.value && indexAfter(queue.value, 'off', { isSkipped }) === undefined,
     extendLibraryShuffle,
   );
+  whenAway(isRunningOut, () => void autoplayDownloads());
   whenAway(
     () => isPlaying.value && state.value !== 'playing' && current.value !== undefined && isSkipped(current.value),
     skipStalled,

@@ -10,6 +10,8 @@ import type { Update } from './queue-updates.ts';
 export interface Entry extends Listed {
   readonly song: SongJson;
   readonly reason?: ReasonJson | undefined;
+  /** This is set if autoplay chose the song from the downloads, so that no peer knows the entry. */
+  readonly isLocal?: boolean;
 }
 
 /** The origin of the songs, for naming it and linking back to it. */

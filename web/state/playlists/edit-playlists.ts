@@ -4,11 +4,14 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { api, type BodyOf, inGroups, isNotFound, SONGS_MAX } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { NoResponseError } from '../../api/machines.ts';
+import { downloadStateOf } from '../../api/offline.ts';
 import { isGuest, profile } from '../../api/session.ts';
 import { navigate } from '../../components/navigate.ts';
 import { showToast } from '../../components/toast.tsx';
-import { addLater, knownSongs, withdraw } from '../downloads/additions.ts';
-import { type Owner, owner as deviceOwner } from '../downloads/owner.ts';
+import { savedId } from '../../storage/outbox.ts';
+import { downloader } from '../downloads/downloads.ts';
+import { additionOf, createLater, editLater, knownSongs, withdraw } from '../downloads/playlist-changes.ts';
+import { isAtHome, type Owner, owner as deviceOwner } from '../downloads/owner.ts';
 import { recordingOf } from '../library/marks.ts';
 import { addOrAsk } from './duplicates-sheet.tsx';
 import { lastUsed, setLastUsed } from './last-used.ts';
@@ -69,7 +72,7 @@ export async function addSongs(
   for (const request of requestsOf(songs)) {
     const addedAtMs = times?.slice(added.length, added.length + (request.songs ?? request.called ?? []).length);
     const { items } = await api('POST /api/playlists/:id/add', {
-      params: { id: playlist },
+      params: { id: savedId(playlist) },
       body: {
         ...request,
         addedAtMs,
@@ -82,9 +85,39 @@ export async function addSongs(
   return added;
 }
 
-export async function removeItems(playlist: string, items: readonly string[]): Promise<void> {
-  for (const some of inGroups(items))
-    await api('POST /api/playlists/:id/remove', { params: { id: playlist }, body: { items: some } });
+export const isDownloaded = ({ id }: Target): boolean => downloadStateOf(`/playlists/${id}`) !== undefined;
+
+const mustWait = ({ outbox }: Owner, { id }: Target): boolean => !isConnected.peek() || outbox.isUnsaved(id);
+
+/** Adds a song now, or once a computer can take it. @returns ids of the new items */
+export async function addSong(playlist: Target, song: SongJson): Promise<readonly string[]> {
+  const who = deviceOwner.peek();
+  if (!who || !isDownloaded(playlist) || !mustWait(who, playlist)) return addSongs(playlist.id, [song.id]);
+  const addition = additionOf(song);
+  editLater(who, playlist, [addition]);
+  return [addition.item];
+}
+
+/** Removes items now, or once a computer can take that.
+ *  @returns a function that cancels the removal, or returns false if it has been sent */
+export async function removeItems(playlist: Target, items: readonly string[]): Promise<() => boolean> {
+  const who = isDownloaded(playlist) && deviceOwner.peek();
+  if (!who || !mustWait(who, playlist)) {
+    try {
+      for (const some of inGroups(items))
+        await api('POST /api/playlists/:id/remove', { params: { id: savedId(playlist.id) }, body: { items: some } });
+      return () => false;
+    } catch (error) {
+      if (!who || !(error instanceof NoResponseError)) throw error;
+    }
+  }
+  const edits = inGroups(items).map((some) => ({ kind: 'removal', items: some }) as const);
+  const removals = editLater(who, playlist, edits);
+  return () => {
+    const areWaiting = removals.every((one) => who.outbox.has(one));
+    if (areWaiting) withdraw(who, removals);
+    return areWaiting;
+  };
 }
 
 interface NewPlaylist extends Pick<PlaylistJson, 'visibility'> {
@@ -100,6 +133,13 @@ export async function createPlaylist({ name, songs = [], rules, visibility }: Ne
   const { id } = await api('POST /api/playlists', { body: { profile: profile.value, name, rules, ...details } });
   await addSongs(id, songs);
   return id;
+}
+
+/** Creates an empty playlist, also offline if this device has downloads. @returns its id */
+export async function createEmptyPlaylist(name: string, visibility?: PlaylistJson['visibility']): Promise<string> {
+  const active = downloader.peek();
+  const isAway = active?.lists.peek()?.length && !(isConnected.peek() && (await isAtHome(active.owner)));
+  return isAway ? createLater(active, name, visibility) : createPlaylist({ name, visibility });
 }
 
 export async function renamePlaylist(id: string, name: string): Promise<void> {
@@ -119,7 +159,10 @@ async function duplicatesIn(id: string, songs: readonly string[]): Promise<Reado
   const found: string[] = [];
   try {
     for (const some of inGroups(songs))
-      found.push(...(await api('POST /api/playlists/:id/duplicates', { params: { id }, body: { songs: some } })).songs);
+      found.push(
+        ...(await api('POST /api/playlists/:id/duplicates', { params: { id: savedId(id) }, body: { songs: some } }))
+          .songs,
+      );
   } catch (error) {
     // Releases before 0.3 lack this route. If the playlist itself is gone, adding reports that.
     if (!isNotFound(error as Error)) throw error;
@@ -132,7 +175,7 @@ type Target = Pick<PlaylistJson, 'id' | 'name'>;
 /** Adds songs that somebody chose. If the playlist already has some of them, opens a dialog that asks what to do. */
 export async function addChosen(playlist: Target, songs: readonly SongJson[]): Promise<void> {
   const who = deviceOwner.peek();
-  if (who && !isConnected.peek()) return addChosenOffline(who, playlist, songs);
+  if (who && mustWait(who, playlist)) return addChosenOffline(who, playlist, songs);
   let duplicates: ReadonlySet<string>;
   try {
     duplicates = await duplicatesIn(
@@ -151,12 +194,12 @@ async function addChosenOffline(who: Owner, playlist: Target, songs: readonly So
   const present = new Set((await knownSongs(who, playlist.id)).map(recordingOf));
   const others = songs.filter((song) => !present.has(recordingOf(song)));
   const add = async (chosen: readonly SongJson[]): Promise<void> => {
-    const additions = addLater(who, playlist, chosen);
+    const additions = editLater(who, playlist, chosen.map(additionOf));
     setLastUsed(playlist);
     showToast(words.added(chosen.length, playlist.name), () => {
-      const sent = additions.filter((one) => !who.outbox.has(one)).map(({ item }) => item);
+      const sent = additions.flatMap((one) => ('item' in one && !who.outbox.has(one) ? one.item : []));
       withdraw(who, additions);
-      return removeItems(playlist.id, sent);
+      return removeItems(playlist, sent);
     });
   };
   return addOrAsk({ name: playlist.name, songs, others, add });
@@ -171,5 +214,5 @@ async function addWithUndo(playlist: Target, chosen: readonly SongJson[]): Promi
     throw error;
   });
   setLastUsed(playlist);
-  showToast(words.added(songs.length, name), () => removeItems(id, items));
+  showToast(words.added(songs.length, name), () => removeItems(playlist, items));
 }

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { ErrorBoundary, lazy } from 'preact-iso';
+import { ErrorBoundary, lazy, useLocation } from 'preact-iso';
 import { isConnected } from '../../api/connection.ts';
 import { downloaded, hasStoredWishlist, offline } from '../../api/offline.ts';
 import { session } from '../../api/session.ts';
@@ -32,6 +32,7 @@ lazyModule(async () => {
 
 /** Being offline is nothing to worry about for someone who has brought music along. */
 function OfflineBanner(): VNode | null {
+  const { path } = useLocation();
   const [areDownloadsRead, setRead] = useState(false);
   useEffect(() => void Promise.allSettled([offline.ready]).then(() => setRead(true)), []);
   const hasDownloads = downloaded.value.songs.size > 0;
@@ -43,7 +44,7 @@ function OfflineBanner(): VNode | null {
   ) : (
     <div class="no-answer" role="alert">
       <strong>{words.noAnswer}</strong> {words.noAnswerMore}
-      {hasStoredWishlist.value && (
+      {hasStoredWishlist.value && path !== '/wishlist' && (
         <p>
           <a href="/wishlist">{words.openWishlist}</a>
         </p>

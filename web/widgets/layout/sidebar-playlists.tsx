@@ -14,6 +14,7 @@ import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { arranged, placementOf } from '../../state/playlists/your-library.ts';
 import { Folder } from '../playlists/folder.tsx';
 import { common, frame as words } from '../../locales/texts.ts';
+import { isFromDownloads } from '../../api/offline.ts';
 import { needsComputer } from '../../components/needs-computer.tsx';
 import { dimmedClass, PageMark } from '../../components/download-mark.tsx';
 
@@ -55,7 +56,11 @@ export function SidebarPlaylists({ path }: { readonly path: string }): VNode {
       <h2>
         <a href="/playlists">{common.playlistsPage}</a>
         {!isGuest.value && (
-          <IconButton icon="plus" label={words.newPlaylist} {...needsComputer(() => void newPlaylist())} />
+          <IconButton
+            icon="plus"
+            label={words.newPlaylist}
+            {...needsComputer(() => void newPlaylist(), isFromDownloads.value)}
+          />
         )}
       </h2>
       {lists?.length === 0 && <p class="soft small">{words.noPlaylists}</p>}

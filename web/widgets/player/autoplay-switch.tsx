@@ -1,6 +1,7 @@
 // Whether similar songs follow when this person's queue ends, on any device.
 import type { VNode } from 'preact';
 import { api } from '../../api/client.ts';
+import { userDataChanged } from '../../api/live.ts';
 import { profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { showError } from '../../components/toast.tsx';
@@ -15,6 +16,8 @@ export function AutoplaySwitch(): VNode | null {
   const change = (isOn: boolean): void => {
     api('POST /api/autoplay', { body: { ...query, isOn } })
       .then(() => isOn || removeAutoplayed())
+      // The downloads store the setting again when user data changes.
+      .then(() => userDataChanged())
       .catch(showError);
   };
   if (lacksComputer()) return null;

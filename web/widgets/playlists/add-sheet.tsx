@@ -3,6 +3,7 @@ import { useSignal, useSignalEffect } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { isFromDownloads } from '../../api/offline.ts';
 import { errorMessage } from '../../components/error-message.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -14,11 +15,11 @@ import { common } from '../../locales/texts.ts';
 import { plain } from '../../components/search-matches.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { lastUsed } from '../../state/playlists/last-used.ts';
-import { addChosen, canEditSongs, createPlaylist, isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
+import { addChosen, canEditSongs, createEmptyPlaylist, isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
 import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { inLibraryOrder, isHidden, isMine } from '../../state/playlists/your-library.ts';
 import { ComputerNotice, lacksComputer } from '../../components/needs-computer.tsx';
-import { knownPlaylists } from '../../state/downloads/additions.ts';
+import { knownPlaylists } from '../../state/downloads/playlist-changes.ts';
 import { owner } from '../../state/downloads/owner.ts';
 import './sheets.css';
 
@@ -78,6 +79,7 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
     if (owner.value && lacksComputer()) knownPlaylists(owner.value).then((some) => (known.value = some), showError);
   });
   const isOffline = lacksComputer();
+  const canCreate = !isOffline || isFromDownloads.value;
   const all = isOffline && known.value.length > 0 ? known.value : listed;
   const name = typed.value.trim();
   const found = inLibraryOrder(all ?? [])
@@ -90,7 +92,7 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
     closeSheet();
     await addChosen(playlist, songs);
   };
-  const make = async (): Promise<void> => add({ id: await createPlaylist({ name }), name });
+  const make = async (): Promise<void> => add({ id: await createEmptyPlaylist(name), name });
   const groups = [
     { title: words.yours, some: found.filter(isMine) },
     { title: words.ofTheHouse, some: found.filter((one) => !isMine(one)) },
@@ -98,7 +100,7 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const enter = (event: Event): void => {
     event.preventDefault();
     const [first] = groups.flatMap(({ some }) => some);
-    if (name === '' || (isOffline && first === undefined)) return;
+    if (name === '' || (!canCreate && first === undefined)) return;
     (first === undefined ? make() : add(first)).catch(showError);
   };
   return (
@@ -130,14 +132,14 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
             </section>
           ),
       )}
-      {name !== '' && !isTaken && !isOffline && (
+      {name !== '' && !isTaken && canCreate && (
         <button type="button" class="choice" onClick={() => void make().catch(showError)}>
           <Icon name="plus" />
           <b class="cut">{words.makeNamed(name)}</b>
         </button>
       )}
-      {found.length === 0 && <ComputerNotice />}
-      {!isOffline && all !== undefined && found.length === 0 && name === '' && <p class="soft">{words.typeName}</p>}
+      {found.length === 0 && !canCreate && <ComputerNotice />}
+      {canCreate && all !== undefined && found.length === 0 && name === '' && <p class="soft">{words.typeName}</p>}
       {!isOffline && all === undefined && error !== undefined && <p role="alert">{errorMessage(error)}</p>}
     </Sheet>
   );

@@ -4,7 +4,8 @@ import type { VNode } from 'preact';
 import type { PlaylistJson, Visibility } from '../../../lib/api/playlists.ts';
 import { PLAYLIST_COMMENT_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { api, base64Of } from '../../api/client.ts';
-import { profile } from '../../api/session.ts';
+import { isFromDownloads } from '../../api/offline.ts';
+import { profile, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { isSameName } from '../../state/player/shared-queue.ts';
@@ -26,7 +27,7 @@ interface VisibilityProps {
 
 /** Shows nothing on a network without accounts. */
 export function VisibilityField({ value, onChange }: VisibilityProps) {
-  if (!usePrivacy()?.available) return null;
+  if (!(usePrivacy()?.available ?? (isFromDownloads.value && session.value?.user))) return null;
   return (
     <div class="visibility">
       <label class="setting-field">

@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import type { ImportedJson } from '../../../lib/api/imports.ts';
 import type { Visibility } from '../../../lib/api/playlists.ts';
 import { api, base64Of } from '../../api/client.ts';
+import { isFromDownloads } from '../../api/offline.ts';
 import { errorMessage } from '../../components/error-message.ts';
 import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
@@ -11,7 +12,7 @@ import { Icon } from '../../components/icon.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { VisibilityField } from './details-sheet.tsx';
-import { createPlaylist } from '../../state/playlists/edit-playlists.ts';
+import { createEmptyPlaylist } from '../../state/playlists/edit-playlists.ts';
 import './sheets.css';
 import { playlists as words } from '../../locales/later-texts.ts';
 
@@ -40,8 +41,7 @@ function NewSheet() {
     isBusy.value = false;
   };
   const isRestricted = visibility.value !== 'collaborative';
-  const make = async (): Promise<void> =>
-    open(await createPlaylist({ name: name.value, visibility: visibility.value }));
+  const make = async (): Promise<void> => open(await createEmptyPlaylist(name.value, visibility.value));
   const read = async (file: File): Promise<void> => {
     const wanted = name.value.trim();
     const answer = await api('POST /api/playlists/import', {
@@ -57,7 +57,7 @@ function NewSheet() {
   };
   if (imported.value !== null) return <Report imported={imported.value} />;
   return (
-    <Sheet title={words.newPlaylist} onClose={closeSheet}>
+    <Sheet worksOffline={isFromDownloads.value} title={words.newPlaylist} onClose={closeSheet}>
       <form
         class="line new-name"
         onSubmit={(event) => {
@@ -88,7 +88,7 @@ function NewSheet() {
         </p>
       )}
       {/* Smart and imported playlists start out collaborative, whatever is chosen above. */}
-      {!isRestricted && (
+      {!isRestricted && !isFromDownloads.value && (
         <ul>
           <li>
             <a

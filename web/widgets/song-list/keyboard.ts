@@ -61,7 +61,7 @@ function handle<T>(event: KeyboardEvent, row: Picked<T>, keyboard: Keyboard<T>):
   const by = STEPS[key];
   const isRemoval = key === 'Delete' || key === 'Backspace';
   const isEdit = isRemoval ? list.remove : by !== undefined && event.altKey && list.onMove;
-  if (isEdit && lacksComputer(list)) {
+  if (isEdit && lacksComputer(list) && !(isRemoval && list.remove?.worksOffline)) {
     showToast(common.needsComputer);
     return true;
   }

@@ -25,7 +25,9 @@ export interface List<T> {
   onPlay(item: T, index: number): void;
   /** Carries out the moves one after the other. Without it, the order is fixed. */
   readonly onMove?: ((moves: readonly Move<T>[]) => void) | undefined;
-  readonly remove?: { readonly label: string; act(items: readonly T[]): void } | undefined;
+  readonly remove?:
+    | { readonly label: string; readonly worksOffline?: boolean; act(items: readonly T[]): void }
+    | undefined;
   /** Set if moving and removing need no computer. */
   readonly worksOffline?: boolean;
   /** Default: whether its song is the one that is playing. */

@@ -15,7 +15,7 @@ export function menuOf<T>(list: List<T>, picked: readonly Picked<T>[], select?: 
       icon: 'less',
       text: remove.label,
       key: 'Del',
-      worksOffline,
+      worksOffline: remove.worksOffline ?? worksOffline,
       act: () => remove.act(picked.map(({ item }) => item)),
     });
   if (select) own.push({ icon: 'check', text: words.select, worksOffline: true, act: select });

@@ -67,9 +67,10 @@ export class StoredLibrary implements Downloaded {
     }
     for (const id of albums) pages.set(`/albums/${id}`, 'partial');
     for (const id of artists) pages.set(`/artists/${id}`, 'partial');
-    for (const { href, songs } of this.lists.values()) {
+    for (const { href, songs, playlist } of this.lists.values()) {
       const done = songs.filter(({ id }) => this.songs.has(id)).length;
-      if (done > 0) pages.set(href, done === songs.length ? 'downloaded' : 'partial');
+      if (done > 0 || (playlist && songs.length === 0))
+        pages.set(href, done === songs.length ? 'downloaded' : 'partial');
     }
     return (this.#pages = pages);
   }

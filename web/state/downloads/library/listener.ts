@@ -1,7 +1,7 @@
 // The listener's stored likes and settings, with the changes that haven't been sent yet.
 import type { SongJson } from '../../../../lib/api/songs.ts';
 import type { Remembered } from '../../../storage/downloads.ts';
-import type { Addition, Report } from '../../../storage/outbox.ts';
+import type { PlaylistChange, Report } from '../../../storage/outbox.ts';
 import type { StoredLibrary } from './library.ts';
 
 export interface Listener extends Remembered {
@@ -9,7 +9,7 @@ export interface Listener extends Remembered {
   readonly liked: ReadonlySet<string>;
   /** When each id was last liked or unliked, for the changes that no computer has yet. */
   readonly changedAt: ReadonlyMap<string, number>;
-  readonly additions: readonly Addition[];
+  readonly edits: readonly PlaylistChange[];
 }
 
 /** @param unsent the oldest first */
@@ -28,7 +28,7 @@ export function listenerOf(
       else liked.delete(id);
     }
   }
-  return { ...remembered, liked, changedAt, additions: unsent.filter((report) => report.kind === 'addition') };
+  return { ...remembered, liked, changedAt, edits: unsent.filter((report) => 'playlist' in report) };
 }
 
 /** The liked recordings without duplicates, most recently liked first where the order is known. */

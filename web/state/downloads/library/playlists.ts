@@ -3,7 +3,7 @@ import type { ItemJson, PLAYLIST_COVERS, PlaylistJson } from '../../../../lib/ap
 import type { Input } from '../../../../lib/api/request.ts';
 import { sortedRows } from '../../../../lib/music/playlist-order.ts';
 import type { Download } from '../../../storage/downloads.ts';
-import type { Addition } from '../../../storage/outbox.ts';
+import { type PlaylistChange, savedId } from '../../../storage/outbox.ts';
 import { durationOf, type StoredLibrary } from './library.ts';
 import { songMatcher } from './search.ts';
 
@@ -28,24 +28,27 @@ export const playlistOf = ({ href, name, songs, playlist }: Download): PlaylistJ
 const itemsOf = ({ songs, items }: Download): NonNullable<Download['items']> =>
   items ?? songs.map((_, index) => ({ id: `stored-${index}`, addedAtMs: 0 }));
 
-/** Appends the unconfirmed additions. After a lost response, the list may have some of them already. */
-export function withAdditions(list: Download, additions: readonly Addition[]): Download {
-  const items = itemsOf(list);
-  const added = additions.filter(
-    ({ playlist, item }) => PREFIX + playlist.id === list.href && !items.some(({ id }) => id === item),
-  );
-  const end = list.playlist?.songs ?? items.length;
-  return {
-    ...list,
-    songs: [...list.songs, ...added.map(({ track }) => track)],
-    items: [...items, ...added.map(({ item, at }, i) => ({ id: item, addedAtMs: at, index: end + i }))],
-  };
+export const changesTo = (id: string, changes: readonly PlaylistChange[]): PlaylistChange[] =>
+  changes.filter(({ playlist }) => savedId(playlist.id) === savedId(id));
+
+/** Applies the unconfirmed changes. After a lost response, the list may have some of them already. */
+export function withChanges(list: Download, all: readonly PlaylistChange[]): Download {
+  const changes = changesTo(list.href.replace(PREFIX, ''), all);
+  const stored = itemsOf(list);
+  const storedIds = new Set(stored.map(({ id }) => id));
+  const added = changes.flatMap((one) => (one.kind === 'addition' && !storedIds.has(one.item) ? one : []));
+  const removed = new Set(changes.flatMap((one) => (one.kind === 'removal' ? one.items : [])));
+  const end = list.playlist?.songs ?? stored.length;
+  const items = [...stored, ...added.map(({ item, at }, i) => ({ id: item, addedAtMs: at, index: end + i }))];
+  const songs = [...list.songs, ...added.map(({ track }) => track)];
+  const isKept = (_: unknown, i: number): boolean => !removed.has(items[i]?.id ?? '');
+  return { ...list, songs: songs.filter(isKept), items: items.filter(isKept) };
 }
 
-export const playlistsOf = ({ lists }: StoredLibrary, additions: readonly Addition[]): PlaylistJson[] =>
+export const playlistsOf = ({ lists }: StoredLibrary, changes: readonly PlaylistChange[]): PlaylistJson[] =>
   [...lists.values()]
     .filter(({ href }) => href.startsWith(PREFIX))
-    .map((list) => playlistOf(withAdditions(list, additions)));
+    .map((list) => playlistOf(withChanges(list, changes)));
 
 export function itemsInView(
   { songs, items }: Download,

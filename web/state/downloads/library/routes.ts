@@ -8,7 +8,7 @@ import { durationOf, type StoredLibrary } from './library.ts';
 import { likedSongs, type Listener } from './listener.ts';
 import { storedMix } from './mixes.ts';
 import { byYear, discOf, lettersOf, shuffled, sortedAlbums, sortedSongs } from './orders.ts';
-import { itemsInView, playlistOf, playlistsOf, withAdditions } from './playlists.ts';
+import { itemsInView, playlistOf, playlistsOf, withChanges } from './playlists.ts';
 import { bestFirst, named, songMatcher } from './search.ts';
 
 interface Call<Query = unknown> {
@@ -123,18 +123,18 @@ const handlers: Handlers = {
         albums: pageOf(named(library.albums(), q), GROUP),
         artists: pageOf(named(library.artists(), q), GROUP),
         genres: pageOf(named(await genresOf(call), q), GROUP),
-        playlists: pageOf(named(playlistsOf(library, (await call.listener()).additions), q), GROUP),
+        playlists: pageOf(named(playlistsOf(library, (await call.listener()).edits), q), GROUP),
       }),
     };
   },
 
   'GET /api/mixes/:id': ({ library, id }) => storedMix([...library.lists.values()], id),
 
-  'GET /api/playlists': async ({ library, listener }) => playlistsOf(library, (await listener()).additions),
+  'GET /api/playlists': async ({ library, listener }) => playlistsOf(library, (await listener()).edits),
   'GET /api/playlists/:id': async ({ library, listener, id, query }) => {
     const stored = library.lists.get(`/playlists/${id}`);
     if (!stored) return undefined;
-    const list = withAdditions(stored, (await listener()).additions);
+    const list = withChanges(stored, (await listener()).edits);
     const items = itemsInView(list, query);
     const matching = query.q || query.inLibrary ? items.length : undefined;
     return { ...playlistOf(list), inLibrary: list.songs.length, matching, items: pageOf(items, query) };
@@ -151,6 +151,7 @@ const handlers: Handlers = {
     const matching = (pattern: RegExp): string[] => ids.filter((id) => pattern.test(id));
     return { songs: matching(/^\w+$/), albums: matching(/^al-/), artists: matching(/^ar-/) };
   },
+  'GET /api/autoplay': async ({ listener }) => (await listener()).autoplay ?? { isOn: false, isDefault: true },
   'GET /api/hidden': async ({ listener }) => (await listener()).hidden ?? { hidden: [], songs: [] },
 
   // Home's first shelf shows the downloads. Playlists come first, because albums have shelves of their own.

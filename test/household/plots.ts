@@ -194,6 +194,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'lookUpCover',
       'importExport',
       'getWishedMusic',
+      'followFolder',
     ],
     rules: ['privacy'],
   },

@@ -1,10 +1,11 @@
-// Actions on the files that playlists follow.
+// Actions on the files and folders that playlists follow.
 import { appendFileSync, mkdirSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { settled } from '../../../fixtures/settled.ts';
 import { SOON_MS, until } from '../../../lab/until.ts';
 import { action } from '../../action.ts';
 import { peopleWho, subject } from '../actors.ts';
-import { SONGS } from '../shelf.ts';
+import { SONGS, writeShelf } from '../shelf.ts';
 import { isKept, itemOf, openPlaylist, playlistsOf } from './own-data.ts';
 
 export const PLAYLIST_FILE_ACTIONS = {
@@ -36,6 +37,33 @@ export const PLAYLIST_FILE_ACTIONS = {
         read,
         (now) => now.songs === songs + 1 && !now.fileProblem,
       );
+      return undefined;
+    },
+  }),
+
+  followFolder: action({
+    weight: 0,
+    choices: (model) => playlistsOf(model, peopleWho(model), isKept),
+    tell: (choice) => `${subject(choice)} lets "${choice.playlist}" follow a folder, renames that and adds a song.`,
+    async run(world, choice) {
+      const { visitor, params, item, isFollowing } = await openPlaylist(world, choice);
+      if (isFollowing) return 'It follows a file.';
+      const peer = world.house.peer(choice.computer);
+      const rescan = () => peer.core.folders.rescan().then(() => settled(peer));
+      const read = () => visitor.api('GET /api/playlists/:id', { params });
+      const { name, owner, items } = await read();
+      if (name !== choice.playlist || items.length !== 1) return 'It has been edited.';
+      const path = join(world.house.homeOf(choice.computer).music, name);
+      writeShelf(path, SONGS.slice(0, 1));
+      await rescan();
+      const body = { profile: owner, path, follow: true };
+      await world.house.client(choice.computer).api('POST /api/folders/playlist', { body });
+      item.isEdited = true;
+      await rescan();
+      renameSync(path, `${path} mix`);
+      writeShelf(`${path} mix`, SONGS.slice(1, 2));
+      await rescan();
+      await until('the playlist follows its renamed folder', SOON_MS, read, ({ songs }) => songs === 2);
       return undefined;
     },
   }),

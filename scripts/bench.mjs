@@ -18,6 +18,7 @@ const all = [
   'reactions',
   'sound',
   'loudness',
+  'library/computer-filter',
   'library/merges',
   'library/store-titles',
   'web-app',

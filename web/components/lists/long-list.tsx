@@ -7,7 +7,7 @@ import type { Pages } from './pages.ts';
 import { assignSlots, type Slot } from './row-slots.ts';
 
 /** Extra rows rendered beyond the viewport, so that fast scrolling shows no gaps. */
-const MARGIN_ROWS = 15;
+const MARGIN_ROWS = 8;
 /** Browsers draw nothing beyond some 17 million pixels. */
 const PIXELS_MAX = 16_000_000;
 

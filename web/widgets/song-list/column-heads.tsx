@@ -9,8 +9,8 @@ const heading = (text: string, className?: string): VNode => (
   </span>
 );
 
-const unseen = (text: string): VNode => (
-  <span role="columnheader">
+const unseen = (text: string, look?: string): VNode => (
+  <span role="columnheader" class={look}>
     <span class="unseen">{text}</span>
   </span>
 );
@@ -29,6 +29,6 @@ export const ColumnHeads = ({ isNumbered, hasAlbums, hasDates }: ColumnHeadsProp
     {hasDates && heading(words.dateAdded, 'song-date cut')}
     {unseen(common.love)}
     {heading(words.time, 'time-heading')}
-    {unseen(common.more)}
+    {unseen(common.more, 'actions-heading')}
   </div>
 );

@@ -38,6 +38,7 @@ export const CI_TESTS = [
   'test/integration/copies/copies-here.ts',
   'test/integration/copies/shared-originals.ts',
   'test/integration/copies/switched-off.ts',
+  'test/integration/imports/followed-folders.ts',
   'test/integration/recovery/backups.ts',
   'test/integration/recovery/daily-backups.ts',
   'test/integration/recovery/damaged-database.ts',
@@ -77,6 +78,7 @@ export const CI_TESTS = [
   'test/integration/imports/wishlist.ts',
   'test/integration/lookup/switch.ts',
   'test/integration/recovery/personal-backups.ts',
+  'test/integration/user-data/hidden-sources.ts',
   'test/browser/logging-in.ts',
   'test/browser/moving-in.ts',
 

@@ -31,9 +31,15 @@ appTest(
       t.equal(await filter.inputValue(), laptop.peer.core.id);
     }
 
+    await page.getByRole('button', { name: labels.songMenu.moreAbout('laptop') }).click();
+    await page.getByRole('menuitem').click();
+    const hiddenNames = async (): Promise<string[]> =>
+      (await desk.api.get('hidden?profile=Anna')).hidden.map(({ name }: { name: string }) => name);
+    await titlesBecome(hiddenNames, ['laptop']);
+
     const queued = page.waitForResponse(/\/api\/songs\/ids/);
     await page.locator('main').getByRole('button', { name: labels.songs.shuffleAll }).click();
-    t.match(await (await queued).json(), { total: 4 }, 'Shuffle queues the filtered list');
+    t.match(await (await queued).json(), { total: 4 }, 'Shuffle queues the chosen computer, even if it is hidden');
     await go(page, '/songs?q=waltz');
     await shows('Waltz');
 

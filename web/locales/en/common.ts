@@ -22,6 +22,7 @@ export const common = {
   },
   home: 'Home',
   search: 'Search',
+  searchLibrary: 'Search your library',
   albumsPage: 'Albums',
   artistsPage: 'Artists',
   songsPage: 'Songs',

@@ -158,3 +158,31 @@ export const songDetails = {
   offline: (computer: string): string => `${computer} (offline)`,
   downloading: (song: string): string => `Saving ${song} as a file`,
 };
+
+export const near = {
+  like: 'Songs like',
+  likeIt: 'Similar songs',
+  likeOf: (title: string): string => `Songs like ${title}`,
+  lead: 'Transition to this song',
+  none: 'No similar songs found',
+  noneMore: 'Songs are matched by their sound, their tags and what people play together.',
+  gone: 'Song not found',
+  goneMore: 'It may have been removed from your library.',
+  artists: (name: string): string => `Artists similar to ${name}`,
+};
+
+export const search = {
+  hint: 'Use the arrow keys to select, Enter to play and Esc to go back.',
+  artist: 'Artist',
+  album: 'Album',
+  all: 'All',
+  allOf: (count: string): string => `See all ${count}`,
+  playlists: 'Playlists and mixes',
+  type: 'What do you want to play?',
+  typeMore: 'Search for songs, artists, albums, playlists, stations, genres or years.',
+  none: (words: string): string => `No results for “${words}”`,
+  noneMore: 'Check the spelling, or try fewer words.',
+  results: (words: string): string => `Search: ${words}`,
+  recent: 'Recent searches',
+  clearRecent: 'Clear searches',
+};

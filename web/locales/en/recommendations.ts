@@ -95,15 +95,3 @@ export const charts = {
     plays === 0 ? 'Nothing was played in this period.' : `${common.songs(plays)} played, ${length} in total`,
   times,
 };
-
-export const near = {
-  like: 'Songs like',
-  likeIt: 'Similar songs',
-  likeOf: (title: string): string => `Songs like ${title}`,
-  lead: 'Transition to this song',
-  none: 'No similar songs found',
-  noneMore: 'Songs are matched by their sound, their tags and what people play together.',
-  gone: 'Song not found',
-  goneMore: 'It may have been removed from your library.',
-  artists: (name: string): string => `Artists similar to ${name}`,
-};

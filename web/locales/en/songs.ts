@@ -73,23 +73,6 @@ export const songs = {
   show: 'Show',
 };
 
-export const search = {
-  everything: 'Search your library',
-  hint: 'Use the arrow keys to select, Enter to play and Esc to go back.',
-  artist: 'Artist',
-  album: 'Album',
-  all: 'All',
-  allOf: (count: string): string => `See all ${count}`,
-  playlists: 'Playlists and mixes',
-  type: 'What do you want to play?',
-  typeMore: 'Search for songs, artists, albums, playlists, stations, genres or years.',
-  none: (words: string): string => `No results for “${words}”`,
-  noneMore: 'Check the spelling, or try fewer words.',
-  results: (words: string): string => `Search: ${words}`,
-  recent: 'Recent searches',
-  clearRecent: 'Clear searches',
-};
-
 export const songList = {
   move: (song: string): string => `Move ${song}`,
   explicit: 'Explicit',

@@ -20,6 +20,7 @@ export const common: Texts['common'] = {
   },
   home: 'Inicio',
   search: 'Buscar',
+  searchLibrary: 'Buscar en tu biblioteca',
   albumsPage: 'Álbumes',
   artistsPage: 'Artistas',
   songsPage: 'Canciones',

@@ -145,3 +145,31 @@ export const songDetails: Texts['songDetails'] = {
   offline: (computer) => `${computer} (sin conexión)`,
   downloading: (song) => `Guardando ${song} como archivo`,
 };
+
+export const near: Texts['near'] = {
+  like: 'Canciones parecidas a',
+  likeIt: 'Canciones parecidas',
+  likeOf: (title) => `Canciones parecidas a ${title}`,
+  lead: 'Transición a esta canción',
+  none: 'No se han encontrado canciones parecidas',
+  noneMore: 'Las canciones se comparan por su sonido, sus etiquetas y las que se suelen escuchar juntas.',
+  gone: 'Canción no encontrada',
+  goneMore: 'Puede que ya no esté en tu biblioteca.',
+  artists: (name) => `Artistas parecidos a ${name}`,
+};
+
+export const search: Texts['search'] = {
+  hint: 'Usa las flechas para seleccionar, Intro para reproducir y Esc para volver.',
+  artist: 'Artista',
+  album: 'Álbum',
+  all: 'Todo',
+  allOf: (count) => `Ver las ${count}`,
+  playlists: 'Listas y mixes',
+  type: '¿Qué quieres escuchar?',
+  typeMore: 'Busca canciones, artistas, álbumes, listas, emisoras, géneros o años.',
+  none: (words) => `No hay resultados para «${words}»`,
+  noneMore: 'Revisa la ortografía o prueba con menos palabras.',
+  results: (words) => `Búsqueda: ${words}`,
+  recent: 'Búsquedas recientes',
+  clearRecent: 'Borrar búsquedas',
+};

@@ -90,15 +90,3 @@ export const charts: Texts['charts'] = {
     plays === 0 ? 'No se escuchó nada en este periodo.' : `${common.songs(plays)}, ${length} en total`,
   times,
 };
-
-export const near: Texts['near'] = {
-  like: 'Canciones parecidas a',
-  likeIt: 'Canciones parecidas',
-  likeOf: (title) => `Canciones parecidas a ${title}`,
-  lead: 'Transición a esta canción',
-  none: 'No se han encontrado canciones parecidas',
-  noneMore: 'Las canciones se comparan por su sonido, sus etiquetas y las que se suelen escuchar juntas.',
-  gone: 'Canción no encontrada',
-  goneMore: 'Puede que ya no esté en tu biblioteca.',
-  artists: (name) => `Artistas parecidos a ${name}`,
-};

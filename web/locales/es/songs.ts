@@ -72,23 +72,6 @@ export const songs: Texts['songs'] = {
   show: 'Mostrar',
 };
 
-export const search: Texts['search'] = {
-  everything: 'Buscar en tu biblioteca',
-  hint: 'Usa las flechas para seleccionar, Intro para reproducir y Esc para volver.',
-  artist: 'Artista',
-  album: 'Álbum',
-  all: 'Todo',
-  allOf: (count) => `Ver las ${count}`,
-  playlists: 'Listas y mixes',
-  type: '¿Qué quieres escuchar?',
-  typeMore: 'Busca canciones, artistas, álbumes, listas, emisoras, géneros o años.',
-  none: (words) => `No hay resultados para «${words}»`,
-  noneMore: 'Revisa la ortografía o prueba con menos palabras.',
-  results: (words) => `Búsqueda: ${words}`,
-  recent: 'Búsquedas recientes',
-  clearRecent: 'Borrar búsquedas',
-};
-
 export const songList: Texts['songList'] = {
   move: (song) => `Mover ${song}`,
   explicit: 'Explícita',

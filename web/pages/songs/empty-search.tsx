@@ -2,10 +2,10 @@
 import type { VNode } from 'preact';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
-import { common, search as words } from '../../locales/texts.ts';
+import { common } from '../../locales/texts.ts';
 import { searchFor } from '../../widgets/layout/search-query.ts';
 import { clearSearches, recentSearches } from './recent-searches.ts';
-import { genrePages } from '../../locales/later-texts.ts';
+import { genrePages, search as words } from '../../locales/later-texts.ts';
 import { Shelves } from '../../widgets/library/genre-shelves.tsx';
 
 const GENRES = 8;

@@ -2,7 +2,8 @@
 import type { VNode } from 'preact';
 import type { Output } from '../../../lib/api/request.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { common, search, songs as words } from '../../locales/texts.ts';
+import { search } from '../../locales/later-texts.ts';
+import { common, songs as words } from '../../locales/texts.ts';
 import { type SearchKind, searchKind } from '../../widgets/layout/search-query.ts';
 import type { FoundLists } from './found-lists.tsx';
 

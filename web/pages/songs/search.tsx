@@ -11,7 +11,7 @@ import { LoadError } from '../../components/empty-state.tsx';
 import { showError } from '../../components/toast.tsx';
 import { playAlbum } from '../../widgets/library/album-play.ts';
 import { playArtist } from '../../state/library/artist-play.ts';
-import { common, search as words } from '../../locales/texts.ts';
+import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
 import { SearchField } from '../../widgets/layout/search-field.tsx';
 import { isFirstWanted, readAddress, searched, searchKind } from '../../widgets/layout/search-query.ts';
@@ -24,7 +24,7 @@ import { isFromDownloads } from '../../api/offline.ts';
 import { type FoundLists, ListResults, useFoundLists } from './found-lists.tsx';
 import { type Found, SearchChips, useNarrowed } from './search-chips.tsx';
 import { withQuery } from '../../components/navigate.ts';
-import { wishlist } from '../../locales/later-texts.ts';
+import { wishlist, search as words } from '../../locales/later-texts.ts';
 import { WishlistRow } from '../../widgets/wishlist/albums.tsx';
 import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
 

@@ -1,6 +1,6 @@
 // The field that searches everything, as somebody types.
 import { api } from '../../api/client.ts';
-import { common, search as words } from '../../locales/texts.ts';
+import { common } from '../../locales/texts.ts';
 import { Icon } from '../../components/icon.tsx';
 import { goBack, navigate } from '../../components/navigate.ts';
 import { currentAddress } from '../../storage/address.ts';
@@ -41,7 +41,7 @@ export const SearchField = ({ class: more = '' }: { readonly class?: string }) =
     <input
       type="search"
       placeholder={common.search}
-      aria-label={words.everything}
+      aria-label={common.searchLibrary}
       value={searched.value}
       autocomplete="off"
       spellcheck={false}

@@ -5,7 +5,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { profile } from '../../api/session.ts';
 import { Tile, Tiles } from '../../components/lists/tile.tsx';
 import { sayWhy } from './why.tsx';
-import { near as words } from '../../locales/texts.ts';
+import { near as words } from '../../locales/later-texts.ts';
 
 const SONGS = 60;
 const ARTISTS = 6;

@@ -152,7 +152,8 @@ function like(
 ): Pick<Mix, 'songs' | 'like'> {
   const { sources, unwanted, random } = person;
   const { library } = sources;
-  const taste = draw(songs.slice(0, TASTE.all), TASTE.today, random);
+  const taste = draw(songs.filter((song) => !unwanted.has(song)).slice(0, TASTE.all), TASTE.today, random);
+  if (taste.length === 0) return { songs: [], like: [] };
   const ranked = rank({ like: taste, without: new Set([...songs, ...unwanted, ...without]) }, sources);
   const loose = shuffleTop(ranked, { choice: CHOICE, spread: 0.1, random }).map(({ song }) => song);
   const found = diversify(loose, { count: SONGS - own });

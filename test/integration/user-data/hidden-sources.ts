@@ -52,6 +52,19 @@ async function backupOf({ music, run }: Computer): Promise<string> {
   return file;
 }
 
+t.test('no mix is based on hidden music, whether it was made before or after the hiding', async (t) => {
+  const { api } = await withMusic(t, 'desk', filesOf(...ALBUMS));
+  const hasMetalMix = async (profile: string): Promise<boolean> =>
+    JSON.stringify(await api.get(`mixes?profile=${profile}`)).includes('Metal Band');
+  await eventually(async () => (await api.get('songs')).total, 16);
+  const { id } = await api.post('playlists', { profile: 'Anna', name: 'Loud', songs: await idsOn(api, 'Metal') });
+  t.ok(await hasMetalMix('Anna'));
+  for (const profile of ['Anna', 'Ben']) {
+    await api.post('hidden', { profile, hidden: true, playlists: [id] });
+    t.notOk(await hasMetalMix(profile), profile);
+  }
+});
+
 t.test('a radio picks nothing that is only on a hidden computer or its replacement', async (t) => {
   const desk = await withMusic(t, 'desk', filesOf('Folk'));
   const attic = await withMusic(t, 'attic', filesOf('Swing', 'Shared'));

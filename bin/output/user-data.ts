@@ -32,7 +32,7 @@ export function tellWritten<T extends WrittenJson>(
 }
 
 const FILE_PROBLEMS: Record<FileProblem, string> = {
-  missing: 'was deleted, or is no longer in a connected music folder',
+  missing: 'is on a disconnected disk, or is no longer in a music folder',
   tooLarge: 'is too large for a playlist',
   incomplete: 'is empty or incomplete',
   unreadable: 'cannot be read',

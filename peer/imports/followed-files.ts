@@ -86,7 +86,7 @@ export class FollowedFiles {
     await unlessStalled(music.scanSettled());
     const path = await music.sharedAs(typed);
     if (path !== undefined) return readFolder(path, music, this.#files);
-    throw new PeerError('NOT_FOUND', `${typed} is not in this computer's music folders; share it first`);
+    throw new PeerError('NOT_FOUND', `${typed} is not in this computer's music folders; add it as one first`);
   }
 
   followFolder(file: ReadFolder, request: FollowRequest): Promise<Followed> {

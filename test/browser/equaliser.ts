@@ -123,6 +123,12 @@ appTest('the sliders change the playing song, also in an audio element', async (
   await reset.click();
   await changesBy(0);
   await bass.fill('-9');
+  const remote = await watch.open();
+  await visit(remote, `${peer.httpUrl}/settings`, 'Anna');
+  await remote.locator('.player').getByRole('button', { name: 'Pause', exact: true }).waitFor();
+  await remote.getByRole('slider', { name: 'Crossfade' }).waitFor();
+  const remoteBass = remote.getByRole('slider', { name: 'Bass' });
+  t.equal(await remoteBass.count(), 0, 'it is hidden while another device plays');
   await page.locator('.player').getByRole('button', { name: 'Pause', exact: true }).click();
   await until(
     'the queue is paused',
@@ -130,6 +136,8 @@ appTest('the sliders change the playing song, also in an audio element', async (
     () => peer.core.remote.queues(),
     ([one]) => one?.place.playing === false,
   );
+  await remoteBass.waitFor();
+  await remote.close();
 
   // The element takes over the songs that Web Audio can't decode.
   await page.addInitScript(

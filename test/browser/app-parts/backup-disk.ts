@@ -11,6 +11,8 @@ import { addAlbums, WINDOW } from './house.ts';
 import { PHONE, visit } from './visitor.ts';
 
 appTest('the first run restores a private house from its backup disk', async (t, watch) => {
+  // The page may still be asking for Guest's data when the house becomes private.
+  watch.expect(/status of 403.*profile=Guest/);
   const { disk, files, data } = await lostHouse(t, { songs: 2, isPrivate: true });
   const fresh = await computer(t, 'fresh');
   const { api, peer } = fresh;

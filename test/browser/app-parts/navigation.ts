@@ -124,5 +124,5 @@ appTest('Home shows an album on one shelf only, and a phone’s queue has no hea
   await phone.getByRole('heading', { name: 'Recently played' }).waitFor();
   await phone.getByRole('heading', { name: WINDOW.name, level: 1 }).waitFor();
   const names = () => phone.locator('.home-albums h3, .shortcuts .cut').allTextContents();
-  await t.resolves(titlesBecome(names, ['Liked Songs', WINDOW.name, SALT.name]));
+  await t.resolves(titlesBecome(names, [WINDOW.name, SALT.name]));
 });

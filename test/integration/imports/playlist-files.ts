@@ -70,7 +70,7 @@ t.test("an import skips albums' own files, and the rest are followed until they 
   const problems = async () => (await laptop.api.get('playlists')).flatMap(({ fileProblem }: any) => fileProblem ?? []);
   t.same(...(await eventually(problems, ['missing'])));
   const { stdout } = await laptop.run('playlist', 'show', 'Night', '--profile', 'Anna');
-  t.match(stdout, /its file was deleted.*\n.*playlist detach/);
+  t.match(stdout, /its file .* no longer in a music folder.*\n.*playlist detach/);
   await put('Night.m3u', 'Dusk/02 Bat.flac\nDusk/03 Moth.flac\n');
   await attic.api.act('playlists/import', { path: at('Night.m3u'), follow: true });
   t.same(...(await eventually(problems, [])), 'following its successor reconnects it');

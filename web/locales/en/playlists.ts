@@ -37,7 +37,7 @@ export const playlists = {
   followsFile: 'Follows a file',
   followsFolder: 'Follows a folder',
   fileProblems: {
-    missing: 'Not updating: its file or folder was deleted, or is no longer in a connected music folder.',
+    missing: 'Not updating: its file or folder is on a disconnected disk, or is no longer in a music folder.',
     tooLarge: 'Not updating: its file or folder is too large for a playlist.',
     incomplete: 'Not updating: its file is empty or incomplete.',
     unreadable: 'Not updating: its file or folder can’t be read.',

@@ -35,7 +35,7 @@ export const playlists: Texts['playlists'] = {
   followsFile: 'Sigue un archivo',
   followsFolder: 'Sigue una carpeta',
   fileProblems: {
-    missing: 'No se actualiza: su archivo o carpeta se eliminó o ya no está en una carpeta de música conectada.',
+    missing: 'No se actualiza: su archivo o carpeta está en un disco desconectado o ya no se comparte.',
     tooLarge: 'No se actualiza: su archivo o carpeta es demasiado grande para una lista.',
     incomplete: 'No se actualiza: su archivo está vacío o incompleto.',
     unreadable: 'No se actualiza: no se puede leer su archivo o carpeta.',

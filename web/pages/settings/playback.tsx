@@ -14,6 +14,7 @@ import { isConnected } from '../../api/connection.ts';
 import { Button } from '../../components/controls.tsx';
 import { BAND_DB_MAX, equaliser, isFlat, setEqualiser } from '../../state/engine/equaliser.ts';
 import { BANDS } from '../../state/engine/filters.ts';
+import { isPlaying } from '../../state/player/now.ts';
 import { playsHere } from '../../state/player/shared-queue.ts';
 
 const Crossfade = (): VNode => (
@@ -57,6 +58,6 @@ export const Playback = () => (
     {isConnected.value && <OwnExplicit />}
     <StreamingQuality />
     {!isIos() && <Crossfade />}
-    {canProcessAudio() && playsHere.value && <Equaliser />}
+    {canProcessAudio() && (playsHere.value || !isPlaying.value) && <Equaliser />}
   </Section>
 );

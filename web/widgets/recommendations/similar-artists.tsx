@@ -28,7 +28,7 @@ export function SimilarArtists({ artist, song }: { readonly artist: ArtistJson; 
   }
   if (artists.size === 0) return null;
   return (
-    <section>
+    <section class="similar-artists">
       <h2>{words.artists(artist.name)}</h2>
       <Tiles>
         {[...artists].slice(0, ARTISTS).map(([id, { name, song: like, reason }]) => (

@@ -96,7 +96,7 @@ appTest('rows are reused, and are read and tabbed through in the order on the sc
   await page.evaluate('delete Element.prototype.moveBefore');
   const focused = (): Promise<unknown> => page.evaluate("document.activeElement.closest('.song')?.dataset.index");
   await rowAt(page, 70_005).focus();
-  await showRow(page, 70_019);
+  await showRow(page, 70_012);
   t.equal(await focused(), '70005', 'a row keeps the focus while most others are replaced');
   await showRow(page, 70_000);
   await page.keyboard.press('ArrowDown');

@@ -12,7 +12,7 @@ const filesIn = (folder: string) =>
 const guide = filesIn('docs/guide').map(read).join('\n');
 
 t.test('the command line accepts every command in the README and the guide', async (t) => {
-  const lines = [...`${read('README.md')}\n${guide}`.matchAll(/npx spotify-peer ([^`#\r\n]+)/g)];
+  const lines = [...`${read('README.md')}\n${guide}`.matchAll(/(?<=`|^ {4,}|\$ )spotify-peer ([^`#\r\n]+)/gm)];
   t.ok(lines.length > 30);
   for (const [, line = ''] of lines) {
     const program = createCommandLine();

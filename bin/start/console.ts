@@ -108,6 +108,7 @@ export async function peopleConsole(): Promise<Console> {
   const duties = new DutyLines((lines) => {
     if (isLog) for (const line of lines.handOvers) print(`  ${line}`);
     if (isLog && lines.duties !== undefined) label('roles', lines.duties);
+    if (!isLog && lines.election) label('election', lines.election);
     for (const line of lines.troubles) warn(line);
   });
   const members = new MemberLines(({ sign, text }) => print(`  ${sign === '+' ? colors.green(sign) : colors.dim(sign)} ${text}`));

@@ -48,6 +48,8 @@ type Coordinator = Pick<CoordinatorFacts, 'peer' | 'name' | 'self' | 'reason'>;
 export interface Lines {
   /** What this machine does, in one line. */
   readonly duties: string | undefined;
+  /** Reports a change of coordinator. The first coordinator after entering a network is no change. */
+  readonly election: string | undefined;
   readonly handOvers: readonly string[];
   readonly troubles: readonly string[];
 }
@@ -134,6 +136,7 @@ export class DutyLines {
     // the next coordinator belongs to the same line
     if (isVacant && !patient) return this.#arm(true);
     const lines = { duties: this.#duties(), handOvers: this.#passed(), troubles: this.#troubles.map(printable) };
+    const election = this.#told && !this.#hasEntered ? this.#coordinatorWords() : undefined;
     this.#told = this.#coordinator;
     this.#hasEntered = false;
     this.#toldRoles.clear();
@@ -141,7 +144,8 @@ export class DutyLines {
     this.#toldAddress = this.#address;
     this.#handOvers = [];
     this.#troubles = [];
-    if (lines.duties !== undefined || lines.handOvers.length > 0 || lines.troubles.length > 0) this.#say(lines);
+    if (lines.duties !== undefined || lines.handOvers.length > 0 || lines.troubles.length > 0)
+      this.#say({ ...lines, election: election && printable(election) });
   }
 
   #duties(): string | undefined {

@@ -598,7 +598,12 @@ t.test('who coordinates is told with the reason why it is another one, and what 
   duties.coordinator({ ...STUDY, peer: null, name: '', reason: 'silent' });
   duties.role({ role: 'users', state: 'dropped', why: 'expired' });
   duties.role({ role: 'music', state: 'dropped', why: 'expired' });
-  t.same(rest(), { duties: 'there is currently no coordinator; this computer gave up users (the lease expired on this computer)', handOvers: [], troubles: [] }, 'when it stays so');
+  t.same(rest(), {
+    duties: 'there is currently no coordinator; this computer gave up users (the lease expired on this computer)',
+    election: 'there is currently no coordinator',
+    handOvers: [],
+    troubles: [],
+  }, 'when it stays so');
   duties.coordinator({ ...STUDY, reason: 'silent' });
   t.equal(rest()?.duties, 'study is now the coordinator (the previous coordinator stopped responding)');
   duties.coordinator({ ...SELF, reason: 'died' });
@@ -610,6 +615,7 @@ t.test('who coordinates is told with the reason why it is another one, and what 
   duties.role({ role: 'users', state: 'held' });
   t.same(rest(), {
     duties: "this computer is now the coordinator (the process on study exited)",
+    election: 'this computer is now the coordinator (the process on study exited)',
     handOvers: ["gateway and music moved from study to attic: the process on study exited", "users moved from study to this computer: the process on study exited"],
     troubles: [],
   });

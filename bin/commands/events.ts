@@ -4,9 +4,9 @@ import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { wholeNumber } from '../options/whole-number.ts';
-import { eventLine } from '../output/event-line.ts';
+import { eventHeadings, eventLine } from '../output/event-line.ts';
 import { EventNames } from '../output/event-names.ts';
-import { colorsFor } from '../output/table.ts';
+import { lookOf } from '../output/table.ts';
 import { onStopSignal } from '../stop-signals.ts';
 
 export interface EventsOptions extends DataOptions {
@@ -17,6 +17,8 @@ export interface EventsOptions extends DataOptions {
 
 /** What fits a screen or two; programs get everything. */
 const LIMIT_FOR_PEOPLE = 50;
+/** The legend comes last, because a long list pushes its headings off the screen. */
+const LEGEND = 'The first column is Lamport time, which gives every computer the same order.';
 
 export async function events({ follow, json, limit, ...options }: EventsOptions): Promise<void> {
   const most = limit === undefined ? (json ? Number.POSITIVE_INFINITY : LIMIT_FOR_PEOPLE) : wholeNumber('--limit', limit, follow ? 0 : 1);
@@ -33,6 +35,7 @@ export async function events({ follow, json, limit, ...options }: EventsOptions)
   }
   if (!coming) {
     if (!json && !(await anyEvent(client))) process.stdout.write('No events yet\n');
+    else if (!json && process.stdout.isTTY) process.stdout.write(`\n${LEGEND}\n`);
     return;
   }
   for await (const text of coming) {
@@ -55,13 +58,16 @@ async function* latest(client: Client, most: number): AsyncGenerator<EventJson> 
 const printJson = (event: EventJson): void => void process.stdout.write(`${JSON.stringify(event)}\n`);
 
 async function linesFor(client: Client): Promise<(event: EventJson) => Promise<void>> {
-  const colors = colorsFor(process.stdout);
+  const look = lookOf(process.stdout);
+  let needsHeadings = process.stdout.isTTY;
   const names = await EventNames.of(client);
   const profiles = await client.api('GET /api/profiles');
   const renamed = new Map<unknown, string>(profiles.filter(({ formerNames }) => formerNames).map(({ id, name }) => [id, name]));
   return async (event) => {
     const profile = event.kind === 'alias' ? undefined : renamed.get(event['profile']);
     const before = names.read(event);
-    process.stdout.write(`${await eventLine(profile ? { ...event, profile } : event, { names, colors, before })}\n`);
+    if (needsHeadings) process.stdout.write(`${eventHeadings(look)}\n`);
+    needsHeadings = false;
+    process.stdout.write(`${await eventLine(profile ? { ...event, profile } : event, { ...look, names, before })}\n`);
   };
 }

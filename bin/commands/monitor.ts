@@ -32,11 +32,12 @@ export async function monitor({ json = false, ...options }: MonitorOptions): Pro
   const heard = new TrafficLog({ reader, names, isWanted: filterOf(options, names) });
   // A choice of machine or kind is meant to show beats too.
   const all = Boolean(options.kind ?? options.machine ?? options.in);
+  const isTerminal = process.stdout.isTTY;
   const common = {
     heard,
     view: new View(heard, { all }),
     json,
-    toLines: json ? jsonLine : linesFor(names.of, { copies: options.kind?.includes('dropped') }),
+    toLines: json ? jsonLine : linesFor(names.of, { copies: options.kind?.includes('dropped'), isTerminal }),
   };
   if (options.replay !== undefined) return replay({ ...common, path: options.replay });
   return watch({

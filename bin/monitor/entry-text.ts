@@ -18,11 +18,11 @@ export function clusterEventText(news: ClusterEvent, nameOf: NameOf): string {
 export const senderName = ({ content, from }: Entry, nameOf: NameOf): string =>
   'sender' in content && content.sender ? nameOf(content.sender.peer) : from;
 
-export function entryText({ content, overtaken }: Entry, nameOf: NameOf): string {
+export function entryText({ content, overtaken }: Entry, nameOf: NameOf, isTerminal: boolean): string {
   if (content.kind === 'names') return namesText(content.packet);
   if (content.kind !== 'message') return rejectionReason(content) as string;
   const late = overtaken > 0 ? ` (arrived after ${plural(overtaken, 'newer operation')})` : '';
-  return messageText(content.message, content.sender.peer, nameOf) + late;
+  return messageText(content.message, content.sender.peer, nameOf, isTerminal) + late;
 }
 
 /** The JSON for one datagram. Scripts rely on these fields, so fields may be added but never removed. */

@@ -21,14 +21,15 @@ const WHO_COLUMNS = 12;
 /** Writes a line for each datagram. Elections, hand-overs and losses have their own, which begin with a star.
  *  @param copies whether datagrams that came twice get two lines, as on machines with several interfaces */
 export const linesFor =
-  (nameOf: NameOf, { copies = false } = {}): ToLines =>
+  (nameOf: NameOf, { copies = false, isTerminal = false } = {}): ToLines =>
   (entry, missed) => {
     if (!copies && missed === 0 && isDuplicate(entry.content)) return '';
     const time = clockText(entry.at);
+    const text = entryText(entry, nameOf, isTerminal);
     const lines = [
       ...(missed > 0 ? [`* the monitor fell behind and missed ${plural(missed, 'datagram')}`] : []),
       ...entry.news.map((news) => `* ${clusterEventText(news, nameOf)}`),
-      `${entry.place.padEnd(PLACE_COLUMNS)} ${senderName(entry, nameOf).padEnd(WHO_COLUMNS)} ${entryText(entry, nameOf)}`,
+      `${entry.place.padEnd(PLACE_COLUMNS)} ${senderName(entry, nameOf).padEnd(WHO_COLUMNS)} ${text}`,
     ];
     return lines.map((line) => `${time} ${printable(line)}\n`).join('');
   };

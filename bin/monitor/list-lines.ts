@@ -41,7 +41,7 @@ export function listLines(view: View, options: ListOptions): readonly string[] {
 const EMPTY = {
   messages: 'Only beats and pulses so far. Press a to show them.',
   order: 'No operations yet. They appear when someone makes a change or a scan finds one.',
-  elections: 'No elections or role handovers yet',
+  elections: 'No Bully elections or role handovers yet',
   trouble: 'No unrecognised or corrupt datagrams',
 } as const;
 
@@ -66,7 +66,7 @@ function entryLines(
   const who = senderName(entry, names.of);
   // News stand for the beat that brought them.
   const news = entry.news.map((one) => clusterEventText(one, names.of)).join('; ');
-  const text = news || entryText(entry, names.of);
+  const text = news || entryText(entry, names.of, true);
   if (!has(`${who} ${text}`, view)) return [];
   const isWide = width >= WIDE;
   const time = clockText(entry.at, isWide ? 1 : 0);
@@ -99,7 +99,7 @@ function orderLines(view: View, { heard: { names }, look }: ListOptions): readon
     .filter((row) => has(row.join(' '), view));
   const paint = (text: string): string => (text.includes('late') ? colors.yellow(text) : text);
   const columns = [
-    { name: 'STAMP', share: 0, align: 'right' as const },
+    { name: look.width >= WIDE ? 'LAMPORT TIME' : 'TIME', share: 0, align: 'right' as const },
     { name: 'ARRIVED', share: 0, align: 'right' as const, paint },
     { name: 'COMPUTER', share: 1, paint: colors.bold },
     { name: 'OPERATION', share: 3 },

@@ -40,17 +40,22 @@ function operationJson({ epoch, seq, lamport, key, value }: Operation): JsonFiel
   return isEvent(key) ? { ...describeEvent({ key, value }), ...own } : own;
 }
 
-export function messageText(message: Message, sender: PeerId, nameOf: NameOf = shortId): string {
+/** Only a terminal gets the names of the algorithms, because scripts may be matching the piped lines. */
+export function messageText(message: Message, sender: PeerId, nameOf: NameOf = shortId, isTerminal = false): string {
   switch (message.kind) {
     case 'beat':
-      return beatText(message, sender, nameOf);
+      return beatText(message, sender, nameOf, isTerminal ? 'Lamport time' : 'time');
     case 'goodbye':
       return 'goodbye: shutting down';
     case 'ping':
     case 'pong':
       return `${message.kind} ${message.nonce}`;
     case 'operations':
-      return operationsText(message.operations, sender, nameOf);
+      return operationsText(message.operations, sender, nameOf, isTerminal ? 'at Lamport time' : 'at');
+    case 'election':
+    case 'answer':
+    case 'coordinator':
+      return `${isTerminal ? 'Bully ' : ''}${coordinationText(message, sender, nameOf)}`;
     case 'challenge':
       return 'challenge: requesting proof of liveness';
     case 'proof':
@@ -64,9 +69,10 @@ export function messageText(message: Message, sender: PeerId, nameOf: NameOf = s
   }
 }
 
-function beatText({ pulse, lamport, head, root, heard, asks }: Beat, sender: PeerId, nameOf: NameOf): string {
+function beatText(beat: Beat, sender: PeerId, nameOf: NameOf, timeLabel: string): string {
+  const { pulse, lamport, head, root, heard, asks } = beat;
   const parts = [
-    `time ${lamport}`,
+    `${timeLabel} ${lamport}`,
     `root ${shortId(hexOf(root))}`,
     ...(head ? [`log ${shortId(head.epoch)}:${head.seq}`] : []),
     `sees ${heard.length > 0 ? listed(heard.map(nameOf)) : 'no one'}`,
@@ -78,12 +84,12 @@ function beatText({ pulse, lamport, head, root, heard, asks }: Beat, sender: Pee
 /** The most operations to list in one line. */
 const NAMED_MAX = 4;
 
-function operationsText(operations: readonly Operation[], sender: PeerId, nameOf: NameOf): string {
+function operationsText(operations: readonly Operation[], sender: PeerId, nameOf: NameOf, timeLabel: string): string {
   const origin = operations[0]?.origin;
   const whose = origin === undefined || origin === sender ? '' : ` from ${nameOf(origin)}`;
   const named = operations
     .slice(0, NAMED_MAX)
-    .map((operation) => `at ${operation.lamport}: ${operationText(operation, nameOf)}`);
+    .map((operation) => `${timeLabel} ${operation.lamport}: ${operationText(operation, nameOf)}`);
   const more = operations.length > NAMED_MAX ? [`${operations.length - NAMED_MAX} more`] : [];
   return `operation${operations.length === 1 ? '' : 's'}${whose} ${[...named, ...more].join('; ')}`;
 }

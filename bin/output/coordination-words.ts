@@ -39,6 +39,8 @@ const wordsOf = (table: Readonly<Record<string, (name: string) => string>>, reas
 /** The reason after `kitchen coordinates now: `. */
 export const electionWords = (reason: string, before: string | undefined): string => wordsOf(ELECTION, reason, before ?? 'the previous coordinator');
 
+export const wonWords = (name: string, term: unknown): string => `${name} won the Bully election, term ${String(term)}`;
+
 /** The reason after `users passed from study to attic: `. */
 export const handOverWords = (why: string, holder: string | undefined): string => wordsOf(HAND_OVER, why, holder ?? 'the previous holder');
 

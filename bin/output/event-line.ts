@@ -7,8 +7,8 @@ import { shortId } from '../../lib/ids.ts';
 import type { Event, Names, Said, Sentence } from '../../peer/user-data/base/kind.ts';
 import { REGISTERS } from '../../peer/user-data/kinds.ts';
 import { isMaking } from '../../peer/user-data/playlists/playlist.ts';
-import { electionWords, handOverWords, passedWords } from './coordination-words.ts';
-import type { Colors } from './table.ts';
+import { electionWords, handOverWords, passedWords, wonWords } from './coordination-words.ts';
+import type { Colors, Look } from './table.ts';
 import { fit, printable } from './text.ts';
 
 /** What machines did, and what people decided for a whole network. What people made says its sentence itself. */
@@ -16,8 +16,11 @@ const OF_MACHINES: Readonly<Record<string, Sentence>> = {
   forget: { needs: ['peer'], words: ({ peer = '' }, { deleted, names }) => `${deleted ? 'restored' : 'removed'} the songs from ${names.peer(peer)}` },
   election: {
     needs: ['coordinator', 'reason'],
-    words: ({ coordinator = '', reason = '' }, { event, names }) =>
-      `${names.peer(coordinator)} is now the coordinator, term ${String(event['term'])}: ${electionWords(reason, peerIn(event, 'before', names))}`,
+    words: ({ coordinator = '', reason = '' }, { event, names, isTerminal }: Said & { isTerminal?: boolean }) => {
+      const [name, term] = [names.peer(coordinator), String(event['term'])];
+      const result = isTerminal ? wonWords(name, term) : `${name} is now the coordinator, term ${term}`;
+      return `${result}: ${electionWords(reason, peerIn(event, 'before', names))}`;
+    },
   },
   handover: {
     needs: ['role', 'to', 'why'],
@@ -43,7 +46,7 @@ const peerIn = (event: Event, part: string, names: Names): string | undefined =>
 /** What machines did by themselves stands back behind what people did. */
 const isQuiet = ({ kind }: EventJson): boolean => kind === 'election' || kind === 'handover';
 
-async function wordsOf(said: Said): Promise<string> {
+async function wordsOf(said: Said & { readonly isTerminal: boolean }): Promise<string> {
   const { event, deleted } = said;
   const kind = event['kind'] as string;
   const sentence = REGISTERS.get(kind)?.register.sentence ?? (Object.hasOwn(OF_MACHINES, kind) ? OF_MACHINES[kind] : undefined);
@@ -64,19 +67,36 @@ function formatTime(at: string | null): string {
   return fit(new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace('T', ' '), 19);
 }
 
+/** Narrower terminals show the time of today's events and the date of older ones, to leave room for the text. */
+const FULL_TIME_WIDTH = 100;
+
+function timeCell(at: string | null, width: number): string {
+  if (width >= FULL_TIME_WIDTH) return formatTime(at);
+  const [date = '', time = ''] = formatTime(at).split(' ');
+  return fit(formatTime(new Date().toISOString()).startsWith(date) ? time : date, 10);
+}
+
+export function eventHeadings({ width, colors }: Look): string {
+  const when = fit('WHEN', timeCell(null, width).length);
+  return colors.dim(`${fit('LAMPORT', LAMPORT_COLUMNS, 'right')}  ${when}  ${fit('COMPUTER', NAME_COLUMNS)}  EVENT`);
+}
+
 export interface EventLineOptions {
+  /** The width of the terminal. Pipes have none. */
+  readonly width?: number;
   readonly names: Names;
   readonly colors: Colors;
   /** What was said of the same key before, if the reader knows. */
   readonly before?: EventJson | undefined;
 }
 
-export async function eventLine(event: EventJson, { names, colors, before }: EventLineOptions): Promise<string> {
+export async function eventLine(event: EventJson, options: EventLineOptions): Promise<string> {
+  const { names, colors, before, width = Number.POSITIVE_INFINITY } = options;
   const said: Said = { event, before: before?.deleted === true ? undefined : before, deleted: event.deleted === true, names };
-  const words = printable(await wordsOf(said));
+  const words = printable(await wordsOf({ ...said, isTerminal: Number.isFinite(width) }));
   const columns = [
     colors.dim(fit(String(event.lamport), LAMPORT_COLUMNS, 'right')),
-    colors.dim(formatTime(isDated(event, said) ? event.at : null)),
+    colors.dim(timeCell(isDated(event, said) ? event.at : null, width)),
     colors.bold(fit(event.name || shortId(event.origin), NAME_COLUMNS)),
     `${isQuiet(event) ? colors.dim(words) : words}${event.settled ? '' : colors.yellow(' ~')}`,
   ];

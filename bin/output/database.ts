@@ -6,7 +6,7 @@ import { printable, quoted } from './text.ts';
 
 const CHECK_PRIVACY =
   'A playlist or listening history that was made private may be shared again. Check those settings, because a backup ' +
-  "doesn't change an existing playlist's visibility.";
+  'only has the privacy changes that were made before it was saved.';
 const NO_BACKUP = `There is no daily backup. If you have saved one, run: ${program} restore --backup FILE`;
 
 function lossHeading(noticedAtMs: number): string {

@@ -1,6 +1,6 @@
 // Builds the tree of commands. Files in command-groups/ declare the commands, and files in commands/ carry them out. A
 // command loads its file when it runs, which saves time.
-import { Command, Option } from 'commander';
+import { Command, Help, Option } from 'commander';
 import { declareGettingStarted } from './command-groups/getting-started.ts';
 import { declareStations } from './command-groups/stations.ts';
 import { declareAlarms } from './command-groups/alarms.ts';
@@ -15,6 +15,8 @@ import { declarePeople } from './command-groups/people.ts';
 import { declarePlaylists } from './command-groups/playlists.ts';
 import { declareService } from './command-groups/service.ts';
 import { examples } from './command-groups/shared.ts';
+import { checkNpmStart } from './options/npm-start.ts';
+import { wrap } from './output/wrap.ts';
 import { program as name, version } from './program.ts';
 
 export function createCommandLine(): Command {
@@ -23,7 +25,8 @@ export function createCommandLine(): Command {
     .version(version, '-V, --version', 'Show the version number')
     .helpOption('-h, --help', 'Show help')
     .exitOverride()
-    .configureHelp({ showGlobalOptions: true })
+    .configureHelp({ showGlobalOptions: true, minWidthToWrap: 20, boxWrap: wrap, subcommandTerm })
+    .hook('preAction', checkNpmStart)
     .addOption(new Option('--data <dir>', 'Data folder for this computer').env('SPOTIFY_PEER_DATA'))
     .option('--debug', 'Show stack traces for errors')
     .addHelpText('after', examples('start ~/Music', 'search rain', 'play please hold'));
@@ -57,6 +60,10 @@ export function createCommandLine(): Command {
     command.exitOverride().configureOutput({ outputError: wrongUsage(command) });
   return program;
 }
+
+/** The main help lists only names, which leaves room to describe each command in one row. */
+const subcommandTerm = (command: Command): string =>
+  command.parent?.parent ? new Help().subcommandTerm(command).replace(' [options]', '') : command.name();
 
 /** A command followed by its subcommands, at every depth. */
 export const allCommands = (command: Command): readonly Command[] => [

@@ -6,10 +6,14 @@ import { createCommandLine } from './command-line.ts';
 import { endIfBlocked } from './end-process.ts';
 import { FAILED, fail, USAGE } from './exit.ts';
 import { checkQuotes } from './options/windows-quotes.ts';
+import { wrapOutput } from './output/wrap.ts';
 import { program as name } from './program.ts';
 
 // A reader such as `head` closes the pipe when it has seen enough.
 process.stdout.on('error', (error) => process.exit(codeOf(error) === 'EPIPE' ? 0 : FAILED));
+
+// Programs read JSON through terminals too, as with `docker exec -it`.
+if (!process.argv.includes('--json')) for (const stream of [process.stdout, process.stderr]) wrapOutput(stream);
 
 setCommand(name);
 const program = createCommandLine();

@@ -8,6 +8,7 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('pin')
+    .summary('Keep a song, album or playlist on this computer')
     .description('Keep a copy of a song, album or playlist on this computer, or list what it keeps')
     .argument('[words-or-id...]', 'Search terms or song ID (omit to list what this computer keeps)')
     .option('--album', 'Keep a copy of an album')
@@ -32,6 +33,7 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('safe')
+    .summary('Show how many computers have each song')
     .description('Show how many computers have each song, or which songs only one computer has')
     .argument('[computer...]', 'Computer name or ID prefix, as shown by status')
     .option('--json', 'Output as JSON')
@@ -44,6 +46,7 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('verify')
+    .summary("Check this computer's music for damage")
     .description("Check this computer's music files and copies for damage, and replace damaged copies")
     .argument('[words-or-id...]', 'Only songs that match these search terms, or this song ID')
     .option('--all', 'Everything on this computer (default)')
@@ -60,7 +63,7 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('storage')
-    .description("Show or change the backup disks, and this computer's space for copies")
+    .description("Manage backup disks and this computer's space for copies")
     .option('--cache <size>', 'Set the limit for copies, such as 50GB')
     .option('--full-copy', 'Keep a full copy of the library on this computer, or with --folder on a backup disk')
     .option('--no-full-copy', "Stop keeping a full copy, and pause this computer's backup disks")
@@ -99,7 +102,7 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('forget')
-    .description("Remove a retired computer's songs from the library, but keep its playlists")
+    .description("Remove a retired computer's songs, but keep its playlists")
     .argument('<computer...>', 'Computer name or ID prefix, as shown by status')
     .option('--as <name>', "Log in as an owner, to pass on the computer's right to reset passwords")
     .option('--successor <name>', 'With --as, the computer that gets that right (default: this one)')
@@ -111,7 +114,7 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('restore')
-    .description("Restore deleted songs, a lost computer's songs, a backup or the database")
+    .description('Restore deleted or lost songs, a backup or the database')
     .argument('[words...]', 'With --deleted, only songs that match these search terms')
     .option('--deleted', 'Songs deleted in the last 30 days (without --to, list them)')
     .option('--machine <name>', 'All songs of this computer, by name or ID prefix')
@@ -157,6 +160,7 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('backup')
+    .summary("Save everyone's playlists, likes and history to a file")
     .description("Save everyone's playlists, likes, ratings, history and edits to a file")
     .argument('[file]', 'File or folder to write to (omit to list the automatic backups)', filePath)
     .option('--profile <name>', "Save only this person's data")
@@ -166,6 +170,7 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('empty-trash')
+    .summary('Permanently delete the songs in the trash')
     .description('Permanently delete the copies of songs in the trash from all computers and backup disks')
     .argument('[words...]', 'Only the songs whose title, artist, album or format match')
     .option('--yes', 'Do not ask for confirmation')

@@ -28,7 +28,7 @@ export function declareGettingStarted(program: Command): void {
 
   program
     .command('demo')
-    .description('Try spotify-peer with three simulated computers and sample music')
+    .description('Try three simulated computers with sample music')
     .addHelpText('after', examples('demo'))
     .action(async () => (await import('../commands/demo.ts')).demo());
 }
@@ -88,7 +88,7 @@ function declareFolders(program: Command): void {
 
   program
     .command('upload')
-    .description('Add music to your library, on a computer that accepts uploads')
+    .description('Add music to a computer that accepts uploads')
     .argument('[paths...]', 'Files, folders or ZIP archives')
     .option('--list', 'List recent uploads')
     .option('--undo <id>', 'Move the files that an upload added to the trash')

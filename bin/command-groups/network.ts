@@ -12,7 +12,7 @@ export function declareNetwork(program: Command): void {
 
   const network = program
     .command('network')
-    .description('Manage your house: who can join it, and which local networks it trusts')
+    .description('Manage who can join your house, and which networks it trusts')
     .addHelpText('after', examples('network show'));
   network
     .command('show', { isDefault: true })

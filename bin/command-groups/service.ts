@@ -11,6 +11,7 @@ export function declareService(program: Command): void {
 
   program
     .command('open')
+    .summary('Open the web app in your browser')
     .description('Open the web app in your browser, starting spotify-peer in the background if needed')
     .addHelpText('after', examples('open'))
     .action(async (options) => (await import('../commands/service/open.ts')).open(all(options)));

@@ -14,7 +14,7 @@ export function declareYourLibrary(program: Command): void {
 
   program
     .command('profile')
-    .description('Show or change the person that commands act as on this computer')
+    .description("Show or change who this computer's commands act as")
     .argument('[name...]', 'Person to act as from now on, such as your name in the web app')
     .option('--rename', 'Rename a person on all computers, keeping their data; takes the old and the new name')
     .option('--json', 'Output as JSON')
@@ -104,7 +104,7 @@ export function declareYourLibrary(program: Command): void {
 
   program
     .command('listening')
-    .description('Show or change whether others can see what you play and like')
+    .description('Show or change whether others can see your plays and likes')
     .addArgument(
       new Argument('[visibility]', 'New setting; private requires a private house').choices(['private', 'visible']),
     )
@@ -115,6 +115,7 @@ export function declareYourLibrary(program: Command): void {
 
   program
     .command('correct')
+    .summary('Edit song info without changing the files')
     .description('Edit song info for everyone without changing the files, or list edits')
     .argument('[words-or-id...]', 'Search terms, or song and album IDs')
     .option('--title <words...>', 'Set the title (one song only)')
@@ -132,6 +133,7 @@ export function declareYourLibrary(program: Command): void {
 
   program
     .command('import')
+    .summary('Import playlists, likes and history from other programs')
     .description('Import playlists, likes, ratings and listening history from other programs')
     .argument('[source...]', 'Exported file, unpacked export, music folder, or address of a Subsonic server')
     .option('--dry-run', 'Show what would be imported without changing anything')

@@ -148,7 +148,7 @@ export async function exportFile(
   const text = isSmart
     ? toNsp(decodeRules(playlist.rules), playlist.name)
     : writeM3u8({ name: playlist.name, entries });
-  if (output === undefined || output === '-') return void process.stdout.write(text);
+  if (output === undefined || output === '-') return void process.stdout.write(Buffer.from(text));
   const suggest = async (): Promise<string> => `${playlist.name.replaceAll('/', '_')}.m3u8`;
   if (!(await writeOutput(output, { open: async () => Readable.from([text]), suggest }))) return;
   if (isSmart)

@@ -27,7 +27,7 @@ export async function list(options: ProfileOptions & { readonly csv?: boolean })
   const query = json || csv ? { profile } : { profile, limit: ALBUMS_SHOWN };
   const wishlist = await client.api('GET /api/wishlist', { query });
   if (json) return void process.stdout.write(`${JSON.stringify(wishlist)}\n`);
-  if (csv) return void process.stdout.write(wishlistCsv(wishlist.albums));
+  if (csv) return void process.stdout.write(Buffer.from(wishlistCsv(wishlist.albums)));
   const lines =
     wishlist.total > 0
       ? wishlistLines(wishlist, lookOf(process.stdout))

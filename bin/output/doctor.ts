@@ -4,7 +4,8 @@ import type { MeshJson } from '../../peer/doctor/mesh.ts';
 import { shortId } from '../../lib/ids.ts';
 import { listed } from './coordination-words.ts';
 import { type Look, table } from './table.ts';
-import { printable, widthOf } from './text.ts';
+import { printable } from './text.ts';
+import { wrap } from './wrap.ts';
 
 const percent = (value: number | null): string => (value === null ? '-' : `${value}%`);
 const millis = (value: number | null): string => (value === null ? '-' : `${value.toFixed(1)} ms`);
@@ -71,14 +72,4 @@ export function findingLines(findings: readonly Finding[], { width, colors }: Lo
 export const wrapped = (text: string, columns: number): string[] =>
   text
     .split('\n')
-    .flatMap((line) => (line.startsWith(' ') ? [printable(line)] : wrappedLine(printable(line), columns)));
-
-function wrappedLine(text: string, columns: number): string[] {
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const line = lines.at(-1);
-    if (line !== undefined && widthOf(line) + 1 + widthOf(word) <= columns) lines[lines.length - 1] = `${line} ${word}`;
-    else lines.push(word);
-  }
-  return lines;
-}
+    .flatMap((line) => (line.startsWith(' ') ? [printable(line)] : wrap(printable(line), columns).split('\n')));

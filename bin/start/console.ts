@@ -20,7 +20,7 @@ import { plural, printable } from '../output/text.ts';
 import { userDataCountsText } from '../output/user-data-counts.ts';
 import { program, version } from '../program.ts';
 import { appLogin, passwordForLogs } from './app-login.ts';
-import { type Addresses, hasBrowser, headingLines } from './heading.ts';
+import { type Addresses, hasBrowser, headingLines, webAppLines } from './heading.ts';
 import { type LocatedFacts, type MemberFacts, MemberLines, type MovedFacts } from './member-lines.ts';
 import { musicOfOthers } from './music-of-others.ts';
 import {
@@ -50,6 +50,8 @@ export interface Console {
 const SCAN_LINE_MS = 5_000;
 const BAR_CHARACTERS = 24;
 const REPEAT_AFTER_MS = 60_000;
+/** A terminal needs this many rows to show the QR code together with the rest of the first screen. */
+const QR_CODE_ROWS_MIN = 40;
 const MDNS_PORT = 5_353;
 
 /** Whether other devices on the current LAN can open the web app. */
@@ -245,21 +247,26 @@ export async function peopleConsole(): Promise<Console> {
       early = undefined;
       const addresses = addressesOf(peer);
       print(`${colors.bold('spotify-peer')} ${version} on ${colors.bold(printable(peer.core.name))}`);
-      const lines = headingLines({
+      const heading = {
         plan: peer.plan,
         house: { name: peer.networkName, isOpen: peer.core.open },
         addresses,
         isFirstStart: peer.isFirstStart,
         hasBrowser: hasBrowser(process.env, process.platform),
         loginPath: isLog ? undefined : peer.loginLink().slice(peer.httpUrl.length),
-      });
-      for (const [heading, text] of lines) label(heading, text.replaceAll(/http:\S+/g, (url) => colors.cyan(url)));
+      };
+      for (const [name, text] of headingLines(heading)) label(name, text);
       if (peer.addresses.length === 0) warn('no network connection; other computers will be found once this one is connected');
-      if (terminal && addresses.lan) {
-        label('phone', 'to listen on your phone, scan this code:');
-        print(`\n${terminal[1].renderUnicodeCompact(addresses.lan)}\n`);
-      }
       for (const line of before) print(line);
+      if (terminal && addresses.lan && process.stdout.rows >= QR_CODE_ROWS_MIN) {
+        label('phone', 'to listen on your phone, scan this code:');
+        print(`\n${terminal[1].renderUnicodeCompact(addresses.lan)}`);
+      }
+      // The link comes last, so that it stays on a small screen.
+      if (!isLog) print('');
+      for (const [name, text] of webAppLines(heading))
+        label(name, text.replaceAll(/http:\S+/g, (url) => colors.cyan(url)));
+      if (!isLog) print('');
       isReady(peer);
     },
     apps: (peer, password) => void (isLog && label('apps', appLogin(peer.core, password))),

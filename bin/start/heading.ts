@@ -36,7 +36,7 @@ export function hasBrowser(env: NodeJS.ProcessEnv, platform: NodeJS.Platform): b
 const addressToKeep = ({ addresses, hasBrowser }: Heading): string =>
   (hasBrowser ? undefined : addresses.named) ?? addresses.here;
 
-function webAppLines(heading: Heading): Line[] {
+export function webAppLines(heading: Heading): Line[] {
   const { addresses, isFirstStart, loginPath } = heading;
   const address = addressToKeep(heading);
   const vpn: Line[] = addresses.vpn.length > 0 ? [['', `${addresses.vpn.join(' or ')} over your VPN`]] : [];
@@ -68,7 +68,6 @@ export function headingLines(heading: Heading): Line[] {
   return [
     ...planLines(heading.plan),
     ['house', name === 'home' ? access : `${name}, ${access}`],
-    ...webAppLines(heading),
     ['next', `to add a computer, run this ${where}: ${startLine(options)}`],
   ];
 }

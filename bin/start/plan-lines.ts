@@ -2,7 +2,7 @@
 import { displayPath } from '../../lib/system/path-bytes.ts';
 import type { SettingName, StartPlan } from '../../peer/core/startup/start-plan.ts';
 import { program } from '../program.ts';
-import { formatBytes, printable } from '../output/text.ts';
+import { formatBytes, printable, quoted } from '../output/text.ts';
 
 const FOLDERS_SHOWN_MAX = 10;
 
@@ -16,13 +16,13 @@ export const RESET_WORDS: Readonly<Record<SettingName, string>> = {
   cloudFiles: 'cloud-files',
 };
 
-export function planLines({
-  folders,
-  folderSource,
-  reused,
-  settings,
-}: StartPlan): (readonly [heading: string, text: string])[] {
+export function planLines(plan: StartPlan): (readonly [heading: string, text: string])[] {
+  const { folders, folderSource, suggestedFolder, reused, settings } = plan;
   const lines: (readonly [string, string])[] = [['sharing', folderList(folders)]];
+  if (suggestedFolder !== undefined) {
+    const command = `${program} start ${printable(quoted(suggestedFolder))}`;
+    lines.push(['', `not found; to share your Music folder instead, press Ctrl+C and run: ${command}`]);
+  }
   if (folderSource === 'inferred') {
     lines.push([
       '',
@@ -39,10 +39,8 @@ export function planLines({
       cloudFiles: 'cloud files',
     };
     lines.push(['reusing', `${reused.map((name) => described[name]).join(', ')} (from last time)`]);
-    lines.push([
-      '',
-      `to clear a setting, run: ${program} start --reset SETTING (${reused.map((name) => RESET_WORDS[name]).join(', ')})`,
-    ]);
+    const words = reused.map((name) => RESET_WORDS[name]).join(',');
+    lines.push(['', `to go back to the defaults, run: ${program} start --reset ${words}`]);
   }
   return lines;
 }

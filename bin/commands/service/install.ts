@@ -39,7 +39,7 @@ export async function install(given: readonly string[], options: InstallOptions)
   // The service must not inherit the key, or it would override a later change of network.
   delete process.env.SPOTIFY_PEER_NETWORK_KEY;
   const job = jobFor(data, options);
-  if (options.print) return void process.stdout.write(service.render(job));
+  if (options.print) return void process.stdout.write(Buffer.from(service.render(job)));
 
   const folders = await Promise.all(given.map(existingFolder));
   const earlier = await findInstalled(account);

@@ -29,6 +29,8 @@ export interface FolderChoice {
   readonly paths: readonly string[];
   readonly remember: Pick<StartSettings, 'addedFolders' | 'folders' | 'realPaths'>;
   readonly warnings: readonly string[];
+  /** The default folder, if all chosen folders look mistyped. It may be private, so it is only suggested. */
+  readonly suggestedFolder?: string | undefined;
 }
 
 interface Folder {
@@ -88,7 +90,10 @@ async function keepingSongs(
   const kept = previous.filter((old) => !old.isUnknown && !folders.some(({ realPath }) => realPath === old.realPath));
   kept.push(...(await inferOutside([...folders, ...kept], await foldersWithFiles(request), request)));
   const warning = `can't find a folder at ${displayPath(unknown.path)}, so the folders shared last time are still shared`;
-  return choiceOf(source, [...folders, ...kept], kept.length > 0 ? [warning] : []);
+  if (kept.length > 0) return choiceOf(source, [...folders, ...kept], [warning]);
+  const sharesNothing = folders.every(({ isUnknown }) => isUnknown) && !request.last.addedFolders?.length;
+  const suggestedFolder = sharesNothing ? await request.defaultFolder() : undefined;
+  return { ...choiceOf(source, folders, []), suggestedFolder };
 }
 
 /** For a plain start with nothing remembered: the very first one, or the first after an upgrade. */

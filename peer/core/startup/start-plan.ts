@@ -20,13 +20,14 @@ export interface StartPlan {
   /** The paths to scan. */
   readonly folders: readonly string[];
   readonly folderSource: FolderSource;
+  readonly suggestedFolder?: string | undefined;
   readonly warnings: readonly string[];
 }
 
 /** @throws PeerError BAD_USAGE */
 export async function planStart(request: StartRequest, last: StartSettings, known: KnownPaths): Promise<StartPlan> {
   const { reset = [], defaultFolder = async () => undefined } = request;
-  const { source, paths, remember, warnings } = await chooseFolders({
+  const { source, paths, remember, suggestedFolder, warnings } = await chooseFolders({
     given: request.folders,
     reset: reset.includes('folders'),
     last,
@@ -53,5 +54,5 @@ export async function planStart(request: StartRequest, last: StartSettings, know
     throw new PeerError('BAD_USAGE', '--sound-card needs --speaker');
   // The sound card stays remembered while the speaker is off, but is not in use.
   const inUse = reused.filter((name) => name !== 'soundCard' || settings.speaker);
-  return { settings, reused: inUse, folders: paths, folderSource: source, warnings };
+  return { settings, reused: inUse, folders: paths, folderSource: source, suggestedFolder, warnings };
 }

@@ -1,6 +1,6 @@
 // Which addresses `start` prints, and which of them gets the login link.
 import t from 'tap';
-import { hasBrowser, type Heading, headingLines } from '../../../bin/start/heading.ts';
+import { hasBrowser, type Heading, webAppLines } from '../../../bin/start/heading.ts';
 
 const [HERE, NAMED, LAN, VPN] = ['127.0.0.1', 'sp-1a2b3c4d.local', '192.168.1.20', '100.64.0.1'].map(
   (host) => `http://${host}:7700`,
@@ -17,7 +17,7 @@ const FIRST: Heading = {
 };
 
 const linksOf = (change: Partial<Heading>): string[] =>
-  headingLines({ ...FIRST, ...change }).flatMap(([, text]) => text.match(/http:\S+/g) ?? []);
+  webAppLines({ ...FIRST, ...change }).flatMap(([, text]) => text.match(/http:\S+/g) ?? []);
 
 t.test('the first start prints one link, at the address that later starts print', async (t) => {
   t.strictSame(linksOf({}), [HERE + LOGIN]);

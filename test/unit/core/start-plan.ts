@@ -112,6 +112,15 @@ t.test('the default folder is never a stand-in for folders that are missing', as
   t.same((await start()).folders, []);
 });
 
+t.test('the default folder is suggested while only a mistyped one is shared', async (t) => {
+  const { start, at } = computer(t, [], ['Music/1.mp3', 'other/2.mp3']);
+  t.equal((await start({ folders: ['Muisc'] })).suggestedFolder, at('Music'));
+  t.equal((await start()).suggestedFolder, at('Music'));
+  await start({ folders: ['Music'] });
+  t.same((await start()).folders, ['Music'], 'following the advice drops the typo');
+  t.equal((await start({ folders: ['Music', 'Muisc'] })).suggestedFolder, undefined);
+});
+
 t.test('an unplugged folder stays shared, also behind a link, and others can be dropped meanwhile', async (t) => {
   const { start, at } = computer(t, ['usb/music/1.mp3', 'b/2.mp3']);
   symlinkSync(at('usb/music'), at('link'), 'junction');

@@ -30,6 +30,12 @@ jobs:
       - name: Check that the tag names this version
         if: github.ref_type == 'tag'
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
+      - name: Check that lookups send a contact address
+        run: |
+          if ! node -p 'require("./package.json").homepage' | grep -E '^https?://.'; then
+            echo "::error::Set homepage in package.json to the project's address. MusicBrainz asks for a contact."
+            exit 1
+          fi
       - run: npm ci
       - name: Build each download with official Node
         run: |

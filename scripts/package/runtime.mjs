@@ -16,6 +16,8 @@ import { download, readJson, requireTool, Unavailable } from './tools.mjs';
 /** @import { Target } from './targets.mjs' */
 /** @typedef {{ name: string, version: string, license: string, files: string[], extracted_package_dir: string }} CondaPackage */
 
+/** conda-forge doesn't have every Node release for every target, so its newest build of this line is used. */
+const [NODE_MAJOR] = NODE_VERSION.split('.');
 const SHARED_LIBRARY = /^lib\/[^/]+\.(so\.\d[\d.]*|dylib)$/;
 
 /** @param {Target} target */
@@ -29,10 +31,10 @@ const nodePath = ({ os }) => (os === 'win32' ? 'node.exe' : 'bin/node');
 function installNode(target, prefix) {
   requireTool('micromamba');
   const from = ['--platform', target.condaPlatform, '--override-channels', '--channel', 'conda-forge'];
-  download('micromamba', ['create', '--yes', '--prefix', prefix, ...from, `nodejs=${NODE_VERSION}`], {
+  download('micromamba', ['create', '--yes', '--prefix', prefix, ...from, `nodejs=${NODE_MAJOR}`], {
     // Without these, the solver would pick libraries to suit the computer that is building.
     env: { ...process.env, CONDA_OVERRIDE_GLIBC: GLIBC_MIN, CONDA_OVERRIDE_OSX: MACOS_MIN },
-    advice: `Couldn't get Node ${NODE_VERSION} from conda-forge. To use a Node release of your own, pass --runtime DIR.`,
+    advice: `Couldn't get Node ${NODE_MAJOR} from conda-forge. To use a Node release of your own, pass --runtime DIR.`,
   });
   const records = join(prefix, 'conda-meta');
   return readdirSync(records)

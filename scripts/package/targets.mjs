@@ -18,8 +18,8 @@ export const TARGETS = [
   { name: 'macos-x64', os: 'darwin', cpu: 'x64', condaPlatform: 'osx-64' },
 ];
 
-/** Wine 8, which runs the Windows check, can't start Node 24. */
-export const NODE_VERSION = '22.22.2';
+/** Published downloads contain this official release. Wine 8, which runs the Windows check, can't start Node 24. */
+export const NODE_VERSION = '22.24.0';
 /** The oldest systems that Node 22 and sharp run on. */
 export const GLIBC_MIN = '2.28';
 export const MACOS_MIN = '11.0';

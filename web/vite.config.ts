@@ -12,7 +12,8 @@ const PEER = process.env['SPOTIFY_PEER_URL'] ?? 'http://127.0.0.1:7700';
 const peer = { target: PEER, changeOrigin: true, headers: { origin: PEER } };
 
 // Phones of the last five years. Lightning CSS writes plain colours beside `light-dark()` for them.
-const BROWSERS = ['chrome109', 'firefox115', 'safari16'];
+// Firefox supports `:has()` from version 121.
+const BROWSERS = ['chrome109', 'firefox121', 'safari16'];
 const TARGETS = { target: ['es2022', ...BROWSERS], cssTarget: BROWSERS };
 const oxc = { jsx: { runtime: 'automatic', importSource: 'preact' } } as const;
 

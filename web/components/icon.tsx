@@ -56,7 +56,6 @@ const DRAWINGS = {
   radio: '<path d="M4 9h16v11H4zM7 9l10-5M14 13h3M14 16h3"/><circle cx="9" cy="14.5" r="2.2"/>',
   copies: '<path d="M4 8h12v12H4zM8 8V4h12v12h-4"/>',
   book: '<path d="M5 4h14v16H5zM9 4v16M12.5 8.5h3"/>',
-  power: '<path d="M12 3v9M7 6.5a7.5 7.5 0 1 0 10 0"/>',
   computer: '<path d="M4 5h16v11H4zM2 20h20"/>',
   disk: '<path d="M3 13 6 5h12l3 8v6H3zM3 13h18M17 16h.01"/>',
   speaker: '<path d="M6 3h12v18H6zM12 7h.01"/><circle cx="12" cy="14.5" r="3.3"/>',

@@ -49,6 +49,13 @@ export function sleep(clock: Clock, ms: Millis, signal?: AbortSignal): Promise<v
   });
 }
 
+/** Waits at most `ms` for `work`, and resolves to undefined if it takes longer. The work is not cancelled. */
+export function within<T>(clock: Clock, ms: Millis, work: Promise<T>): Promise<T | undefined> {
+  let cancel: () => void;
+  const late = new Promise<undefined>((resolve) => (cancel = clock.after(ms, () => resolve(undefined))));
+  return Promise.race([work, late]).finally(() => cancel());
+}
+
 /** Work during which the computer slept seems to have taken hours, and must not hold up the next round for days. */
 const REST_MS_MAX: Millis = 3_600_000;
 

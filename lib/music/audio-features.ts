@@ -4,9 +4,8 @@
 //
 // `holding/sound/<song>` -> [version, 32 numbers of 16 bits]
 import { checker } from '../check.ts';
-import { decode, encode } from '../codec.ts';
+import { decodeTuple, encode } from '../codec.ts';
 import { isId, type SongId } from '../ids.ts';
-import { VALUE_BYTES_MAX } from '../limits.ts';
 import type { Value } from '../protocol/operation.ts';
 
 export const SOUND_PREFIX = 'holding/sound/';
@@ -36,7 +35,7 @@ export function encodeSound(sound: Sound): Value {
 /** Undefined for numbers of another version, and for what cannot be read. */
 export function decodeSound(value: Value): Sound | undefined {
   try {
-    const [version, numbers] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 2);
+    const [version, numbers] = decodeTuple(value, 2);
     if (version !== VERSION) return undefined;
     const bytes = Buffer.from(check.bytes(numbers, { exactly: 2 * SOUND_NUMBERS }));
     return Int16Array.from({ length: SOUND_NUMBERS }, (_, i) => bytes.readInt16LE(2 * i));

@@ -28,7 +28,7 @@
 // the album's folder, and 2 for the tags, where it shows the song's first artist. An artist gets the picture that most
 // songs name, from the lowest place. It is fetched like a cover.
 import { checker } from '../check.ts';
-import { decode } from '../codec.ts';
+import { decodeValue } from '../codec.ts';
 import { PeerError } from '../errors.ts';
 import { idToBytes } from '../ids.ts';
 import { decodeExtendedTags, encodeExtendedTags, type ExtendedTags, NO_EXTENDED_TAGS } from './extended-tags.ts';
@@ -217,11 +217,7 @@ export function encodeDetails(details: FileDetails): unknown[] {
 export function decodeDetails(value: unknown): FileDetails {
   if (value === undefined) return NO_DETAILS;
   try {
-    return decodeGroups(
-      check.list(
-        decode(check.bytes(value, { atMost: VALUE_BYTES_MAX }), { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }),
-      ),
-    );
+    return decodeGroups(check.list(decodeValue(check.bytes(value, { atMost: VALUE_BYTES_MAX }))));
   } catch (error) {
     if (error instanceof PeerError) return NO_DETAILS;
     throw error;

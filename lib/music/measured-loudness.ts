@@ -5,9 +5,9 @@
 //
 // The id is the SongId, or for a cue track a hash that includes its times.
 import { checker } from '../check.ts';
-import { decode, encode } from '../codec.ts';
+import { decodeTuple, encode } from '../codec.ts';
 import { contentId, isId, type SongId } from '../ids.ts';
-import { MEASURED_GAIN_DB_MAX, VALUE_BYTES_MAX } from '../limits.ts';
+import { MEASURED_GAIN_DB_MAX } from '../limits.ts';
 import type { Value } from '../protocol/operation.ts';
 import type { Millis } from '../time.ts';
 import type { Loudness } from './file-details.ts';
@@ -64,7 +64,7 @@ export const encodeMeasurement = (measurement: Measurement): Value => encode([VE
 /** Undefined for another version, and for a value that can't be read. */
 export function decodeMeasurement(value: Value): Measurement | undefined {
   try {
-    const [version, bytes] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 2);
+    const [version, bytes] = decodeTuple(value, 2);
     return version === VERSION ? check.bytes(bytes, { exactly: MEASUREMENT_BYTES }) : undefined;
   } catch {
     return undefined;

@@ -6,9 +6,9 @@
 //
 // Roles and reasons are written as they are called, since newer versions have more of them.
 import { checker } from '../check.ts';
-import { decode, encode } from '../codec.ts';
+import { decodeTuple, encode } from '../codec.ts';
 import { idToBytes, type PeerId } from '../ids.ts';
-import { TERM_MAX, VALUE_BYTES_MAX } from '../limits.ts';
+import { TERM_MAX } from '../limits.ts';
 import type { Value } from './operation.ts';
 import { type FencingToken, isRole, type Role, type Term } from './roles.ts';
 import type { WallClock } from '../time.ts';
@@ -44,7 +44,6 @@ export interface HandoverRecord {
 }
 
 const check = checker('BAD_OPERATION');
-const tuple = (value: Value, least: number): unknown[] => check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), least);
 
 /** @param count how many events of the kind this origin has written before */
 export const slotOf = (count: number): Slot => count % COORDINATION_SLOTS;
@@ -68,7 +67,7 @@ export const encodeElection = ({ coordinator, before, term, reason, at }: Electi
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeElection(value: Value): ElectionRecord {
-  const [coordinator, before, term, reason, at] = tuple(value, 5);
+  const [coordinator, before, term, reason, at] = decodeTuple(value, 5);
   return { coordinator: check.id<PeerId>(coordinator), before: anyPeer(before), term: termOf(term), reason: reasonOf(reason), at: check.count(at) };
 }
 
@@ -77,7 +76,7 @@ export const encodeHandover = ({ role, from, to, token, why, at }: HandoverRecor
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeHandover(value: Value): HandoverRecord {
-  const [role, from, to, token, why, at] = tuple(value, 6);
+  const [role, from, to, token, why, at] = decodeTuple(value, 6);
   const [term, coordinator, number] = check.list(token, 3);
   return {
     role: isRole(role) ? role : check.fail('a role'),

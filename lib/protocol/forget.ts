@@ -2,10 +2,9 @@
 // it gives when it meets a forget of itself. It names the Lamport time that it answers, because a forget whose clock leaps far
 // ahead of everybody's is not followed, and an ordinary later write would not come after it.
 import { checker } from '../check.ts';
-import { decode, encode } from '../codec.ts';
+import { decode, decodeTuple, encode } from '../codec.ts';
 import { idToBytes, type PeerId } from '../ids.ts';
 import type { Lamport } from '../lamport.ts';
-import { VALUE_BYTES_MAX } from '../limits.ts';
 import type { Operation, Value } from './operation.ts';
 
 const FORGET = 'forget/';
@@ -26,7 +25,7 @@ export const encodeForget = (replacedBy: PeerId | undefined): Value =>
 export function replacementIn({ value }: Operation): PeerId | undefined {
   if (!value) return undefined;
   try {
-    return check.id<PeerId>(check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1)[0]);
+    return check.id<PeerId>(decodeTuple(value, 1)[0]);
   } catch {
     return undefined;
   }

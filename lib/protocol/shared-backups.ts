@@ -3,8 +3,7 @@
 //
 //     holding/shared-backups   [[[the backup's id, when its id file was created], …]]
 import { checker } from '../check.ts';
-import { decode, encode } from '../codec.ts';
-import { VALUE_BYTES_MAX } from '../limits.ts';
+import { decodeTuple, encode } from '../codec.ts';
 import type { Value } from './operation.ts';
 
 export const SHARED_BACKUPS_KEY = 'holding/shared-backups';
@@ -22,7 +21,7 @@ export const encodeSharedBackups = (backups: readonly SharedBackup[]): Value =>
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeSharedBackups(value: Value): SharedBackup[] {
-  const [backups] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1);
+  const [backups] = decodeTuple(value, 1);
   return check.list(backups).map((backup) => {
     const [id, birthMs] = check.list(backup, 2);
     return { id: String(id), birthMs: check.count(birthMs) };

@@ -4,11 +4,9 @@
 //     holding/disk/<id>   [a DiskRecord with its `report`, as JSON]
 import { basename } from 'node:path';
 import { DISK_STATES, type DiskJson, USER_DATA_STATES } from '../../lib/api/backup-disks.ts';
-import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
+import { decodeTuple, encode } from '../../lib/codec.ts';
 import { isId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
-import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import { displayPath } from '../../lib/system/path-bytes.ts';
 import type { WallClock } from '../../lib/time.ts';
@@ -120,7 +118,7 @@ export const encodeDisk = (
 
 /** @throws if the value is malformed */
 export function decodeDisk(value: Value): (DiskRecord & { readonly report: DiskReport }) | undefined {
-  const [json] = checker('BAD_OPERATION').list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1);
+  const [json] = decodeTuple(value, 1);
   const fields = JSON.parse(String(json));
   const record = parseStoredDisk(fields);
   return record && { ...record, report: parseReport(fields.report) };

@@ -13,6 +13,7 @@ import type { FileName } from '../../storage/cache/file-name.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { AlbumFolders, type FolderMember } from '../recovery/album-folders.ts';
 import { withFolder } from '../recovery/destinations.ts';
+import { eachAtOnce } from '../recovery/disk-contents.ts';
 import type { Sidecar } from '../recovery/sidecars.ts';
 import { DiskPaths, inMusic, pathKey } from './disk-paths.ts';
 
@@ -114,13 +115,11 @@ export class Placer<T extends Placement> {
     const { backup, writer, signal } = this.#bench;
     const batch: Batch = { staged: [], moved: [], updated: [], sidecars: new Map() };
     const failures = new Map<T, unknown>();
-    const queue = placements.values();
     await backup.check();
-    const work = async (): Promise<void> => {
-      for (const each of queue)
-        if (!signal.aborted) await this.#prepare(each, batch).catch((error: unknown) => failures.set(each, error));
+    const prepare = async (each: T): Promise<void> => {
+      if (!signal.aborted) await this.#prepare(each, batch).catch((error: unknown) => failures.set(each, error));
     };
-    await Promise.all(Array.from({ length: SONGS_AT_ONCE }, work));
+    await eachAtOnce(placements, prepare, SONGS_AT_ONCE);
     signal.throwIfAborted();
     await writer.commit(batch.staged);
     await writer.move(batch.moved);

@@ -2,7 +2,7 @@
 // is relied on has to have answered just now, to be able to read its music folders, to know that this one leaves, and to have said all that
 // it dropped before it knew. Until then it may take this machine for the one that keeps the song, and drop its own copy for another.
 import type { PeerId } from '../../lib/ids.ts';
-import type { Millis } from '../../lib/time.ts';
+import { type Millis, systemClock, within } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { playersOf } from '../../storage/library/earlier-files.ts';
 import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
@@ -103,7 +103,5 @@ export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<L
 /** @returns undefined where nothing that counts came in time */
 export async function roomOf(peer: PeerId, { ask, answerMs = ANSWER_MS }: Pick<DepartureOptions, 'answerMs'> & Pick<Members, 'ask'>): Promise<Room | undefined> {
   const answer = ask(peer, ROOM_METHOD, []).then(decodeRoom).catch(() => undefined);
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), answerMs)));
-  return Promise.race([answer, late]).finally(() => clearTimeout(timer));
+  return within(systemClock, answerMs, answer);
 }

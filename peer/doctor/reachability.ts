@@ -4,7 +4,7 @@ import { DISTANT_EVERY_MS } from '../../discovery/members.ts';
 import type { UnreachableJson } from '../../lib/api/status.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { MEMBERS_MAX, NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
+import { type Clock, type Millis, systemClock, within } from '../../lib/time.ts';
 import * as codec from '../transport/requests/codecs.ts';
 import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import type { Neighbour } from '../transport/transport.ts';
@@ -99,10 +99,7 @@ export class Reachability {
         this.#found = [];
         return;
       }
-      let timer: NodeJS.Timeout | undefined;
-      const waited = new Promise<void>((resolve) => (timer = setTimeout(resolve, WAIT_MS)));
-      const asked = this.#askAll(witnesses).finally(() => clearTimeout(timer));
-      this.#check = { at: now, done: Promise.race([asked, waited]) };
+      this.#check = { at: now, done: within(systemClock, WAIT_MS, this.#askAll(witnesses)) };
     }
     await this.#check.done;
   }

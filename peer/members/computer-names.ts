@@ -3,8 +3,8 @@
 //
 // `holding/computer/name` -> [name, …]. It is below `holding/`, where older versions don't take it for user data.
 import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
-import { NAME_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { decodeTuple, encode } from '../../lib/codec.ts';
+import { NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Trouble } from '../../lib/log.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
@@ -18,11 +18,7 @@ import type { Members } from './members.ts';
 const KEY = 'holding/computer/name';
 const check = checker('BAD_OPERATION');
 
-const decodeName = (value: Value): string =>
-  check.text(
-    check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1)[0],
-    NAME_CHARACTERS_MAX,
-  );
+const decodeName = (value: Value): string => check.text(decodeTuple(value, 1)[0], NAME_CHARACTERS_MAX);
 
 export interface ComputerNamesOptions {
   readonly name: string;

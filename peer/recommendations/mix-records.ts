@@ -3,9 +3,9 @@
 // `holding/mix/<profile>/<number>` ->
 //   [edition, kind, about, times, [song 16, …], [song 16 that others are like, …]]
 import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
+import { decodeTuple, encode } from '../../lib/codec.ts';
 import { idToBytes, type SongId } from '../../lib/ids.ts';
-import { TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { TAG_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
 import { type Profile, profilePart } from '../user-data/base/profile.ts';
 import type { Mix } from './mixes.ts';
@@ -33,10 +33,7 @@ export const encodeMix = (edition: string, { kind, about, times, songs, like }: 
 export function decodeMix(value: Value): { readonly edition: string; readonly mix: Mix } | undefined {
   const songsIn = (ids: unknown): SongId[] => check.list(ids).map((song) => check.id<SongId>(song));
   try {
-    const [edition, kind, about, times, songs, like] = check.list(
-      decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }),
-      6,
-    );
+    const [edition, kind, about, times, songs, like] = decodeTuple(value, 6);
     const mix = {
       kind: KINDS[check.count(kind)] ?? check.fail('a mix'),
       about: check.text(about, TAG_CHARACTERS_MAX),

@@ -1,18 +1,11 @@
 // Lets work outlast the HTTP request that started it, because browsers and proxies give up on slow answers.
 // Repeating the request waits for the same work.
-import type { Millis } from '../../lib/time.ts';
+import { type Millis, systemClock, within } from '../../lib/time.ts';
 import { done, type Outcome } from './outcome.ts';
 
 const WAIT_MS: Millis = 5_000;
 /** How long an unfetched result is kept. It expires so that a new request doesn't get a stale result. */
 const RESULT_KEPT_MS: Millis = 10_000;
-
-/** @returns undefined if the promise takes longer */
-export async function within<T>(ms: Millis, promise: Promise<T>): Promise<T | undefined> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), ms)));
-  return Promise.race([promise, late]).finally(() => clearTimeout(timer));
-}
 
 export class LongRequests {
   readonly #running = new Map<string, Promise<Outcome>>();
@@ -26,7 +19,7 @@ export class LongRequests {
       this.#running.set(key, work);
       void work.catch(() => undefined).then(() => setTimeout(forget, RESULT_KEPT_MS).unref());
     }
-    const hasEnded = await within(WAIT_MS, Promise.allSettled([work]));
+    const hasEnded = await within(systemClock, WAIT_MS, Promise.allSettled([work]));
     if (!hasEnded) return { ...done(0, 0), state: 'running' };
     forget();
     return work;

@@ -4,6 +4,7 @@ import { Worker } from 'node:worker_threads';
 import { codeOf, type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
 import { REQUEST_TIMEOUT_MS, SERVICE_CALLS_MAX } from '../../lib/limits.ts';
 import type { FencingToken, Role } from '../../lib/protocol/roles.ts';
+import { systemClock, within } from '../../lib/time.ts';
 import { pack, readFromThread, type ThreadStart, type ToThread, unpack } from './messages.ts';
 import type { Health } from './service.ts';
 
@@ -93,7 +94,7 @@ export class ServiceThread {
     if (!this.#over) {
       this.#post({ kind: 'stop' });
       this.#refuseAll('is being stopped');
-      await this.#exitedWithin(STOP_MS);
+      await within(systemClock, STOP_MS, this.#exited);
     }
     await this.end('was stopped');
   }
@@ -102,7 +103,7 @@ export class ServiceThread {
   async end(why: string): Promise<void> {
     this.#refuseAll(why);
     void this.#worker.terminate();
-    await this.#exitedWithin(END_MS);
+    await within(systemClock, END_MS, this.#exited);
   }
 
   #ask(message: (id: number) => ToThread, timeoutMs?: number): Promise<unknown> {
@@ -169,12 +170,6 @@ export class ServiceThread {
 
   #unavailable(why: string): PeerError {
     return new PeerError('ROLE_UNAVAILABLE', `the ${this.#role} service ${why}; try again`);
-  }
-
-  async #exitedWithin(ms: number): Promise<void> {
-    let timer: NodeJS.Timeout | undefined;
-    await Promise.race([this.#exited, new Promise<void>((resolve) => (timer = setTimeout(resolve, ms)))]);
-    clearTimeout(timer);
   }
 }
 

@@ -1,10 +1,10 @@
 // Disk operations of the inbox.
-import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { usableBytes } from '../../storage/cache/disk-space.ts';
 import { reasonOf } from '../../storage/disks/disk-error.ts';
-import { blocksOf, lstat, readdir, statfs } from '../../storage/gate/fs.ts';
+import { hashOfFile } from '../../storage/files/read-hashes.ts';
+import { lstat, readdir, statfs } from '../../storage/gate/fs.ts';
 import { isDiskFault, probe } from '../../storage/gate/presence.ts';
 
 /** Unfinished uploads are kept in this folder of the inbox, which the scanner ignores. It is only created when the
@@ -63,14 +63,8 @@ export async function bytesBelow(folder: string): Promise<number> {
 
 export const freeBytesAt = (folder: string): Promise<number> => statfs(folder).then(usableBytes, () => 0);
 
-export async function hashOf(path: string): Promise<string> {
-  const hash = createHash('sha256');
-  for await (const bytes of blocksOf(path)) hash.update(bytes);
-  return hash.digest('hex');
-}
-
 export async function areSameFiles(one: string, other: string): Promise<boolean> {
   const [a, b] = [await statsOf(one), await statsOf(other)];
   if (!a?.isFile() || !b?.isFile() || a.size !== b.size) return false;
-  return (await hashOf(one)) === (await hashOf(other));
+  return (await hashOfFile(one)) === (await hashOfFile(other));
 }

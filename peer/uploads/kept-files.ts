@@ -1,11 +1,12 @@
 // Copies an undone upload's files into the data folder, where nothing evicts them, and back into their music folder.
 import { dirname, join, posix } from 'node:path';
 import { makeFolder, syncFolder } from '../../storage/files/durable.ts';
+import { hashOfFile } from '../../storage/files/read-hashes.ts';
 import { blocksOf, lstat, rm, rmdir } from '../../storage/gate/fs.ts';
 import { entriesOf, isMusic } from '../../storage/scanner/folders/folder.ts';
 import { Obstacle } from '../recovery/outcome.ts';
 import { writeNewFile } from '../recovery/target-folder.ts';
-import { freeBytesAt, hashOf, namesIn } from './disk.ts';
+import { freeBytesAt, namesIn } from './disk.ts';
 import { numbered } from './names.ts';
 import { Places } from './places.ts';
 import { isKept, type Result, type UploadRecord } from './records.ts';
@@ -41,7 +42,7 @@ export class KeptFiles {
   }
 
   async isIntact(upload: UploadRecord, file: Result): Promise<boolean> {
-    return (await hashOf(this.#pathOf(upload, file)).catch(() => undefined)) === file.sha256;
+    return (await hashOfFile(this.#pathOf(upload, file)).catch(() => undefined)) === file.sha256;
   }
 
   /** Returns when every copy is on the disk and has been read back. @throws Obstacle */

@@ -6,12 +6,13 @@ import type { PeerId } from '../../lib/ids.ts';
 import { isSame } from '../../lib/music/fold.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { putInPlace, syncFile, syncFolder } from '../../storage/files/durable.ts';
+import { hashOfFile } from '../../storage/files/read-hashes.ts';
 import { lstat, mkdir, rm, rmdir } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
 import type { RemoteFile } from '../verification/remote-file.ts';
-import { areSameFiles, hashOf, inboxMissing, statsOf } from './disk.ts';
+import { areSameFiles, inboxMissing, statsOf } from './disk.ts';
 import { examine, type Examined, isSong, type Song } from './examine.ts';
 import { layOut } from './layout.ts';
 import { isSystemFile } from './names.ts';
@@ -74,7 +75,7 @@ export async function plan(uploaded: readonly StagedFile[], options: PlanOptions
   const contents = new Map<Examined, Pick<Result, 'sha256' | 'bytes'>>();
   for (const [file, { exists }] of places) {
     await syncFile(file.staged);
-    if (!exists) contents.set(file, { sha256: await hashOf(file.staged), bytes: (await lstat(file.staged)).size });
+    if (!exists) contents.set(file, { sha256: await hashOfFile(file.staged), bytes: (await lstat(file.staged)).size });
   }
   const library = await catalog.library();
   return files.map((file): Result => {

@@ -2,9 +2,8 @@
 // its changes, and its last list is remembered while it is offline.
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
-import type { Millis } from '../../lib/time.ts';
+import { type Millis, systemClock, within } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { within } from '../recovery/long-requests.ts';
 import type { UndoneSong } from '../recovery/undone-uploads.ts';
 import type { UploadHost } from './host.ts';
 import type { KeptSong, Receiver } from './requests.ts';
@@ -115,7 +114,7 @@ export class TrashedUploads {
     );
     const asked: { atMs: Millis; answer: Promise<unknown> } = {
       atMs: clock.now(),
-      answer: within(PATIENCE_MS, stored),
+      answer: within(systemClock, PATIENCE_MS, stored),
     };
     this.#asked.set(peer, asked);
     return asked.answer;

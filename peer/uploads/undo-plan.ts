@@ -1,8 +1,9 @@
 // Decides which of an upload's files go when it is undone.
 import { join, posix } from 'node:path';
 import type { FileId } from '../../lib/ids.ts';
+import { hashOfFile } from '../../storage/files/read-hashes.ts';
 import { realpath } from '../../storage/gate/fs.ts';
-import { hashOf, statsOf } from './disk.ts';
+import { statsOf } from './disk.ts';
 import type { Result, UploadRecord } from './records.ts';
 
 const pathOf = ({ json }: Result): string => json.storedAs ?? '';
@@ -24,7 +25,7 @@ export async function isUnchanged(root: string, file: Result): Promise<boolean> 
   const path = join(root, pathOf(file));
   if (!(await statsOf(path))?.isFile() || (await realpath(path)) !== join(await realpath(root), pathOf(file)))
     return false;
-  return (await hashOf(path)) === file.sha256;
+  return (await hashOfFile(path)) === file.sha256;
 }
 
 /** The uploads that may rely on the files of one by `person`. Sending the same files again only checks their copies. */

@@ -3,10 +3,10 @@
 //
 // `bookmark/<profile>/<song>` -> [position ms, comment, created wall ms, changed wall ms, …]
 import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
+import { decodeTuple, encode } from '../../lib/codec.ts';
 import { isId, type SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
-import { BOOKMARK_COMMENT_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { BOOKMARK_COMMENT_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
@@ -54,7 +54,7 @@ const encodeBookmark = ({ positionMs, comment, createdAt, changedAt, rest }: Boo
   encode([positionMs, comment, createdAt, changedAt, ...rest]);
 
 function decodeBookmark(value: Value): BookmarkValue {
-  const fields = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 4);
+  const fields = decodeTuple(value, 4);
   const [positionMs, comment, createdAt, changedAt, ...rest] = fields;
   return {
     positionMs: check.count(positionMs),

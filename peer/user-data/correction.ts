@@ -7,12 +7,12 @@
 // `replaced` is [corrected-at wall ms, [fingerprint, …]] (storage/library/replaced-tags.ts); without it, a correction never
 // lapses. Older releases copy it into their own edits, so it only counts if the two times match.
 import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
+import { decodeTuple, encode } from '../../lib/codec.ts';
 import { groupBy } from '../../lib/collections/group-by.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { idToBytes, isId, type SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
-import { TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { TAG_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { typedName } from '../../lib/typed-names.ts';
@@ -80,7 +80,7 @@ export const encodeCorrection = ({ value, by, at, madeFor, replaced, rest }: Cor
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeCorrection(field: Field, bytes: Value): CorrectionRecord {
-  const [value, by, at, ...rest] = check.list(decode(bytes, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 3);
+  const [value, by, at, ...rest] = decodeTuple(bytes, 3);
   const isGood = NUMBERS.includes(field)
     ? check.count(value) <= NUMBER_MAX || field === 'added'
     : check.text(value, TAG_CHARACTERS_MAX) !== '' || field !== 'title';

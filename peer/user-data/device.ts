@@ -4,9 +4,9 @@
 // `device/<device>` -> [name or null, volume in percent or null, ms that its sound is late, 1 if it is hidden or 2 if its
 // volume is fixed, …]
 import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
+import { decodeTuple, encode } from '../../lib/codec.ts';
 import { contentId, type DeviceId, isId } from '../../lib/ids.ts';
-import { DEVICE_NAME_CHARACTERS_MAX, SOUND_LATE_MS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { DEVICE_NAME_CHARACTERS_MAX, SOUND_LATE_MS_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { Millis } from '../../lib/time.ts';
 import { typedName } from '../../lib/typed-names.ts';
@@ -52,7 +52,7 @@ export function encodeDevice({ name, volume, lateMs, isHidden, hasFixedVolume, r
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeDevice(value: Value): Device {
-  const elements = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 3);
+  const elements = decodeTuple(value, 3);
   const [name, volume, lateMs, mark, ...rest] = elements;
   if (volume !== null && check.count(volume) > 100) check.fail('a volume');
   if (!Number.isSafeInteger(lateMs) || Math.abs(lateMs as number) > SOUND_LATE_MS_MAX) check.fail('a delay');

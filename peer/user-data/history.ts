@@ -2,8 +2,7 @@
 //
 // `history/<profile>` -> [may be used, cleared up to wall ms, clearing (clearing.ts), …]
 import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
-import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { decodeTuple, encode } from '../../lib/codec.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { type Clearing, clearingByTime, clearingFromTuple, clearingToTuple, mergeClearings } from './clearing.ts';
@@ -40,10 +39,7 @@ export const clearingOf = ({ clearedAt, clearing }: History): Clearing => cleari
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeHistory(value: Value): History {
-  const [counts, clearedAt, ...rest] = check.list(
-    decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }),
-    2,
-  );
+  const [counts, clearedAt, ...rest] = decodeTuple(value, 2);
   const history = { counts: counts !== false, clearedAt: check.count(clearedAt), rest };
   return Array.isArray(rest[0]) ? { ...history, clearing: clearingFromTuple(rest[0]), rest: rest.slice(1) } : history;
 }

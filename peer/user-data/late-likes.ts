@@ -4,9 +4,9 @@
 //
 // `late-like/<profile>/<hash of the song's names>` -> [liked-at wall ms, artist, title, album, length in ms, …]
 import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
+import { decodeTuple, encode } from '../../lib/codec.ts';
 import { contentId, isId, type PeerId, type SongId } from '../../lib/ids.ts';
-import { TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { TAG_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
@@ -41,10 +41,7 @@ export const whole = (number: number): number =>
   Math.min(Math.max(Math.round(number) || 0, 0), Number.MAX_SAFE_INTEGER);
 
 function decodeLike(value: Value): LateLike {
-  const [at, artist, title, album, length] = check.list(
-    decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }),
-    5,
-  );
+  const [at, artist, title, album, length] = decodeTuple(value, 5);
   const song = { artist: tag(artist), title: tag(title), album: tag(album), durationMs: check.count(length) };
   return { song, at: check.count(at) };
 }

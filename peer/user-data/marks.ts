@@ -7,11 +7,10 @@
 // `<kind>/<profile>/<what>/<id>` -> [number, …]
 import { setImmediate } from 'node:timers/promises';
 import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
+import { decodeTuple, encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { isId, type PeerId, type PlaylistId, type SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
-import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import { compareStamps, type Operation, type Value } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
@@ -98,7 +97,7 @@ export const encodeMark = ({ number, rest }: Mark): Value => encode([number, ...
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeMark(value: Value, checked: (number: unknown) => number = check.count): Mark {
-  const [number, ...rest] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1);
+  const [number, ...rest] = decodeTuple(value, 1);
   return { number: checked(number), rest };
 }
 

@@ -10,10 +10,10 @@
 // After a partition, everything that both sides added is there, and all votes count. Requests play before filler.
 // Within each group, songs with more votes come first, and ties go to the song that was added first.
 import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
+import { decodeTuple, encode } from '../../lib/codec.ts';
 import { contentId, type DeviceId, isId, randomHalfId, type SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
-import { PROFILE_CHARACTERS_MAX, QUEUE_WINDOW_SONGS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { PROFILE_CHARACTERS_MAX, QUEUE_WINDOW_SONGS_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
@@ -101,8 +101,6 @@ interface Shown {
 }
 
 const check = checker('BAD_OPERATION');
-const listOf = (value: Value, least: number): unknown[] =>
-  check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), least);
 
 const songKey = (song: SongId): string => `party-song/${song}`;
 const voteKey = (song: SongId, profile: Profile): string => `party-vote/${song}/${profilePart(profile)}`;
@@ -112,7 +110,7 @@ const encodeSong = ({ by, addedAt, waits, turn, isFiller }: PartySong): Value =>
 
 /** @throws PeerError BAD_OPERATION */
 function decodeSong(value: Value): PartySong {
-  const [by, addedAt, waits, turn, isFiller] = listOf(value, 4);
+  const [by, addedAt, waits, turn, isFiller] = decodeTuple(value, 4);
   if (typeof waits !== 'boolean') check.fail('waits');
   return {
     by: by === '' ? '' : check.text(by, PROFILE_CHARACTERS_MAX),
@@ -129,7 +127,7 @@ const KEY_CHARACTERS_MAX = 64;
 
 /** @throws PeerError BAD_OPERATION */
 function decodeLink(value: Value): PartyLink {
-  const [id, key, startedBy = ''] = listOf(value, 2);
+  const [id, key, startedBy = ''] = decodeTuple(value, 2);
   return {
     party: check.text(id, KEY_CHARACTERS_MAX),
     key: check.text(key, KEY_CHARACTERS_MAX),
@@ -141,7 +139,7 @@ const encodeGuest = ({ name, party: id, songsMax, isOut }: PartyGuest): Value =>
 
 /** @throws PeerError BAD_OPERATION */
 function decodeGuest(value: Value): PartyGuest {
-  const [name, id, songsMax, isOut] = listOf(value, 4);
+  const [name, id, songsMax, isOut] = decodeTuple(value, 4);
   return {
     name: check.text(name, PROFILE_CHARACTERS_MAX),
     party: check.text(id, KEY_CHARACTERS_MAX),
@@ -188,7 +186,7 @@ export const party = defineKind({
       },
       move: unchanged,
       put: ({ votes }, { song, profile }, winners) =>
-        setWithin(votes, song, profile, newest(winners, (value) => listOf(value, 1))?.lamport),
+        setWithin(votes, song, profile, newest(winners, (value) => decodeTuple(value, 1))?.lamport),
     }),
     'party-link': defineRegister<Shown, object>({
       parts: (key) => (key === LINK_KEY ? {} : undefined),

@@ -9,11 +9,11 @@
 //
 // The third element names a clearing that came before the play, although its time is not earlier.
 import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
+import { decode, decodeTuple, encode } from '../../lib/codec.ts';
 import { groupBy } from '../../lib/collections/group-by.ts';
 import { formatDuration } from '../../lib/text/duration-text.ts';
 import { contentId, hex, isHalfId, isId, type PeerId, type PlayId, randomHalfId, type SongId } from '../../lib/ids.ts';
-import { SUMMARY_BYTES_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { SUMMARY_BYTES_MAX } from '../../lib/limits.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
@@ -156,7 +156,7 @@ export const despiteClearing = (play: Operation, clearedAt: WallClock): Operatio
 
 /** @throws PeerError BAD_OPERATION */
 export function decodePlay(value: Value): PlayRecord {
-  const [at, listenedMs] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 2);
+  const [at, listenedMs] = decodeTuple(value, 2);
   return { at: check.count(at), listenedMs: check.count(listenedMs) };
 }
 
@@ -165,7 +165,7 @@ const countOf = (times: Times): Count => ({ times: times.length, lastAt: times.a
 /** Undefined for a tombstone, and for a value that cannot be read. */
 function stampedPlay({ origin, lamport, value }: Operation): StampedPlay | undefined {
   const read = (bytes: Value): StampedPlay => {
-    const [at, , after] = check.list(decode(bytes, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 2);
+    const [at, , after] = decodeTuple(bytes, 2);
     return { origin, lamport, at: check.count(at), afterClearingMs: typeof after === 'number' ? after : 0 };
   };
   return value ? readable(value, read) : undefined;

@@ -2,9 +2,8 @@
 // Keys are random, because the log of release 0.3 shows unknown keys to everyone, and a hash of a name can be guessed.
 //
 // `dismissed/<profile>/<random id>` -> [id of the row or artist, …]
-import { decode, encode } from '../../lib/codec.ts';
+import { decodeValue, encode } from '../../lib/codec.ts';
 import { randomHalfId } from '../../lib/ids.ts';
-import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
@@ -17,8 +16,7 @@ import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profil
 /** The ids of each person's rows, by key. */
 type All = Map<Profile, Map<string, string>>;
 
-const decodeId = (value: Value): string =>
-  parse.id(parse.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }))[0]);
+const decodeId = (value: Value): string => parse.id(parse.list(decodeValue(value))[0]);
 
 const dismissal = (profile: Profile, id: string): Change => ({
   key: `dismissed/${profilePart(profile)}/${randomHalfId()}`,

@@ -1,8 +1,8 @@
-// Hashes a part of a file in large sequential reads. The next block is read while the last one is hashed.
+// Hashes files. A part is read in large sequential blocks, and the next block is read while the last one is hashed.
 import { createHash } from 'node:crypto';
 import { CHUNK_BYTES } from '../../lib/limits.ts';
 import { sha256 } from '../../lib/music/content.ts';
-import type { FileHandle } from '../gate/fs.ts';
+import { blocksOf, type FileHandle } from '../gate/fs.ts';
 
 /** Hashing a block takes a few milliseconds on a slow computer, which delays neither heartbeats nor playback. */
 const BLOCK_BYTES = 8 * CHUNK_BYTES;
@@ -19,6 +19,13 @@ export interface FilePart {
 
 /** Tells the errors of a disk from those that a `Pace` throws. */
 export const isFileError = (error: unknown): boolean => error instanceof Error && 'syscall' in error;
+
+/** The SHA-256 of a whole file, in hex. */
+export async function hashOfFile(path: string): Promise<string> {
+  const hash = createHash('sha256');
+  for await (const bytes of blocksOf(path)) hash.update(bytes);
+  return hash.digest('hex');
+}
 
 /** The SHA-256 of a part, or of as much of it as the file has. */
 export async function hashOfPart(handle: FileHandle, part: FilePart, pace: Pace): Promise<Buffer> {

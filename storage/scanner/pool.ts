@@ -4,6 +4,7 @@
 import { Worker } from 'node:worker_threads';
 import { type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
 import { SCAN_STALL_MS } from '../../lib/limits.ts';
+import { systemClock, within } from '../../lib/time.ts';
 import { abandonAt, isAway, PROBE_EVERY_MS, suspect } from '../gate/outside.ts';
 import type { ScannedFile } from './scan-file.ts';
 import { type BatchReply, CURRENT, READS, type ScanReply, type ScanRequest, SIGNALS, YIELDING } from './worker-messages.ts';
@@ -115,11 +116,8 @@ export class ScanPool {
     const threads = [...this.#threads];
     for (const thread of threads) this.#drop(thread, cancelled());
     for (const job of this.#stuck) job.resolve({ error: cancelled(), at: 0 });
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise((resolve) => (timer = setTimeout(resolve, CLOSE_MS)));
-    await Promise.race([Promise.all(threads.map(({ worker }) => worker.terminate())), late]);
+    await within(systemClock, CLOSE_MS, Promise.all(threads.map(({ worker }) => worker.terminate())));
     for (const { worker } of threads) worker.unref();
-    clearTimeout(timer);
   }
 
   #tell(signals: Int32Array): void {

@@ -6,8 +6,8 @@
 // An id is 8 characters of a hash. The register is written once the library has songs, and renewed daily.
 import { createHash } from 'node:crypto';
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
-import { DISK_LAYOUT_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
+import { DISK_LAYOUT_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Disk } from '../../../storage/disks/disk.ts';
@@ -63,10 +63,7 @@ export function parseDisk(tuple: unknown): Disk {
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeLayout(value: Value): DatedLayout {
-  const [atMs, spares, disks, addresses] = check.list(
-    decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }),
-    4,
-  );
+  const [atMs, spares, disks, addresses] = decodeTuple(value, 4);
   const music = check.list(disks).slice(0, DISK_LAYOUT_MAX.disks).map(parseDisk);
   return { atMs: check.count(atMs), layout: { music, spares: parseDisk(spares), addresses: parseIds(addresses) } };
 }

@@ -10,10 +10,9 @@
 //
 // A register names up to 256 deletions. A copy is deleted once all deletion records of its song are named.
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { idToBytes, randomId, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
-import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import { decodeHolding, isGoneKey, parseDescriptionKey } from '../../../lib/music/song.ts';
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import { TRASH_SETTING } from '../../../lib/protocol/setting.ts';
@@ -46,8 +45,7 @@ const DELETIONS_PER_REGISTER = 256;
 const CLOCK_SKEW_MS: Millis = 60_000;
 
 const check = checker('BAD_OPERATION');
-const tupleIn = (value: Value): unknown[] =>
-  check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1);
+const tupleIn = (value: Value): unknown[] => decodeTuple(value, 1);
 
 const decodeNamed = (value: Value): Deletion[] =>
   check.list(tupleIn(value)[0]).map((pair) => {

@@ -4,8 +4,7 @@
 // `gone/series/<name>` -> [number of the series' latest included backup, …]. The highest number wins. The key is below
 // `gone/`, which older releases carry along without logging it.
 import { basename, dirname } from 'node:path';
-import { decode, encode } from '../../../lib/codec.ts';
-import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { decodeValue, encode } from '../../../lib/codec.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { parse } from '../../user-data/base/backup.ts';
@@ -17,8 +16,7 @@ export const SERIES_PREFIX = 'gone/series/';
 /** A restore also stands for its series' later backups, or a second disk would restore the lost house's state for good. */
 const LATER_BACKUPS = 100_000;
 
-const decodeNumber = (value: Value): number =>
-  parse.count(parse.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }))[0]);
+const decodeNumber = (value: Value): number => parse.count(parse.list(decodeValue(value))[0]);
 
 export const inclusion = (series: string, number: number): Change => ({
   key: SERIES_PREFIX + series,

@@ -1,22 +1,16 @@
 // Moves the user data of a disk of release 0.5 into the backup that replaces its folder.
-import { createHash } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { readConverted, USER_DATA } from '../../../storage/backup-disk/layout.ts';
 import { removeNoteIfAlone } from '../../../storage/cache/disk-note.ts';
 import { saveFile } from '../../../storage/files/durable.ts';
+import { hashOfFile } from '../../../storage/files/read-hashes.ts';
 import { blocksOf, rm, rmdir } from '../../../storage/gate/fs.ts';
 import { backupsFolder, backupsIn, UNFINISHED } from '../backup/automatic.ts';
 import { SeriesReader } from './series.ts';
 import { makeSeriesFolder } from './series-folder.ts';
 
 const removeIfEmpty = (folder: string): Promise<void> => rmdir(folder).catch(() => undefined);
-
-async function hashOf(path: string): Promise<string> {
-  const hash = createHash('sha256');
-  for await (const block of blocksOf(path)) hash.update(block);
-  return hash.digest('hex');
-}
 
 /** Files are copied, because FAT can lose one during a rename. @param check throws if the disk must be left alone */
 export async function moveOldSeries(root: string, check: () => Promise<void>): Promise<void> {
@@ -28,7 +22,7 @@ export async function moveOldSeries(root: string, check: () => Promise<void>): P
         await check();
         await makeSeriesFolder(root, basename(old));
         await saveFile(to, blocksOf(from), { temporary: join(folder, UNFINISHED) });
-        if ((await hashOf(to)) !== (await hashOf(from)))
+        if ((await hashOfFile(to)) !== (await hashOfFile(from)))
           throw new PeerError('UNREADABLE', `${to} was not written correctly; check the disk`);
         await check();
         await rm(from);

@@ -13,11 +13,11 @@
 // and removals for the event log alone.
 import { LABEL_CHARACTERS_MAX, RANKS } from '../../../lib/api/users.ts';
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { PASSWORD_HASH_BYTES } from '../../../lib/crypto/passwords.ts';
 import { idToBytes, isHalfId, type PeerId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
-import { PROFILE_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { profileNamed } from '../base/profile.ts';
@@ -53,8 +53,6 @@ export interface AppRecord {
 const SEALED_BYTES_MAX = 256;
 
 const check = checker('BAD_OPERATION');
-const tuple = (value: Value, least: number): unknown[] =>
-  check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), least);
 
 export const accountKey = (account: AccountId): string => `account/${account}`;
 export const passwordKey = (account: AccountId): string => `password/${account}`;
@@ -84,7 +82,7 @@ export const encodeAccount = ({ name, rank, born, createdAt, endsAt, invitation 
 
 /** @throws PeerError BAD_OPERATION; BAD_USAGE for what is no name */
 export function decodeAccount(value: Value): AccountRecord {
-  const [name, rank, born, createdAt, endsAt, invitation] = tuple(value, 5);
+  const [name, rank, born, createdAt, endsAt, invitation] = decodeTuple(value, 5);
   return {
     name: profileNamed(check.text(name, PROFILE_CHARACTERS_MAX)).name,
     rank: RANKS[check.count(rank)] ?? check.fail('a rank'),
@@ -104,7 +102,7 @@ export const encodePassword = ({ hash, name }: PasswordRecord): Value => encode(
 
 /** @throws PeerError BAD_OPERATION */
 export function decodePassword(value: Value): PasswordRecord {
-  const [hash, name] = tuple(value, 2);
+  const [hash, name] = decodeTuple(value, 2);
   return {
     hash: check.bytes(hash, { exactly: PASSWORD_HASH_BYTES }),
     name: check.text(name, PROFILE_CHARACTERS_MAX),
@@ -115,7 +113,7 @@ export const encodeApp = ({ label, sealed, createdAt }: AppRecord): Value => enc
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeApp(value: Value): AppRecord {
-  const [label, sealed, createdAt] = tuple(value, 3);
+  const [label, sealed, createdAt] = decodeTuple(value, 3);
   return {
     label: check.text(label, LABEL_CHARACTERS_MAX),
     sealed: check.bytes(sealed, { atMost: SEALED_BYTES_MAX }),
@@ -132,12 +130,12 @@ export const encodeRemoval = ({ name, at }: Removal): Value => encode([name, at]
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeRemoval(value: Value): Removal {
-  const [name, at] = tuple(value, 2);
+  const [name, at] = decodeTuple(value, 2);
   return { name: check.text(name, PROFILE_CHARACTERS_MAX), at: check.count(at) };
 }
 
 export const encodeDay = (day: number): Value => encode([day]);
-export const decodeDay = (value: Value): number => check.count(tuple(value, 1)[0]);
+export const decodeDay = (value: Value): number => check.count(decodeTuple(value, 1)[0]);
 /** `true` in CBOR. */
 export const OVER: Value = Uint8Array.of(0xf5);
 
@@ -157,6 +155,6 @@ export const encodeResetsOn = ([computer, leaving]: ResetsOn): Value =>
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeResetsOn(value: Value): ResetsOn {
-  const [computer, leaving] = tuple(value, 2);
+  const [computer, leaving] = decodeTuple(value, 2);
   return leaving === null ? [check.id<PeerId>(computer)] : [check.id<PeerId>(computer), check.id<PeerId>(leaving)];
 }

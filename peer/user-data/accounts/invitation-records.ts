@@ -4,9 +4,9 @@
 //                                   owner's account, expiry wall ms, …]; deleted when it is used or revoked
 import { RANKS } from '../../../lib/api/users.ts';
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { isHalfId } from '../../../lib/ids.ts';
-import { PROFILE_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { checkProfile, type Profile, profileNamed } from '../base/profile.ts';
@@ -49,7 +49,7 @@ export function encodeInvitation(record: InvitationRecord): Value {
 
 /** @throws PeerError BAD_OPERATION; BAD_USAGE for an invalid name */
 export function decodeInvitation(value: Value): InvitationRecord {
-  const fields = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 9);
+  const fields = decodeTuple(value, 9);
   const [hash, network, name, profile, earlierAccounts, rank, days, by, expiresAt] = fields;
   return {
     hash: check.bytes(hash, { exactly: INVITATION_HASH_BYTES }),

@@ -4,7 +4,7 @@
 //
 // `app-day/<account>/join` -> [binding 16, server setup, registration record, …]
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { deriveFrom, type Network } from '../../../lib/crypto/network-key.ts';
 import { opaque } from '../../../lib/crypto/opaque.ts';
 import { isHalfId } from '../../../lib/ids.ts';
@@ -41,7 +41,7 @@ export async function newJoinRecord(account: AccountId, password: string, bindin
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeJoinRecord(value: Value): JoinRecord {
-  const [binding, setup, record] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 3);
+  const [binding, setup, record] = decodeTuple(value, 3);
   return {
     binding: check.bytes(binding, { exactly: BINDING_BYTES }),
     serverSetup: check.text(setup, VALUE_BYTES_MAX),

@@ -1,7 +1,7 @@
 // The progress of an alarm that has become due. It is shared, so that any computer can continue it.
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeValue, encode } from '../../../lib/codec.ts';
 import type { DeviceId, PeerId } from '../../../lib/ids.ts';
-import { ALARM_LATE_MS_MAX, ALARM_RING_MS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { ALARM_LATE_MS_MAX, ALARM_RING_MS_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { type Fields, parse } from '../base/backup.ts';
@@ -26,7 +26,7 @@ export const within = (value: unknown, min: number, max: number): number =>
   parse.count(value) >= min && parse.count(value) <= max ? (value as number) : parse.fail(`${min} to ${max}`);
 
 export function fieldsOf(value: Value, names: readonly string[]): Fields & { readonly rest: readonly unknown[] } {
-  const list = parse.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }));
+  const list = parse.list(decodeValue(value));
   return { ...Object.fromEntries(names.map((name, i) => [name, list[i]])), rest: list.slice(names.length) };
 }
 

@@ -3,9 +3,8 @@
 //
 // `alias/<profile>/<new name in lower case>` -> [name as typed, logical time of the first claim, …]
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
-import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { newest, readable, setWithin, type Winners } from './merge.ts';
@@ -44,7 +43,7 @@ export function parseAliasKey(key: string): AliasKey | undefined {
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeAlias(alias: Profile, value: Value): AliasRecord {
-  const [, claimedAt] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 2);
+  const [, claimedAt] = decodeTuple(value, 2);
   return { name: decodeProfile(alias, value), claimedAt: check.count(claimedAt) };
 }
 

@@ -2,7 +2,7 @@
 // every machine has the picture, and none has to stay on for it. The id is a hash of the picture, as for all covers.
 //
 // `picture/<cover>/<number of the piece>` -> bytes
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeValue, encode } from '../../../lib/codec.ts';
 import { coverId } from '../../../lib/music/sidecars.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { CHOSEN_COVER_BYTES_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
@@ -34,8 +34,7 @@ export function piecesOf(picture: Uint8Array): { readonly cover: string; readonl
 export async function readChosenCover(writer: Writer, cover: string): Promise<Uint8Array | null> {
   const pieces = new Map<string, Uint8Array>();
   for await (const operations of writer.registers(`picture/${cover}/`)) {
-    for (const { key, value } of operations)
-      if (value) pieces.set(key, decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }) as Uint8Array);
+    for (const { key, value } of operations) if (value) pieces.set(key, decodeValue(value) as Uint8Array);
   }
   if (pieces.size === 0) return null;
   const picture = Buffer.concat([...pieces.values()]);

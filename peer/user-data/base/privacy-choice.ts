@@ -7,10 +7,10 @@
 // The list names the choices that the author had seen. Releases up to 0.4.0 write no choice, but copy that of the value
 // they replace, so a choice only counts if its author and level match. A value without one replaces all earlier ones.
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { idToBytes, type PeerId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
-import { PRIVACY_WRITERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { PRIVACY_WRITERS_MAX } from '../../../lib/limits.ts';
 import { compareStamps, type Operation, type Stamp, type Value } from '../../../lib/protocol/operation.ts';
 import { readable, type Winners } from './merge.ts';
 
@@ -31,8 +31,7 @@ export interface Choices {
 
 const check = checker('BAD_OPERATION');
 
-export const elementsOf = (value: Value): unknown[] =>
-  check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1);
+export const elementsOf = (value: Value): unknown[] => decodeTuple(value, 1);
 
 /** A value from a newer version may restrict access in some way, so the safe reading is the strictest. */
 const levelOf = (scale: Scale, setting: unknown): number =>

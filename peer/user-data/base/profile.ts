@@ -1,9 +1,9 @@
 // Profiles: the people who listen, on a network without passwords. A profile is identified by its first name in lower case.
 // So if two machines that cannot reach each other both create 'Anna', there is one profile afterwards.
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { PROFILE_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import { comparable, PARTY_PROFILE, typedName } from '../../../lib/typed-names.ts';
 
@@ -79,7 +79,7 @@ export const encodeProfile = (name: string): Value => encode([name]);
 /** The name of a profile as its owner typed it.
  *  @throws PeerError BAD_OPERATION, also when the name belongs to another profile: nobody may be shown under that */
 export function decodeProfile(profile: Profile, value: Value): string {
-  const [name] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1);
+  const [name] = decodeTuple(value, 1);
   const text = check.text(name, PROFILE_CHARACTERS_MAX);
   try {
     const named = profileNamed(text);

@@ -3,7 +3,7 @@
 //
 // `import/<profile>/<import>/<part>` -> [header, counts of what was added, encoded entries, whether any of them waits,
 //                                        logical time of the original if this is a rewrite, …]
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeValue, encode } from '../../../lib/codec.ts';
 import { isHalfId, isId, type PeerId, randomHalfId } from '../../../lib/ids.ts';
 import { type ImportCounts, importCounts } from '../../../lib/user-data/import-counts.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
@@ -72,8 +72,6 @@ interface Index {
 export const ENTRIES_BYTES_MAX = VALUE_BYTES_MAX - 2_048;
 /** The most that a waiting like can grow when it becomes an ordinary one. Waiting plays only shrink. */
 const LIKE_GROWTH_BYTES = 96;
-
-const decodeValue = (value: Value): unknown => decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' });
 
 export const partKey = ({ profile, id, part }: PartKey): string => `import/${profilePart(profile)}/${id}/${part}`;
 

@@ -6,9 +6,8 @@
 // `gone/<playlist>/playlist` -> the last value of `playlist/<playlist>`
 // `gone/<playlist>/when`     -> [deleted-at wall ms, profile that deleted it or null, …]
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { isId, type ItemId, type PlaylistId } from '../../../lib/ids.ts';
-import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Change } from '../../replication/transaction.ts';
@@ -58,7 +57,7 @@ export const deletionChanges = (id: PlaylistId, record: PlaylistRecord, { at, by
 ];
 
 function decodeDeletion(value: Value): Deletion {
-  const [at, by] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 2);
+  const [at, by] = decodeTuple(value, 2);
   return { at: check.count(at), by: by === null ? undefined : checkProfile(by) };
 }
 

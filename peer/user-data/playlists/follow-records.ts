@@ -6,9 +6,9 @@
 // `follow/<playlist>/<peer>/status` -> [reader, problem or null, …]: whether that computer can read it. Since 0.6.
 //
 // They are separate, so that a computer that reads the file while it is out of reach can't undo a detachment.
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeValue, encode } from '../../../lib/codec.ts';
 import { isId, type PeerId, type PlaylistId } from '../../../lib/ids.ts';
-import { FOLLOWED_SOURCES_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { FOLLOWED_SOURCES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import { FILE_PROBLEMS, type FileProblem } from '../../../lib/user-data/file-problems.ts';
 import type { Change } from '../../replication/transaction.ts';
@@ -115,8 +115,7 @@ export const restoredFollow = (id: PlaylistId, { round, sources }: SavedFollow):
   choiceChange(id, { isOn: true, round }),
 ];
 
-const tuple = (value: Value): unknown[] =>
-  parse.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }));
+const tuple = (value: Value): unknown[] => parse.list(decodeValue(value));
 
 function decodeChoice(value: Value): Choice {
   const [isOn, round] = tuple(value);

@@ -3,9 +3,9 @@
 //
 // `placement/<profile>/<hash>` -> [playlist id or "others", is pinned, is hidden, folder, …]
 import { OTHERS_PLAYLISTS } from '../../../lib/api/playlists.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeValue, encode } from '../../../lib/codec.ts';
 import { contentId, type PlaylistId } from '../../../lib/ids.ts';
-import { PLAYLIST_NAME_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { PLAYLIST_NAME_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
@@ -44,9 +44,7 @@ const parsePlacement = ({ playlist, isPinned, isHidden, folder }: Fields): Place
 });
 
 function decodePlacement(value: Value): Placement {
-  const [playlist, isPinned, isHidden, folder, ...rest] = parse.list(
-    decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }),
-  );
+  const [playlist, isPinned, isHidden, folder, ...rest] = parse.list(decodeValue(value));
   return { ...parsePlacement({ playlist, isPinned, isHidden, folder }), rest };
 }
 

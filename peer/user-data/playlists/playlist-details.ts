@@ -7,7 +7,7 @@
 // `cover/<playlist>`      -> [id of a picture in ../chosen-cover.ts, or '' for none, …]
 import type { Visibility } from '../../../lib/api/playlists.ts';
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { isId, type PeerId, type PlaylistId } from '../../../lib/ids.ts';
 import { PLAYLIST_COMMENT_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
@@ -46,7 +46,7 @@ export const VISIBILITY_SCALE: readonly Visibility[] = ['collaborative', 'visibl
 const check = checker('BAD_OPERATION');
 
 function decodeDetail(value: Value): Detail {
-  const [text, ...rest] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1);
+  const [text, ...rest] = decodeTuple(value, 1);
   return { text: check.text(text, VALUE_BYTES_MAX), rest };
 }
 

@@ -18,10 +18,10 @@
 // An imported playlist may list songs that nobody has. The item then holds the song's artist, title, album and length.
 // The song's id is a hash of these.
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { contentId, idToBytes, isHalfId, isId, type ItemId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
-import { PLAYLIST_NAME_CHARACTERS_MAX, POSITION_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { PLAYLIST_NAME_CHARACTERS_MAX, POSITION_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import { isPosition, type Position } from './position.ts';
 import { checkProfile, type Profile } from '../base/profile.ts';
@@ -49,7 +49,6 @@ export interface ItemRecord {
 }
 
 const check = checker('BAD_OPERATION');
-const tuple = (value: Value, least: number): unknown[] => check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), least);
 
 /** @throws PeerError BAD_USAGE */
 export const playlistName = (text: string): string => typedName(text, { what: 'a playlist name', charactersMax: PLAYLIST_NAME_CHARACTERS_MAX });
@@ -86,7 +85,7 @@ export const movePlaylist: Move = (operation, to) =>
 
 /** @throws PeerError BAD_OPERATION */
 export function decodePlaylist(value: Value): PlaylistRecord {
-  const [profile, name, born, createdAt, ...rest] = tuple(value, 4);
+  const [profile, name, born, createdAt, ...rest] = decodeTuple(value, 4);
   return { profile: checkProfile(profile), name: checkName(name), born: check.count(born), createdAt: check.count(createdAt), rest };
 }
 
@@ -106,7 +105,7 @@ export const moveItem: Move = (operation, to) => withElement(operation, 4, to.cr
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeItem(value: Value): ItemRecord {
-  const [song, position, addedAt, ...rest] = tuple(value, 3);
+  const [song, position, addedAt, ...rest] = decodeTuple(value, 3);
   const text = check.text(position, POSITION_CHARACTERS_MAX);
   if (!isPosition(text)) return check.fail('a position');
   return { song: check.id<SongId>(song), position: text, addedAt: check.count(addedAt), rest };

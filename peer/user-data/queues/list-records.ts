@@ -11,7 +11,7 @@
 import { QUEUE_SOURCE_HREF } from '../../../lib/api/playback.ts';
 import type { ReasonJson } from '../../../lib/api/recommendations.ts';
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { idToBytes, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
@@ -39,8 +39,6 @@ export interface Edit {
 }
 
 const check = checker('BAD_OPERATION');
-const listOf = (value: Value, least: number): unknown[] =>
-  check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), least);
 const textOf = (value: unknown): string => check.text(value, VALUE_BYTES_MAX);
 
 export const encodeSongs = (list: number, entries: readonly QueueEntry[]): Value =>
@@ -48,7 +46,7 @@ export const encodeSongs = (list: number, entries: readonly QueueEntry[]): Value
 
 /** Undefined if the page belongs to another list. @throws PeerError BAD_OPERATION */
 export function decodeSongs(value: Value, list: number): readonly QueueEntry[] | undefined {
-  const [listId, ids, songs] = listOf(value, 3);
+  const [listId, ids, songs] = decodeTuple(value, 3);
   if (listId !== list) return undefined;
   const bytes = check.list(songs);
   return check.list(ids).map((id, i) => ({ id: check.count(id), song: check.id<SongId>(bytes[i]), isAdded: false }));
@@ -71,7 +69,7 @@ function decodeReason(value: unknown): ReasonJson | undefined {
 
 /** @throws if the value is malformed */
 export const decodeEdits = (value: Value): readonly Edit[] =>
-  listOf(value, 0).map((edit) => {
+  decodeTuple(value, 0).map((edit) => {
     const [entry, lamport, list, position, song, isAdded, reason] = check.list(edit, 2);
     const [id, stamp] = [check.count(entry), check.lamport(lamport)];
     if (list === undefined) return { id, stamp };
@@ -117,7 +115,7 @@ function decodeLibrary(value: unknown): LibraryShuffle {
 
 /** Undefined if it belongs to another list. @throws PeerError BAD_OPERATION */
 export function decodeSource(value: Value, list: number): Source | undefined {
-  const [listId, name, href, isShuffled, radio, library, autoplay] = listOf(value, 6);
+  const [listId, name, href, isShuffled, radio, library, autoplay] = decodeTuple(value, 6);
   if (listId !== list) return undefined;
   return {
     name: textOf(name),

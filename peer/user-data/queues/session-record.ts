@@ -9,16 +9,10 @@
 // sleep timer: ['at', house ms, Lamport time of the change], ['song', entry, Lamport time] or ['off', 0, Lamport time]
 import { REPEATS } from '../../../lib/api/playback.ts';
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { contentId, type DeviceId, idToBytes, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
-import {
-  QUEUE_DEVICES_MAX,
-  QUEUE_SONGS_MAX,
-  QUEUE_WINDOW_SONGS_MAX,
-  TAG_CHARACTERS_MAX,
-  VALUE_BYTES_MAX,
-} from '../../../lib/limits.ts';
+import { QUEUE_DEVICES_MAX, QUEUE_SONGS_MAX, QUEUE_WINDOW_SONGS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { EntryId } from '../../../lib/music/queue-edits.ts';
 import { compareStamps, type Value } from '../../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
@@ -138,7 +132,7 @@ export function encodeSession(record: SessionRecord): Value {
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeSession(value: Value): SessionRecord {
-  const elements = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 5);
+  const elements = decodeTuple(value, 5);
   const [ids, index, positionMs, playing, wall, app = null, sounding = null, hints, cursor, sleep, ...rest] = elements;
   const songs = check.list(ids).map((song) => check.id<SongId>(song));
   if (songs.length > QUEUE_WINDOW_SONGS_MAX || check.count(index) >= Math.max(1, songs.length)) check.fail('a queue');

@@ -3,8 +3,7 @@
 //
 // `session/<profile>/started/<path of the page>` -> [wall ms, wall ms at which the history was last cleared, …]
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
-import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Change } from '../../replication/transaction.ts';
@@ -30,6 +29,6 @@ export function startChanges(profile: Profile, href: string, { atMs, clearedAt }
 }
 
 export function decodeStart(value: Value): Start {
-  const [atMs, clearedAt] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 2);
+  const [atMs, clearedAt] = decodeTuple(value, 2);
   return { atMs: check.count(atMs), clearedAt: check.count(clearedAt) };
 }

@@ -2,10 +2,10 @@
 //
 // `station/<id>` -> [name, stream URL, home page URL or '', 1 if an owner has allowed its local address, …]
 import { checker } from '../../../lib/check.ts';
-import { decode, encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { contentId, isId, type SongId } from '../../../lib/ids.ts';
-import { STATION_NAME_CHARACTERS_MAX, URL_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { STATION_NAME_CHARACTERS_MAX, URL_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { isStationId, STATION_PREFIX } from '../../../lib/playback/station-id.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
@@ -46,7 +46,7 @@ const moveStation: Move<Stations> = (operation, to, all) => {
 };
 
 function decodeStation(id: SongId, value: Value): Station {
-  const fields = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 4);
+  const fields = decodeTuple(value, 4);
   const [name, url, homePage, isLocal, ...rest] = fields;
   return {
     id,

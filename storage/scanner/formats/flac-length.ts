@@ -1,6 +1,7 @@
 // How long a FLAC file plays whose header does not say: an encoder that writes to a pipe cannot go back to fill the length in.
 // Every frame's header (RFC 9639, section 9.1) says where the frame stands, so the last one gives the length.
 import { FLAC_TAIL_BYTES_MAX, SCAN_BLOCK_BYTES } from '../../../lib/limits.ts';
+import { crc8 } from '../../../lib/music/crc8.ts';
 import type { ByteSource, Range } from '../byte-source.ts';
 import { leadingTags } from './layout-tags.ts';
 
@@ -17,16 +18,6 @@ interface FlacFrame {
   /** Whether frames of this stream differ in length. */
   readonly variable: boolean;
   readonly bitsCode: number;
-}
-
-/** CRC-8 with the polynomial x^8 + x^2 + x + 1. */
-function crc8(bytes: Uint8Array): number {
-  let crc = 0;
-  for (const byte of bytes) {
-    crc ^= byte;
-    for (let bit = 0; bit < 8; bit++) crc = ((crc << 1) ^ ((crc & 0x80) === 0 ? 0 : 0x07)) & 0xff;
-  }
-  return crc;
 }
 
 /** A number of up to 36 bits, coded as UTF-8 codes characters. */

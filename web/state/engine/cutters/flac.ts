@@ -1,5 +1,6 @@
 // FLAC: frames that stand for themselves (RFC 9639). A frame does not say its length, so the next header has to be
 // searched for.
+import { crc8 } from '../../../../lib/music/crc8.ts';
 import {
   type Cutter,
   NotCut,
@@ -18,16 +19,6 @@ const HEADER_BYTES_MAX = 16;
 /** Longest slice: 4 seconds of 8 channels with 24 bits at 176 kHz, which hardly anybody has. */
 const SLICE_BYTES_MAX = 2 ** 24;
 const BLOCKS_MAX = 1_000;
-
-/** CRC-8 with the polynomial x^8 + x^2 + x + 1. */
-function crc8(bytes: Uint8Array): number {
-  let crc = 0;
-  for (const byte of bytes) {
-    crc ^= byte;
-    for (let bit = 0; bit < 8; bit += 1) crc = ((crc << 1) ^ (crc & 0x80 ? 0x07 : 0)) & 0xff;
-  }
-  return crc;
-}
 
 /** First sample of the frame whose header is at `at`, if one is. */
 function sampleAt(bytes: Uint8Array, at: number, blockSize: number): number | undefined {

@@ -1,6 +1,6 @@
 // Timers of the system clock, and the fixtures with which tests control time and background work.
 import t from 'tap';
-import { sleep, systemClock } from '../../../lib/time.ts';
+import { sleep, systemClock, within } from '../../../lib/time.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { ManualClock, SkippingClock } from '../../fixtures/clocks.ts';
 
@@ -65,4 +65,14 @@ t.test('held work starts only when it is released, and idle waits for it from th
   background.release('copies');
   await background.idle();
   t.strictSame(done, ['backup', 'copy']);
+});
+
+t.test('within gives up on slow work, and leaves no timer behind after quick work', async (t) => {
+  const clock = new ManualClock();
+  t.equal(await within(clock, 10, Promise.resolve('done')), 'done');
+  await t.rejects(within(clock, 10, Promise.reject(new Error('failed'))), /failed/);
+  t.equal(clock.pendingTimers, 0);
+  const slow = within(clock, 10, new Promise(() => {}));
+  await clock.advance(10);
+  t.equal(await slow, undefined);
 });

@@ -19,7 +19,7 @@ export const TRASH_FAULTS: readonly Mutation[] = [
   {
     name: 'undo-removes-changed-files',
     why: 'Undoing an upload treats a file that was edited since as its own.',
-    patches: [{ file: 'peer/uploads/undo-plan.js', find: '(await hashOf(path)) === file.sha256', replace: 'true' }],
+    patches: [{ file: 'peer/uploads/undo-plan.js', find: '(await hashOfFile(path)) === file.sha256', replace: 'true' }],
     trace: { file: 'uploads/undo', claim: 'files that were there, have changed' },
   },
   {

@@ -12,8 +12,8 @@ export function declareGettingStarted(program: Command): void {
     .option('--json', 'Log as JSON, one object per line')
     .addHelpText(
       'after',
-      '\nThe folders, name, space for copies, speaker, sound card, --tag-encoding and --cloud-files are' +
-        '\nsaved for next time.',
+      '\nThe folders, name, space for copies, speaker, sound card, --tag-encoding and' +
+        '\n--cloud-files are saved for next time.',
     )
     .addHelpText('after', examples('start ~/Music /mnt/usb --name kitchen', 'start', 'start --reset name'))
     .action(async (folders, options) => (await import('../commands/start.ts')).start(folders, all(options)));

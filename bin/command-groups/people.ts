@@ -63,7 +63,8 @@ export function declarePeople(program: Command): void {
     .argument('<name>', 'Their name')
     .addHelpText(
       'after',
-      '\nTo reset a forgotten password, run this on the computer where the person was added,\nor on the successor that leave or forget named.',
+      '\nTo reset a forgotten password, run this on the computer where the person was\n' +
+        'added, or on the successor that leave or forget named.',
     )
     .addHelpText('after', examples('user password Ben', 'user password Ben --as Ben'))
     .action(async (name, options) => (await commands()).password(name, all(options)));

@@ -4,7 +4,7 @@ import { widthOf } from './text.ts';
 
 const COLOR = /\x1b\[[\d;]*m/g;
 const OURS = String.raw`(?:${program.replaceAll(/[^\w\s]/g, '\\$&')}|\S*spotify-peer(?:\.\w+)?)`;
-const TOOLS = String.raw`(?:sudo|npm|docker|cmd|brew|winget|systemctl|journalctl|loginctl|[GS]et-\w+)`;
+const TOOLS = String.raw`(?:sudo|mpv(?= -)|npm|docker|cmd|brew|winget|systemctl|journalctl|loginctl|[GS]et-\w+)`;
 /** A command follows a colon or an indent. The colon at the start of an error message doesn't count. */
 const START = `(?<=: |  )(?<!^spotify-peer: )(?:${COLOR.source})*`;
 const UNBREAKABLE = [

@@ -84,7 +84,7 @@ ${rowsOf(SHARED)}
 | ${NO_PEER} | spotify-peer is not running or can't be reached |
 | ${NOT_FOUND} | The song, playlist, device or other item was not found |
 
-\`doctor\` uses codes from 10 upwards for the [problems it finds](doctor.md). Errors are printed to stderr as a single line.
+\`doctor\` uses codes from 10 upwards for the [problems it finds](doctor.md). Errors are printed to stderr as a single line, which is wrapped on a terminal.
 
 ## Environment variables
 

@@ -2,7 +2,8 @@
 //
 //   npm run build && node scripts/screenshots.mjs [folder]       default folder: docs
 //
-// The demo runs in namespaces of its own (Linux), where it meets no other machines. Its songs need a Japanese font.
+// The demo runs in namespaces of its own (Linux), where it meets no other machines. The pictures need the Inter font
+// (Debian's fonts-inter), and a Japanese font for some songs.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
@@ -15,6 +16,8 @@ import { findChromium } from '../build/test/fixtures/chromium.js';
 const PROGRAM = fileURLToPath(new URL('../build/program/spotify-peer.js', import.meta.url));
 // Keeps the program away from this computer's system bus.
 process.env['SPOTIFY_PEER_ALLOW_SLEEP'] = '1';
+/** The app uses the system's font, and this one resembles those of phones and desktops. */
+const FONT = 'Inter';
 const BYTES_MAX = 120_000;
 /** The song that is playing in the screenshots. It has lyrics. */
 const SONG = 'Please Hold';
@@ -28,6 +31,7 @@ const SONGS_TRIED = 12;
 const isInside = process.argv[2] === '--inside';
 const [folder = 'docs'] = process.argv.slice(isInside ? 3 : 2);
 if (!isInside) {
+  if (spawnSync('fc-list', ['--quiet', FONT]).status !== 0) throw new Error(`the font ${FONT} is not installed`);
   const enter = 'ip link set lo up && ip route add default dev lo && exec "$@"';
   const namespaces = ['--user', '--map-root-user', '--net', '--pid', '--fork', '--kill-child', '--mount-proc'];
   const again = [process.execPath, fileURLToPath(import.meta.url), '--inside', resolve(folder)];
@@ -51,6 +55,7 @@ async function playingPage(browser, { address, person = 'Inés', song = SONG, ..
   await context.addInitScript((name) => localStorage.setItem('profile', name), person);
   const page = await context.newPage();
   await page.goto(address);
+  await page.locator('html').evaluate((html, font) => html.style.setProperty('--font', font), FONT);
   await page
     .getByRole('button', { name: new RegExp(`^Play.*${song}`) })
     .first()

@@ -8,6 +8,7 @@ export interface Installation {
   readonly platform: NodeJS.Platform;
   /** The real path of the script that is running. */
   readonly script: string;
+  readonly home?: string | undefined;
   /** The folders on the PATH. */
   readonly pathFolders: readonly string[];
   /** Whether this is a download made by `npm run package`, which has its own Node and launcher. */
@@ -17,7 +18,7 @@ export interface Installation {
 }
 
 export interface Invocation {
-  /** The command that runs this program, such as `spotify-peer` or `npx spotify-peer`. */
+  /** The command that runs this program from any folder: its name if that is on the PATH, or else its full path. */
   readonly program: string;
   /** Only if `program` is a full path: the command that works inside the program's folder. */
   readonly inFolder?: string | undefined;
@@ -44,7 +45,8 @@ function isOnPath({ platform, pathFolders, isDownload }: Installation, target: s
   });
 }
 
-function quoteForShell(path: string): string {
+function quoteForShell(path: string, home?: string): string {
+  if (home && path.startsWith(`${home}/`)) return `~/${quoteForShell(path.slice(home.length + 1))}`;
   return /^[\p{L}\p{N}_./+@-]+$/u.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
 }
 
@@ -59,7 +61,7 @@ function downloadInvocation(installation: Installation): Invocation {
   // The launcher is two folders above build/program/spotify-peer.js.
   const launcher = (isWindows ? win32 : posix).join(installation.script, '../../..', command);
   const isGlobal = isOnPath(installation, launcher);
-  const fullPath = isWindows ? quoteForWindows(launcher) : quoteForShell(launcher);
+  const fullPath = isWindows ? quoteForWindows(launcher) : quoteForShell(launcher, installation.home);
   // Another computer has unpacked its download somewhere else, so its command is relative to that folder.
   const elsewhere = isGlobal ? command : `.${isWindows ? '\\' : '/'}${command}`;
   return {
@@ -80,20 +82,24 @@ function containerInvocation(container: string): Invocation {
 }
 
 function npmInvocation(installation: Installation): Invocation {
-  const isWindows = installation.platform === 'win32';
-  const isGlobal = isOnPath(installation, installation.script);
-  const isClone = !isGlobal && !/[\\/]node_modules[\\/]/.test(installation.script);
+  const { platform, script, home } = installation;
+  const isWindows = platform === 'win32';
+  const isGlobal = isOnPath(installation, script);
+  const isClone = !/[\\/]node_modules[\\/]/.test(script);
   // Without the extension PowerShell picks npm's .ps1 wrappers, which its default execution policy blocks.
-  const extension = isWindows ? '.cmd' : '';
-  const program = isGlobal ? `${NAME}${extension}` : `npx${extension} ${NAME}`;
+  const command = isWindows ? `${NAME}.cmd` : NAME;
+  // Hints avoid npx, because in any other folder it would fetch a package of this name from the registry.
+  const fullPath = isWindows ? `node "${script}"` : quoteForShell(script, home);
+  const relative = `${isWindows ? 'node ' : './'}${isClone ? '' : `node_modules/${NAME}/`}build/program/${NAME}.js`;
+  const inFolder = isGlobal ? undefined : relative;
 
   const startLine = (args = ''): string => {
-    if (!isClone) return `${program} start ${args}`.trim();
+    if (!isClone) return `${inFolder ?? command} start ${args}`.trim();
     const line = `npm install && npm start${args ? ` -- ${args}` : ''}`;
     // PowerShell 5 has no `&&` and can swallow `--`. This form works there and in the Command Prompt.
     return isWindows ? `cmd /c "${line}"` : line;
   };
-  return { program, isClone, startLine };
+  return { program: isGlobal ? command : fullPath, inFolder, isClone, startLine };
 }
 
 export function invocationOf(installation: Installation): Invocation {

@@ -14,10 +14,15 @@ const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.me
 export const { program, inFolder, isClone, startLine } = invocationOf({
   platform: process.platform,
   script: realpathSync(fileURLToPath(new URL('./spotify-peer.js', import.meta.url))),
+  home: process.env.HOME,
   pathFolders: (process.env.PATH ?? '').split(delimiter),
   isDownload: manifest.isDownload === true,
   container: process.env.SPOTIFY_PEER_CONTAINER,
 });
+
+/** A peer leaves the program's folder out of its hints. This puts it back, for this computer's terminal. */
+export const withFullCommand = (text: string): string =>
+  text.replace(/(?<=: |  |[`"])(?:node )?[\w./\\-]+(?= )/g, (word) => (word === inFolder ? program : word));
 
 export const { version, homepage } = manifest;
 

@@ -19,6 +19,7 @@ process.env['SPOTIFY_PEER_ALLOW_SLEEP'] = '1';
 /** The app uses the system's font, and this one resembles those of phones and desktops. */
 const FONT = 'Inter';
 const BYTES_MAX = 120_000;
+const TIMEOUT_MS = 120_000;
 /** The song that is playing in the screenshots. It has lyrics. */
 const SONG = 'Please Hold';
 /** Long enough for the player to show progress, and for a line of the lyrics to be highlighted. */
@@ -52,6 +53,7 @@ async function startDemo() {
 /** Opens the first page as one of the demo's people, and plays a song there. */
 async function playingPage(browser, { address, person = 'Inés', song = SONG, ...device }) {
   const context = await browser.newContext({ locale: 'en', colorScheme: 'light', ...device });
+  context.setDefaultTimeout(TIMEOUT_MS);
   await context.addInitScript((name) => localStorage.setItem('profile', name), person);
   const page = await context.newPage();
   await page.goto(address);

@@ -34,7 +34,7 @@ const WARM_UP_MS = 3_000;
 /** @param saveCode is called once, when the code that a start needs has been compiled */
 export async function start(folders: readonly string[], options: StartOptions, saveCode?: () => void): Promise<void> {
   // Anyone on the network can read these hints, and a full path often contains the user's name.
-  setCommand(inFolder ?? program);
+  setCommand(inFolder ?? program, program);
   useIncludedTools();
   const parsed = await parseStart(folders, options);
   // An explicit --speaker without mpv fails before anything is started or remembered.

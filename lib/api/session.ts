@@ -23,7 +23,7 @@ const SessionSchema = object(
     machine: { ...flag, description: "Whether this request has the computer's own token or login" },
     command: {
       ...text,
-      description: 'How to run spotify-peer in a terminal on this computer; absent if it is `npx spotify-peer`',
+      description: 'How to run spotify-peer in a terminal on this computer',
     },
     appMenu: { ...flag, description: "Whether an entry in this computer's app menu opens it with its login" },
     refused: {

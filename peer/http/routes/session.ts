@@ -4,10 +4,10 @@ import { isLanName } from '../../../discovery/lan-name.ts';
 import type { LoginJson, sessionRoutes } from '../../../lib/api/session.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { Handlers, RouteCall } from '../route.ts';
-import { command, DEFAULT_COMMAND } from '../../../lib/system/command.ts';
+import { command, fullCommand } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { ALLOWED_PHONE, EXPIRED_LINK } from '../../../lib/text/http-address.ts';
-import { hostnameOf } from '../auth/origins.ts';
+import { hostnameOf, isLocalRequest } from '../auth/origins.ts';
 import { networkTagsOf } from '../network-tags.ts';
 
 const userOf = ({ name, rank }: Account): Pick<Account, 'name' | 'rank'> => ({ name, rank });
@@ -70,11 +70,13 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     const session = await core.session().catch(() => undefined); // this route also answers while none can start
     const indexingPercent = refused ? null : (session?.catalog.indexingPercent ?? null);
     const user = account ? userOf(account) : null;
+    // A proxy can make a stranger look local, so a local visitor only gets a path that leaves out the home folder.
+    const showsFolder = machine || (isLocalRequest(request) && fullCommand()?.startsWith('~/'));
     return {
       open: core.open,
       owner,
       user,
-      ...(command() !== DEFAULT_COMMAND && { command: command() }),
+      ...(fullCommand() && { command: showsFolder ? fullCommand() : command() }),
       ...(core.isInAppMenu && { appMenu: true }),
       ...(session && !refused && { networkTags: await networkTagsOf(core).catch(() => []) }),
       ...(machine && { machine }),

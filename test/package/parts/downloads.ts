@@ -1,7 +1,8 @@
 // Builds and unpacks downloads for the checks. This needs the network, so it happens before a check enters the lab.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 
 export const ROOT = join(import.meta.dirname, '../../../..');
 /** scripts/package.mjs exits with this when a tool or a download is missing. */
@@ -49,6 +50,21 @@ export function buildReleasedDownload(scratch: string, target: string, commit: s
   });
   execFileSync('npm', ['ci'], { cwd: root, stdio: 'pipe' });
   buildDownload(scratch, target, { root });
+}
+
+/** Installs the packed file globally under `scratch/packed`, and the last commit as a dependency of `scratch/git`. */
+export function installWithNpm(scratch: string): void {
+  requireTools({ git: 'git', npm: 'npm' });
+  const npm = (...args: string[]) => execFileSync('npm', args, { cwd: scratch, stdio: 'pipe' });
+  const install = ['install', '--prefer-offline', '--no-audit'];
+  // Packing the clone itself could rebuild the program while other tests are running it.
+  const copy = join(scratch, 'copy');
+  for (const path of ['package.json', 'scripts', 'docs', 'build/program', 'build/web'])
+    cpSync(join(ROOT, path), join(copy, path), { recursive: true });
+  npm('pack', copy);
+  npm(...install, '--global', '--prefix', join(scratch, 'packed'), fileEndingIn(scratch, '.tgz'));
+  const commit = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: ROOT, encoding: 'utf8' }).trim();
+  npm(...install, '--allow-git=all', '--prefix', join(scratch, 'git'), `git+${pathToFileURL(ROOT)}#${commit}`);
 }
 
 export const unpackedFolder = (scratch: string, target: string): string =>

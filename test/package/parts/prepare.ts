@@ -4,13 +4,14 @@ import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fetchArm64System, fetchKernel } from './debian.ts';
-import { buildDownload, buildReleasedDownload, requireTools, Skip } from './downloads.ts';
+import { buildDownload, buildReleasedDownload, installWithNpm, requireTools, Skip } from './downloads.ts';
 
 /** Release 0.5.0. */
 const LAST_WITHOUT_SETUP = '880aa466';
 
 const PREPARATIONS: Readonly<Record<string, (scratch: string) => void>> = {
   linux: (scratch) => buildDownload(scratch, 'linux-x64'),
+  npm: installWithNpm,
   windows(scratch) {
     requireTools({ wine: 'wine and wine64', unzip: 'unzip' });
     buildDownload(scratch, 'windows-x64');

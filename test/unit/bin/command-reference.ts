@@ -54,8 +54,7 @@ const INTRODUCTION = `# Command reference
 
 <!-- Generated from --help. To update this page, run: npm run docs:commands -->
 
-If you run spotify-peer from a clone of the repository, type \`npx spotify-peer\` instead of \`spotify-peer\`. Most groups of
-commands, such as \`playlist\` or \`service\`, show their list or status if you name no subcommand.
+Most groups of commands, such as \`playlist\` or \`service\`, show their list or status if you name no subcommand.
 
 ${index()}
 

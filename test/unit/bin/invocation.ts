@@ -14,12 +14,12 @@ function hints(installation: Installation): [program: string, isClone: boolean, 
 
 t.test('a clone is started through npm, in a form that PowerShell 5 accepts on Windows', async (t) => {
   t.same(hints({ platform: 'linux', script: '/src/build/program/spotify-peer.js', pathFolders: [] }), [
-    'npx spotify-peer',
+    '/src/build/program/spotify-peer.js',
     true,
     'npm install && npm start -- --network attic',
   ]);
   t.same(hints({ platform: 'win32', script: 'C:\\src\\build\\program\\spotify-peer.js', pathFolders: [] }), [
-    'npx.cmd spotify-peer',
+    'node "C:\\src\\build\\program\\spotify-peer.js"',
     true,
     'cmd /c "npm install && npm start -- --network attic"',
   ]);
@@ -30,9 +30,10 @@ t.test("a global install on Windows is recognised by npm's batch file", async (t
   chmodSync(join(prefix, 'spotify-peer.cmd'), 0o755);
   const global = { platform: 'win32', script: join(prefix, SCRIPT), pathFolders: [prefix] } as const;
   t.same(hints(global), ['spotify-peer.cmd', false, 'spotify-peer.cmd start --network attic']);
-  const local = ['npx.cmd spotify-peer', false, 'npx.cmd spotify-peer start --network attic'];
-  t.same(hints({ ...global, pathFolders: [] }), local, 'not when it is missing from the PATH');
-  t.same(hints({ ...global, script: join(prefix, 'other', SCRIPT) }), local, 'not when another copy is running');
+  const local = (script: string) => [`node "${script}"`, false, `node ${SCRIPT} start --network attic`];
+  const other = join(prefix, 'other', SCRIPT);
+  t.same(hints({ ...global, pathFolders: [] }), local(global.script), 'not when it is missing from the PATH');
+  t.same(hints({ ...global, script: other }), local(other), 'not when another copy is running');
 });
 
 t.test(
@@ -50,10 +51,17 @@ t.test(
     t.equal(invocationOf({ platform: 'linux', script, pathFolders: [join(folder, 'bin')] }).program, 'spotify-peer');
     t.equal(
       invocationOf({ platform: 'linux', script, pathFolders: [join(folder, 'node_modules/.bin')] }).program,
-      'npx spotify-peer',
+      invocationOf({ platform: 'linux', script, pathFolders: [] }).program,
     );
   },
 );
+
+t.test('a path in the home folder begins with a tilde, which stays outside the quotes', async (t) => {
+  const programOf = (script: string) =>
+    invocationOf({ platform: 'linux', script, home: '/home/anna', pathFolders: [] }).program;
+  t.equal(programOf('/home/anna/my apps/spotify-peer.js'), "~/'my apps/spotify-peer.js'");
+  t.equal(programOf('/home/annabel/spotify-peer.js'), '/home/annabel/spotify-peer.js');
+});
 
 const download = (platform: NodeJS.Platform, script: string, pathFolders: string[] = []) =>
   hints({ platform, script, pathFolders, isDownload: true });

@@ -1,5 +1,6 @@
 // Where a playlist's name ends, for people who type no quotes.
 import t from 'tap';
+import { program } from '../../../bin/program.ts';
 import { splitPlaylistName } from '../../../bin/resolve/playlist-name.ts';
 
 const PLAYLISTS = ['Rain', 'Road trip', 'Road trip home', 'Sunday', 'Sunday morning', "Ben's mix"];
@@ -24,7 +25,7 @@ t.test(
       try {
         return `took ${part(typed)}`;
       } catch (error) {
-        return (error as Error).message.replaceAll(/(npx(\.cmd)? )?spotify-peer(\.cmd)? playlist /g, '');
+        return (error as Error).message.replaceAll(`${program} playlist `, '');
       }
     };
     t.equal(

@@ -238,7 +238,7 @@ t.test('what stands beside the cause is told too, and consequences are not', asy
 });
 
 t.test('commands stay whole on narrow screens, and names cannot steer a terminal', async (t) => {
-  const advice = `A long sentence that has to be broken somewhere.\n    npx spotify-peer start --join 192.168.1.20 ${'x'.repeat(60)}`;
+  const advice = `A long sentence that has to be broken somewhere.\n    spotify-peer start --join 192.168.1.20 ${'x'.repeat(60)}`;
   const lines = findingLines([{ id: 'one-way', cause: 'attic\u001b[2J is heard.', evidence: 'b', advice }], {
     ...PLAIN,
     width: 40,

@@ -1,0 +1,45 @@
+// Checks the commands in hints when the program is not on the PATH.
+import { execSync, spawnSync } from 'node:child_process';
+import { realpathSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import t, { type Test } from 'tap';
+import { Client } from '../../../bin/client.ts';
+import { version } from '../../../bin/program.ts';
+import { PROGRAM } from '../../fixtures/command.ts';
+import { startProgram } from '../../fixtures/released.ts';
+import { home, networkOf } from '../../fixtures/whole-peer.ts';
+
+const IN_FOLDER = './build/program/spotify-peer.js';
+const skip = process.platform === 'win32' && 'needs a Unix shell';
+
+async function start(t: Test, homeFolder?: string) {
+  const { music, data } = await home(t);
+  const bin = t.testdir({ node: t.fixture('symlink', process.execPath) });
+  const env = { ...process.env, HOME: homeFolder ?? dirname(data), PATH: bin };
+  const { http } = await startProgram(t, PROGRAM, [music, '--data', data, '--network', networkOf(t)], env);
+  const get = async (path: string, headers = {}) => (await fetch(`${http}/api/${path}`, { headers })).text();
+  return {
+    data,
+    env,
+    get,
+    sessionCommand: async (headers = {}): Promise<string> => JSON.parse(await get('session', headers)).command,
+    versionFrom: (command?: string) => execSync(`${command} --version`, { cwd: music, env, encoding: 'utf8' }).trim(),
+  };
+}
+
+t.test("the computer's own user gets commands that work anywhere, and visitors get no path", { skip }, async (t) => {
+  const { data, env, get, sessionCommand, versionFrom } = await start(t);
+  const { command } = await (await Client.local(data)).api('GET /api/session');
+  t.equal(versionFrom(command), version);
+  const refused = [PROGRAM, 'user', 'add', 'Anna', '--owner', '--password-stdin', '--data', data];
+  const { stderr } = spawnSync(process.execPath, refused, { env, input: 'a long password\n', encoding: 'utf8' });
+  t.match(stderr, `: ${command} network close`, "the terminal completes a hint in the peer's error");
+  t.equal(await sessionCommand(), IN_FOLDER);
+  t.match(await get('folders'), `\`${IN_FOLDER} login\``);
+});
+
+t.test('only a browser on this computer gets a path inside the home folder', { skip }, async (t) => {
+  const { sessionCommand, versionFrom } = await start(t, join(realpathSync(PROGRAM), '../..'));
+  t.equal(versionFrom(await sessionCommand()), version);
+  t.equal(await sessionCommand({ 'x-forwarded-for': '192.168.1.20' }), IN_FOLDER);
+});

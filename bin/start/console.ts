@@ -18,7 +18,7 @@ import { transferText } from '../output/status.ts';
 import { colorsFor } from '../output/table.ts';
 import { plural, printable } from '../output/text.ts';
 import { userDataCountsText } from '../output/user-data-counts.ts';
-import { program, version } from '../program.ts';
+import { program, version, withFullCommand } from '../program.ts';
 import { appLogin, passwordForLogs } from './app-login.ts';
 import { type Addresses, hasBrowser, headingLines, webAppLines } from './heading.ts';
 import { type LocatedFacts, type MemberFacts, MemberLines, type MovedFacts } from './member-lines.ts';
@@ -286,7 +286,7 @@ export async function peopleConsole(): Promise<Console> {
   async function alone(peer: Peer, finding: Finding | null): Promise<void> {
     if (finding) {
       warn(finding.cause);
-      for (const line of finding.advice.split('\n')) print(`    ${printable(line)}`);
+      for (const line of withFullCommand(finding.advice).split('\n')) print(`    ${printable(line)}`);
       return;
     }
     if (met || peer.addresses.length === 0) return;

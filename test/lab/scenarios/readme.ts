@@ -74,7 +74,7 @@ t.test("the README's terminal example works as it is written", options, async (t
       const [name, command = ''] = prompt.split('$ ');
       await expectOutput(name === 'kitchen' ? kitchen : laptop, command, lines);
       // The first computer becomes the coordinator while a person walks to the second.
-      if (name === 'kitchen') await expectOutput(kitchen, 'spotify-peer events', ['kitchen won']);
+      if (name === 'kitchen') await expectOutput(kitchen, 'spotify-peer status --json', ['"coordinating"']);
       t.pass(prompt);
     }
   };

@@ -3,15 +3,21 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import type { StatusJson } from '../../lib/api/status.ts';
+import { messageOf } from '../../lib/errors.ts';
+import { HTTP_PORT_DEFAULT } from '../../lib/text/http-address.ts';
 import { Client } from '../client.ts';
 import { DEMO_ALBUMS, DEMO_SONGS, MACHINES, type Machine } from '../demo/albums.ts';
 import { DemoComputer } from '../demo/computer.ts';
+import { type DemoEvent, failoverText } from '../demo/failover.ts';
 import { seedUserData, PEOPLE } from '../demo/people.ts';
 import { DemoPower } from '../demo/power.ts';
 import { writeMusic } from '../demo/write-music.ts';
 import { program } from '../program.ts';
-import { plural } from '../output/text.ts';
+import { clockText } from '../monitor/entry-text.ts';
+import { progressLine } from '../output/progress-line.ts';
+import { plural, quoted } from '../output/text.ts';
 import { onStopSignal } from '../stop-signals.ts';
 
 const MEET_MS = 15_000;
@@ -20,49 +26,76 @@ const POLL_MS = 100;
 export async function demo(): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'spotify-peer-demo-'));
   const network = `demo-${process.pid}`;
-  const computers = MACHINES.map((name) => new DemoComputer(name, { folder, network, control: () => power }));
+  let hasStarted = false;
+  const onEvent = (event: DemoEvent): void => {
+    const text = hasStarted && failoverText(event);
+    if (text) print(`  ${clockText(Date.now(), 1)}  ${text}`);
+  };
+  const computers = MACHINES.map((name) => new DemoComputer(name, { folder, network, onEvent, control: () => power }));
+  const [first, ...others] = computers as [DemoComputer, ...DemoComputer[]];
   const power: DemoPower = new DemoPower(computers);
   const ended = new Promise<void>(onStopSignal);
+  const progress = progressLine(process.stdout);
+  // Reading starts now, so that pressing Enter during the wait doesn't cut the power afterwards.
+  const keys = process.stdin.isTTY ? createInterface({ input: process.stdin }) : undefined;
   try {
-    process.stdout.write(`Starting three simulated computers with ${plural(DEMO_SONGS.length, 'sample song')} in ${folder}\n`);
+    print(`Starting three simulated computers with ${plural(DEMO_SONGS.length, 'sample song')} in ${folder}`);
     const startedAt = performance.now();
-    // One machine starts while the music of the next one is made.
-    let written = Promise.resolve();
-    await Promise.all(
-      computers.map(async (computer) => {
-        written = written.then(() => writeMusic(computer.music, songsAt(computer.name)));
-        await written;
-        await computer.start();
-      }),
-    );
-    for (const { name, http } of computers) process.stdout.write(`  ${name.padEnd(8)} ${http}\n`);
-    const first = computers[0] as DemoComputer;
+    const writeMusicOf = ({ name, music }: DemoComputer): Promise<void> => writeMusic(music, songsAt(name));
+    progress.show('Generating the music…');
+    await writeMusicOf(first);
+    await Promise.all([first.start(), ...others.map(writeMusicOf)]);
+    progress.show('Starting the computers…');
     const client = await Client.local(first.data);
-    const { songs } = (await statusOnce(client, ({ catalog }) => catalog.songs === DEMO_SONGS.length)).catalog;
+    // The first computer takes the roles while it is alone, so that the coordinator's power cut moves them too.
+    await statusOnce(client, ({ roles }) => roles.music !== null);
+    await Promise.all(others.map((computer) => computer.start()));
+    const allSongs = (step: string, countOf: (status: StatusJson) => number): Promise<StatusJson> =>
+      statusOnce(client, (status) => {
+        progress.show(`${step}: ${countOf(status)} of ${DEMO_SONGS.length}`);
+        return countOf(status) === DEMO_SONGS.length;
+      }).finally(() => progress.clear());
+    const { songs } = (await allSongs('Finding songs', ({ catalog }) => catalog.songs)).catalog;
+    for (const { name, http } of computers) print(`  ${name.padEnd(8)} ${http}`);
     const seconds = ((performance.now() - startedAt) / 1_000).toFixed(1);
-    process.stdout.write(
-      `After ${seconds} s, ${first.name} has found all ${plural(songs, 'song')}: ` +
-        `${songsAt(first.name).length} of its own and the rest on the other computers.\n`,
-    );
+    const found = `${songs === DEMO_SONGS.length ? 'all ' : ''}${plural(songs, 'song')}`;
+    print(`After ${seconds} s, ${first.name} has found ${found}, ${songsAt(first.name).length} of them its own.`);
+    progress.show('Adding playlists…');
     await seedUserData(client);
     // A computer that is playing music fetches no copies, so they are made before anyone presses Play.
-    const { coordinator } = await statusOnce(client, ({ copies }) => copies?.protected === DEMO_SONGS.length);
+    const { coordinator } = await allSongs('Copying songs', ({ copies }) => copies?.protected ?? 0);
     // The page's music comes from the coordinator, so that cutting its power shows an election.
     const { http } = computers.find(({ id }) => id === coordinator?.id) ?? first;
-    process.stdout.write(
-      `The library has ${plural(DEMO_ALBUMS.length, 'album')}, plus playlists by ${listOf(PEOPLE.map(({ name }) => name))}.\n\n` +
+    // The commands use a computer that stays on during that power cut.
+    const { data } = computers.find(({ id }) => id !== coordinator?.id) ?? first;
+    const command = `${program} --data ${quoted(data)}`;
+    print(
+      `The library has ${plural(DEMO_ALBUMS.length, 'album')}, plus playlists by ${listOf(PEOPLE.map(({ name }) => name))}.\n` +
+        `No computer has the gateway role, because the demo leaves port ${HTTP_PORT_DEFAULT} free.\n\n` +
         `  web app: ${http}\n` +
-        `  search:  ${program} --data ${first.data} search rain\n` +
-        `  play:    ${program} --data ${first.data} play rain\n\n` +
+        `  play:    ${command} play rain\n` +
+        `  roles:   ${command} roles\n` +
+        `  monitor: ${command} monitor\n\n` +
         'Play a song, open House, and cut the power to the computer that it comes from.\n' +
-        'Press Ctrl-C to stop the demo and delete its files.\n',
+        (keys ? "Or press Enter here to cut the coordinator's power, and again to restore it.\n" : '') +
+        'Press Ctrl-C to stop the demo and delete its files.',
     );
+    hasStarted = true;
+    keys?.on('line', () => {
+      power
+        .toggleCoordinator(async () => (await (await Client.local(first.data)).status()).coordinator?.id)
+        .catch((error: unknown) => print(`Couldn't switch the power: ${messageOf(error)}`));
+    });
     await ended;
   } finally {
+    keys?.close();
+    progress.clear();
     await Promise.all(computers.map((computer) => computer.end()));
     await rm(folder, { recursive: true, force: true });
   }
 }
+
+const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
 const songsAt = (name: Machine) => DEMO_SONGS.filter(({ machine }) => machine === name);
 

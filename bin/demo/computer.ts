@@ -9,12 +9,14 @@ import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import type { Machine } from './albums.ts';
 import { answerRequests, DEMO_VARIABLE } from './channel.ts';
+import type { DemoEvent } from './failover.ts';
 import type { Switchable } from './power.ts';
 
 interface DemoComputerOptions {
   readonly folder: string;
   readonly network: string;
   readonly control: () => DemoControl;
+  readonly onEvent: (event: DemoEvent) => void;
 }
 
 export class DemoComputer implements Switchable {
@@ -41,7 +43,7 @@ export class DemoComputer implements Switchable {
 
   async start(): Promise<void> {
     if (this.#hasEnded) throw new PeerError('CLOSED', 'the demo has ended');
-    const { network, control } = this.#options;
+    const { network, control, onEvent } = this.#options;
     // A restarted computer reuses its port, so that the pages it served can be reloaded.
     const http = this.http ? new URL(this.http).port : '0';
     const options = Object.entries({ data: this.data, name: this.name, network, port: '0', http });
@@ -54,18 +56,24 @@ export class DemoComputer implements Switchable {
     });
     this.#child = child;
     answerRequests(child, control);
-    for await (const line of createInterface({ input: child.stdout as Readable })) {
-      const event = JSON.parse(line) as { readonly event: string; readonly peer: string; readonly http: string };
-      if (event.event !== 'ready') continue;
-      [this.id, this.http] = [event.peer, event.http];
-      child.stdout?.resume();
-      return;
-    }
-    throw new PeerError('NO_PEER', `the demo computer '${this.name}' failed to start`);
+    const lines = createInterface({ input: child.stdout as Readable });
+    await new Promise<void>((resolve, reject) => {
+      lines.on('close', () => reject(new PeerError('NO_PEER', `the demo computer '${this.name}' failed to start`)));
+      lines.on('line', (line) => {
+        // A power cut may leave half a line.
+        if (child.killed) return;
+        const event = JSON.parse(line) as DemoEvent;
+        onEvent(event);
+        if (event.event !== 'ready') return;
+        [this.id, this.http] = [event.peer, event.http];
+        resolve();
+      });
+    });
   }
 
   /** Kills the process, so that it can't announce that it is leaving or hand over its roles. */
   cutPower(): Promise<void> {
+    this.#options.onEvent({ event: 'power-cut', name: this.name });
     return this.#kill('SIGKILL');
   }
 

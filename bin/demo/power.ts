@@ -36,6 +36,18 @@ export class DemoPower implements DemoControl {
     });
   }
 
+  /** Restarts the computer that is off. If all are on, it cuts the coordinator's power. */
+  toggleCoordinator(coordinatorId: () => Promise<string | undefined>): Promise<void> {
+    return this.#changes.run(async () => {
+      const off = this.#computers.find(({ isOn }) => !isOn);
+      if (off) return off.start();
+      const id = await coordinatorId();
+      const coordinator = this.#computers.find((one) => one.id === id);
+      if (!coordinator) throw new PeerError('BUSY', 'no coordinator is known yet; try again in a moment');
+      return this.#cutPower(coordinator);
+    });
+  }
+
   async #cutPower(computer: Switchable): Promise<void> {
     const others = this.#computers.filter((other) => other !== computer);
     // The others take a while to notice a power cut, and count the missing computer's copies until then.

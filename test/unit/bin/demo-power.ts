@@ -22,3 +22,13 @@ t.test('the last computer keeps running, even if all are switched off at once', 
   t.strictSame(running(), ['b', 'c']);
   await t.rejects(demoPower('only').power.setPower('only', false));
 });
+
+t.test('Enter switches the coordinator off, and then whichever computer is off back on', async (t) => {
+  const { power, running } = demoPower('a', 'b', 'c');
+  const press = (coordinator?: string): Promise<void> => power.toggleCoordinator(async () => coordinator);
+  await t.rejects(press(), { code: 'BUSY' });
+  await press('b');
+  t.strictSame(running(), ['a', 'c']);
+  await Promise.all([press('c'), press('c')]);
+  t.strictSame(running(), ['a', 'b'], 'quick presses take turns');
+});

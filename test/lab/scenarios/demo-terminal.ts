@@ -1,0 +1,64 @@
+// Runs the demo and the commands that it prints on 80×24 terminals, in namespaces that have only a loopback interface.
+import { skip } from '../world.ts'; // This comes before tap, because it runs this file again in those namespaces.
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { stripVTControlCharacters } from 'node:util';
+import t, { type Test } from 'tap';
+import { PROGRAM } from '../../fixtures/command.ts';
+import { SOON_MS, until } from '../until.ts';
+
+const PATIENCE_MS = 4 * SOON_MS;
+t.setTimeout(3 * PATIENCE_MS);
+
+function inTerminal(t: Test, command: string) {
+  const args = ['--quiet', '--return', '--command', `stty cols 80 rows 24; exec ${command}`, '/dev/null'];
+  const child = spawn('script', args, { cwd: '/', env: { ...process.env, TERM: 'xterm', SHELL: '/bin/sh' } });
+  t.teardown(() => child.kill());
+  let output = '';
+  child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text));
+  const text = (): string => stripVTControlCharacters(output);
+  /** Waits for the pattern, and returns its first group. */
+  const shows = async (pattern: RegExp): Promise<string> => {
+    const { value } = await until(`${pattern} is shown`, PATIENCE_MS, text, (shown) => pattern.test(shown));
+    return pattern.exec(value)?.[1] ?? '';
+  };
+  return { text, shows, press: (keys: string) => child.stdin.write(keys), closed: once(child, 'close') };
+}
+
+t.test(
+  'Enter stops the coordinator, and the demo and its monitor show the election',
+  { skip, timeout: 3 * PATIENCE_MS },
+  async (t) => {
+    execFileSync('ip', ['link', 'set', 'lo', 'up']);
+    execFileSync('ip', ['route', 'add', 'default', 'dev', 'lo']);
+    const demo = inTerminal(t, `'${process.execPath}' '${PROGRAM}' demo`);
+    await demo.shows(/Press Ctrl-C/);
+    t.match(demo.text(), /Generating the music[^]*Finding songs: \d+ of[^]*Copying songs: \d+ of/);
+    t.match(demo.text(), 'No computer has the gateway role, because');
+
+    const monitor = inTerminal(t, await demo.shows(/monitor:\s+(.+)/));
+    await monitor.shows(/(kitchen|studio|attic) .* coordinator/);
+    monitor.press('3');
+    demo.press('\n');
+    const stopped = await demo.shows(/(\w+) has lost power/);
+    t.not(await demo.shows(/lost power[^]*? (\w+) won the Bully election/), stopped);
+    await demo.shows(/lost power[^]*the \w+ role (moved|assigned)/);
+    monitor.press('/Bully\r');
+    await monitor.shows(/Bully coordinator: elected/);
+
+    const rolesCommand = await demo.shows(/roles:\s+(.+)/);
+    const roles = inTerminal(t, rolesCommand);
+    await roles.shows(/gateway: .* it needs port 7700/);
+    t.match(roles.text(), /(running \(|idle \(no )(thread|process)\)/);
+    await inTerminal(t, rolesCommand.replace(/roles$/, 'events')).shows(/LAMPORT +WHEN[^]*is Lamport time/);
+
+    demo.press('\n');
+    t.equal(await demo.shows(/(\w+) is back on/), stopped);
+    const folder = await demo.shows(/songs\s+in\s+(.+)/);
+    t.ok(existsSync(folder));
+    demo.press('\x03');
+    t.strictSame(await demo.closed, [0, null]);
+    t.notOk(existsSync(folder), 'Ctrl-C deletes its files');
+  },
+);

@@ -78,7 +78,6 @@ const PROVIDER_COLUMNS = 16;
 /** One of these with its rate, and how many more there are. */
 const RATES_COLUMNS_LEAST = 40;
 const NOBODY = 'none';
-const WELL = 'healthy';
 /** Beats are three a second: with a younger one all is well, and its age says nothing. */
 const AGE_TOLD_MS = 1_000;
 const NOBODY_COORDINATES: Readonly<Record<string, string>> = { listening: 'not known yet', electing: 'election in progress' };
@@ -128,23 +127,45 @@ function namesThatFit(names: readonly string[], columns: number): string {
   return `${shortened(names[0] ?? '', columns - more.length)}${more}`;
 }
 
+function serviceText({ healthy, why, running, runsIn }: Partial<RoleJson>, isTerminal: boolean): string {
+  if (!isTerminal && (healthy || why)) return why ?? 'healthy';
+  if (!healthy) return healthy === null ? '-' : 'unhealthy';
+  if (running === undefined) return 'unknown (older release)';
+  return running ? `running (${runsIn})` : `idle (no ${runsIn})`;
+}
+
+/** Explains idle services, and gives the reasons that are too long for a terminal's column. */
+function roleNotes(roles: readonly RoleJson[]): string[] {
+  const reasons = roles.flatMap(({ role, holder, why }) => {
+    if (why === null) return [];
+    const needs = role === 'gateway' && holder === null ? `; it needs port ${HTTP_PORT_DEFAULT}` : '';
+    return `${role}: ${printable(why)}${needs}`;
+  });
+  const hasIdle = roles.some(({ running }) => running === false);
+  return hasIdle ? [...reasons, 'An idle service starts when it is needed.'] : reasons;
+}
+
 export function roleTable(roles: readonly RoleJson[], { width, colors }: { readonly width: number; readonly colors: Colors }): string {
+  const isTerminal = Number.isFinite(width);
+  const paint = (text: string): string =>
+    text.startsWith('running') ? colors.green(text) : text.startsWith('unhealthy') ? colors.red(text) : text;
   const columns: Column[] = [
     { name: 'ROLE', share: 0 },
     { name: 'HOLDER', share: 1, paint: (text) => (text.trim() === NOBODY ? colors.yellow(text) : colors.bold(text)) },
     { name: 'AGE', share: 0 },
-    { name: 'SERVICE', share: width >= 60 ? 2 : 1, paint: (text) => (text.trim() === WELL ? colors.green(text) : text.trim() === '-' ? text : colors.red(text)) },
+    { name: 'SERVICE', share: width >= 60 ? 2 : 1, paint },
     ...(width >= 80 ? [{ name: 'TOKEN', share: 0, paint: colors.dim }] : []),
   ];
-  const rows = roles.map(({ role, holder, name, token, heldMs, healthy, why }) => [
+  const rows = roles.map(({ role, holder, name, token, heldMs, ...service }) => [
     role,
     holder === null ? NOBODY : name || shortId(holder),
     heldMs === null ? '-' : formatAge(heldMs),
-    healthy ? WELL : (why ?? (healthy === null ? '-' : 'unhealthy')),
+    serviceText(service, isTerminal),
     ...(width >= 80 ? [token ?? '-'] : []),
   ]);
   const urls = roles.flatMap(({ url }) => (url === undefined ? [] : [`Web app: ${colors.cyan(printable(url))}`]));
-  return [...table(columns, rows, { width, colors }), ...(urls.length > 0 ? ['', ...urls] : [])].join('\n');
+  const notes = [...(isTerminal ? roleNotes(roles) : []), ...urls];
+  return [...table(columns, rows, { width, colors }), ...(notes.length > 0 ? ['', ...notes] : [])].join('\n');
 }
 
 function trashLines({ trash }: StatusJson): string[] {

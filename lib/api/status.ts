@@ -399,7 +399,11 @@ const RolesSchema = array(
           'Why the service is unhealthy, the holder did not respond or no computer can hold the role; otherwise null',
       },
     },
-    { url: { ...text, description: 'URL of the web app. Only the gateway has one.' } },
+    {
+      url: { ...text, description: 'URL of the web app. Only the gateway has one.' },
+      running: { ...flag, description: "Whether the service's thread or process is running; absent if unknown" },
+      runsIn: oneOf(['thread', 'process']),
+    },
   ),
 );
 export type RoleJson = Infer<typeof RolesSchema>[number];

@@ -5,7 +5,7 @@ import { codeOf, PeerError } from '../../lib/errors.ts';
 import { idToBytes, type PeerId } from '../../lib/ids.ts';
 import { compareTokens, type FencingToken, isRole, type Role } from '../../lib/protocol/roles.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
-import type { Health } from '../services/service.ts';
+import type { ServiceState } from '../services/service.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 
 const ROLE_METHOD = 'role';
@@ -21,7 +21,7 @@ export interface RoleAnswer {
 }
 
 /** A holder's own word on its service. */
-export type HolderHealth = Health & {
+export type HolderHealth = ServiceState & {
   /** Time since it holds the role. Undefined from peers of earlier versions. */
   readonly heldMs?: Millis | undefined;
 };
@@ -89,9 +89,11 @@ export class RoleCalls {
     const holder = holderOf(role);
     if (holder === undefined) return { healthy: false, why: 'no computer holds it' };
     if (holder === self) return health(role);
-    const [why, held] = check.list(await ask(holder, ROLE_METHOD, [role, null, null]), 1);
+    const [why, held, running] = check.list(await ask(holder, ROLE_METHOD, [role, null, null]), 1);
     const heldMs = held === undefined ? undefined : check.count(held);
-    return why === null ? { healthy: true, heldMs } : { healthy: false, why: check.text(why, 256), heldMs };
+    // Release 0.6 and earlier don't say whether the service is running.
+    const details = { heldMs, ...(typeof running === 'boolean' && { running }) };
+    return why === null ? { healthy: true, ...details } : { healthy: false, why: check.text(why, 256), ...details };
   }
 
   async #untilServed<T>(role: Role, attempt: (holder: PeerId) => Promise<T>): Promise<T> {
@@ -134,7 +136,8 @@ export class RoleCalls {
     if (!isRole(role)) throw new PeerError('UNSUPPORTED', 'this version does not support that role');
     if (method === null) {
       const health: HolderHealth = this.#options.holds(role) ? await this.#options.health(role) : { healthy: false, why: 'that computer no longer holds it' };
-      return [health.healthy ? null : health.why, ...(health.heldMs === undefined ? [] : [Math.round(health.heldMs)])];
+      const details = health.heldMs === undefined ? [] : [Math.round(health.heldMs), health.running ?? null];
+      return [health.healthy ? null : health.why, ...details];
     }
     const { value, token } = await this.#serve(role, check.text(method, METHOD_CHARACTERS_MAX), given);
     return [value, token.term, idToBytes(token.coordinator), token.number];

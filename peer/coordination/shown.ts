@@ -3,6 +3,7 @@ import type { RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { type Role, ROLES, tokenText } from '../../lib/protocol/roles.ts';
+import { PROGRAMS } from '../services/programs.ts';
 import type { Duties } from './duties.ts';
 import type { HolderHealth } from './role-calls.ts';
 
@@ -45,6 +46,7 @@ export const rolesShown = (duties: Duties, { nameOf, gatewayName }: { readonly n
         heldMs: Math.round(health.heldMs ?? claim.heldMs),
         healthy: health.healthy,
         why: health.healthy ? null : health.why,
+        ...(health.running !== undefined && { running: health.running, runsIn: PROGRAMS[role] ? 'thread' : 'process' }),
         ...(Number.isInteger(port) && { url: `http://${gatewayName}:${port}/` }),
       };
     }),

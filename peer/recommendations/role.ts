@@ -28,12 +28,13 @@ const check = checker('BAD_MESSAGE');
 export interface ServiceOptions {
   readonly mixes: (profile: Profile, edition: string) => Promise<readonly Mix[] | undefined>;
   readonly archive: (profile: Profile) => Promise<Archive | undefined>;
-  readonly builder: Pick<Builder, 'watch'>;
+  readonly builder: Pick<Builder, 'watch' | 'pid'>;
 }
 
 export function recommendationsService({ mixes, archive, builder }: ServiceOptions): ProcessService {
   const encoded = new WeakMap<Archive, Uint8Array>();
   return {
+    isRunning: () => builder.pid !== undefined,
     watch: (onFailed) => builder.watch(onFailed),
     async handle(method, params) {
       if (method !== 'mixes' && method !== 'sittings') throw unknownMethod(method);

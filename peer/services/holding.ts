@@ -3,7 +3,7 @@
 import { compareTokens, type FencingToken, type Role } from '../../lib/protocol/roles.ts';
 import type { Clock } from '../../lib/time.ts';
 import { Driver } from '../../lib/driver.ts';
-import type { Health, ServiceContext } from './service.ts';
+import type { ServiceContext, ServiceState } from './service.ts';
 import { createSupervisor, step, type SupervisionTimes, type Supervisor, type SupervisorEffect, type SupervisorInput } from './supervisor.ts';
 import { ServiceThread } from './thread.ts';
 
@@ -52,8 +52,9 @@ export class Holding {
   }
 
   /** Of a service that nobody needed yet there is nothing to be asked. */
-  async health(): Promise<Health> {
-    return this.#thread === undefined ? { healthy: true } : await this.thread().health();
+  async health(): Promise<ServiceState> {
+    if (this.#thread === undefined) return { healthy: true, running: false };
+    return { ...(await this.thread().health()), running: true };
   }
 
   setAlone(isAlone: boolean): void {

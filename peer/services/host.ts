@@ -6,7 +6,7 @@ import { type Clock, systemClock } from '../../lib/time.ts';
 import { Holding } from './holding.ts';
 import { ProcessHolding, type ProcessService } from './process-holding.ts';
 import { AT_GRANT, type Programs, PROGRAMS } from './programs.ts';
-import type { Health, ServiceContext } from './service.ts';
+import type { ServiceContext, ServiceState } from './service.ts';
 import { SUPERVISION_TIMES, type SupervisionTimes } from './supervisor.ts';
 
 export interface ServiceHostOptions {
@@ -105,7 +105,7 @@ export class ServiceHost {
     return { value, token: holding.token };
   }
 
-  async health(role: Role): Promise<Health> {
+  async health(role: Role): Promise<ServiceState> {
     const holding = this.#holdings.get(role);
     if (holding === undefined) return { healthy: false, why: `this computer does not run the ${role} service` };
     return holding.health().catch((error: unknown) => ({ healthy: false, why: messageOf(error) }));

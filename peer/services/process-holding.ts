@@ -5,12 +5,13 @@ import { SERVICE_CALLS_MAX } from '../../lib/limits.ts';
 import { compareTokens, type FencingToken, type Role } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { HoldingOptions } from './holding.ts';
-import type { Health } from './service.ts';
+import type { ServiceState } from './service.ts';
 import { FAILURES_MAX } from './supervisor.ts';
 
 export interface ProcessService {
   /** The same contract as `Service.handle`. */
   handle(method: string, params: unknown): Promise<unknown>;
+  isRunning(): boolean;
   /** Reports each failure of the process. @returns a function that stops the reports */
   watch(onFailed: (why: string) => void): () => void;
 }
@@ -43,8 +44,8 @@ export class ProcessHolding {
   }
 
   /** A process that fails is replaced at once, so there is no unhealthy state. */
-  async health(): Promise<Health> {
-    return { healthy: true };
+  async health(): Promise<ServiceState> {
+    return { healthy: true, running: this.#options.service.isRunning() };
   }
 
   renew(token: FencingToken): void {

@@ -13,6 +13,9 @@ export interface ServiceContext {
 /** Unhealthy for long is as bad as hung: the service is started anew. `why` is for people and begins in lower case. */
 export type Health = { readonly healthy: true } | { readonly healthy: false; readonly why: string };
 
+/** Services start on demand, so a healthy one may have no thread or process. `running` is absent if unknown. */
+export type ServiceState = Health & { readonly running?: boolean };
+
 /** A program exports one as `service`. Every method may return a promise. A throw in `handle` is its caller's answer; any other
  *  throw or rejection ends the thread. A thread is ended without `stop` when it hangs, so what has to last is written at once. */
 export interface Service {

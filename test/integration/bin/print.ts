@@ -204,7 +204,7 @@ t.test('status says what listening was like, once somebody has listened', async 
 
 t.test('the table of roles says what is wrong with a service, and names the gateway by its address', async (t) => {
   const roles = ROLE_HOLDERS;
-  const lines = roleTable(roles, { width: 100, colors: plain }).split('\n');
+  const lines = roleTable(roles, { width: Number.POSITIVE_INFINITY, colors: plain }).split('\n');
   t.match(lines[0], /^ROLE +HOLDER +AGE +SERVICE +TOKEN$/);
   t.match(lines[1], /^gateway +studio +2 h +healthy +3\.1a2b3c4d\.1$/);
   t.match(lines[3], /^music +kitchen +2 s +did not answer for 2 s +-$/);
@@ -212,7 +212,10 @@ t.test('the table of roles says what is wrong with a service, and names the gate
   t.match(lines.at(-1), /^Web app: http:\/\/spotify-peer\.local:7700\/$/);
   const hostile = roles.map((one) => ({ ...one, name: '\x1b[2J雨の街角'.repeat(5), why: 'x\n'.repeat(60), healthy: null }));
   for (const width of [40, 79, 80, 133]) {
-    for (const line of roleTable(hostile, { width, colors: plain }).split('\n').slice(0, -1)) t.ok(widthOf(line) <= width && !/[\x00-\x1f]/.test(line), `${width}: ${line}`);
+    const shown = roleTable(hostile, { width, colors: plain }).split('\n');
+    for (const line of shown.slice(0, shown.indexOf(''))) t.ok(widthOf(line) <= width, `${width}: ${line}`);
+    t.notMatch(shown.join(''), /[\x00-\x1f]/);
+    t.equal(shown.length, 2 * roles.length + 3, 'each reason stays on one line');
   }
   t.equal(roleTable([], { width: 80, colors: plain }).split('\n').length, 1);
 });

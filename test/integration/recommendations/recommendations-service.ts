@@ -67,10 +67,12 @@ t.test('killing the service in mid-work interrupts no playback, and the mixes st
   const { mixes } = await asked;
   t.ok(mixes.length > 0 && mixes.every(({ songs }) => songs >= 8));
   t.ok(![pid, undefined].includes(attic.suggestions.builder.pid), 'a new process made them');
+  t.equal(attic.suggestions.service.isRunning(), true);
   t.equal(kitchen.suggestions.builder.pid, undefined, 'the kitchen did none of the work');
   t.same((await attic.suggestions.mixes(ANNA.profile)).mixes, mixes);
 
   await until('the idle process has exited', () => attic.suggestions.builder.pid === undefined);
+  t.equal(attic.suggestions.service.isRunning(), false);
   t.same((await kitchen.suggestions.mixes(ANNA.profile)).mixes, mixes);
   t.equal(attic.suggestions.builder.pid ?? kitchen.suggestions.builder.pid, undefined, 'early mixes are kept');
 });

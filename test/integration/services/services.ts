@@ -468,7 +468,7 @@ t.test('a close leaves no thread and no timer, whatever the services are at', as
 t.test('a service has no thread before its first call, and is then served at once', async (t) => {
   const { host } = hostWith(t, { users: fixture('throws-in-start') });
   host.start('users', token(1));
-  t.same(await host.health('users'), { healthy: true });
+  t.same(await host.health('users'), { healthy: true, running: false });
   t.equal(await codeOf(host.call('users', 'echo', 1)), 'ROLE_UNAVAILABLE', 'the first call starts it');
 });
 
@@ -481,7 +481,7 @@ t.test('the gateway is well while the web address of this machine answers, and g
   const { host, gaveUp, failures } = hostWith(t, PROGRAMS, { context: () => ({ httpPort: port, httpUrl: `http://127.0.0.1:${port}` }), times: IMPATIENT });
   host.start('gateway', token(1));
   t.same(await host.call('gateway', 'port', null), { value: port, token: token(1) });
-  t.same(await host.health('gateway'), { healthy: true });
+  t.same(await host.health('gateway'), { healthy: true, running: true });
   status = 500;
   await failures(1);
   server.close();
@@ -496,7 +496,7 @@ t.test('the gateway is well too where its page is served at one address only', {
   const { host } = hostWith(t, PROGRAMS, { context: () => ({ httpPort: port, httpUrl: `http://127.0.0.2:${port}` }) });
   host.start('gateway', token(1));
   t.same(await host.call('gateway', 'port', null), { value: port, token: token(1) });
-  t.same(await host.health('gateway'), { healthy: true });
+  t.same(await host.health('gateway'), { healthy: true, running: true });
 });
 
 t.test('services refuse methods that they do not have', async (t) => {
@@ -504,7 +504,7 @@ t.test('services refuse methods that they do not have', async (t) => {
   for (const role of ['users', 'music'] as const) {
     host.start(role, token(1));
     t.equal(await codeOf(host.call(role, 'anything', null)), 'UNSUPPORTED');
-    t.same(await host.health(role), { healthy: true });
+    t.same(await host.health(role), { healthy: true, running: true });
   }
 });
 

@@ -111,3 +111,13 @@ t.test('what a holder wants by a smaller token than one that was seen is refused
   calls.admit('music', token(1));
   t.pass('each role by itself');
 });
+
+t.test('a holder says whether its service is running, unless it runs an older release', async (t) => {
+  const read = (value: unknown) => callsWith({ holder: () => NEXT, ask: async () => value }).health('users');
+  for (const running of [true, false]) {
+    const holder = callsWith({ holds: () => true, health: async () => ({ healthy: true, heldMs: 5, running }) });
+    const answer = await holder.handlers().get('role')?.(['users', null, null], undefined as never);
+    t.equal((await read((answer as { readonly value: unknown }).value)).running, running);
+  }
+  t.strictSame(await read([null, 5]), { healthy: true, heldMs: 5 });
+});

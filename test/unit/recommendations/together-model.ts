@@ -115,7 +115,7 @@ t.test("the holder's archive arrives in parts, and is only used if it matches th
   const service = recommendationsService({
     archive: async () => archive,
     mixes: async () => undefined,
-    builder: { watch: () => () => {} },
+    builder: { pid: undefined, watch: () => () => {} },
   });
   let calls = 0;
   const call: RoleDuties['call'] = (_, method, params) => {

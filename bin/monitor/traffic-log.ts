@@ -20,8 +20,9 @@ export interface Entry extends DecodedDatagram {
   readonly isRepeated: boolean;
 }
 
-/** Messages about elections and hand-overs. The coordinator's announcement is omitted, because it is a ClusterEvent. */
-const ELECTION_MESSAGES = ['election', 'answer', 'suspect', 'promised', 'grant', 'revoke', 'release', 'died'];
+/** The best candidate announces itself at once, so `coordinator` is often an election's only Bully message. */
+const BULLY_MESSAGES = ['election', 'answer', 'coordinator'];
+const ELECTION_MESSAGES = [...BULLY_MESSAGES, 'suspect', 'promised', 'grant', 'revoke', 'release', 'died'];
 
 /** Whether a datagram is about an election or a hand-over. */
 function isDuty({ content, news, isRepeated }: Entry): boolean {

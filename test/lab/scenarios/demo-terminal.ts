@@ -40,17 +40,27 @@ t.test(
     const monitor = inTerminal(t, await demo.shows(/monitor:\s+(.+)/));
     await monitor.shows(/(kitchen|studio|attic) .* coordinator/);
     monitor.press('3');
-    demo.press('\n');
+    const rolesCommand = await demo.shows(/roles:\s+(.+)/);
+    const readRoles = async (): Promise<string> => {
+      const roles = inTerminal(t, rolesCommand);
+      await roles.closed;
+      return roles.text();
+    };
+    const hasStates = (text: string): boolean => /users .*thread\)[^]*recommendations .*process\)/.test(text);
+    const { value: roles } = await until('the services report their state', PATIENCE_MS, readRoles, hasStates);
+    t.match(roles, /gateway: .* it needs port 7700/);
+
+    // The demo refuses until every song has a copy.
+    for (let refusals = 0; !demo.text().includes('has lost power'); refusals += 1) {
+      demo.press('\n');
+      await demo.shows(new RegExp(`has lost power|(Couldn't switch[^]*?){${refusals + 1}}`));
+    }
     const stopped = await demo.shows(/(\w+) has lost power/);
     t.not(await demo.shows(/lost power[^]*? (\w+) won the Bully election/), stopped);
-    await demo.shows(/lost power[^]*the \w+ role (moved|assigned)/);
+    // On an overloaded computer, the roles may have left the coordinator earlier.
+    if (roles.includes(stopped)) await demo.shows(/the \w+ role (moved|assigned)/);
     monitor.press('/Bully\r');
     await monitor.shows(/Bully coordinator: elected/);
-
-    const rolesCommand = await demo.shows(/roles:\s+(.+)/);
-    const roles = inTerminal(t, rolesCommand);
-    await roles.shows(/gateway: .* it needs port 7700/);
-    t.match(roles.text(), /(running \(|idle \(no )(thread|process)\)/);
     await inTerminal(t, rolesCommand.replace(/roles$/, 'events')).shows(/LAMPORT +WHEN[^]*is Lamport time/);
 
     demo.press('\n');

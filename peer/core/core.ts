@@ -521,6 +521,7 @@ export class Core {
     if (!this.open && mayLackAccounts) return [];
     if (!this.open && (await this.people(({ accounts }) => accounts.all().length > 0))) return [];
     const { network, replica } = await this.session();
+    // The shared password can change when a new computer first meets the others, so the earlier ones keep working.
     const former = await replica.formerIds.all();
     return [...appPasswordsOf(network, replica.networks), ...appPasswordsOf(network, former)];
   }

@@ -49,6 +49,7 @@ function starredShown({ people, profile }: Person, id: string, storedIds?: reado
 const ratingShown = ({ people, profile }: Person, id: string, storedIds?: readonly SongId[]): number | undefined =>
   people.ratings.ratingOf(profile, id, storedIds);
 
+/** The average counts only people whose listening the caller may see, so that it reveals no private rating. */
 function averageRatingShown({ people, visible }: Asker, id: string, storedIds: readonly SongId[]): number | undefined {
   let [sum, count] = [0, 0];
   for (const profile of visible) {

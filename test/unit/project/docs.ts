@@ -246,6 +246,18 @@ t.test('every link inside of the documents leads somewhere', async (t) => {
   t.ok(links > 20);
 });
 
+t.test('the packed documents link only to packed files', async (t) => {
+  const { files } = JSON.parse(read('package.json')) as { readonly files: readonly string[] };
+  const isPacked = (path: string): boolean =>
+    ['README.md', 'LICENSE', ...files].some((entry) => join(path, sep).startsWith(join(entry, sep)));
+  const targets = documents.filter(isPacked).flatMap((document) => {
+    const links = [...withoutCode(read(document)).matchAll(/\]\((?![a-z]+:)([^)#\s]+)/g)];
+    return links.map(([, path = '']) => join(dirname(document), path));
+  });
+  t.ok(targets.length > 20);
+  t.strictSame(targets.filter((path) => !isPacked(path)), []);
+});
+
 t.test('the index links to every page', async (t) => {
   const index = read('docs/README.md');
   const pages = filesIn('docs', '.md').map((path) => path.slice('docs/'.length));

@@ -9,6 +9,7 @@ import { PROGRAM } from '../../fixtures/command.ts';
 import { terminalMissing } from '../../fixtures/terminal.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder, sha256, wav } from '../music.ts';
+import type { Running } from '../running.ts';
 import { until } from '../until.ts';
 
 const STEP_MS = 90_000;
@@ -22,12 +23,14 @@ const mpv = await findProgram('mpv');
 const song = (title: string, seconds: number): Buffer =>
   wav({ title, artist: 'Marisol Quay', album: 'Salt Roads' }, title, seconds * BYTES_PER_SECOND);
 
-/** Evens out spacing, and masks the song ids and the times of events, which can differ from the README's. */
+/** Evens out spacing, and masks the song ids, which differ from the README's. */
 const normalise = (text: string): string =>
   stripVTControlCharacters(text)
-    .replaceAll(/\b[\da-f]{8}\b|\d+ +\d\d:\d\d:\d\d/g, '*')
+    .replaceAll(/\b[\da-f]{8}\b/g, '*')
     .replaceAll(/\s+/g, ' ')
     .trim();
+
+const screenOf = (terminal?: Running): string => normalise(terminal?.lines().join('\n') ?? '');
 
 /** Names the computer, and gives it the command and an mpv that needs no sound card. */
 async function setUp(host: Host, name: string): Promise<void> {
@@ -40,18 +43,19 @@ async function setUp(host: Host, name: string): Promise<void> {
 }
 
 /** Runs a command until it has shown every line. It is repeated if it ends without them, because syncing takes time. */
-async function expectOutput(host: Host, command: string, lines: readonly string[]): Promise<void> {
+async function expectOutput(host: Host, command: string, lines: readonly string[]): Promise<Running> {
   const env = { PATH: `${host.directory}/bin:${process.env['PATH']}`, TERM: 'xterm' };
   const args = ['--quiet', '--command', `stty cols 80 rows 24; exec ${command}`, '/dev/null'];
   const open = () => host.spawn('script', args, { name: 'terminal', env });
   const isComplete = (screen: string) => lines.every((line) => screen.includes(normalise(line)));
   let terminal = open();
   const look = (): string => {
-    const screen = normalise(terminal.lines().join('\n'));
+    const screen = screenOf(terminal);
     if (terminal.ended && !isComplete(screen)) terminal = open();
     return screen;
   };
   await until(`${command} prints:\n${lines.join('\n')}`, STEP_MS, look, isComplete);
+  return terminal;
 }
 
 t.setTimeout(TEST_MS);
@@ -67,14 +71,25 @@ t.test("the README's terminal example works as it is written", options, async (t
   writeFileSync(join(musicFolder(kitchen), 'deep.wav'), deepWater);
   writeFileSync(join(musicFolder(kitchen), 'slack.wav'), song('Slack Water', 214));
 
+  let firstTerminal: Running | undefined;
   const follow = async (example: string): Promise<void> => {
-    t.match(example, /^\w+\$ spotify-peer /);
-    for (const step of example.split(/^(?=\w+\$ )/m)) {
+    const [news = '', ...steps] = `\n${example}`.split(/\n(?=\w+\$ )/);
+    t.not(steps.length, 0, 'the example has commands');
+    // Lines before the first prompt come from the laptop's `start`, which is still running.
+    for (const line of news.split('\n').map(normalise))
+      await until(
+        `start prints: ${line}`,
+        STEP_MS,
+        () => screenOf(firstTerminal),
+        (screen) => screen.includes(line),
+      );
+    for (const step of steps) {
       const [prompt = '', ...lines] = step.split('\n');
       const [name, command = ''] = prompt.split('$ ');
-      await expectOutput(name === 'kitchen' ? kitchen : laptop, command, lines);
+      const terminal = await expectOutput(name === 'kitchen' ? kitchen : laptop, command, lines);
       // The first computer becomes the coordinator while a person walks to the second.
       if (name === 'kitchen') await expectOutput(kitchen, 'spotify-peer status --json', ['"coordinating"']);
+      else firstTerminal ??= terminal;
       t.pass(prompt);
     }
   };

@@ -2,8 +2,7 @@
 //
 //   npm run build && node scripts/screenshots.mjs [folder]       default folder: docs
 //
-// The demo runs in namespaces of its own (Linux), where it meets no other machines. The pictures need the Inter font
-// (Debian's fonts-inter), and a Japanese font for some songs.
+// The demo runs in namespaces of its own (Linux), where it meets no other machines.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
@@ -32,7 +31,8 @@ const SONGS_TRIED = 12;
 const isInside = process.argv[2] === '--inside';
 const [folder = 'docs'] = process.argv.slice(isInside ? 3 : 2);
 if (!isInside) {
-  if (spawnSync('fc-list', ['--quiet', FONT]).status !== 0) throw new Error(`the font ${FONT} is not installed`);
+  if ([FONT, ':lang=ja'].some((font) => spawnSync('fc-list', ['--quiet', font]).status !== 0))
+    throw new Error(`install ${FONT} and a Japanese font (on Debian, fonts-inter and fonts-noto-cjk)`);
   const enter = 'ip link set lo up && ip route add default dev lo && exec "$@"';
   const namespaces = ['--user', '--map-root-user', '--net', '--pid', '--fork', '--kill-child', '--mount-proc'];
   const again = [process.execPath, fileURLToPath(import.meta.url), '--inside', resolve(folder)];

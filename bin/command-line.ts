@@ -45,6 +45,17 @@ export function createCommandLine(): Command {
   declareNetwork(program);
   declarePeople(program);
   program.commandsGroup('Help:').helpCommand('help [command]', 'Show help for a command');
+  program
+    .command('version')
+    .description('Show the version number')
+    .addHelpText('after', examples('version'))
+    .action(() => void process.stdout.write(`${version}\n`));
+  program.addHelpText('beforeAll', ({ error, command }) => {
+    // Commander answers `help paly` with the whole help. Parsing the unknown word alone gives a suggestion instead.
+    const [first, word] = command.args;
+    if (error && first === 'help' && word) command.parse(['--', word], { from: 'user' });
+    return '';
+  });
 
   for (const parent of program.commands.filter(({ commands }) => commands.length > 0)) {
     parent.helpCommand('help [command]', 'Show help for a command');
@@ -75,6 +86,11 @@ export const allCommands = (command: Command): readonly Command[] => [
 export const pathOf = (command: Command): string =>
   command.parent ? `${pathOf(command.parent)}${command.name()} ` : '';
 
+function missingText({ registeredArguments }: Command, argument: string): string {
+  const description = registeredArguments.find((one) => one.name() === argument)?.description ?? argument;
+  return description.endsWith('song ID') ? 'name a song' : `missing argument: ${description}`;
+}
+
 /** Prints wrong usage like any other failure: one line that says what to do. */
 const wrongUsage =
   (command: Command) =>
@@ -82,6 +98,7 @@ const wrongUsage =
     const line = text
       .trim()
       .replace(/^error: /, '')
+      .replace(/^missing required argument '(.*)'$/, (_, argument) => missingText(command, argument))
       .replace(/\.$/, '')
       .replace(/\n\(Did you mean (.*)\?\)$/, '; did you mean $1?');
     write(`spotify-peer: ${line}${line.endsWith('?') ? '' : `; see: ${name} ${pathOf(command)}--help`}\n`);

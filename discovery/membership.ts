@@ -127,7 +127,9 @@ export function step(state: Membership, input: Input): Effect[] {
 
 export function modeOf(state: Membership, now: Millis): Mode {
   if (now - state.lastMulticastAt <= MULTICAST_MODE_MS || !hasOthers(state)) return 'multicast';
-  return now - state.lastNamesAt <= NAMES_MODE_MS ? 'names' : 'unicast';
+  // mDNS uses multicast too, so it only counts if it was heard after our own multicast had stopped.
+  const outlasted = state.lastNamesAt > state.lastMulticastAt + MULTICAST_MODE_MS;
+  return outlasted && now - state.lastNamesAt <= NAMES_MODE_MS ? 'names' : 'unicast';
 }
 
 // --- being heard

@@ -76,7 +76,7 @@ export function declareBrowseAndPlay(program: Command): void {
     .addHelpText('after', examples('play please hold', 'play --album salt roads', 'play please hold --on kitchen'))
     .action(async (words, options, command: Command) => {
       const isEmpty = words.length === 0 && !options.album && !options.artist && !options.on;
-      if (isEmpty) command.error("error: missing required argument 'words-or-id'");
+      if (isEmpty) command.error('error: name a song');
       await (await import('../commands/playback/play.ts')).play(words, all(options));
     });
 

@@ -73,6 +73,12 @@ export function declareDevices(program: Command): void {
       .option('--on <device...>', ON)
       .addHelpText('after', examples(`control ${name} --on kitchen`))
       .action(async (options) => (await controlFile())[act](all(options)));
+    program
+      .command(act)
+      .description(`${description} (same as control ${name})`)
+      .option('--on <device...>', ON)
+      .addHelpText('after', examples(`${act} --on kitchen`))
+      .action(async (options) => (await controlFile())[act](all(options)));
   }
   control
     .command('seek')
@@ -95,16 +101,4 @@ export function declareDevices(program: Command): void {
     .option('--on <device...>', ON)
     .addHelpText('after', examples('control sleep 30 --on kitchen', 'control sleep song', 'control sleep off'))
     .action(async (when, options) => (await controlFile()).sleep(when, all(options)));
-
-  for (const [name, description] of [
-    ['pause', 'Pause playback on a device'],
-    ['next', 'Play the next song'],
-    ['previous', 'Go back one song'],
-  ] as const)
-    program
-      .command(name)
-      .description(`${description} (same as control ${name})`)
-      .option('--on <device...>', ON)
-      .addHelpText('after', examples(`${name} --on kitchen`))
-      .action(async (options) => (await controlFile())[name](all(options)));
 }

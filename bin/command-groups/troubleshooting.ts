@@ -11,6 +11,7 @@ export function declareTroubleshooting(program: Command): void {
 
   program
     .command('status')
+    .alias('peers')
     .description('Show computers, library size and sync status')
     .option('--files', "List files on this computer that can't be shared, and why")
     .option('--other-files', "List files in the music folders that aren't backed up")

@@ -8,6 +8,7 @@ import { albumTable, albumText, artistTable, genreTable } from '../output/librar
 import { type Look, lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { findOne, isIdOf, list, type Listed, type Lists, SINGULAR, type Query } from '../resolve/albums.ts';
+import { emptyLibraryHint } from '../resolve/empty-library.ts';
 import { findComputer } from '../resolve/peer.ts';
 
 export interface ListOptions extends DataOptions {
@@ -42,7 +43,7 @@ export async function albums(words: readonly string[], options: AlbumsOptions): 
       );
   const [album] = found.items;
   if (asked === '' || found.total > 1 || album === undefined)
-    return show('albums', found, albumTable, { asked, ...options });
+    return show(client, 'albums', found, albumTable, { asked, ...options });
   const page = await client.api('GET /api/albums/:id', { params: { id: album.id } });
   const withSongs = { ...page.album, tracks: page.tracks };
   process.stdout.write(`${options.json ? JSON.stringify([withSongs]) : albumText(page, lookOf(process.stdout))}\n`);
@@ -76,29 +77,34 @@ export async function artists(words: readonly string[], options: ListOptions): P
   const limit = limitOf(options);
   const client = await Client.any(dataFolder(options));
   const computer = await computerId(client, options.computer);
-  show('artists', await list(client, 'artists', { q: asked, computer }, limit), artistTable, { asked, ...options });
+  await show(client, 'artists', await list(client, 'artists', { q: asked, computer }, limit), artistTable, {
+    asked,
+    ...options,
+  });
 }
 
 export async function genres(words: readonly string[], options: ListOptions): Promise<void> {
   const asked = words.join(' ');
   const limit = limitOf(options);
   const client = await Client.any(dataFolder(options));
-  show('genres', await list(client, 'genres', { q: asked }, limit), genreTable, { asked, ...options });
+  await show(client, 'genres', await list(client, 'genres', { q: asked }, limit), genreTable, { asked, ...options });
 }
 
 const limitOf = ({ limit }: ListOptions): number =>
   limit === undefined ? Number.POSITIVE_INFINITY : wholeNumber('--limit', limit, 1);
 
 /** @throws PeerError NOT_FOUND when the list is empty. With --json, the empty list is printed first. */
-function show<Kind extends keyof Lists>(
+async function show<Kind extends keyof Lists>(
+  client: Client,
   kind: Kind,
   found: Listed<Lists[Kind]>,
   tableOf: (found: Listed<Lists[Kind]>, look: Look) => string,
   { asked, json }: { readonly asked: string; readonly json?: boolean },
-): void {
+): Promise<void> {
   if (json) process.stdout.write(`${JSON.stringify(found.items)}\n`);
   if (found.items.length === 0) {
-    throw new PeerError('NOT_FOUND', asked ? printable(`no ${SINGULAR[kind]} matches '${asked}'`) : `no ${kind} found`);
+    const message = asked ? printable(`no ${SINGULAR[kind]} matches '${asked}'`) : `no ${kind} found`;
+    throw new PeerError('NOT_FOUND', message + (await emptyLibraryHint(client)));
   }
   if (!json) process.stdout.write(`${tableOf(found, lookOf(process.stdout))}\n`);
 }

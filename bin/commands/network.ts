@@ -123,7 +123,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
     process.stdout.write((cameLine(network) || `Nothing to copy from the previous house${whose}\n`) + peopleLines(network));
     return;
   }
-  process.stdout.write(`Joined the ${network.open ? 'open' : 'private'} house ${network.name}\n`);
+  process.stdout.write(`Joined the ${network.open ? 'open' : 'private'} house '${network.name}'\n`);
   const met = await meet(client, network.open ? former : []);
   process.stdout.write(
     met.length > 0
@@ -205,10 +205,14 @@ function describe(network: NetworkJson): string {
 }
 
 function describeCode({ name, open, code, away }: NetworkJson): string {
-  if (away) return `The house ${name} is open, but only at home.\n`;
-  if (open || code === null) return `The house ${name} is open: anyone on the local network can join.\nTo make it private, run: ${program} network close\n`;
+  if (away) return `The house '${name}' is open, but only at home.\n`;
+  if (open || code === null)
+    return (
+      `The house '${name}' is open: anyone on the local network can join.\n` +
+      `To make it private, run: ${program} network close\n`
+    );
   const lines = [
-    `The house ${name} is private. Anyone with this join code has full access:`,
+    `The house '${name}' is private. Anyone with this join code has full access:`,
     '',
     `  ${code}`,
     '',

@@ -4,6 +4,7 @@ import { type DataOptions, dataFolder } from '../options/data-folder.ts';
 import { onlineMachineCounts } from '../output/availability.ts';
 import { lookOf, songTable } from '../output/table.ts';
 import { wholeNumber } from '../options/whole-number.ts';
+import { emptyLibraryHint } from '../resolve/empty-library.ts';
 
 export interface SearchOptions extends DataOptions {
   readonly limit?: string;
@@ -23,5 +24,6 @@ export async function search(words: readonly string[], { limit, json, ...options
     return;
   }
   const machines = await onlineMachineCounts(client, songs);
-  process.stdout.write(`${songTable(songs, { ...lookOf(process.stdout), total, machines })}\n`);
+  const hint = songs.length === 0 ? await emptyLibraryHint(client) : '';
+  process.stdout.write(`${songTable(songs, { ...lookOf(process.stdout), total, machines })}${hint}\n`);
 }

@@ -44,10 +44,10 @@ export const wonWords = (name: string, term: unknown): string => `${name} won th
 /** The reason after `users passed from study to attic: `. */
 export const handOverWords = (why: string, holder: string | undefined): string => wordsOf(HAND_OVER, why, holder ?? 'the previous holder');
 
-/** 'users passed from study to attic', 'users and music went to attic', 'users went to attic again'. */
+/** 'users passed from study to attic', 'users and music went to attic', 'users stays on attic'. */
 export function passedWords(roles: readonly string[], { from, to, again = false }: { readonly from: string | undefined; readonly to: string; readonly again?: boolean }): string {
   const what = listed(roles);
-  if (again) return `${what} reassigned to ${to}`;
+  if (again) return `${what} ${roles.length === 1 ? 'stays' : 'stay'} on ${to}`;
   return from === undefined ? `${what} assigned to ${to}` : `${what} moved from ${from} to ${to}`;
 }
 

@@ -268,6 +268,9 @@ export function statusText(
     conditionOf(member),
     shortId(member.id),
   ]);
+  const ownVersion = showsVersions ? [peer.version ?? '-'] : [];
+  const ownRoles = ROLES.filter((role) => status.leases[role]?.peer === peer.id).join(', ') || '-';
+  rows.unshift([peer.name, 'online', ...ownVersion, 'this computer', ownRoles, '', shortId(peer.id)]);
   for (const { id, name, tunnel } of unreachable.values()) {
     if (!members.some((member) => member.id === id))
       rows.push([name, 'unreachable', ...(showsVersions ? ['-'] : []), tunnel ?? '-', '-', '', shortId(id)]);

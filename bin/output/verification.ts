@@ -87,6 +87,6 @@ const STATES: Readonly<Record<VerificationJson['state'], string>> = {
 };
 
 export function lastVerifiedText({ state, verifiedAtMs, skipped }: VerificationJson): string {
-  const when = verifiedAtMs === null ? 'not yet' : `${formatAge(Date.now() - verifiedAtMs)} ago`;
+  const when = verifiedAtMs === null ? 'never' : `${formatAge(Date.now() - verifiedAtMs)} ago`;
   return `${when}${skipped > 0 ? `, except for ${plural(skipped, 'file')}` : ''}${STATES[state]}`;
 }

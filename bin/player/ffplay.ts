@@ -8,8 +8,8 @@ const STATISTICS = /^\s*\S+ .*\baq= /;
 const BROKEN_OFF = 'ends prematurely';
 
 /** Passes all of it on to our own stderr.
- *  @returns whether the song could not be played, or broke off */
-export async function hasFfplayFailed(stderr: Readable): Promise<boolean> {
+ *  @returns what went wrong, if the song could not be played or broke off */
+export async function ffplayFailure(stderr: Readable): Promise<string | undefined> {
   let hasSounded = false;
   let hasComplained = false;
   let isBrokenOff = false;
@@ -26,5 +26,6 @@ export async function hasFfplayFailed(stderr: Readable): Promise<boolean> {
     lines.forEach(hear);
   }
   hear(rest);
-  return isBrokenOff || (hasComplained && !hasSounded);
+  if (hasComplained && !hasSounded) return "couldn't play this song";
+  return isBrokenOff ? "couldn't play this song to the end" : undefined;
 }

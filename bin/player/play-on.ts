@@ -11,9 +11,10 @@ import type { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { plural, printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
-import { fetchOnlineDevices, findDevice, type NamedDevice } from '../resolve/device.ts';
+import { findOnlineDevice, type NamedDevice } from '../resolve/device.ts';
 import { heardSongs } from './listen.ts';
 import { type Named, radioSource, type Source } from './queue-source.ts';
+import { waitForSound } from './wait-for-sound.ts';
 import { currentName } from '../options/profile.ts';
 
 export type QueueUpdate = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
@@ -35,8 +36,7 @@ export interface Destination {
 /** Finds the device, and asks first if someone else is listening on it.
  *  @throws PeerError NOT_FOUND, BAD_USAGE, CANCELLED */
 async function claimDevice(client: Client, { on, profile, yes }: Destination): Promise<NamedDevice> {
-  const [devices, queues] = await Promise.all([fetchOnlineDevices(client), client.api('GET /api/queues')]);
-  const device = findDevice(devices, on);
+  const [device, queues] = await Promise.all([findOnlineDevice(client, on), client.api('GET /api/queues')]);
   const person = queues.find((queue) => queue.playing && queue.devices.includes(device.id))?.person;
   if (person !== undefined && comparable(person) !== comparable(await currentName(client, profile))) {
     const activity = comparable(person) === PARTY.profile ? 'A party is playing' : `${person} is listening`;
@@ -51,8 +51,13 @@ const start = (client: Client, person: string, { id }: NamedDevice, update: Queu
     body: { ...update, playing: true, devices: [id] },
   });
 
-function announce(what: string, device: NamedDevice): void {
-  process.stdout.write(`${printable(`Playing ${what} on ${device.called}`)}\n`);
+async function announce(client: Client, what: string, device: NamedDevice): Promise<void> {
+  const lines = {
+    audible: `Playing ${what} on ${device.called}`,
+    muted: `Playing ${what} on ${device.called}, which is muted`,
+    unconfirmed: `Sent to ${device.called}: ${what}`,
+  };
+  process.stdout.write(`${printable(lines[await waitForSound(client, device)])}\n`);
 }
 
 export async function playOn(
@@ -72,7 +77,7 @@ export async function playOn(
     if (codeOf(error) !== 'BAD_USAGE') throw error;
     await start(client, profile, device, { songs: shuffle ? shuffled(ids) : ids });
   }
-  announce(wanted.length === 1 ? titleOf(wanted[0] as SongJson) : plural(wanted.length, 'song'), device);
+  await announce(client, wanted.length === 1 ? titleOf(wanted[0] as SongJson) : plural(wanted.length, 'song'), device);
 }
 
 /** Starts a radio that the peers keep filling. */
@@ -80,13 +85,13 @@ export async function playRadioOn(client: Client, seed: Named, destination: Dest
   const device = await claimDevice(client, destination);
   const source = radioSource(seed);
   await start(client, destination.profile, device, { songs: [], source });
-  announce(source.name, device);
+  await announce(client, source.name, device);
 }
 
 export async function playStationOn(client: Client, { id, name }: StationJson, to: Destination): Promise<void> {
   const device = await claimDevice(client, to);
   await start(client, to.profile, device, { songs: [id], source: stationSource({ id, name }) });
-  announce(name, device);
+  await announce(client, name, device);
 }
 
 /** Moves a person's most recent queue to a device, where it continues from the same position.
@@ -100,5 +105,5 @@ export async function takeTo(client: Client, destination: Destination): Promise<
     throw new PeerError('NOT_FOUND', printable(`${profile} hasn't played anything yet; specify a song`));
   const device = await claimDevice(client, destination);
   await client.api('POST /api/queues/:person/:id', { params: queue, body: { playing: true, devices: [device.id] } });
-  announce(titleOf(queue.song), device);
+  await announce(client, titleOf(queue.song), device);
 }

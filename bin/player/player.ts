@@ -6,7 +6,8 @@ import { constants } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { PeerError } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
-import { hasFfplayFailed } from './ffplay.ts';
+import { checkAudioOutput } from './audio-output.ts';
+import { ffplayFailure } from './ffplay.ts';
 import { followPlayer } from './follow-player.ts';
 import { gainArguments } from './levelling.ts';
 import type { Progress } from '../../lib/music/play-time.ts';
@@ -24,13 +25,15 @@ export interface Player {
   readonly options?: readonly string[];
 }
 
-/** Each mpv is asked only once, so that the question does not lengthen the gap between songs. */
-const mpvOptions = new Map<string, readonly string[]>();
+/** Each program is prepared only once, so that this does not lengthen the gap between songs. */
+const prepared = new Map<string, Player>();
 
-async function mpvAt(program: string): Promise<Player> {
-  const options = mpvOptions.get(program) ?? (await supportedOptions(program, ['--ytdl=no']));
-  mpvOptions.set(program, options);
-  return { name: 'mpv', program, options };
+async function prepare(name: PlayerName, program: string): Promise<Player> {
+  // Checking first keeps the drivers' errors from filling a terminal. A log gets them, and play() then names the cause.
+  if (process.stderr.isTTY) checkAudioOutput(name, program);
+  const player = { name, program, ...(name === 'mpv' && { options: await supportedOptions(program, ['--ytdl=no']) }) };
+  prepared.set(program, player);
+  return player;
 }
 
 /** Finds a player that is installed and knows the format.
@@ -47,7 +50,7 @@ export async function choosePlayer(
   for (const name of asked === undefined ? PLAYERS : [asked as PlayerName]) {
     if (name === 'mpg123' && codec !== 'mp3') continue;
     const program = await findProgram(name, system);
-    if (program !== undefined) return name === 'mpv' ? mpvAt(program) : { name, program };
+    if (program !== undefined) return prepared.get(program) ?? prepare(name, program);
   }
   const line = await installLine(system);
   const missing = asked === undefined ? 'no audio player found' : `${asked} is not installed`;
@@ -90,7 +93,7 @@ const SIGNAL_MS: Millis = 50;
 /** Plays to the end, while `listening` measures how long.
  *  @param findNext supplies further songs, if the player is an mpv that we can control. The result is the last one's.
  *  @returns what our process should exit with: 0 played or quit by key, 130 after Ctrl-C
- *  @throws PeerError NO_PLAYER when it cannot run, SONG_UNAVAILABLE when it says that it failed */
+ *  @throws PeerError NO_PLAYER when it cannot run or has no output, SONG_UNAVAILABLE when it says that it failed */
 export async function play(
   player: Player,
   song: Omit<PlayerOrder, 'socket'>,
@@ -120,17 +123,19 @@ export async function play(
       stdio: ['inherit', 'inherit', player.name === 'ffplay' ? 'pipe' : 'inherit'],
       env: playerEnvironment(process.env),
     });
-    const failed = child.stderr ? hasFfplayFailed(child.stderr) : false;
+    const failed = child.stderr ? ffplayFailure(child.stderr) : undefined;
     const [code] = (await once(child, 'exit')) as [number | null];
     // Ctrl-C may have ended the player before the signal comes here.
     if (code !== 0) await Promise.race([stopped, pause(SIGNAL_MS)]);
     if (stoppedBy !== undefined) return 128 + constants.signals[stoppedBy];
+    const failure = await failed;
+    if (code || failure) checkAudioOutput(player.name, player.program);
     if (code !== 0)
       throw new PeerError(
         'SONG_UNAVAILABLE',
         `${player.name} couldn't play this song (${code === null ? 'killed by a signal' : `exit code ${code}`}); to save it instead, use play --output FILE`,
       );
-    if (await failed) throw new PeerError('SONG_UNAVAILABLE', `${player.name} couldn't play this song to the end`);
+    if (failure) throw new PeerError('SONG_UNAVAILABLE', `${player.name} ${failure}`);
     return 0;
   } catch (cause) {
     if (cause instanceof PeerError) throw cause;

@@ -5,6 +5,7 @@ import { PeerError } from '../../lib/errors.ts';
 import { plainName } from '../../lib/music/names.ts';
 import type { Client } from '../client.ts';
 import { printable } from '../output/text.ts';
+import { emptyLibraryHint } from './empty-library.ts';
 
 /** The item type of each list. */
 export interface Lists {
@@ -84,7 +85,8 @@ export async function findOne<Kind extends keyof Lists>(
   if (isIdOf(kind, words)) return READERS[kind].byId(client, words);
   if (words.trim() === '') throw new PeerError('BAD_USAGE', `the ${one} name is empty`);
   const { best, others } = bestNameMatch((await list(client, kind, { ...query, q: words }, CANDIDATES)).items, words);
-  if (best === undefined) throw new PeerError('NOT_FOUND', printable(`no ${one} matches '${words}'`));
+  if (best === undefined)
+    throw new PeerError('NOT_FOUND', printable(`no ${one} matches '${words}'${await emptyLibraryHint(client)}`));
   if (others.length > 0) {
     const named = others.slice(0, OTHERS_NAMED).map(nameAndArtist);
     const more = others.length > named.length ? ` and ${others.length - named.length} more` : '';

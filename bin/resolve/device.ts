@@ -1,11 +1,12 @@
 // Finds a device by its name or the start of its id, as `devices` lists them.
 import type { DeviceJson } from '../../lib/api/playback.ts';
-import { PeerError } from '../../lib/errors.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
 import { NETWORK_SPEAKER_PREFIX, shortId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import type { Client } from '../client.ts';
 import { printable } from '../output/text.ts';
 import { program } from '../program.ts';
+import { isMeant as isMeantComputer } from './peer.ts';
 
 const ID_CHARACTERS_MIN = 4;
 
@@ -27,6 +28,26 @@ export async function fetchOnlineDevices(client: Client): Promise<readonly Named
     ...device,
     called: device.name ?? (device.type === 'speaker' ? machineOf(device) : `${device.person}'s ${device.type}`),
   }));
+}
+
+/** Finds an online device. A computer's name stands for its speaker, even if that has been renamed.
+ *  @throws PeerError NOT_FOUND, BAD_USAGE */
+export async function findOnlineDevice(client: Client, asked: string): Promise<NamedDevice> {
+  const devices = await fetchOnlineDevices(client);
+  try {
+    return findDevice(devices, asked);
+  } catch (error) {
+    const { peer, members } = await client.status();
+    const online = [peer, ...members.filter(({ state }) => state === 'alive')];
+    const [computer, namesake] = online.filter((one) => isMeantComputer(one, asked));
+    if (codeOf(error) !== 'NOT_FOUND' || !computer || namesake) throw error;
+    const speaker = devices.find(
+      (one) => one.machine === computer.id && one.type === 'speaker' && !one.isNetworkSpeaker,
+    );
+    if (speaker) return speaker;
+    const advice = 'restart it with --speaker, which needs mpv';
+    throw new PeerError('NOT_FOUND', printable(`${computer.name} is online, but isn't a speaker; ${advice}`));
+  }
 }
 
 /** Finds a device by its name, else by the beginning of its ID, else by the beginning of its name.

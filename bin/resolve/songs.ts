@@ -8,6 +8,7 @@ import type { Client } from '../client.ts';
 import { printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
 import { program } from '../program.ts';
+import { emptyLibraryHint } from './empty-library.ts';
 
 /** A whole song id, or the start of one as tables show it. */
 const SONG_ID = /^[0-9a-f]{8,32}$/;
@@ -32,8 +33,9 @@ export async function chooseSongs(client: Client, words: readonly string[], { al
   const asked = words.join(' ');
   const song = (await songById(client, asked)) ?? (all ? undefined : await songNamed(client, asked));
   const songs = song ? [song] : all ? (await client.search(asked, SONGS_MAX)).songs : [];
-  if (songs.length === 0) throw new PeerError('NOT_FOUND', printable(`no song matches '${asked}'; to list all songs, run: ${program} search`));
-  return songs;
+  if (songs.length > 0) return songs;
+  const hint = (await emptyLibraryHint(client)) || `; to list all songs, run: ${program} search`;
+  throw new PeerError('NOT_FOUND', printable(`no song matches '${asked}'${hint}`));
 }
 
 /** Song that the words name. Other hits are listed on stderr, where no script reads them.

@@ -333,6 +333,12 @@ export const playbackRoutes = {
     params: DeviceParamsSchema,
     response: KnownDeviceSchema,
   },
+  'GET /api/devices/:id/sound': {
+    summary: "Ask a speaker whether it is playing. The answer is 'unknown' for devices that can't be asked.",
+    audience: 'member',
+    params: DeviceParamsSchema,
+    response: object({ sound: oneOf(['audible', 'muted', 'silent', 'unknown']) }),
+  },
   'POST /api/devices/:id/step': {
     summary:
       "Report a device's offset from the expected playback position. Only for devices connected to this computer.",

@@ -93,8 +93,7 @@ export const oneWay: Rule = ({ machines, calls }) => {
   );
 };
 
-export const multicastBlocked: Rule = (evidence) => {
-  const { machines, calls, interfaces } = evidence;
+export const multicastBlocked: Rule = ({ machines, calls, interfaces }) => {
   // multicasts never pass a router
   const isNear = ({ address }: ProbedMachine): boolean =>
     address !== undefined && interfaces.some((own) => isOnLink(own, address.host));
@@ -109,7 +108,7 @@ export const multicastBlocked: Rule = (evidence) => {
       ? 'This network blocks multicast, which computers use to find each other.'
       : `Multicast, which computers use to find each other, is blocked between this computer and ${machineNames(cut)}.`,
     evidence: `${machineNames(cut)} replied to direct requests, but none of ${calls} multicast packets got through in either direction.`,
-    advice: `Allow multicast in the router or access point settings.${insideAdvice(evidence)} Until then, computers find each other by address about 15 seconds after starting, or immediately with:${joinLine(first)}`,
+    advice: `Allow multicast in the router or access point settings. Until then, computers find each other by address about 15 seconds after starting, or immediately with:${joinLine(first)}`,
   };
 };
 

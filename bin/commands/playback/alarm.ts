@@ -13,7 +13,7 @@ import { printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
 import { program } from '../../program.ts';
 import { findOne } from '../../resolve/albums.ts';
-import { fetchOnlineDevices, findDevice } from '../../resolve/device.ts';
+import { findOnlineDevice } from '../../resolve/device.ts';
 import { findPlaylist } from '../../resolve/playlist.ts';
 
 type AddOptions = ProfileOptions &
@@ -74,9 +74,9 @@ export async function add(typed: string, options: AddOptions): Promise<void> {
     fadeSeconds: numberOf('--fade', options.fade ?? ALARM_DEFAULTS.fadeSeconds, [0, ALARM_FADE_SECONDS_MAX]),
   };
   const client = await Client.any(dataFolder(options));
-  const [music, devices] = [await chooseMusic(client, profile, options), await fetchOnlineDevices(client)];
-  const device = findDevice(devices, options.on?.join(' ') ?? '').id;
-  const fallback = options.fallback ? findDevice(devices, options.fallback.join(' ')).id : null;
+  const music = await chooseMusic(client, profile, options);
+  const device = (await findOnlineDevice(client, options.on?.join(' ') ?? '')).id;
+  const fallback = options.fallback ? (await findOnlineDevice(client, options.fallback.join(' '))).id : null;
   await hintAtNewProfile(client, options);
   const saved = await client.api('POST /api/alarms', { body: { profile, time, ...settings, music, device, fallback } });
   const alarm = (await client.api('GET /api/alarms', { query: { profile } })).find(({ id }) => id === saved.id);

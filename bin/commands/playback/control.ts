@@ -8,11 +8,13 @@ import { wholeNumber } from '../../options/whole-number.ts';
 import { plural, printable } from '../../output/text.ts';
 import type { QueueUpdate } from '../../player/play-on.ts';
 import { program } from '../../program.ts';
-import { fetchOnlineDevices, findDevice, type NamedDevice } from '../../resolve/device.ts';
+import { fetchOnlineDevices, findOnlineDevice, type NamedDevice } from '../../resolve/device.ts';
 
 export interface ControlOptions extends DataOptions {
   readonly on?: readonly string[];
 }
+
+const PLAYER_KEYS = "for music in a terminal, use the player's keys there (in mpv, Space pauses and Enter skips)";
 
 interface Target {
   readonly client: Client;
@@ -23,9 +25,9 @@ interface Target {
 /** The device that is named, else the only one that has music. */
 async function find({ on, ...options }: ControlOptions): Promise<Target> {
   const client = await Client.any(dataFolder(options));
-  const [devices, queues] = await Promise.all([fetchOnlineDevices(client), client.api('GET /api/queues')]);
+  const queues = await client.api('GET /api/queues');
   const queueOn = ({ id }: NamedDevice): QueueJson | undefined => queues.find((queue) => queue.devices.includes(id));
-  const device = on === undefined ? onlyOne(devices, queueOn) : findDevice(devices, on.join(' '));
+  const device = on ? await findOnlineDevice(client, on.join(' ')) : onlyOne(await fetchOnlineDevices(client), queueOn);
   return { client, device, queue: queueOn(device) };
 }
 
@@ -35,8 +37,7 @@ function onlyOne(
 ): NamedDevice {
   const playing = devices.filter((device) => queueOn(device)?.playing);
   const [device, another] = playing.length > 0 ? playing : devices.filter((one) => queueOn(one) !== undefined);
-  if (device === undefined)
-    throw new PeerError('NOT_FOUND', `nothing is playing on any device; see: ${program} play --help`);
+  if (device === undefined) throw new PeerError('NOT_FOUND', `no speaker or web player is playing; ${PLAYER_KEYS}`);
   if (another)
     throw new PeerError(
       'BAD_USAGE',

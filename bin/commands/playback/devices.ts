@@ -5,7 +5,7 @@ import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { lookOf, table } from '../../output/table.ts';
 import { printable } from '../../output/text.ts';
 import { titleOf } from '../../output/user-data.ts';
-import { fetchOnlineDevices, findDevice, shortDeviceId } from '../../resolve/device.ts';
+import { fetchOnlineDevices, findOnlineDevice, shortDeviceId } from '../../resolve/device.ts';
 
 export interface DevicesOptions extends DataOptions {
   readonly json?: boolean;
@@ -89,7 +89,7 @@ export async function listDevices({ json, ...options }: DevicesOptions): Promise
 
 export async function nameDevice(device: string, name: readonly string[], options: DataOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const { id, called } = findDevice(await fetchOnlineDevices(client), device);
+  const { id, called } = await findOnlineDevice(client, device);
   await client.api('POST /api/devices/:id', { params: { id }, body: { name: name.join(' ') } });
   process.stdout.write(`${printable(`Renamed ${called} to ${name.join(' ')}`)}\n`);
 }

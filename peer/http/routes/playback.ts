@@ -139,6 +139,10 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
     return { name: known.name ?? null, volume: known.volume ?? null, lateMs: known.lateMs };
   },
 
+  'GET /api/devices/:id/sound': async ({ params, core }) => ({
+    sound: (await core.house.sound.check(params.id, { unmutes: false })) ?? 'unknown',
+  }),
+
   'POST /api/devices/:id/step': async ({ params, body, core }) => {
     const isKnown = core.house.devices.isOff(params.id, body.offMs);
     if (!isKnown) throw new PeerError('NOT_FOUND', 'this device is not connected to this computer');

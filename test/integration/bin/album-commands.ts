@@ -309,7 +309,7 @@ t.test(
         'all',
       ],
       ['an album without a name', 2, /the album name is empty/, 'play', '--album', ''],
-      ['nothing to play', 2, /missing required argument 'words-or-id'/, 'play'],
+      ['nothing to play', 2, /name a song/, 'play'],
       ['a song and an album', 2, /IDs can't be combined with --album or --artist/, 'play', 'first', '--album', 'hits'],
       [
         'no song for a playlist',

@@ -27,7 +27,7 @@ t.test('--on starts a queue that links to what it is playing from', async (t) =>
     ['Beta Radio', /^\/radio\/\w+\?name=Beta$/, 'radio', 'beta'],
   ];
   for (const [name, href, ...args] of sources) {
-    t.match(await run(...args, ...ON), /^Playing .* on Kitchen\n$/);
+    t.match(await run(...args, ...ON), /^Sent to Kitchen: .*\n$/);
     t.match(await queueOf(house), { playing: true, devices: [KITCHEN], source: { name, href } });
   }
   const radio = await queueOf(house);
@@ -92,6 +92,11 @@ t.test('devices shows what control and pause have done', async (t) => {
   await run('pause');
   t.match(await run('devices'), /^Kitchen +Nora Feld - \w+ +Anna +100 +paused /m);
   t.match(await device(), { state: 'paused', queue: null, pausedQueue: { person: 'Anna' } });
+  await run('resume');
+  t.match(await device(), { state: 'playing' });
+  const { peer } = JSON.parse(await run('peers', '--json'));
+  await run('pause', '--on', peer.name);
+  t.match(await device(), { state: 'paused' }, "a computer's name stands for its renamed speaker");
 });
 
 t.test('stop is a command, not a misspelling of star', async (t) => {

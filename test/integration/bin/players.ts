@@ -24,7 +24,6 @@ t.test(
       ['a song with an odd frame', `${CLOCK}[mp3float @ 0x1] Header missing\\n${SOUND}`, false],
       ['one that was ended at once', CLOCK, false],
       ['a peer that refuses', `${CLOCK}http://127.0.0.1/x: Server returned 5XX Server Error reply`, true],
-      ['no sound card', 'No more combinations to try, audio open failed\\n', true],
       [
         'a song that breaks off',
         `${SOUND}[http @ 0x1] Stream ends prematurely at 50000, should be 176478\\n${SOUND}`,
@@ -38,7 +37,8 @@ t.test(
       await chmod(program, 0o755);
       const listening = new Listening({ durationMs: 0, clock: systemClock, record: () => undefined });
       const played = play({ name: 'ffplay', program }, { url: 'http://x/', title: 'x' }, listening);
-      if (fails) await t.rejects(played, { code: 'SONG_UNAVAILABLE' }, what);
+      const message = says.includes(SOUND) ? /to the end$/ : /this song$/;
+      if (fails) await t.rejects(played, { code: 'SONG_UNAVAILABLE', message }, what);
       else t.equal(await played, 0, what);
     }
   },

@@ -107,6 +107,7 @@ t.test('a table of songs fits its terminal, and says how many more there are', a
 
 t.test('status names the peers by name, and what is wrong', async (t) => {
   const text = statusText(STATUS, { width: 90, colors: plain });
+  t.match(text, /^COMPUTER .*\n\S+ +online .* this computer /m);
   for (const part of [/kitchen/, /open/, /using multicast/, /coordinator +kitchen, term 3/, /roles +gateway +studio for 2 h\n/, /^ {12}users +kitchen for 12 min\n/m, /^ {12}recommendations +none$/m, /^web app +http:\/\/spotify-peer\.local:7700\n/m, /60 songs, 8 albums, 8 artists/, /scanning, 840 of 2,000 files, about 5 min left/, /2 files can't be shared/, /1.6 GB of 10.7 GB/, /studio +online +- +192\.168\.1\.20:17784 +gateway +in sync/, /Nora's laptop +offline .* seen 2 min ago/]) {
     t.match(text, part);
   }
@@ -363,7 +364,7 @@ t.test('every election and hand-over stands in the event log as a sentence with 
   const handover = { role: 'users', from: study, to: attic, token: { term: 7, coordinator: kitchen, number: 2 }, at: 1_000 } as const;
   for (const [why, words] of Object.entries(handOverReasons)) t.equal(await said(handoverKey(3), encodeHandover({ ...handover, why })), `users moved from peer bb to peer cc: ${words}`);
   t.equal(await said(handoverKey(3), encodeHandover({ ...handover, from: null, why: 'first' })), 'users assigned to peer cc: it was unassigned');
-  t.equal(await said(handoverKey(3), encodeHandover({ ...handover, from: attic, why: 'expired' })), 'users reassigned to peer cc: the lease expired on peer cc');
+  t.equal(await said(handoverKey(3), encodeHandover({ ...handover, from: attic, why: 'expired' })), 'users stays on peer cc: the lease expired on peer cc');
   t.equal(await said(handoverKey(3), new Uint8Array(1)), 'wrote handover/03', 'a form of a newer version');
 });
 

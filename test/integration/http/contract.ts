@@ -320,6 +320,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/devices/:id', { params: { id: device }, body: { name: 'Kitchen', volume: 50 } });
   await api('POST /api/devices/:id/step', { params: { id: device }, body: { offMs: 1.5 } });
   await api('GET /api/devices/:id', { params: { id: device } });
+  await api('GET /api/devices/:id/sound', { params: { id: device } });
   await api('POST /api/network-speakers', { body: { isOn: true } });
   await api('GET /api/network-speakers');
   await api('POST /api/playing', { body: { player: 'p', profile, song, state: 'playing', positionMs: 0 } });

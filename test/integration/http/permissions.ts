@@ -324,6 +324,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/playing': ['guest', by({ player: 'p', song, state: 'stopped', positionMs: 0 })],
   'GET /api/devices': ['guest'],
   'GET /api/devices/:id': ['guest', ofDevice],
+  'GET /api/devices/:id/sound': ['member', ofDevice],
   'POST /api/devices/:id': ['member', { ...ofDevice, body: { volume: 50 } }],
   'GET /api/network-speakers': ['member'],
   'POST /api/network-speakers': ['member', { body: { isOn: true } }],

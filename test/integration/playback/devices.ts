@@ -45,11 +45,11 @@ t.test('commands play, control and name devices', async (t) => {
   peer.core.house.devices.open({ id: PHONE, type: 'phone', person: 'Nora', isHere: false });
   t.match(
     await does('play', 'beta', '--profile', 'Nora', '--on', "nora's", 'phone'),
-    /^Playing .*Beta on Nora's phone$/m,
+    /^Sent to Nora's phone: .*Beta$/m,
   );
   t.match(await does('devices', 'name', "Nora's phone", 'Pocket'), /Renamed .* to Pocket/);
   t.match(await does('devices'), /^Pocket +Somebody - Beta +Nora +100 /m);
-  t.match(await does('play', '--on', KITCHEN.slice(0, 8), '--profile', 'nora'), /Playing .*Beta/, 'the music moves');
+  t.match(await does('play', '--on', KITCHEN.slice(0, 8), '--profile', 'nora'), /Sent to .*Beta/, 'the music moves');
   const now = async (): Promise<any> => {
     const [queue] = await peer.core.remote.queues();
     return { devices: queue?.devices, ...queue?.place };

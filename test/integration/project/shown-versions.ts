@@ -38,7 +38,7 @@ t.test('the version follows a computer through upgrades and a downgrade', { skip
     t.strictSame(...(await eventually(versions, [CURRENT, '9.8.7'])));
     const text = await status();
     t.equal(/^version +(.*)$/m.exec(text)?.[1], CURRENT);
-    t.match(text, /^COMPUTER +STATE +VERSION .*\n\S+ +\w+ +9\.8\.7 /m);
+    t.match(text, /^COMPUTER +STATE +VERSION .*\n.*\n\S+ +\w+ +9\.8\.7 /m);
   });
   await runs(releasedProgram(THIRD), '0.3', async () => {
     t.match(await status(), /^version +0\.3 or older$/m, 'the new command works with the old peer');

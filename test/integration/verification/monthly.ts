@@ -26,7 +26,7 @@ t.test('the check continues where it was, finds a damaged copy, and status remem
   await writeSong(there, 'Snow');
   const [first, laptop] = [await computer(t, 'nas', here), await computer(t, 'laptop', there)];
   await protectedSongs(first, 3);
-  t.match((await first.run('status')).stdout, /^verified +not yet$/m);
+  t.match((await first.run('status')).stdout, /^verified +never$/m);
   await Promise.all([first.peer.stop(), laptop.peer.stop()]);
 
   for (const path of [hail, ...(await cacheFiles(here, '.chunks'))]) damage(path);

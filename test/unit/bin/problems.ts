@@ -131,7 +131,7 @@ t.test('a lone computer with a complete backup gets no warning, and nothing abou
     const { kinds, text } = house({ ...lone, ...backedUp, copiesDiskMissing: state === 'unplugged' });
     t.strictSame(kinds, []);
     t.match(text, /^backup +7 of 7 songs safe/m);
-    t.notMatch(text, /!|copies|on fewer|coordinator|roles|sync/);
+    t.notMatch(text, /!|copies|coordinator|roles|sync/);
   }
 });
 

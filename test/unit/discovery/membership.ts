@@ -327,6 +327,16 @@ t.test('without multicast, peers that met by stream stay alive by unicast beats,
   t.equal(modeOf((machines[0] as Driven).state, 60_001), 'names');
 });
 
+t.test('mDNS that stopped together with multicast is not reported as working', async (t) => {
+  const { machines, run } = world({ count: 2, seed: 5 });
+  run(30_000);
+  const machine = machines[0] as Driven;
+  machine.input({ kind: 'named', now: 30_000 });
+  t.equal(modeOf(machine.state, 45_000), 'unicast');
+  machine.input({ kind: 'named', now: 46_000 });
+  t.equal(modeOf(machine.state, 47_000), 'names');
+});
+
 t.test('with multicast, no unicast beat is sent once all have met', async (t) => {
   const { machines, effects, run } = world({ count: 3, seed: 6 });
   meetInPairs(machines);

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import pc from 'picocolors';
 import t from 'tap';
+import { multicastBlocked, nobodyAnswers } from '../../../peer/doctor/faults-between.ts';
 import { kindOfInterface } from '../../../discovery/interface-kind.ts';
 import type { Interface } from '../../../discovery/interfaces.ts';
 import { socketDropsIn } from '../../../discovery/kernel-drops.ts';
@@ -439,4 +440,10 @@ t.test('a machine on its own has no fault, and looks again in another network', 
   interfaces = [{ ...wifi, address: '10.0.0.7' }];
   await lookThrice();
   t.same(told, [undefined, undefined]);
+});
+
+t.test('a container is only blamed if no computer on its network answers', async (t) => {
+  const inContainer: Evidence = { ...healthy, inside: 'docker' };
+  t.match(multicastBlocked({ ...inContainer, machines: [machine(blocked)] })?.advice, /settings\. Until then/);
+  t.match(nobodyAnswers({ ...inContainer, machines: [] })?.advice, /host networking/);
 });

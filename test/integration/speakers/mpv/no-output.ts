@@ -2,12 +2,15 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
+import { Client } from '../../../../bin/client.ts';
+import { waitForSound } from '../../../../bin/player/wait-for-sound.ts';
+import { findOnlineDevice } from '../../../../bin/resolve/device.ts';
 import { contentId, type DeviceId } from '../../../../lib/ids.ts';
 import { findProgram } from '../../../../lib/programs.ts';
 import { mpvSpeaker } from '../../../../peer/speakers/mpv/mpv-speaker.ts';
 import { wav } from '../../../fixtures/audio.ts';
 import { eventually, Listener } from '../../../fixtures/listener.ts';
-import { home, startPeerOf, tags } from '../../../fixtures/whole-peer.ts';
+import { home, SOON_MS, startPeerOf, tags } from '../../../fixtures/whole-peer.ts';
 
 const program = (await findProgram('mpv')) ?? '';
 const skip = program === '' && 'mpv is not installed';
@@ -36,10 +39,15 @@ t.test('other computers say why the speaker is silent, until it plays again', { 
   t.strictSame(...(await eventually(problems, [null])), 'nothing is wrong before it has tried');
 
   const play = { songs: [(await api.get('search')).songs[0].id], playing: true, devices: [KITCHEN] };
-  await api.post(QUEUE_PATH, play);
+  const client = await Client.local(hall.data);
+  for (const attempt of ['the first attempt fails', 'the second attempt fails']) {
+    const device = await findOnlineDevice(client, KITCHEN);
+    await api.post(QUEUE_PATH, play);
+    await t.rejects(waitForSound(client, device, AbortSignal.timeout(SOON_MS)), /no audio output/, attempt);
+    await eventually(async () => (await api.get(QUEUE_PATH)).playing, false);
+  }
   await eventually(problems, ['noOutput']);
   t.match((await api.get('devices'))[0].problem, 'no audio output');
-  await eventually(async () => (await api.get(QUEUE_PATH)).playing, false);
 
   await mkdir(folder);
   await api.post(QUEUE_PATH, { ...play, repeat: 'all' });

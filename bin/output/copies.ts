@@ -59,7 +59,7 @@ export function copiesLines(report: Report, colors: Colors): string[] {
     ...(toDo > 0 ? [colors.cyan(`${toDo.toLocaleString('en')} to copy`)] : []),
     ...(missing > 0 ? [colors.yellow(`${missing.toLocaleString('en')} unavailable`)] : []),
   ];
-  const onFewer = fewer > 0 ? `; ${plural(fewer, 'song')} with too few copies` : '';
+  const onFewer = fewer > 0 ? `; ${fewer.toLocaleString('en')} ${fewer === 1 ? 'has' : 'have'} fewer copies` : '';
   const spread =
     on.length === 0 ? 'no songs' : `${plural(sum(enough), 'song')} on ${machines(wanted)}${more}${onFewer}`;
   return [

@@ -15,8 +15,11 @@ const songs = Array.from({ length: 30 }, (_, i) => ({ id: `${i}`.padStart(32, '0
 const safe: SafeJson = { wanted: 2, songs: { 1: 20, 2: 180 }, toDo: 20, missing: 0, scanning: false, foldersMissing: [], vanishing: null };
 
 t.test('status says how many songs are on as many machines as is wanted, and what is still to be done', async (t) => {
-  t.same(copiesLines(safe, colors), ['180 songs on 2 computers; 20 songs with too few copies', '20 to copy']);
-  t.same(copiesLines({ wanted: 2, songs: { 1: 1, 2: 4, 3: 5, 10: 1 }, toDo: 0, missing: 3 }, colors), ['10 songs on 2 computers or more; 1 song with too few copies', '3 unavailable']);
+  t.same(copiesLines(safe, colors), ['180 songs on 2 computers; 20 have fewer copies', '20 to copy']);
+  t.same(copiesLines({ wanted: 2, songs: { 1: 1, 2: 4, 3: 5, 10: 1 }, toDo: 0, missing: 3 }, colors), [
+    '10 songs on 2 computers or more; 1 has fewer copies',
+    '3 unavailable',
+  ]);
   t.same(copiesLines({ wanted: 1, songs: { 1: 1 }, toDo: 0, missing: 0 }, colors), ['1 song on 1 computer']);
   t.same(copiesLines({ wanted: 2, songs: {}, toDo: 0, missing: 0 }, colors), ['no songs']);
 });

@@ -88,7 +88,9 @@ const ageText = (ms: number): string => (ms < RECENT_MS ? 'now' : formatAge(ms))
 function dutiesText(machine: Machine, now: WallClock): string {
   if (machine.hasLeft) return 'left';
   const silentMs = now - machine.heardAt;
-  if (machine.periodMs > 0 && silentMs > SILENT_PERIODS * machine.periodMs) return `silent for ${formatAge(silentMs)}`;
+  // A computer may die after a pulse, before any beat has given its period.
+  const periodMs = machine.periodMs || (machine.pulse ? RECENT_MS : 0);
+  if (periodMs > 0 && silentMs > SILENT_PERIODS * periodMs) return `silent for ${formatAge(silentMs)}`;
   return [...(machine.coordinates ? ['coordinator'] : []), ...machine.roles].join(', ');
 }
 

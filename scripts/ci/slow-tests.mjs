@@ -98,6 +98,7 @@ export const CI_TESTS = [
 
   // A sample of everything else.
   'test/integration/bin/commands.ts',
+  'test/integration/bin/small-terminal.ts',
   'test/integration/core/background-work.ts',
   'test/integration/core/order-of-parts.ts',
   'test/integration/http/error-reasons.ts',
@@ -119,5 +120,6 @@ export const CI_TESTS = [
   'test/browser/uploading.ts',
   'test/lab/scenarios/coordination.ts',
   'test/lab/scenarios/five-hosts.ts',
+  'test/lab/scenarios/readme.ts',
   'test/lab/scenarios/replication.ts',
 ];

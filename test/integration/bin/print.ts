@@ -27,6 +27,7 @@ import type { StatusJson } from '../../../lib/api/status.ts';
 import { PASSWORD_HASH_BYTES } from '../../../lib/crypto/passwords.ts';
 import { formatDuration } from '../../../lib/text/duration-text.ts';
 import type { BootId, EpochId, NetworkId, PeerId } from '../../../lib/ids.ts';
+import { program } from '../../../bin/program.ts';
 import { installLine, type System } from '../../../lib/programs.ts';
 import { electionKey, encodeElection, encodeHandover, handoverKey } from '../../../lib/protocol/coordination-events.ts';
 import type { Pulse } from '../../../lib/protocol/coordination-messages.ts';
@@ -111,7 +112,7 @@ t.test('status names the peers by name, and what is wrong', async (t) => {
   for (const part of [/kitchen/, /open/, /using multicast/, /coordinator +kitchen, term 3/, /roles +gateway +studio for 2 h\n/, /^ {12}users +kitchen for 12 min\n/m, /^ {12}recommendations +none$/m, /^web app +http:\/\/spotify-peer\.local:7700\n/m, /60 songs, 8 albums, 8 artists/, /scanning, 840 of 2,000 files, about 5 min left/, /2 files can't be shared/, /1.6 GB of 10.7 GB/, /studio +online +- +192\.168\.1\.20:17784 +gateway +in sync/, /Nora's laptop +offline .* seen 2 min ago/]) {
     t.match(text, part);
   }
-  for (const line of text.split('\n')) t.ok(widthOf(line) <= 90, line);
+  for (const line of text.replaceAll(program, 'spotify-peer').split('\n')) t.ok(widthOf(line) <= 90, line);
   t.match(statusText({ ...STATUS, members: [] }, { width: 90, colors: plain }), /No other computers/);
 });
 

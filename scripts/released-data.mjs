@@ -9,9 +9,13 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } fr
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { placeholder } from '../build/peer/library/placeholder.js';
 import { opus } from '../build/test/fixtures/audio.js';
 import { Browser } from '../build/test/fixtures/browser.js';
+import { release as edition } from '../build/test/fixtures/lookup/releases.js';
+import { lookupServices } from '../build/test/fixtures/lookup/services.js';
 import {
+  FIFTH,
   FIRST,
   FOURTH,
   RELEASES,
@@ -34,6 +38,12 @@ const DISK = '/mnt';
 const HOME = join(DISK, 'released-data');
 const EXTERNAL_DISK = join(HOME, 'disk');
 const SONGS = { attic: ['Lantern Street', 'Blue Hour', 'Low Tide', 'Night Bus'], hall: ['Paper Boats'] };
+const CHAPTERS = Object.entries({
+  CHAPTER001: '00:00:00.000',
+  CHAPTER001NAME: 'Ebb',
+  CHAPTER002: '00:00:01.000',
+  CHAPTER002NAME: 'Flow',
+});
 
 // Importing the fixtures turns measuring off.
 delete process.env.SPOTIFY_PEER_NO_LOUDNESS;
@@ -43,6 +53,7 @@ const hasFormat2 = release !== FIRST;
 const hasFormat3 = hasFormat2 && release !== SECOND;
 const hasFormat4 = hasFormat3 && release !== THIRD;
 const hasFormat5 = hasFormat4 && release !== FOURTH;
+const hasFormat6 = hasFormat5 && release !== FIFTH;
 if (inside === undefined) {
   const enter = `ip link set lo up && mount -t tmpfs tmpfs ${DISK} && exec "$@"`;
   const namespaces = [
@@ -59,6 +70,9 @@ if (inside === undefined) {
   const { status } = spawnSync('unshare', [...namespaces, 'sh', '-c', enter, 'sh', ...again], { stdio: 'inherit' });
   process.exit(status ?? 1);
 }
+
+const services = await lookupServices();
+Object.assign(process.env, services.env);
 
 const musicOf = (name) => join(HOME, 'music', name);
 const dataOf = (name) => join(HOME, name);
@@ -192,9 +206,11 @@ if (hasFormat2) await addFormat2Data(closed);
 if (hasFormat3) await addFormat3Data(closed);
 if (hasFormat4) await addFormat4Data(closed);
 if (hasFormat5) await addFormat5Data(closed);
+if (hasFormat6) await addFormat6Data(closed);
 if (hasFormat4) await addFullCopy(closed);
 if (hasFormat3) await saveBackup(closed);
 await closed.stop();
+await services.close();
 
 /** A third computer joins with one song, and deletes it once the attic has a copy. The original stays in music/deleted. */
 async function trashSong({ ask }, code) {
@@ -257,8 +273,8 @@ async function addFormat4Data({ http, ask }) {
   await ask('profiles/rename', { from: profile, to: 'Johanna' });
 
   const upload = join(HOME, 'Postcard.opus');
-  const tags = { title: 'Postcard', artist: 'Nora Feld', album: 'Abroad' };
-  writeFileSync(upload, opus({ seconds: 0.1, frequency: 900, tags }));
+  const tags = { title: 'Postcard', artist: 'Nora Feld', album: 'Abroad', comments: CHAPTERS };
+  writeFileSync(upload, opus({ seconds: 2, frequency: 900, tags }));
   run('folders', 'inbox', musicOf('inbox'), '--quota', '5MB');
   run('upload', upload, '--no-wait', '--profile', 'Theo');
   await until(
@@ -285,6 +301,29 @@ async function addFormat5Data({ http, ask }) {
   );
   const answers = { invitation: json.path.split('#')[1], trackLoudness };
   writeFileSync(join(HOME, 'answers.json'), `${JSON.stringify(answers, null, 2)}\n`);
+}
+
+/** Theo imports plays of two missing albums, and dismisses one. The upload's cover and lyrics are looked up. */
+async function addFormat6Data({ ask }) {
+  const profile = 'Theo';
+  const scrobbles = join(HOME, 'scrobbles.csv');
+  const rows = ['Ida Wren,Tides,Pier', 'Ida Wren,Tides,Pier', 'Ivo,Thaw,Icicle'];
+  writeFileSync(scrobbles, rows.map((row, i) => `${row},01 Mar 2024 1${i}:00\n`).join(''));
+  run('import', scrobbles, '--profile', profile);
+  const [, thaw] = (await ask(`wishlist?profile=${profile}`)).albums;
+  await ask('wishlist/dismiss', { profile, id: thaw.id, dismissed: true });
+
+  const [artist, title, album] = ['Nora Feld', 'Postcard', 'Abroad'];
+  services.releases.push(edition({ title: album, artist, titles: [title], trackCount: 1, cover: placeholder() }));
+  services.tracks.push({ trackName: title, artistName: artist, albumName: album, duration: 2, plainLyrics: 'Dear Jo' });
+  await ask('network/set', { lookup: true });
+  const found = await until(
+    () => ask(`search?q=${title}`),
+    ({ songs }) => songs[0].cover,
+  );
+  await ask(`songs/${found.songs[0].id}/lyrics/lookup`, {});
+  // Tests that open this data must not contact the real services.
+  await ask('network/set', { lookup: false });
 }
 
 async function addFullCopy({ ask }) {

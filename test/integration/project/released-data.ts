@@ -16,9 +16,11 @@ import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
+import { flac } from '../../fixtures/audio.ts';
 import { Browser } from '../../fixtures/browser.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
+import { lookupServices } from '../../fixtures/lookup/services.ts';
 import { FIFTH, FIRST, FOURTH, type Release, RELEASES, SECOND, SIXTH, THIRD } from '../../fixtures/released.ts';
 import { scrobbleServer } from '../../fixtures/scrobble-server.ts';
 import { settled } from '../../fixtures/settled.ts';
@@ -306,6 +308,11 @@ async function checkJohanna(t: Test, peer: Peer, api: Listener): Promise<void> {
   t.strictSame(await api.get('alarms?profile=Theo'), []);
 }
 
+async function checkWishlist(t: Test, api: Listener): Promise<void> {
+  t.hasStrict(await api.get('wishlist?profile=Theo'), { total: 1, albums: [{ album: 'Tides', plays: 2 }] });
+  t.hasStrict((await api.get('wishlist?profile=Theo&dismissed=true')).albums, [{ album: 'Thaw', plays: 1 }]);
+}
+
 for (const release of [THIRD, FOURTH, FIFTH, SIXTH] as const) {
   t.test(
     `${release}: private data stays private, a long queue is whole, and a song in the trash can be restored`,
@@ -367,6 +374,7 @@ for (const release of [THIRD, FOURTH, FIFTH, SIXTH] as const) {
     );
     await checkPrivacy(t, peer, { Nora: password, Theo: password });
     if (hasFormat4(release)) await checkJohanna(t, peer, api);
+    if (release === SIXTH) await checkWishlist(t, api);
   });
 }
 
@@ -452,4 +460,31 @@ t.test(`${FIFTH}: an invitation, a followed playlist, a hidden genre and loudnes
   const password = 'two yellow sails';
   await new Browser(peer.httpUrl).ask('/api/invitations/accept', { secret: invitation, password });
   t.equal(await new Browser(peer.httpUrl).logIn('Lena', password), 200);
+});
+
+t.test(`${SIXTH}: the wishlist, plays of missing songs, chapters and lookups are kept`, async (t) => {
+  // These stand-ins know no music, so the cover and the lyrics can only come from the stored data.
+  const services = await lookupServices();
+  t.teardown(services.close);
+  Object.assign(process.env, services.env);
+  const root = await copyOf(t, SIXTH);
+  const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
+  const shared = [folders.music, join(root, 'music', 'inbox')];
+  const peer = await startPeerOf(t, folders, { ...ALONE, clock: await clockOf(SIXTH), folders: shared });
+  const api = new Listener(peer.httpUrl, folders);
+  await settled(peer);
+
+  await checkWishlist(t, api);
+  const tags = { title: 'Pier', artist: 'Ida Wren', album: 'Tides' };
+  await writeFile(join(folders.music, 'Pier.flac'), flac({ tags }));
+  await peer.core.folders.rescan();
+  const plays = async () => (await shownBy(peer))["Theo's plays"]?.split(', ').sort();
+  t.strictSame(...(await eventually(plays, ['Night Bus 2', 'Pier 2'])), 'a new song gets its imported plays');
+
+  await api.post('network/set', { lookup: true });
+  const [{ id, cover }] = (await api.get('search?q=Postcard')).songs;
+  t.hasStrict((await api.get(`songs/${id}`)).chapters, [{ title: 'Ebb' }, { title: 'Flow', startMs: 1_000 }]);
+  t.match(JSON.stringify(await api.post(`songs/${id}/lyrics/lookup`, {})), /Dear Jo/);
+  const headers = { authorization: `Bearer ${peer.core.token}` };
+  t.match((await fetch(`${peer.httpUrl}/api/covers/${cover}`, { headers })).headers.get('content-type'), /^image/);
 });

@@ -1,18 +1,8 @@
 // Chooses the paths of new files on a backup disk, which every system must be able to read.
 import { posix } from 'node:path';
-import { displayPath } from '../../lib/system/path-bytes.ts';
-import { foldedPath, fromMacSpelling } from '../../storage/backup-disk/backup-index.ts';
+import { foldedPath } from '../../storage/backup-disk/backup-index.ts';
 import { MUSIC } from '../../storage/backup-disk/layout.ts';
-import { isWindowsName, safeName } from '../recovery/file-names.ts';
-
-function portableName(original: string): string {
-  const name = fromMacSpelling(displayPath(original)).normalize('NFC');
-  if (isWindowsName(name) && name.isWellFormed()) return name;
-  const extension = /\.\w{1,8}$/.exec(name)?.[0] ?? '';
-  return safeName(name.slice(0, name.length - extension.length), '_') + extension;
-}
-
-const portablePath = (path: string): string => path.split('/').map(portableName).join('/');
+import { portableName, portablePath } from '../recovery/file-names.ts';
 
 export const inMusic = (name: string): string => (name === '.' ? MUSIC : `${MUSIC}/${name}`);
 

@@ -1,5 +1,7 @@
 // Names for restored files. They come from tags, so they are made safe for Windows, macOS, Linux and FAT disks alike.
 import type { FileDescription } from '../../lib/music/song.ts';
+import { displayPath } from '../../lib/system/path-bytes.ts';
+import { fromMacSpelling } from '../../storage/backup-disk/backup-index.ts';
 import type { NamingTags } from '../../storage/scanner/scan-file.ts';
 
 /** Leaves room for a number and an extension within the 143 bytes that encrypted home folders allow. */
@@ -35,6 +37,16 @@ export function safeName(text: string, fallback: string): string {
 
 export const isWindowsName = (name: string): boolean =>
   !/[<>:"/\\|?*\p{Cc}]|[. ]$/u.test(name) && !WINDOWS_DEVICE.test(name);
+
+/** Spells a name so that every system can read it, as a backup disk does. */
+export function portableName(original: string): string {
+  const name = fromMacSpelling(displayPath(original)).normalize('NFC');
+  if (isWindowsName(name) && name.isWellFormed()) return name;
+  const extension = /\.\w{1,8}$/.exec(name)?.[0] ?? '';
+  return safeName(name.slice(0, name.length - extension.length), '_') + extension;
+}
+
+export const portablePath = (path: string): string => path.split('/').map(portableName).join('/');
 
 export const pathText = ({ folders, stem, extension }: SongPath): string => `${folders.join('/')}/${stem}.${extension}`;
 

@@ -9,7 +9,7 @@ import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { ignoreUnlessAway } from '../../storage/disks/away.ts';
 import { syncFolder } from '../../storage/files/durable.ts';
 import { lstat, mkdir, stat } from '../../storage/gate/fs.ts';
-import { isWindowsName, safeName, type SongPath } from './file-names.ts';
+import { isWindowsName, portablePath, safeName, type SongPath } from './file-names.ts';
 import type { Problems } from './problems.ts';
 import type { Sidecar } from './sidecars.ts';
 import { type Contents, hasContentsOf, type Place, removePartial, sizeAt, writeNewFile } from './target-folder.ts';
@@ -83,6 +83,14 @@ export class NamedFolder {
       return place;
     });
     return this.#attempt(wanted, writing);
+  }
+
+  /** Finds a file that someone has copied back from a backup disk, whose spelling of the path may differ. */
+  async findCopied(wanted: string, file: StoredLayout): Promise<Place | undefined> {
+    const onDisk = portablePath(wanted);
+    const path = onDisk === wanted ? undefined : await this.find(onDisk, sizeOf(file));
+    const exists = path !== undefined && (await hasContentsOf(join(this.#root, path), file).catch(ignoreUnlessAway));
+    return exists ? { path, exists } : undefined;
   }
 
   /** Finds where an earlier restore put a file of this size, without reading it or creating folders. */

@@ -32,7 +32,10 @@ function houseText({ computers, usedAtMs }: DiskHouse): string {
 }
 
 async function printLeftOut(disk: string, chosen: DiskHouse, deleted: number): Promise<void> {
-  if (deleted > 0) print(`The disk also has ${plural(deleted, 'deleted song')}. To include them, add --deleted`);
+  if (deleted > 0)
+    print(
+      `The disk also has ${plural(deleted, 'deleted song')}. To include ${deleted === 1 ? 'it' : 'them'}, add --deleted`,
+    );
   for (const other of (await housesOn(disk)).filter(({ id }) => id !== chosen.id))
     print(
       `The disk also has another library (${plural(other.songs, 'song')} ${houseText(other)}). To choose it, add --house ${other.id}`,

@@ -193,7 +193,8 @@ export class DiskRestore implements RestoreSource {
     try {
       return await fromAny(copies(), async (find) => {
         const { layout, open, doubt } = await find(signal);
-        const place = await this.#target.put(path, layout, { open, changedMs });
+        const copied = await this.#target.findCopied(path, layout);
+        const place = copied ?? (await this.#target.put(path, layout, { open, changedMs }));
         if (!place) return 'unwritable';
         if (doubt) this.summary.unverified += 1;
         if (doubt) this.problems.add(place.path, doubt);

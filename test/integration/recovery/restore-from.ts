@@ -30,3 +30,14 @@ t.test('the route hands on the library too', async (t) => {
   t.match(await api.get('restore'), { restored: 2, unverified: 1 });
   t.strictSame(await restoredLibraries(data), [library]);
 });
+
+t.test('a song that was copied back by hand under its adjusted name is not written again', async (t) => {
+  const disk = await writtenDisk(t);
+  const written = await disk.backup();
+  await written.song('Live: 1999/Why?.mp3', 'why', { path: 'Music/Live_ 1999/Why_.mp3' });
+  await written.song('Who?.mp3', 'who', { path: 'Music/Who_.mp3' });
+  await put(join(disk.to, 'Live_ 1999/Why_.mp3'), 'why');
+  await put(join(disk.to, 'Who_.mp3'), 'own');
+  await disk.restore();
+  t.strictSame(Object.values(await disk.restored()).sort(), ['own', 'who', 'why']);
+});

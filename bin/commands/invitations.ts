@@ -6,6 +6,7 @@ import { comparable, folded } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { dataFolder } from '../options/data-folder.ts';
+import { hasRoomForQrCode } from '../output/qr-code.ts';
 import { lookOf, table } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { tellWritten } from '../output/user-data.ts';
@@ -48,7 +49,7 @@ export async function invite(name: string, options: InviteOptions): Promise<void
     `  ${url}`,
     ...(lan === undefined ? ['No other device can reach this computer, so the link only opens here.'] : []),
     ...(sharedUrl ? ['While this computer is off, use:', `  ${sharedUrl}`] : []),
-    ...(lan !== undefined && process.stdout.isTTY ? ['', renderUnicodeCompact(url)] : []),
+    ...(lan !== undefined && hasRoomForQrCode(process.stdout) ? ['', renderUnicodeCompact(url)] : []),
   ];
   process.stdout.write(`${lines.join('\n')}\n`);
 }

@@ -9,6 +9,7 @@ import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { followMovedProfile } from '../options/network-profiles.ts';
 import { profileOf } from '../options/profile.ts';
 import { exposureNotices } from '../output/exposure.ts';
+import { hasRoomForQrCode } from '../output/qr-code.ts';
 import { RESTORE_COPIES } from '../output/recovery.ts';
 import { plural, printable } from '../output/text.ts';
 import { userDataCountsText } from '../output/user-data-counts.ts';
@@ -221,5 +222,5 @@ function describeCode({ name, open, code, away }: NetworkJson): string {
     'Or, if spotify-peer is already running on it:',
     `  ${program} network join ${code}`,
   ];
-  return `${[...lines, ...(process.stdout.isTTY ? ['', renderUnicodeCompact(code)] : [])].join('\n')}\n`;
+  return `${[...lines, ...(hasRoomForQrCode(process.stdout) ? ['', renderUnicodeCompact(code)] : [])].join('\n')}\n`;
 }

@@ -16,6 +16,7 @@ import { exposureNotices } from '../output/exposure.ts';
 import { otherVersionText } from '../output/problems.ts';
 import { transferText } from '../output/status.ts';
 import { colorsFor } from '../output/table.ts';
+import { hasRoomForQrCode } from '../output/qr-code.ts';
 import { plural, printable } from '../output/text.ts';
 import { userDataCountsText } from '../output/user-data-counts.ts';
 import { program, version, withFullCommand } from '../program.ts';
@@ -50,8 +51,6 @@ export interface Console {
 const SCAN_LINE_MS = 5_000;
 const BAR_CHARACTERS = 24;
 const REPEAT_AFTER_MS = 60_000;
-/** A terminal needs this many rows to show the QR code together with the rest of the first screen. */
-const QR_CODE_ROWS_MIN = 40;
 const MDNS_PORT = 5_353;
 
 /** Whether other devices on the current LAN can open the web app. */
@@ -258,7 +257,7 @@ export async function peopleConsole(): Promise<Console> {
       for (const [name, text] of headingLines(heading)) label(name, text);
       if (peer.addresses.length === 0) warn('no network connection; other computers will be found once this one is connected');
       for (const line of before) print(line);
-      if (terminal && addresses.lan && process.stdout.rows >= QR_CODE_ROWS_MIN) {
+      if (terminal && addresses.lan && hasRoomForQrCode(process.stdout)) {
         label('phone', 'to listen on your phone, scan this code:');
         print(`\n${terminal[1].renderUnicodeCompact(addresses.lan)}`);
       }

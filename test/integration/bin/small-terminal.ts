@@ -8,6 +8,7 @@ import t, { type Test } from 'tap';
 import { terminalMissing } from '../../fixtures/terminal.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
+import { computer } from '../../fixtures/computer.ts';
 import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 import { home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -54,6 +55,14 @@ for (const hasDesktop of [true, false]) {
     t.ok(JSON.parse(json).peer, 'JSON is not wrapped');
   });
 }
+
+t.test('the join code stays on the screen', { skip: terminalMissing }, async (t) => {
+  const { peer, data } = await computer(t, 'attic');
+  await peer.core.network.close({ newKey: false });
+  const text = await openTerminal(t, ['network', 'show', '--data', data]).closed;
+  t.match(text, 'this join code');
+  t.ok(text.split('\n').length <= ROWS, text);
+});
 
 t.test('an error wraps at spaces', { skip: terminalMissing }, async (t) => {
   const text = await openTerminal(t, ['playlist', 'sing']).closed;

@@ -36,7 +36,7 @@ export interface ReportsOptions {
   readonly wall: () => WallClock;
   readonly log: Log;
   readonly written: Written;
-  readonly write: (change: Change) => void;
+  readonly write: (change: Change, predecessor: PeerId | null) => void;
 }
 
 export class CoordinationReports {
@@ -67,7 +67,8 @@ export class CoordinationReports {
       case 'handOver': {
         const { role, from, to, token, why } = news;
         log('handover', { role, from, to, why, names: { from: this.#nameOf(from), to: this.#nameOf(to) } });
-        this.#options.write({ key: handoverKey(slotOf(this.#handovers++)), value: encodeHandover({ role, from, to, token, why, at: this.#options.wall() }) });
+        const value = encodeHandover({ role, from, to, token, why, at: this.#options.wall() });
+        this.#options.write({ key: handoverKey(slotOf(this.#handovers++)), value }, from);
         return;
       }
       case 'insaneTerm':
@@ -81,7 +82,8 @@ export class CoordinationReports {
     if (coordinator === null) return;
     this.#before = coordinator;
     if (coordinator !== this.#options.self || before === coordinator) return;
-    this.#options.write({ key: electionKey(slotOf(this.#elections++)), value: encodeElection({ coordinator, before, term, reason, at: this.#options.wall() }) });
+    const value = encodeElection({ coordinator, before, term, reason, at: this.#options.wall() });
+    this.#options.write({ key: electionKey(slotOf(this.#elections++)), value }, before);
   }
 
   #nameOf(peer: PeerId | null): string | null {

@@ -28,9 +28,10 @@ export function openRoles(
     ...context,
     nameOf: (peer) => context.known.nameOf(peer) ?? '',
     wall: () => clock.wall(),
-    // A lone computer elects itself, which isn't worth an entry in the log.
-    write: (change) => {
-      if (traffic.voters.size > 0) record(change).catch(trouble('cannot write the event log'));
+    // A lone computer elects itself, which is only worth an entry in the log if it takes over from another.
+    write: (change, predecessor) => {
+      const isTakeover = predecessor !== null && predecessor !== self;
+      if (isTakeover || traffic.voters.size > 0) record(change).catch(trouble('cannot write the event log'));
     },
   });
   const roles: Duties = new Duties({

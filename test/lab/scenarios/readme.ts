@@ -96,6 +96,7 @@ t.test("the README's terminal example works as it is written", options, async (t
   await follow(beforeFailover);
   await kitchen.run('ip', ['link', 'set', 'eth0', 'down']);
   await follow(afterFailover);
+  await expectOutput(laptop, 'spotify-peer events', ['laptop won the Bully election', 'kitchen stopped responding']);
 
   const output = join(laptop.directory, 'played.wav');
   await laptop.run(process.execPath, [PROGRAM, 'play', 'deep', 'water', '--output', output]);

@@ -71,6 +71,20 @@ t.test('a lost pulse counts as loss, and one that went to a single machine does 
   t.equal(Math.round(machine()?.jitterMs ?? 0), 300, 'a tenth of a period is drift on purpose');
 });
 
+for (const kind of ['beat', 'pulse'] as const) {
+  t.test(`a coordinator that dies after a single ${kind} is shown as silent`, async (t) => {
+    const heard = listener();
+    const view = new View(heard, { all: false });
+    const rowOf = (name: string) => paint(heard, view).find((line) => line.startsWith(name));
+    heard.hear(datagram(new Talker({ peer: kitchen })[kind]({ coordinator: kitchen })));
+    t.match(rowOf('kitchen'), 'coordinator');
+
+    heard.hear(datagram(new Talker({ peer: study }).beat({ coordinator: study }), 10_000));
+    t.match(rowOf('kitchen'), 'silent for');
+    t.match(rowOf('study'), 'coordinator');
+  });
+}
+
 t.test('an election and a hand-over are news once, and not for who has just begun to listen', async (t) => {
   const heard = listener();
   const [first, second] = [new Talker({ peer: kitchen }), new Talker({ peer: study })];

@@ -119,7 +119,7 @@ export class Copier {
     return this.has(payload) || (!this.isFull(why) && !this.#refuses(payload, now));
   }
 
-  /** Songs that were given up may fit now. */
+  /** Songs that were given up may fit now, or their computer is back. */
   forgetRefusals(): void {
     this.#refused.clear();
   }

@@ -432,14 +432,20 @@ export class Copies {
 
   #roomChanged(): void {
     this.space.invalidate();
-    this.#director.forgetRefusals();
-    this.#copying.forgetRefusals();
+    this.#forgetRefusals();
     this.#options.onRoomChange();
     this.#changed();
   }
 
+  #forgetRefusals(): void {
+    this.#director.forgetRefusals();
+    this.#copying.forgetRefusals();
+  }
+
   #came(peer: PeerId): void {
     this.machines.came(peer);
+    // Songs that were given up while it was unreachable would otherwise wait for up to ten minutes.
+    this.#forgetRefusals();
     this.#membersChanged();
     // one that was only suspected was here all the time
     if (this.#here.has(peer)) return;

@@ -144,7 +144,7 @@ t.test('a provider has a rate once it was measured, and until ten minutes after 
   const manifest = Buffer.concat(Array.from({ length: 4 }, () => sha256(bytes.subarray(0, CHUNK_BYTES))));
   const payload = payloadIdOf(manifest);
   let now = 0;
-  let takesMs = 1;
+  const takesMs = 8;
   const local = { read: async () => null, manifestOf: async () => null } as unknown as LocalFiles;
   const cache = { hold: () => () => {}, hasChunk: () => false, manifestOf: async () => manifest, read: async () => null, begin: async () => false, complete: () => false } as unknown as ChunkCache;
   const requestBytes = async (): Promise<Uint8Array> => {
@@ -159,13 +159,12 @@ t.test('a provider has a rate once it was measured, and until ten minutes after 
   t.same([...reader.rates()], [], 'nobody was asked');
   const whole = { payload, payloadBytes: bytes.byteLength, start: 0, end: bytes.byteLength };
   for await (const _ of reader.open({ ...whole, end: 1 }));
-  t.same([...reader.rates()], [], 'one chunk in a millisecond measures nothing');
+  t.same([...reader.rates()], [], 'one chunk is too short a sample');
   reader.close();
-  takesMs = 10;
   for await (const _ of reader.open(whole));
   const [rate] = [...reader.rates()];
   t.equal(rate?.peer, link.peer);
-  t.ok((rate?.bytesPerSecond as number) > 1e6 && (rate?.bytesPerSecond as number) < 6.6e6, `${rate?.bytesPerSecond} of 2.5 MB/s supposed and ${CHUNK_BYTES / 0.01} measured`);
+  t.equal(rate?.bytesPerSecond, (1_000 * CHUNK_BYTES) / takesMs);
   now += RATE_VISIBLE_MS - 100;
   t.equal([...reader.rates()].length, 1);
   now += 200;

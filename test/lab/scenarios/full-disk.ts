@@ -66,6 +66,9 @@ t.test('a full disk stops the caching with one line, and not the playing', { ski
   t.equal(peers[1].process.ended, undefined);
 
   await t.test('when even the database has no room, status says so, and writing resumes once there is', async (t) => {
+    // The peer could otherwise make room by dropping a copy, and recover before `status` has run.
+    await command(peers[1], ['storage', '--cache', '0']);
+    await until('the cache is empty', PATIENCE_MS, () => api.status(), ({ cache }) => cache.bytes === 0);
     t.throws(() => writeFileSync(others, Buffer.alloc(DISK_BYTES)), { code: 'ENOSPC' });
     let attempts = 0;
     const like = (): Promise<string> =>

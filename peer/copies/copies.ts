@@ -2,123 +2,45 @@
 // `music`, what it has others fetch. Puts the parts together: what happens to cache, catalog, members and role goes to whom it
 // concerns, and what holders and people ask for is answered from them.
 import type { DistantLink, OffsiteJson } from '../../lib/api/copies.ts';
-import type { Background } from '../../lib/async/background.ts';
-import type { Tasks } from '../../lib/async/tasks.ts';
-import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { OFFSITE_RATE } from '../../lib/limits.ts';
-import type { Log, Trouble } from '../../lib/log.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import type { FencingToken, Role } from '../../lib/protocol/roles.ts';
+import type { FencingToken } from '../../lib/protocol/roles.ts';
 import { SUSPECT_KEY, UNREADABLE_FOLDERS_KEY } from '../../lib/protocol/unreadable.ts';
 import { COPIES_SETTING, encodeCopies, mergeCopies } from '../../lib/protocol/setting.ts';
-import { sizeOf } from '../../lib/music/song.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
-import type { Shutdown } from '../../lib/async/shutdown.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Millis } from '../../lib/time.ts';
 import { playersOf } from '../../storage/library/earlier-files.ts';
-import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import type { OperationStore } from '../../storage/operation-store.ts';
-import type { PinStore } from '../../storage/pin-store.ts';
 import { type Holders, machinesOf, type Song, type SongFile } from '../../storage/library/song-view.ts';
-import type { Members } from '../members/members.ts';
-import type { Replica } from '../replication/replica.ts';
-import type { CompanionReader } from '../sharing/companion-reader.ts';
-import type { EdgeReader } from '../sharing/edge-reader.ts';
-import type { PayloadReader } from '../sharing/payload-reader.ts';
 import { ANYWHERE, RateLimit, type Reach } from '../sharing/reach.ts';
-import type { OwnRegisters } from '../replication/own-registers.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import type { Sources } from '../sharing/sources.ts';
 import type { Handler } from '../transport/stream/connection.ts';
-import type { People } from '../user-data/user-data.ts';
 import { CopyAnnouncer } from './fetching/copy-announcer.ts';
+import { CopyRequests } from './copy-requests.ts';
 import { Copying } from './copying.ts';
-import { type DepartureOptions, type Leaving, lookAtDeparture, roomOf } from './departure.ts';
+import { type Leaving, lookAtDeparture, roomOf } from './departure.ts';
 import { Director } from './director.ts';
-import { changesFavourites, type Favourites } from './planning/favourites.ts';
+import { changesFavourites } from './planning/favourites.ts';
 import { Spares } from './spares.ts';
 import { Eviction } from './eviction/eviction.ts';
 import { LAST_COPY } from './eviction/verdict.ts';
 import { startEvicting } from './eviction/start-evicting.ts';
-import type { Places } from './protection/places.ts';
 import { withoutMountsOf } from './protection/rule.ts';
 import { Keeping } from './keeping.ts';
 import { isForeign, type Lan } from './holders/lans.ts';
 import { GRACE_MS, Machines } from './machines.ts';
-import { COPY_METHOD, type CopyRequest, encodeRefused, encodeRoom, MORE_COPIES_METHOD, MORE_ROOM_METHOD, parseCopyParams, type Refused, type Room, ROOM_METHOD } from './messages.ts';
+import { MORE_ROOM_METHOD } from './messages.ts';
 import { Mending } from './mending.ts';
 import { MissingCompanions } from './fetching/missing-companions.ts';
+import type { CopiesOptions } from './options.ts';
 import { Pins } from './pins.ts';
 import { type Counted, Survey, type Vanishing } from './survey.ts';
-import { Offline, type OfflineOptions } from './offline.ts';
+import { Offline } from './offline.ts';
 import { offsiteProgress } from './fetching/offsite.ts';
-import type { OtherStores } from './protection/other-stores.ts';
-import { readEncodings } from './read-encodings.ts';
 import { Space } from './space.ts';
-import type { Trash } from './trash/trash.ts';
 
 /** A computer that answers later than this makes its songs' copies stay for good, so it gets more time than usual. */
 const CONFIRM_MS: Millis = 5_000;
-
-/** The music folders and storage settings of this computer. */
-export interface CopiesMachine extends Pick<OfflineOptions, 'fullCopy' | 'offsiteRate'> {
-  readonly background: Background;
-  /** Reports when music starts or stops being read for somebody. */
-  readonly guard: { onChange(listener: (playing: boolean) => void): () => void };
-  /** Are the music folders of this machine still being read? */
-  readonly scanning: () => boolean;
-  /** Resolves when their first scan has ended, and its results are in the library. */
-  readonly firstScan: Promise<void>;
-  /** Was one of them missing at the last look? Undefined as long as nobody has looked. */
-  readonly folderMissing: () => boolean | undefined;
-  /** Is one of them missing now? Undefined where that is to be found out first. */
-  readonly lookForFolders: () => Promise<boolean | undefined>;
-  /** Of a machine that went; tests are quicker. */
-  readonly graceMs?: Millis | undefined;
-}
-
-/** The part of `Duties` that is needed here. Its folder is above this one. */
-export interface CopiesRoles {
-  on(event: 'role', listener: (change: { readonly role: Role; readonly token?: FencingToken }) => void): unknown;
-  holds(role: 'music'): boolean;
-  holder(role: 'music'): { readonly peer: PeerId } | undefined;
-  call(role: 'music', method: string, params: unknown): Promise<unknown>;
-  /** @throws PeerError ROLE_UNAVAILABLE for a token that is smaller than one that was seen */
-  admit(role: 'music', token: FencingToken): void;
-}
-
-export interface CopiesOptions {
-  readonly self: PeerId;
-  readonly clock: Clock;
-  readonly log: Log;
-  readonly machine: CopiesMachine;
-  readonly store: Pick<OperationStore, 'registers'>;
-  readonly replica: DepartureOptions['replica'] & Pick<Replica, 'listen' | 'writeForUser'>;
-  readonly catalog: Catalog;
-  readonly people: Pick<People, 'settled'>;
-  readonly members: Members;
-  readonly places: Pick<Places, 'present' | 'recent'>;
-  readonly roles: CopiesRoles;
-  readonly ownRegisters: OwnRegisters;
-  readonly cache: ChunkCache;
-  readonly pinStore: PinStore;
-  readonly otherStores: Pick<OtherStores, 'roomBytes'>;
-  readonly sharing: {
-    readonly sources: Sources;
-    readonly payloads: PayloadReader;
-    readonly edges: EdgeReader;
-    readonly companions: Pick<CompanionReader, 'bring' | 'lacks'>;
-  };
-  readonly favourites: Pick<Favourites, 'choicesChanged' | 'load' | 'isLikedOrListed' | 'weights'>;
-  readonly trash: Pick<Trash, 'ageOf' | 'hasWipedTags' | 'settled' | 'songs' | 'worthOf'>;
-  readonly contentsOf: OfflineOptions['contentsOf'];
-  readonly onRoomChange: () => void;
-  readonly shutdown: Shutdown;
-  readonly tasks: Tasks;
-  readonly trouble: Trouble;
-}
 
 export class Copies {
   readonly machines: Machines;
@@ -133,6 +55,7 @@ export class Copies {
   readonly #missingCompanions: MissingCompanions;
   readonly #mending: Mending;
   readonly #director: Director;
+  readonly #requests: CopyRequests;
   readonly #spares: Spares;
   readonly survey: Survey;
   readonly #offsiteLimit: RateLimit;
@@ -231,12 +154,20 @@ export class Copies {
       isOlder: (peer) => !keepsLastCopies(peer),
       wanted,
       plays: favourites,
-      room: () => this.#roomFor(self, machine.folderMissing()),
-      copy: (request) => this.#take(request, self),
+      room: () => this.#requests.roomFor(self, machine.folderMissing()),
+      copy: (request) => this.#requests.take(request, self),
       ask,
       place: (params) => roles.call('music', 'place', params),
       token: () => (roles.holds('music') ? this.#token : undefined),
       trouble: trouble('cannot update copies'),
+    });
+    this.#requests = new CopyRequests({
+      ...options,
+      machines,
+      copying: this.#copying,
+      director: this.#director,
+      staying: () => this.#staying,
+      onMoreRoom: () => this.#roomChanged(),
     });
     this.survey = new Survey({ catalog, machines, wanted, staying: () => this.#staying.length });
     this.offline = new Offline({
@@ -263,7 +194,7 @@ export class Copies {
       machines,
       wanted,
       staying: () => this.#staying,
-      roomOf: async (peer: PeerId) => (peer === self ? this.#roomFor(self, undefined) : roomOf(peer, { ask })),
+      roomOf: async (peer: PeerId) => (peer === self ? this.#requests.roomFor(self, undefined) : roomOf(peer, { ask })),
     };
     this.space = new Space(planning);
     this.#spares = new Spares({
@@ -348,24 +279,7 @@ export class Copies {
   }
 
   handlers(): ReadonlyMap<string, Handler> {
-    return new Map<string, Handler>([
-      [ROOM_METHOD, async (_params, { peer }) => ({ kind: 'value', value: encodeRoom(await this.#roomFor(peer, await this.#missingFor(peer))) })],
-      [COPY_METHOD, async (params, { peer }) => ({ kind: 'value', value: encodeRefused(await this.#take(parseCopyParams(params), peer)) })],
-      [
-        MORE_COPIES_METHOD,
-        async () => {
-          this.#director.low();
-          return { kind: 'value', value: null };
-        },
-      ],
-      [
-        MORE_ROOM_METHOD,
-        async () => {
-          this.#roomChanged();
-          return { kind: 'value', value: null };
-        },
-      ],
-    ]);
+    return this.#requests.handlers();
   }
 
   readonly #isSuspect = (peer: PeerId): boolean => this.#options.catalog.current?.holders.unreadable.isSuspect(peer) ?? true;
@@ -528,90 +442,6 @@ export class Copies {
   readonly #missingTrouble = (error: unknown): void => {
     if (!this.#stopped) this.#options.trouble('cannot fetch missing songs')(error);
   };
-
-  /** A mount that has gone may not be noticed for an hour, and who leaves is switched off in a moment. */
-  async #missingFor(asker: PeerId): Promise<boolean | undefined> {
-    const { folderMissing, lookForFolders } = this.#options.machine;
-    return this.machines.leaves(asker) ? lookForFolders() : folderMissing();
-  }
-
-  async #roomFor(asker: PeerId, missing: boolean | undefined): Promise<Room> {
-    const { self, cache, ownRegisters, replica, machine } = this.#options;
-    const roomFor = await cache.measureRoom();
-    const { busy, slots } = this.#copying;
-    // Spares give way to any other copy, so no space is set aside for them.
-    const jobs = this.#copying.jobs.filter(({ why }) => why !== 'spare');
-    // what was dropped for want of that knowledge is said when nothing is left to be written
-    const said = this.machines.leaves(asker) && !this.machines.leaves(self) && !ownRegisters.leaving && ownRegisters.isSettled;
-    const promised = jobs.reduce((sum, { payload, bytes }) => sum + (cache.has(payload) ? 0 : bytes), 0);
-    const available = (bytes: number): number => (ownRegisters.leaving || busy ? 0 : Math.max(0, bytes - promised));
-    const spareBytes = Math.max(roomFor('trash'), this.#options.otherStores.roomBytes());
-    // These songs have their space already, but still count as lacking.
-    const reserved = jobs.reduce((sum, { bytes }) => sum + bytes, 0) - promised;
-    return {
-      roomBytes: available(spareBytes),
-      surplusBytes: available(roomFor('redundantTrash')),
-      space: {
-        spareBytes: spareBytes + reserved,
-        favouriteBytes: available(roomFor('ordinary')),
-        limitBytes: cache.bytesMax,
-        diskFreeBytes: cache.diskFreeBytes,
-      },
-      // of the program and not of a network: it says how long this machine tends to be on
-      uptimeMs: process.uptime() * 1_000,
-      // what waits here while music plays for hours is for others to fetch
-      payloads: busy ? [] : this.#copying.payloads,
-      busy,
-      slots,
-      scanning: machine.scanning(),
-      // what it says to have in a folder that is missing it cannot give
-      log: said && missing === false ? replica.hashes.get(self) : undefined,
-      missing,
-      isAlone: this.#staying.every((peer) => peer === self),
-      plans: this.#director.plans,
-    };
-  }
-
-  /** @throws PeerError ROLE_UNAVAILABLE for an outdated token, or a machine that does not hold the role */
-  #admit(token: FencingToken, from: PeerId): void {
-    const { members, roles } = this.#options;
-    // Another subnet of this home has its own elections, so its tokens can't be compared with those here.
-    if (members.distantLinks.isFast(from)) return;
-    // A claim from a damaged disk may be higher than all others, so only the known holder's token counts.
-    if (roles.holder('music')?.peer !== from)
-      throw new PeerError('ROLE_UNAVAILABLE', 'that computer does not currently hold the music role');
-    roles.admit('music', token);
-  }
-
-  async #take({ token, songs }: CopyRequest, from: PeerId): Promise<Refused> {
-    const { catalog, ownRegisters, self } = this.#options;
-    this.#admit(token, from);
-    const unknown: number[] = [];
-    const refused: number[] = [];
-    const encodings = await readEncodings(catalog, songs.map(({ song }) => song));
-    for (const [place, { song: id, file: fileId }] of songs.entries()) {
-      const song = encodings[place];
-      const file = song?.files.find(({ description }) => description.file === fileId);
-      if (song?.owners.includes(self)) continue;
-      if (!song || !file) {
-        unknown.push(place);
-        continue;
-      }
-      if (!ownRegisters.leaving && sizeOf(file.description) < this.#options.otherStores.roomBytes()) continue;
-      const { payload } = file.description;
-      const why = [...machinesOf(song)].some((peer) => this.machines.isExpected(peer)) ? 'copy' : 'leaving';
-      if (!ownRegisters.leaving && this.#copying.takes(payload, why)) this.#copying.want({ payload, song: id, file: fileId, why, bytes: sizeOf(file.description) });
-      // asked for again when there is place in the queue
-      else if (!ownRegisters.leaving && this.#copying.isFull(why)) unknown.push(place);
-      else refused.push(place);
-    }
-    this.#copying.whenLow(() => {
-      if (from === self) this.#director.low();
-      // Releases before 0.4 don't know this request, and hand out more in their next round.
-      else this.#options.members.ask(from, MORE_COPIES_METHOD, []).catch(() => undefined);
-    });
-    return { unknown, refused };
-  }
 
   // --- what people say and ask
 

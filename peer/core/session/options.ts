@@ -17,7 +17,7 @@ import type { ListDrives } from '../../../storage/disks/drives.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import type { LocalFiles } from '../../../storage/local-files.ts';
 import type { FoldersInBackups } from '../../backup-disks/folders-in-backups.ts';
-import type { CopiesMachine } from '../../copies/copies.ts';
+import type { CopiesMachine } from '../../copies/options.ts';
 import type { Layout } from '../../copies/protection/rule.ts';
 import type { Internet } from '../../internet/internet.ts';
 import type { LoudnessTuning } from '../../loudness/loudness-meter.ts';

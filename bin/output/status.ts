@@ -69,6 +69,8 @@ function playbackLines({ playback }: StatusJson, { width, colors }: Pick<Printed
 /** What people open; the gateway's machine serves at the port that they were told. */
 export const webAddress = (name: string): string => `http://${name}:${HTTP_PORT_DEFAULT}`;
 
+/** Narrower terminals leave these columns out of the table of computers. The roles are also listed above it. */
+const MIN_WIDTHS: Readonly<Record<string, number>> = { VERSION: 80, ROLES: 100 };
 const LABEL_COLUMNS = 12;
 const ROLE_COLUMNS = Math.max(...ROLES.map((role) => role.length));
 /** ' for 12 min, heard 12 min ago' behind a name. */
@@ -219,7 +221,7 @@ export function statusText(
     ...titled("can't reach", ...paragraphs('unreachable')),
     ...(hasOthers ? titled('coordinator', coordinatorText(status, printed)) : []),
     ...(hasOthers ? titled('roles', ...roleLines(status, printed)) : []),
-    ...[...(gatewayName === null ? [] : [webAddress(gatewayName)]), ...addresses].map((url, i) => shown(i === 0 ? 'web app' : '', colors.cyan(printable(url)))),
+    ...[...(gatewayName === null || status.leases.gateway === null ? [] : [webAddress(gatewayName)]), ...addresses].map((url, i) => shown(i === 0 ? 'web app' : '', colors.cyan(printable(url)))),
     ...(network.appPassword ? [shown('apps', `any username, password ${printable(network.appPassword)}`)] : []),
     ...(network.appPassword === null && !network.open ? [shown('apps', `${program} user app-password NAME LABEL`)] : []),
     shown('music', catalog.indexingPercent != null ? colors.cyan(`indexing the library, ${catalog.indexingPercent}%`) : `${plural(catalog.songs, 'song')}, ${plural(catalog.albums, 'album')}, ${plural(catalog.artists, 'artist')}; ${catalog.ownSongs.toLocaleString('en')} local`),
@@ -258,38 +260,37 @@ export function statusText(
     unreachable: colors.yellow,
   };
   const unreachable = new Map(status.unreachable?.map((member) => [member.id, member]));
-  const showsVersions = width >= 80;
   const rows = members.map((member) => [
     member.name,
     unreachable.has(member.id) ? 'unreachable' : offline.has(member.id) ? 'offline' : STATE_LABELS[member.state],
-    ...(showsVersions ? [member.version ?? '-'] : []),
+    member.version ?? '-',
     member.address,
     member.roles.join(', ') || '-',
     conditionOf(member),
     shortId(member.id),
   ]);
-  const ownVersion = showsVersions ? [peer.version ?? '-'] : [];
   const ownRoles = ROLES.filter((role) => status.leases[role]?.peer === peer.id).join(', ') || '-';
-  rows.unshift([peer.name, 'online', ...ownVersion, 'this computer', ownRoles, '', shortId(peer.id)]);
+  rows.unshift([peer.name, 'online', peer.version ?? '-', 'this computer', ownRoles, '', shortId(peer.id)]);
   for (const { id, name, tunnel } of unreachable.values()) {
     if (!members.some((member) => member.id === id))
-      rows.push([name, 'unreachable', ...(showsVersions ? ['-'] : []), tunnel ?? '-', '-', '', shortId(id)]);
+      rows.push([name, 'unreachable', '-', tunnel ?? '-', '-', '', shortId(id)]);
   }
   for (const { id, name, sinceMs } of offline.values()) {
     if (unreachable.has(id) || members.some((member) => member.id === id)) continue;
     const seen = sinceMs === null ? '' : `seen ${formatAge(Math.max(0, Date.now() - sinceMs))} ago`;
-    rows.push([name, 'offline', ...(showsVersions ? ['-'] : []), '-', '-', seen, shortId(id)]);
+    rows.push([name, 'offline', '-', '-', '-', seen, shortId(id)]);
   }
   const columns: Column[] = [
     { name: 'COMPUTER', share: 4, paint: colors.bold },
     { name: 'STATE', share: 0, paint: (text) => (states[text.trim() as keyof typeof states])(text) },
-    ...(showsVersions ? [{ name: 'VERSION', share: 0 }] : []),
+    { name: 'VERSION', share: 0 },
     { name: 'ADDRESS', share: 6 },
     { name: 'ROLES', share: 2 },
     { name: '', share: 0, paint: colors.dim },
     { name: 'ID', share: 0, paint: colors.dim },
   ];
-  return [...lines, ...table(columns, rows, { width, colors })].join('\n');
+  const fits = (_: unknown, index: number): boolean => width >= (MIN_WIDTHS[columns[index]?.name ?? ''] ?? 0);
+  return [...lines, ...table(columns.filter(fits), rows.map((row) => row.filter(fits)), { width, colors })].join('\n');
 }
 
 const RESTING = {

@@ -98,7 +98,11 @@ export class DutyLines {
 
   /** A machine has said its name, maybe after it was heard to coordinate. */
   named({ peer, name }: Pick<CoordinatorFacts, 'peer' | 'name'>): void {
-    if (name && this.#coordinator?.peer === peer) this.#coordinator = { ...this.#coordinator, name };
+    if (!name) return;
+    if (this.#told?.peer === peer) this.#told = { ...this.#told, name };
+    if (this.#coordinator?.peer !== peer) return;
+    this.#coordinator = { ...this.#coordinator, name };
+    if (this.#waiting) this.#arm();
   }
 
   role({ role, state, why = '' }: RoleFacts): void {
@@ -133,8 +137,9 @@ export class DutyLines {
   #rest(patient: boolean): void {
     this.#waiting = undefined;
     const isVacant = this.#coordinator?.peer === null && this.#told?.peer != null;
-    // the next coordinator belongs to the same line
-    if (isVacant && !patient) return this.#arm(true);
+    const isUnnamed = this.#coordinator?.peer != null && !this.#coordinator.name;
+    // The next coordinator belongs in the same line, and a new computer's name only arrives once it has connected.
+    if ((isVacant || isUnnamed) && !patient) return this.#arm(true);
     const lines = { duties: this.#duties(), handOvers: this.#passed(), troubles: this.#troubles.map(printable) };
     const election = this.#told && !this.#hasEntered ? this.#coordinatorWords() : undefined;
     this.#told = this.#coordinator;

@@ -107,7 +107,7 @@ t.test('a table of songs fits its terminal, and says how many more there are', a
 });
 
 t.test('status names the peers by name, and what is wrong', async (t) => {
-  const text = statusText(STATUS, { width: 90, colors: plain });
+  const text = statusText(STATUS, { width: 100, colors: plain });
   t.match(text, /^COMPUTER .*\n\S+ +online .* this computer /m);
   for (const part of [/kitchen/, /open/, /using multicast/, /coordinator +kitchen, term 3/, /roles +gateway +studio for 2 h\n/, /^ {12}users +kitchen for 12 min\n/m, /^ {12}recommendations +none$/m, /^web app +http:\/\/spotify-peer\.local:7700\n/m, /60 songs, 8 albums, 8 artists/, /scanning, 840 of 2,000 files, about 5 min left/, /2 files can't be shared/, /1.6 GB of 10.7 GB/, /studio +online +- +192\.168\.1\.20:17784 +gateway +in sync/, /Nora's laptop +offline .* seen 2 min ago/]) {
     t.match(text, part);
@@ -160,6 +160,19 @@ t.test('the password of a closed network stays out of the lines of start', async
   t.equal(appLogin({ open: true }, 'lusab-babad'), 'any username, password lusab-babad');
   t.match(appLogin({ open: false }, 'lusab-babad'), /^any username; to see the password, run: .*spotify-peer.* status$/);
   t.equal(passwordForLogs({ open: false }, 'lusab-babad'), null);
+});
+
+t.test('on 80 columns, status lists the roles once and cuts none short', async (t) => {
+  const text = statusText(STATUS, { width: 80, colors: plain });
+  t.match(text, /^roles +gateway +studio/m);
+  t.match(text, /^studio +online +- +192\.168\.1\.20:17784 +in sync/m);
+  t.match(statusText(STATUS, { width: Infinity, colors: plain }), /ADDRESS +ROLES/, 'pipes keep the column');
+});
+
+t.test('status offers the shared address only while a computer is the gateway', async (t) => {
+  const look = { width: 80, colors: plain };
+  t.match(statusText(STATUS, look), 'spotify-peer.local');
+  t.notMatch(statusText({ ...STATUS, leases: { ...STATUS.leases, gateway: null } }, look), 'spotify-peer.local');
 });
 
 t.test('status tells whose beats are late, who is behind, and who coordinates when nobody does', async (t) => {
@@ -495,6 +508,32 @@ t.test('a coordinator whose name comes a moment later is told by name', async (t
   duties.named({ peer: 'cc', name: 'attic' });
   duties.named({ peer: 'bb', name: 'study' });
   t.equal(rest()?.duties, 'study is the coordinator');
+});
+
+t.test('a new coordinator is reported by name even if it takes seconds to connect', async (t) => {
+  const said: Lines[] = [];
+  const timers: (() => void)[] = [];
+  const duties = new DutyLines(
+    (lines) => said.push(lines),
+    (_ms, then) => {
+      timers.push(then);
+      return () => void timers.pop();
+    },
+  );
+  duties.coordinator({ ...STUDY, name: '' });
+  timers.pop()?.();
+  duties.named(STUDY);
+  timers.pop()?.();
+  t.same(said.map((lines) => lines.duties), ['study is the coordinator']);
+});
+
+t.test('a coordinator that was reported by its id has its name in the next line', async (t) => {
+  const { duties, rest } = dutyLines();
+  duties.coordinator({ ...STUDY, name: '' });
+  rest();
+  duties.named(STUDY);
+  duties.coordinator({ ...SELF, reason: 'left' });
+  t.equal(rest()?.duties, 'this computer is now the coordinator (study left)');
 });
 
 t.test('who coordinated the former network is no predecessor in the new one', async (t) => {

@@ -1,4 +1,4 @@
-// What copying needs from the rest of the peer.
+// The settings and services that `Copies` and `CopyRequests` depend on.
 import type { Background } from '../../lib/async/background.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
 import type { PeerId } from '../../lib/ids.ts';

@@ -1,18 +1,17 @@
 // Recognises the network that Docker, Podman or WSL creates for a container. It never leaves the host computer, and its
 // subnet and router address change from one start to the next.
 import { readFileSync } from 'node:fs';
-import type { Lan } from './lan-watcher.ts';
 
 /** The default address pools of Docker (172.16.0.0/12) and Podman (10.88.0.0/15). */
 const DEFAULT_POOLS = /^(172\.(1[6-9]|2\d|3[01])|10\.8[89])\./;
 const HYPER_V_MAC = '00:15:5d:';
 
 /** @returns undefined if the file doesn't exist */
-type ReadFile = (path: string) => string | undefined;
+export type ReadFile = (path: string) => string | undefined;
 
 const MARKERS = ['/.dockerenv', '/run/.containerenv', '/run/secrets/kubernetes.io/serviceaccount/namespace'];
 
-const readFile: ReadFile = (path) => {
+export const readSystemFile: ReadFile = (path) => {
   try {
     return readFileSync(path, 'latin1');
   } catch {
@@ -22,8 +21,8 @@ const readFile: ReadFile = (path) => {
 
 /** @param options.isChosen whether `--interface` names it, which is how an owner vouches for a pool other than the defaults */
 export function isContainerNetwork(
-  lan: Pick<Lan, 'interface' | 'cidr' | 'router'>,
-  { isChosen, read = readFile }: { readonly isChosen: boolean; readonly read?: ReadFile },
+  lan: { readonly interface: string; readonly cidr: string; readonly router: string | null },
+  { isChosen, read }: { readonly isChosen: boolean; readonly read: ReadFile },
 ): boolean {
   if (lan.router?.startsWith(HYPER_V_MAC) && /microsoft/i.test(read('/proc/version') ?? '')) return true;
   if (!isChosen && !DEFAULT_POOLS.test(lan.cidr)) return false;

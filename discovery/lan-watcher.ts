@@ -4,6 +4,7 @@ import { EventEmitter } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { everySecond } from '../lib/clocks/every-second.ts';
 import type { Millis, WallClock } from '../lib/time.ts';
+import { isContainerNetwork, type ReadFile, readSystemFile } from './container.ts';
 import { kindOfInterface } from './interface-kind.ts';
 import { askUpnpIds, probeRouter } from './router-probes.ts';
 import { HAS_PROC, readRouterTables, routerOf, type RouterTables } from './routers.ts';
@@ -28,6 +29,7 @@ export interface LanSystem {
   readonly tablesEveryMs?: Millis;
   probe(router: string): void;
   upnpIds(router: string, options: { readonly from: string }): Promise<readonly string[]>;
+  readonly readFile: ReadFile;
   sleep(ms: Millis): Promise<void>;
   wall(): WallClock;
 }
@@ -38,6 +40,7 @@ const SYSTEM: LanSystem = {
   tablesEveryMs: HAS_PROC ? 0 : 30_000,
   probe: probeRouter,
   upnpIds: askUpnpIds,
+  readFile: readSystemFile,
   sleep,
   wall: Date.now,
 };
@@ -87,6 +90,13 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
 
   get lans(): readonly Lan[] {
     return this.#lans;
+  }
+
+  /** Whether a network exists only inside this computer, like that of a container or a virtual machine. */
+  isInsideComputer(lan: Lan): boolean {
+    if (kindOfInterface({ name: lan.interface }) === 'inside') return true;
+    const isChosen = this.#interfaces.includes(lan.interface);
+    return isContainerNetwork(lan, { isChosen, read: this.#system.readFile });
   }
 
   /** False while the computer may be somewhere other than `lans` says. */

@@ -3,7 +3,6 @@ import { EventEmitter } from 'node:events';
 import { isIP } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
 import { isLoopback, isPrivate, isPublicHost } from '../../discovery/address.ts';
-import { isContainerNetwork } from '../../discovery/container.ts';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import { isLinkLocal } from '../../discovery/interfaces.ts';
 import type { Lan, LanWatcher } from '../../discovery/lan-watcher.ts';
@@ -232,10 +231,8 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   }
 
   #moved(): void {
-    const { watcher, store, interfaces } = this.#options;
-    const isInside = (lan: Lan): boolean =>
-      kindOf(lan) === 'inside' || isContainerNetwork(lan, { isChosen: interfaces.includes(lan.interface) });
-    this.#inside = new Set(watcher.lans.filter(isInside).map((lan) => lan.interface));
+    const { watcher, store } = this.#options;
+    this.#inside = new Set(watcher.lans.filter((lan) => watcher.isInsideComputer(lan)).map((lan) => lan.interface));
     // A link-local or IPv6 address alone may only mean that DHCP hasn't answered yet.
     const isRealLan = (lan: Lan): boolean => kindOf(lan) === 'lan' && !isLinkLocal(lan.cidr) && !lan.cidr.includes(':');
     const latest =

@@ -16,6 +16,7 @@ for (const [pauseMs, isCurrent] of [
       tables: async () => ({ gateways: [], arp: [] }),
       probe: () => undefined,
       upnpIds: async () => [],
+      readFile: () => undefined,
       sleep: async () => {},
       wall: () => time.wall,
     });

@@ -81,6 +81,13 @@ t.test('a VPN that appears later is only trusted by name', async (t) => {
   await t.rejects(lans.decide('confirmed', 'wg7'), { code: 'NOT_FOUND' });
 });
 
+t.test("a container's network, as the system's own files describe it, is not one of the LANs", async (t) => {
+  const container = { '/.dockerenv': '', '/sys/class/net/eth0/ifindex': '2', '/sys/class/net/eth0/iflink': '7' };
+  const inContainer = await computer(t, { eth0: '172.19.0.2' }, { files: container });
+  const outside = await computer(t, { eth0: '172.19.0.2' });
+  t.same([inContainer.lans.all.length, outside.lans.all.length], [0, 1]);
+});
+
 t.test('a LAN that the owner refused is not up for other computers to vouch for', async (t) => {
   const { lans } = await computer(t, { eth0: '192.168.1.20' });
   await lans.decide('refused');

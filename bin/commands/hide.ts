@@ -1,6 +1,7 @@
 // Hides and unhides songs, artists, albums, genres, computers and playlists for one person.
 import type { HiddenJson } from '../../lib/api/hidden.ts';
 import type { Input } from '../../lib/api/request.ts';
+import type { Known } from '../../lib/api/later-values.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { Client } from '../client.ts';
@@ -17,7 +18,7 @@ import { findPlaylist } from '../resolve/playlist.ts';
 import { chooseSongs } from '../resolve/songs.ts';
 
 type Hidden = HiddenJson['hidden'][number];
-type Ids = Pick<Input<'POST /api/hidden'>['body'], `${Hidden['what']}s`>;
+type Ids = Pick<Input<'POST /api/hidden'>['body'], `${Known<Hidden['what']>}s`>;
 
 const KINDS = ['artist', 'album', 'genre', 'computer', 'playlist'] as const;
 type Kind = (typeof KINDS)[number];

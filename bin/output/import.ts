@@ -6,6 +6,7 @@ import type {
   TableHeadings,
   UndoneImportJson,
 } from '../../lib/api/imports.ts';
+import { entryFor } from '../../lib/api/later-values.ts';
 import { shortId } from '../../lib/ids.ts';
 import {
   IMPORT_COUNTS,
@@ -111,7 +112,7 @@ export function importText(
     printable(`${isPreview ? 'Preview' : 'Import'} for ${profile}${formats && ` (${formats})`}`),
     ...tallyLines(summary, isPreview, look),
     ...(leftOut.length > 0 ? ['', 'Left out:'] : []),
-    ...leftOut.map(({ reason, count }) => `  ${LEFT_OUT[reason]}: ${count.toLocaleString('en')}`),
+    ...leftOut.map(({ reason, count }) => `  ${entryFor(LEFT_OUT, reason) ?? reason}: ${count.toLocaleString('en')}`),
     ...missingLines(summary),
     ...(wishlist?.total ? ['', ...wishlistLines(wishlist, look)] : []),
     ...(notes.length > 0 ? ['', ...notes] : []),

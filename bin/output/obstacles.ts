@@ -1,5 +1,6 @@
 // Error messages that explain why songs could not be put back, or an upload could not be undone.
 import type { ObstacleReason, TrashOutcomeJson } from '../../lib/api/trash-outcome.ts';
+import { entryFor } from '../../lib/api/later-values.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { printable } from './text.ts';
 
@@ -19,5 +20,7 @@ const TEXTS: Readonly<Record<ObstacleReason, (computer: string) => string>> = {
 
 /** @throws PeerError if the outcome reports an obstacle */
 export function checkOutcome({ obstacle }: TrashOutcomeJson): void {
-  if (obstacle) throw new PeerError('CANCELLED', printable(TEXTS[obstacle.reason](obstacle.computer)));
+  if (!obstacle) return;
+  const textOf = entryFor(TEXTS, obstacle.reason) ?? TEXTS.failed;
+  throw new PeerError('CANCELLED', printable(textOf(obstacle.computer)));
 }

@@ -3,6 +3,7 @@ import type { DeletedSongJson, MergedJson, RestoreJson, RestoreProblemJson } fro
 import { RESTORE_SKIPS, SKIP_REASONS } from '../../lib/user-data/restore-skips.ts';
 import { RESTORE_COUNTS } from '../../lib/user-data/kinds.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
+import { entryFor, inTableOrder, type Known } from '../../lib/api/later-values.ts';
 import { program } from '../program.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { formatAge, formatBytes, plural, printable, timeLeft } from './text.ts';
@@ -60,33 +61,32 @@ export const progressText = ({ songs, bytes, doneBytes, restored, existing, miss
 export const isIncomplete = ({ state, missing, problems }: RestoreJson): boolean =>
   state !== 'done' || missing > 0 || problems.some(({ reason }) => reason === 'unwritable' || reason === 'changed');
 
+/** In the order in which they are printed. */
+const PROBLEM_HEADINGS: Readonly<Record<Known<RestoreProblemJson['reason']>, (computers: string) => string>> = {
+  'other-tags': () => "Restored with the tags of another computer's file (the audio is identical):",
+  unlisted: () => "Copied without a check, because the disk's index doesn't list them:",
+  earlier: () => 'Earlier versions of songs that were later replaced under the same name:',
+  edited: () => 'Restored with tags that were changed on the disk (the audio is intact):',
+  changed: () => 'Copied, but they differ from what was backed up and may be damaged:',
+  unwritable: () => "Not restored, because they couldn't be written:",
+  offline: (computers) => `Not restored yet. Turn on ${computers}, then run this command again:`,
+  elsewhere: () => "Not from this computer's connected music folders. To restore them here, use --to DIR:",
+  damaged: () => 'Not restored, because the copy on the disk is damaged or missing:',
+  'no-copy': () => 'Not restored, because no copy was found:',
+};
+
 function problemLines(problems: readonly RestoreProblemJson[]): string[] {
-  const section = (reason: RestoreProblemJson['reason'], heading: (computers: string) => string): string[] => {
+  const reasons = inTableOrder(
+    PROBLEM_HEADINGS,
+    problems.map(({ reason }) => reason),
+  );
+  return reasons.flatMap((reason) => {
     const some = problems.filter((problem) => problem.reason === reason);
     const computers = [...new Set(some.flatMap((problem) => problem.computers))].join(' or ');
-    return some.length === 0
-      ? []
-      : [
-          '',
-          printable(heading(computers)),
-          ...some.map(({ path, detail }) => `  ${printable(detail ? `${path} (${detail})` : path)}`),
-        ];
-  };
-  return [
-    ...section('other-tags', () => "Restored with the tags of another computer's file (the audio is identical):"),
-    ...section('unlisted', () => "Copied without a check, because the disk's index doesn't list them:"),
-    ...section('earlier', () => 'Earlier versions of songs that were later replaced under the same name:'),
-    ...section('edited', () => 'Restored with tags that were changed on the disk (the audio is intact):'),
-    ...section('changed', () => 'Copied, but they differ from what was backed up and may be damaged:'),
-    ...section('unwritable', () => "Not restored, because they couldn't be written:"),
-    ...section('offline', (computers) => `Not restored yet. Turn on ${computers}, then run this command again:`),
-    ...section(
-      'elsewhere',
-      () => "Not from this computer's connected music folders. To restore them here, use --to DIR:",
-    ),
-    ...section('damaged', () => 'Not restored, because the copy on the disk is damaged or missing:'),
-    ...section('no-copy', () => 'Not restored, because no copy was found:'),
-  ];
+    const heading = entryFor(PROBLEM_HEADINGS, reason)?.(computers) ?? `Check these files (${reason}):`;
+    const files = some.map(({ path, detail }) => `  ${printable(detail ? `${path} (${detail})` : path)}`);
+    return ['', printable(heading), ...files];
+  });
 }
 
 export function restoredText(restore: RestoreJson): string {

@@ -1,6 +1,7 @@
 // What status and roles look like in a terminal.
 import { HTTP_PORT_DEFAULT } from '../../lib/text/http-address.ts';
 import type { RoleJson, StatusJson } from '../../lib/api/status.ts';
+import { entryFor } from '../../lib/api/later-values.ts';
 import { shortId } from '../../lib/ids.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
 import { isAlone } from '../../lib/problems/problems.ts';
@@ -309,7 +310,7 @@ function soundLines({ sounds, loudness, catalog }: StatusJson): string[] {
   const missing = sounds.unsupported > 0 ? `; install ffmpeg to analyse ${sounds.unsupported.toLocaleString('en')} more` : '';
   const left = remaining > 0 ? `, ${remaining.toLocaleString('en')} left to measure for loudness` : '';
   const reason = sounds.working ? sounds.resting : waitingFor;
-  const doing = sounds.working || remaining > 0 ? `, ${reason === null ? 'in progress' : RESTING[reason]}` : '';
+  const doing = sounds.working || remaining > 0 ? `, ${reason === null ? 'in progress' : (entryFor(RESTING, reason) ?? 'paused')}` : '';
   const analysed = Math.min(sounds.described, catalog.songs);
   return [`${analysed.toLocaleString('en')} of ${plural(catalog.songs, 'song')} analysed${left}${doing}${missing}`];
 }

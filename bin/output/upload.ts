@@ -1,5 +1,6 @@
 // The report of an upload.
 import type { UploadJson } from '../../lib/api/uploads.ts';
+import { entryFor } from '../../lib/api/later-values.ts';
 import { plural } from './text.ts';
 
 const REASONS = {
@@ -11,7 +12,7 @@ const REASONS = {
 export function resultLines({ results, inbox }: UploadJson): string[] {
   const added = results.filter(({ outcome }) => outcome === 'added').length;
   const lines = results.map(({ path, outcome, reason, storedAs, hasOtherVersion }) => {
-    if (reason) return `Skipped ${path} (${REASONS[reason]})`;
+    if (reason) return `Skipped ${path} (${entryFor(REASONS, reason) ?? reason})`;
     if (outcome === 'known') return `Already in your library: ${path}`;
     return `Added ${storedAs}${hasOtherVersion ? ' (your library already has another version)' : ''}`;
   });

@@ -4,6 +4,7 @@ import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/pla
 import type { RatingJson } from '../../lib/api/ratings.ts';
 import type { MissingJson, SongJson } from '../../lib/api/songs.ts';
 import type { StarJson } from '../../lib/api/stars.ts';
+import { entryFor } from '../../lib/api/later-values.ts';
 import { formatDuration } from '../../lib/text/duration-text.ts';
 import { shortId } from '../../lib/ids.ts';
 import type { FileProblem } from '../../lib/user-data/file-problems.ts';
@@ -42,7 +43,7 @@ function fileProblemLines({ id, name, fileProblem, followsFolder }: PlaylistJson
   if (!fileProblem) return [];
   const source = followsFolder ? 'folder' : 'file';
   return [
-    `${printable(name)} is not being updated, because its ${source} ${FILE_PROBLEMS[fileProblem]}.`,
+    `${printable(name)} is not being updated, because its ${source} ${entryFor(FILE_PROBLEMS, fileProblem) ?? FILE_PROBLEMS.unreadable}.`,
     `To keep it as an ordinary playlist, run: ${program} playlist detach ${shortId(id)}`,
   ];
 }

@@ -1,6 +1,7 @@
 // The progress and the results of verifying files, in words.
 import type { RepairFailure, VerifyJson } from '../../lib/api/recovery.ts';
 import type { VerificationJson } from '../../lib/api/status.ts';
+import { entryFor } from '../../lib/api/later-values.ts';
 import { program } from '../program.ts';
 import { COPIES_DISK_MISSING } from './recovery.ts';
 import { formatAge, formatBytes, plural, printable } from './text.ts';
@@ -23,7 +24,9 @@ const REPAIR = `To repair damaged originals from their copies, run: ${program} v
 const ACCEPT = `If you changed them on purpose, as with mp3gain, run: ${program} verify --accept --all`;
 
 const problemText = ({ path, reason, ...song }: Problem): string =>
-  path === null ? `the copy of ${nameOf(song)}` : `${printable(path)}${reason ? ` (${FAILURES[reason]})` : ''}`;
+  path === null
+    ? `the copy of ${nameOf(song)}`
+    : `${printable(path)}${reason ? ` (${entryFor(FAILURES, reason) ?? reason})` : ''}`;
 
 export const verifyingText = ({ done, total, bytes }: VerifyJson): string =>
   `Verifying: ${done.toLocaleString('en')} of ${plural(total, 'file')}, ${formatBytes(bytes)} read`;

@@ -2,10 +2,10 @@
 import { HTTP_BODY_BYTES_MAX, HTTP_SONGS_MAX } from '../limits.ts';
 import { albumId, albumIds, artistIds, genreIds, id, profile, songIds, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, object, oneOf } from './schema.ts';
+import { array, extensible, flag, type Infer, input, object } from './schema.ts';
 import { song } from './songs.ts';
 
-const what = oneOf(['song', 'artist', 'album', 'genre', 'computer', 'playlist']);
+const what = extensible(['song', 'artist', 'album', 'genre', 'computer', 'playlist']);
 const sourceIds = array(id, { maxItems: HTTP_SONGS_MAX });
 
 const HiddenSchema = object(

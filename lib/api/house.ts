@@ -2,7 +2,7 @@
 import { ROLES } from '../protocol/roles.ts';
 import { count, id, maybeId, OkSchema, peerId, personName, songId, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, choice, flag, type Infer, input, number, object, oneOf, string } from './schema.ts';
+import { array, choice, extensible, flag, type Infer, input, number, object, string } from './schema.ts';
 
 const SongSchema = object({ id, title: text, artist: text, album: text, cover: maybeId });
 
@@ -37,7 +37,7 @@ const OutageSchema = object(
     coordinator: { ...maybeId, description: 'Computer that would become coordinator' },
     roles: array(
       object({
-        role: oneOf(ROLES),
+        role: extensible(ROLES),
         to: { ...maybeId, description: 'Null if no other computer is allowed to hold it' },
       }),
       { description: 'Roles that would move to another computer' },

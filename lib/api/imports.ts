@@ -4,7 +4,7 @@ import { forEachImportCount, LEFT_OUT_REASONS } from '../user-data/import-counts
 import { PATH_CHARACTERS_MAX, PLAYLIST_FILE_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../limits.ts';
 import { acknowledged, count, id, profile, songIds, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, nullable, object, oneOf, record, string } from './schema.ts';
+import { array, extensible, flag, type Infer, input, nullable, object, oneOf, record, string } from './schema.ts';
 import { WishlistSchema } from './wishlist.ts';
 
 const TallySchema = object({
@@ -37,7 +37,9 @@ const SummarySchema = object(
   },
   {
     wishlist: { ...WishlistSchema, description: "The first ten albums of the person's wishlist with this import" },
-    leftOut: array(object({ reason: oneOf(LEFT_OUT_REASONS), count }), { description: 'Rows that are not imported' }),
+    leftOut: array(object({ reason: extensible(LEFT_OUT_REASONS), count }), {
+      description: 'Rows that are not imported',
+    }),
     playlistFiles: { ...count, description: 'Number of playlist files, such as M3U; absent if there are none' },
     followed: { ...count, description: 'How many of those are now followed; absent unless `follow` was given' },
     albumPlaylists: {

@@ -16,6 +16,7 @@ import type { Routes } from './route.ts';
 import {
   array,
   choice,
+  extensible,
   flag,
   type Infer,
   input,
@@ -255,7 +256,10 @@ const DevicesSchema = array(
       },
       problem: { ...nullable(text), description: 'Why a speaker failed to play, in English' },
     },
-    { hasFixedVolume, problemCode: { ...oneOf(SPEAKER_PROBLEM_CODES), description: 'The kind of problem, if known' } },
+    {
+      hasFixedVolume,
+      problemCode: { ...extensible(SPEAKER_PROBLEM_CODES), description: 'The kind of problem, if known' },
+    },
   ),
 );
 export type DeviceJson = Infer<typeof DevicesSchema>[number];

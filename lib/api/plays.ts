@@ -3,7 +3,7 @@ import { HISTORY_ITEMS_MAX } from '../limits.ts';
 import { count, id, networkTag, paging, profile, songId, text, time, WrittenSchema } from './fields.ts';
 import { AlbumSchema, ArtistSchema } from './library.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, integer, nullable, object, oneOf } from './schema.ts';
+import { array, extensible, flag, type Infer, input, integer, nullable, object } from './schema.ts';
 import { song, SongSchema } from './songs.ts';
 import { MixSummarySchema } from './recommendations.ts';
 
@@ -47,7 +47,7 @@ const limit = integer({ minimum: 1, maximum: HISTORY_ITEMS_MAX, description: 'Le
 
 const RecentSourceSchema = object(
   {
-    kind: oneOf(['playlist', 'album', 'artist', 'mix', 'liked', 'station']),
+    kind: extensible(['playlist', 'album', 'artist', 'mix', 'liked', 'station']),
     href: { ...text, description: 'Its page in the web app' },
     name: text,
     cover: nullable(id),

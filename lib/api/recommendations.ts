@@ -2,7 +2,7 @@
 import { HTTP_BODY_BYTES_MAX, HTTP_SONGS_MAX, SUGGESTIONS_MAX } from '../limits.ts';
 import { count, id, originalsOn, profile, songId, songIds, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, type Infer, input, integer, nullable, number, object, oneOf, string } from './schema.ts';
+import { array, extensible, type Infer, input, integer, nullable, number, object, oneOf, string } from './schema.ts';
 import { SongParamsSchema, SongSchema } from './songs.ts';
 import { ArtistParamsSchema } from './library.ts';
 
@@ -15,7 +15,7 @@ export const radioSeed = string({ pattern: '^(al-|ar-|ge-|pl-)?[0-9a-f]{32}$' })
 export const ReasonSchema = object(
   {
     kind: {
-      ...oneOf(['start', 'sound', 'played', 'playlists', 'loved', 'artist', 'genre', 'favourite', 'both', 'rest']),
+      ...extensible(['start', 'sound', 'played', 'playlists', 'loved', 'artist', 'genre', 'favourite', 'both', 'rest']),
       description:
         'start: the first song of the radio or path. sound: sounds like `title`. played: played in the same session as `title`, `times` times. playlists: is in `times` ' +
         'playlists with `title`. loved: `person` likes both. artist: by the same artist. genre: chosen for its genre and ' +

@@ -22,7 +22,7 @@ import {
   WrittenSchema,
 } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, nullable, object, oneOf, type Parsed, string } from './schema.ts';
+import { array, extensible, flag, type Infer, input, nullable, object, oneOf, type Parsed, string } from './schema.ts';
 import { TrashOutcomeSchema } from './trash-outcome.ts';
 
 /** Whoever may delete songs for good may also put them back. */
@@ -68,7 +68,10 @@ const verifyProblems = array(
     title: text,
     artist: text,
     path: { ...nullable(text), description: 'Null for a copy' },
-    reason: { ...nullable(oneOf(REPAIR_FAILURES)), description: 'Why a repair failed; null if none was attempted' },
+    reason: {
+      ...nullable(extensible(REPAIR_FAILURES)),
+      description: 'Why a repair failed; null if none was attempted',
+    },
   }),
   { maxItems: VERIFY_PROBLEMS_MAX },
 );
@@ -95,7 +98,7 @@ const RestoreProblemSchema = object(
   {
     path: { ...text, description: 'Relative to the target folder' },
     reason: {
-      ...oneOf([
+      ...extensible([
         'no-copy',
         'offline',
         'other-tags',
@@ -198,7 +201,7 @@ export const MergedSchema = object({
   }),
   privateAccounts: array(text, { description: 'Existing people who get private data, and may be namesakes' }),
   question: {
-    ...nullable(oneOf(['profile', 'accounts', 'exposed'])),
+    ...nullable(extensible(['profile', 'accounts', 'exposed'])),
     description:
       'With `ask`, why nothing was restored yet. profile: repeat the request with `profile`. ' +
       'accounts: repeat it without `ask` if `privateAccounts` are the same people. ' +

@@ -2,6 +2,7 @@
 // To add a keyword to a schema, spread it: `{ ...count, description: 'Number of songs' }`.
 //
 // TypeBox offers the same, but loading it would add 120 ms and 20 MB to every start.
+import type { LaterValue } from './later-values.ts';
 
 declare const TYPE: unique symbol;
 
@@ -15,6 +16,7 @@ export interface Schema<T = unknown> {
   readonly description?: string;
   readonly anyOf?: readonly Schema[];
   readonly enum?: readonly string[];
+  readonly 'x-extensible'?: true;
   readonly const?: boolean;
   readonly pattern?: string;
   readonly minLength?: number;
@@ -71,8 +73,14 @@ export const flag: Schema<boolean> = { type: 'boolean' };
 
 export const alwaysTrue: Schema<true> = { const: true };
 
-/** One of a few words, in a response. */
+/** One of a fixed list of words, in a response. Later releases must not add to it. */
 export const oneOf = <const T extends string>(words: readonly T[]): Schema<T> => ({ enum: words });
+
+/** One of a list of words to which later releases may add, in a response. Clients read it with `entryFor`. */
+export const extensible = <const T extends string>(words: readonly T[]): Schema<T | LaterValue> => ({
+  enum: words,
+  'x-extensible': true,
+});
 
 /** One of a few words, in a request. */
 export const choice = <const T extends string>(words: readonly T[]): Schema<T> =>

@@ -2,7 +2,7 @@
 import { SCROBBLE_TOKEN_CHARACTERS_MAX, URL_CHARACTERS_MAX } from '../limits.ts';
 import { count, id, profile, songId, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, choice, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
+import { array, choice, extensible, flag, type Infer, input, nullable, object, string } from './schema.ts';
 import { SCROBBLE_PROBLEMS, SCROBBLE_SERVICES } from './scrobbling-names.ts';
 
 const service = choice(SCROBBLE_SERVICES);
@@ -20,7 +20,7 @@ const ConnectionSchema = object(
     sent: count,
     skipped: { ...count, description: "Plays that the service doesn't accept, or whose song stayed unknown" },
     waiting: count,
-    problem: nullable(oneOf(SCROBBLE_PROBLEMS)),
+    problem: nullable(extensible(SCROBBLE_PROBLEMS)),
   },
   {
     skippedPlays: array(SkippedPlaySchema, {

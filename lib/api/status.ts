@@ -5,10 +5,10 @@ import { SafetySchema } from './copies.ts';
 import { count, id, maybeId, networkId, peerId, text, time } from './fields.ts';
 import { ApartSchema, exposureFields } from './network.ts';
 import type { Routes } from './route.ts';
-import { array, extend, flag, type Infer, nullable, number, object, oneOf, record } from './schema.ts';
+import { array, extend, extensible, flag, type Infer, nullable, number, object, oneOf, record } from './schema.ts';
 
 const milliseconds = nullable(number({ minimum: 0 }));
-const role = oneOf(ROLES);
+const role = extensible(ROLES);
 
 const OtherVersionSchema = object({
   peer: maybeId,
@@ -86,7 +86,7 @@ const UnreachableSchema = object({
   via: { ...id, description: 'A computer that is connected to both' },
   viaName: text,
   cause: {
-    ...oneOf(['local', 'open-network', 'no-tunnel-here', 'no-tunnel-there', 'older-version', 'tunnel-blocked']),
+    ...extensible(['local', 'open-network', 'no-tunnel-here', 'no-tunnel-there', 'older-version', 'tunnel-blocked']),
     description: 'The likely cause, as explained in docs/reference/doctor.md',
   },
   tunnel: { ...nullable(text), description: 'Its VPN address; null if it has announced none' },
@@ -302,7 +302,7 @@ const StatusSchema = object(
       },
       working: { ...flag, description: 'Whether this computer is currently analysing songs' },
       resting: {
-        ...nullable(oneOf(['music', 'busy', 'battery'])),
+        ...nullable(extensible(['music', 'busy', 'battery'])),
         description:
           'Why analysis is paused: music is playing, other programs need the CPU, or the computer is on battery',
       },
@@ -314,7 +314,7 @@ const StatusSchema = object(
         description: 'Songs whose loudness is still to be measured. New songs count after a minute',
       },
       waitingFor: {
-        ...nullable(oneOf(['music', 'busy', 'battery', 'scan', 'ffmpeg', 'others'])),
+        ...nullable(extensible(['music', 'busy', 'battery', 'scan', 'ffmpeg', 'others'])),
         description: 'Why this computer is not measuring them. `others` means another computer or an unavailable disk',
       },
     }),

@@ -1,6 +1,6 @@
 // The answer to moving songs into or out of the trash, which another computer may have to do.
 import { count, text } from './fields.ts';
-import { type Infer, nullable, object, oneOf } from './schema.ts';
+import { extensible, type Infer, nullable, object, oneOf } from './schema.ts';
 
 export const OBSTACLES = [
   'offline',
@@ -23,7 +23,7 @@ export const TrashOutcomeSchema = object({
   songs: { ...count, description: 'Songs that were put back, or moved to the trash' },
   skipped: { ...count, description: 'Songs that have no copy to put back, or files that stay after an undo' },
   obstacle: {
-    ...nullable(object({ reason: oneOf(OBSTACLES), computer: text })),
+    ...nullable(object({ reason: extensible(OBSTACLES), computer: text })),
     description: 'Why it stopped. cannot-keep: the data folder has no room for the files, or failed to store them.',
   },
 });

@@ -1,7 +1,19 @@
 // Adding music from any device. Every computer serves these routes, and forwards them to the one with the inbox.
 import { count, diskPath, id, OkSchema, peerId, profile, text, time } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, integer, nullable, object, oneOf, orNull, string } from './schema.ts';
+import {
+  array,
+  extensible,
+  flag,
+  type Infer,
+  input,
+  integer,
+  nullable,
+  object,
+  oneOf,
+  orNull,
+  string,
+} from './schema.ts';
 import { TrashOutcomeSchema } from './trash-outcome.ts';
 import { UPLOAD_FILES_MAX, UPLOAD_PATH_CHARACTERS_MAX } from './upload-limits.ts';
 
@@ -51,7 +63,7 @@ const ResultSchema = object(
       description: 'A known file is in the library already, byte for byte, and was not stored again',
     },
     reason: {
-      ...nullable(oneOf(['not-music', 'bad-audio', 'no-song'])),
+      ...nullable(extensible(['not-music', 'bad-audio', 'no-song'])),
       description: "Why it was skipped: it isn't music, the scanner refused it, or it belongs to no stored song",
     },
     storedAs: { ...nullable(text), description: 'Path inside the inbox' },

@@ -65,7 +65,8 @@ export function openapiOf(version: string): object {
       title: 'spotify-peer',
       version,
       description:
-        'The HTTP API of one spotify-peer computer. On an open network, anyone can listen without logging in. Managing the computer requires its token or a login. On a private network, people log in with a name and password.',
+        'The HTTP API of one spotify-peer computer. On an open network, anyone can listen without logging in. Managing the computer requires its token or a login. On a private network, people log in with a name and password. ' +
+        'Later releases may add fields to responses, and values to every enum that is marked with x-extensible. The other enums are fixed.',
     },
     components: {
       securitySchemes: {

@@ -56,6 +56,8 @@ export function reasonText(
       return `${person} plays it too`;
     case 'rest':
       return 'no closer matches left';
+    default:
+      return 'recommended for you';
   }
 }
 

@@ -3,6 +3,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ScrobbleProblem, SERVICE_TITLES, type ServiceName } from '../../../lib/api/scrobbling-names.ts';
 import type { ScrobblingJson } from '../../../lib/api/scrobbling.ts';
+import { entryFor } from '../../../lib/api/later-values.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
@@ -71,7 +72,7 @@ export async function status(options: Options): Promise<void> {
     return [
       `${SERVICE_TITLES[service]}: ${computer.name} sends ${profile}'s plays to ${url}${user && ` as ${user}`}`,
       `  ${plural(sent, 'play')} sent, ${waiting} waiting, ${skipped} skipped`,
-      ...(problem ? [`  ${PROBLEMS[problem]}`] : []),
+      ...(problem ? [`  ${entryFor(PROBLEMS, problem) ?? `Problem: ${problem}`}`] : []),
       ...skippedLines(link),
     ];
   });

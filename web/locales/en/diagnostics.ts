@@ -1,5 +1,6 @@
 // Texts that explain why computers can’t reach each other.
 import type { FindingId, UnreachableJson } from '../../../lib/api/status.ts';
+import type { Known } from '../../../lib/api/later-values.ts';
 
 /** The findings that a computer detects without running `doctor`. */
 type Causes = Readonly<
@@ -12,7 +13,7 @@ interface Names {
   readonly tunnel: string;
 }
 
-type Advice = Readonly<Record<UnreachableJson['cause'], (names: Names) => string>>;
+type Advice = Readonly<Record<Known<UnreachableJson['cause']>, (names: Names) => string>>;
 
 export const networkTrouble = {
   causes: {

@@ -1,6 +1,7 @@
 // The playlists, albums, artists, mixes and stations that the listener has started lately.
 import type { VNode } from 'preact';
 import type { RecentJson, RecentSourceJson } from '../../../lib/api/plays.ts';
+import { entryFor } from '../../../lib/api/later-values.ts';
 import { Tile } from '../../components/lists/tile.tsx';
 import { common, home as words } from '../../locales/texts.ts';
 import { nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
@@ -36,7 +37,13 @@ export function SourceTile({ source }: { readonly source: RecentSourceJson }): V
   const { kind, href, cover, album } = source;
   if (album) return <AlbumTile album={album} />;
   return (
-    <Tile href={href} name={nameOfSource(source)} detail={words.kinds[kind]} cover={cover} isPerson={kind === 'artist'}>
+    <Tile
+      href={href}
+      name={nameOfSource(source)}
+      detail={entryFor(words.kinds, kind) ?? ''}
+      cover={cover}
+      isPerson={kind === 'artist'}
+    >
       {kind === 'station' && <PlayButton isOnCover source={source} play={() => playStation(source)} />}
     </Tile>
   );

@@ -9,6 +9,7 @@ import { house as words, jobs as jobNames } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
 import type { OutageJson } from '../../../lib/api/house.ts';
+import { entryFor, type LaterValue } from '../../../lib/api/later-values.ts';
 import type { VNode } from 'preact';
 
 const JOB_ICONS = {
@@ -20,10 +21,10 @@ const JOB_ICONS = {
 } as const satisfies Readonly<Record<Room['jobs'][number], IconName>>;
 
 function successorsOf(room: Room, { roles, coordinator }: OutageJson): readonly string[] {
-  const moves = new Map<Job, string | null>(roles.map(({ role, to }) => [role, to]));
+  const moves = new Map<Job | LaterValue, string | null>(roles.map(({ role, to }) => [role, to]));
   if (room.jobs.includes('coordinator')) moves.set('coordinator', coordinator);
   const jobs = new Map<string | null, string[]>();
-  for (const [job, to] of moves) jobs.set(to, [...(jobs.get(to) ?? []), jobNames[job][0]]);
+  for (const [job, to] of moves) jobs.set(to, [...(jobs.get(to) ?? []), entryFor(jobNames, job)?.[0] ?? job]);
   const hasRemote = rooms.value.some(({ isOnline, isRemote }) => isOnline && isRemote);
   const takers = [...jobs].map(([to, names]) => {
     const all = names.join(', ');

@@ -1,6 +1,7 @@
 // The preview or result of an import, and the songs that the library doesn't have.
 import type { VNode } from 'preact';
 import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
+import { entryFor } from '../../../lib/api/later-values.ts';
 import { IMPORT_COUNTS, isAheadOfScan, shownTally } from '../../../lib/user-data/import-counts.ts';
 import { number } from '../../locales/format.ts';
 import { imports as words, wishlist as wishlistWords } from '../../locales/later-texts.ts';
@@ -88,7 +89,7 @@ export function Summary({ summary, isDone }: SummaryProps): VNode {
           <h3>{words.leftOut}</h3>
           <ul class="soft">
             {summary.leftOut?.map(({ reason, count }) => (
-              <li key={reason}>{`${words.reasons[reason]}: ${number(count)}`}</li>
+              <li key={reason}>{`${entryFor(words.reasons, reason) ?? reason}: ${number(count)}`}</li>
             ))}
           </ul>
         </div>

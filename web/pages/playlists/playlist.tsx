@@ -2,6 +2,7 @@
 import { useEffect } from 'preact/hooks';
 import { lazy, useLocation, useRoute } from 'preact-iso';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
+import { entryFor } from '../../../lib/api/later-values.ts';
 import { isNotFound } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { changes } from '../../api/live.ts';
@@ -128,7 +129,9 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
             {words.addDescription}
           </button>
         )}
-        {about.fileProblem && <p role="status">{words.fileProblems[about.fileProblem]}</p>}
+        {about.fileProblem && (
+          <p role="status">{entryFor(words.fileProblems, about.fileProblem) ?? words.fileProblems.unreadable}</p>
+        )}
         {visibility === 'private' && <ExposingComputers />}
         {isSmart && <p class="in-words">{inWords(rules, isMine ? null : owner)}</p>}
         <p class="soft">

@@ -3,6 +3,7 @@ import { type Signal, useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { VerifyJson } from '../../../lib/api/recovery.ts';
+import { entryFor } from '../../../lib/api/later-values.ts';
 import { apiHere } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { refreshStatus, status } from '../../api/status.ts';
@@ -22,7 +23,7 @@ function Result({ job }: { readonly job: VerifyJson }): VNode {
   const { state, error, intact, replaced, repaired, damaged, unreadable, damagedFiles } = job;
   const isClean = state === 'done' && intact > 0 && replaced + repaired + damaged + unreadable + job.accepted === 0;
   const failures = damagedFiles.slice(0, PROBLEMS_SHOWN).flatMap(({ title, path, reason }) => {
-    const why = path === null ? words.damagedCopy : reason && words.failures[reason];
+    const why = path === null ? words.damagedCopy : reason && (entryFor(words.failures, reason) ?? reason);
     return why ? `${title}: ${why}` : [];
   });
   const lines = [

@@ -1,6 +1,7 @@
 // Music folders of the computer that serves this page: how far they are read, and which files cannot be shared.
 import type { VNode } from 'preact';
 import type { StatusJson } from '../../../lib/api/status.ts';
+import { entryFor } from '../../../lib/api/later-values.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { session } from '../../api/session.ts';
 import { computerName, status } from '../../api/status.ts';
@@ -54,7 +55,7 @@ function Analysis({ sounds, loudness, catalog }: Pick<StatusJson, 'sounds' | 'lo
   return (
     <p class="soft">
       {words.listened(number(analysed), number(catalog.songs))} {remaining > 0 && words.unmeasured(number(remaining))}{' '}
-      {reason !== null && words.resting[reason](computerName())}
+      {reason !== null && entryFor(words.resting, reason)?.(computerName())}
     </p>
   );
 }

@@ -1,7 +1,8 @@
 // The list of hidden music, with buttons to unhide it.
 import type { HiddenJson } from '../../../lib/api/hidden.ts';
+import { entryFor } from '../../../lib/api/later-values.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { api, type BodyOf } from '../../api/client.ts';
+import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
@@ -15,7 +16,7 @@ export function NeverPlayed() {
     useQuery('GET /api/hidden', { query: { profile: profile.value } }, ['ownHidden']).value.value?.hidden ?? [];
   if (things.length === 0) return null;
   const show = (what: HiddenJson['hidden'][number]['what'], id: string): Promise<unknown> => {
-    const kind: keyof BodyOf<'POST /api/hidden'> = `${what}s`;
+    const kind = `${what}s`;
     return api('POST /api/hidden', { body: { profile: profile.value, [kind]: [id], hidden: false } }).catch(showError);
   };
   return (
@@ -25,7 +26,7 @@ export function NeverPlayed() {
           <li key={id} class="setting">
             <span class="setting-text" dir="auto">
               {name || (what === 'computer' ? id.slice(0, 8) : common.unknownTitle)}
-              <span class="soft small">{words.hiddenKinds[what]}</span>
+              <span class="soft small">{entryFor(words.hiddenKinds, what) ?? what}</span>
             </span>
             <Button onClick={() => void show(what, id)}>{words.playAgain}</Button>
           </li>

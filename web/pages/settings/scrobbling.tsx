@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { SCROBBLE_SERVICES, SERVICE_TITLES, type ServiceName } from '../../../lib/api/scrobbling-names.ts';
 import type { ScrobblingJson } from '../../../lib/api/scrobbling.ts';
+import { entryFor } from '../../../lib/api/later-values.ts';
 import { api } from '../../api/client.ts';
 import { profile, session } from '../../api/session.ts';
 import { computerName } from '../../api/status.ts';
@@ -118,7 +119,7 @@ function Row(props: Props): VNode {
         <b>{[SERVICE_TITLES[service], link?.user].filter(Boolean).join(' · ')}</b>
         <span class="soft small">{link ? words.sends(link.computer.name, new URL(link.url).host) : words.off}</span>
         {link && <span class="soft small">{words.counts(link.sent, link.waiting, link.skipped)}</span>}
-        {link?.problem && <span class="small">{words.problems[link.problem]}</span>}
+        {link?.problem && <span class="small">{entryFor(words.problems, link.problem) ?? link.problem}</span>}
       </span>
       {mayChange() && (
         <span class="line wrap">

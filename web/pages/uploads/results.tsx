@@ -1,6 +1,7 @@
 // The outcome of an upload: its files, the computers that hold them, and whether the person's own copy may go.
 import type { VNode } from 'preact';
 import type { UploadJson, UploadResultJson } from '../../../lib/api/uploads.ts';
+import { entryFor } from '../../../lib/api/later-values.ts';
 import { Icon } from '../../components/icon.tsx';
 import { uploads as words } from '../../locales/later-texts.ts';
 
@@ -42,7 +43,9 @@ function Files({ title, files, isOpen = false }: FilesProps): VNode | null {
         {files.map(({ path, reason, storedAs, outcome, hasOtherVersion }, i) => (
           <li key={i} class="setting-text">
             <span dir="auto">{path}</span>
-            <span class="soft small">{reason ? words.reasons[reason] : storedAs && words.storedAs(storedAs)}</span>
+            <span class="soft small">
+              {reason ? (entryFor(words.reasons, reason) ?? reason) : storedAs && words.storedAs(storedAs)}
+            </span>
             {outcome === 'added' && hasOtherVersion && <span class="small">{words.otherVersion}</span>}
           </li>
         ))}

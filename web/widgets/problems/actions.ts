@@ -1,4 +1,5 @@
 // The label and the target of each remedy's button.
+import { entryFor } from '../../../lib/api/later-values.ts';
 import { DISK_FAILURES } from '../../../lib/disk-failures.ts';
 import type { KINDS, Problem, ProblemKind, Remedy } from '../../../lib/problems/kinds.ts';
 import { attention as words, backupDisks, restore, thisComputer, unreachable } from '../../locales/later-texts.ts';
@@ -28,7 +29,7 @@ const ADVICE: { readonly [K in KindWith<'advice'>]: (problem: Problem<K>) => Act
   'disk-unplugged': () => advice(backupDisks.connect),
   'backup-waiting': () => advice(backupDisks.waiting),
   unreachable: ({ computer, member: { name, cause, tunnel } }) =>
-    advice(unreachable.advice[cause]?.({ here: computer.name, name, tunnel: tunnel ?? '' }) ?? ''),
+    advice(entryFor(unreachable.advice, cause)?.({ here: computer.name, name, tunnel: tunnel ?? '' }) ?? ''),
   'other-version': () => advice(words.update),
   'other-house': () => settings(words.openSettings, 'network'),
 };

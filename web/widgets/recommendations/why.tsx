@@ -24,7 +24,7 @@ export function sayWhy(reason: ReasonJson, song: SongJson): string {
   if (kind === 'genre') return words.genre(genre, year);
   if (kind === 'favourite') return lastAtMs > 0 ? words.lastHeard(person, month(lastAtMs)) : words.favourite(person);
   if (kind === 'both') return words.both(person ?? '');
-  return words[kind];
+  return kind === 'start' || kind === 'rest' ? words[kind] : '';
 }
 
 const ICONS: Partial<Record<ReasonJson['kind'], IconName>> = { sound: 'wave', artist: 'genre', genre: 'genre' };

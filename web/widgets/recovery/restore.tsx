@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { RestoreProblemJson } from '../../../lib/api/recovery.ts';
+import { entryFor, inTableOrder } from '../../../lib/api/later-values.ts';
 import { apiHere } from '../../api/client.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
 import { Button } from '../../components/controls.tsx';
@@ -62,7 +63,7 @@ function Problems({
   return (
     <details>
       <summary>
-        {words.files(problems.length)}: {words.problems[reason](computers)}
+        {words.files(problems.length)}: {entryFor(words.problems, reason)?.(computers) ?? reason}
       </summary>
       <ul class="small">
         {problems.slice(0, PROBLEMS_SHOWN).map(({ path }, i) => (
@@ -109,7 +110,10 @@ export function RestoreProgress({ isExpected }: { readonly isExpected?: boolean 
           {state !== 'done' && <p class="setting-fault">{error === null ? words.cancelled : words.failed(error)}</p>}
           {unverified > 0 && <p>{words.unverified(unverified)}</p>}
           {!shared && done > 0 && <p>{words.notShared}</p>}
-          {(Object.keys(words.problems) as RestoreProblemJson['reason'][]).map((reason) => (
+          {inTableOrder(
+            words.problems,
+            problems.map(({ reason }) => reason),
+          ).map((reason) => (
             <Problems key={reason} reason={reason} all={problems} />
           ))}
         </>

@@ -1,5 +1,6 @@
 // Texts for the device picker and for network speakers.
 import type { SpeakerProblemCode } from '../../../../lib/api/playback.ts';
+import type { LaterValue } from '../../../../lib/api/later-values.ts';
 
 export const devicePicker = {
   selected: 'Selected',
@@ -33,5 +34,5 @@ export const devicePicker = {
   alone:
     'No other devices found. Open the web app on another computer or phone, or turn on “Use as a speaker” in Settings > Advanced.',
   // The server's sentence is in English already. Other languages go by the code.
-  problem: (english: string, _code?: SpeakerProblemCode): string => english,
+  problem: (english: string, _code?: SpeakerProblemCode | LaterValue): string => english,
 };

@@ -1,4 +1,5 @@
 import type { SpeakerProblemCode } from '../../../../lib/api/playback.ts';
+import { entryFor } from '../../../../lib/api/later-values.ts';
 import type { Texts } from '../../en/types.ts';
 
 const PROBLEMS: Readonly<Record<SpeakerProblemCode, string>> = {
@@ -52,5 +53,5 @@ export const devicePicker: Texts['devicePicker'] = {
   save: 'Guardar',
   alone:
     'No se han encontrado más dispositivos. Abre la aplicación web en otro ordenador o móvil, o activa «Usar como altavoz» en Ajustes > Avanzado.',
-  problem: (english, code) => (code && PROBLEMS[code]) ?? `Hay un problema con este altavoz: ${english}`,
+  problem: (english, code) => (code && entryFor(PROBLEMS, code)) ?? `Hay un problema con este altavoz: ${english}`,
 };

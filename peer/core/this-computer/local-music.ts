@@ -238,6 +238,16 @@ export class OwnMusic implements MachineMusic {
     return this.#scanner.setFolders(folders);
   }
 
+  /** Logs the number of shared songs once every file that has been found is read. */
+  async reportScan(): Promise<void> {
+    await this.firstScan;
+    await this.#scanner.allRead();
+    const session = await this.#options.session();
+    await session.ownRegisters.settled();
+    await session.catalog.settled();
+    this.#logScan(session);
+  }
+
   /** Players read ahead, so music may be playing although nothing is being read. */
   isPlaying(): boolean {
     return this.#options.latest()?.isPlaying ?? false;
@@ -265,7 +275,7 @@ export class OwnMusic implements MachineMusic {
   readonly lookForFolders = (): Promise<boolean | undefined> => this.#scanner.lookAtRoots();
 
   async #readFolders(): Promise<void> {
-    const { session, log, onChange } = this.#options;
+    const { session, onChange } = this.#options;
     try {
       await (
         await session()
@@ -280,12 +290,16 @@ export class OwnMusic implements MachineMusic {
       } while (current !== (await session()));
       this.#scanned = true;
       this.sample.start();
-      log('scanned', { songs: current.catalog.counts.ownSongs, problems: this.#scanner.progress.problems });
+      this.#logScan(current);
       onChange('catalog');
     } catch (error) {
       this.#cannotRead(error);
     }
     this.#endFirstScan();
+  }
+
+  #logScan({ catalog }: Session): void {
+    this.#options.log('scanned', { songs: catalog.counts.ownSongs, problems: this.#scanner.progress.problems });
   }
 
   async #share(change: ScanChange): Promise<void> {

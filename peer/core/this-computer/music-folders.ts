@@ -25,6 +25,7 @@ export interface MusicFoldersOptions {
     | 'folderProblems'
     | 'foldersInBackups'
     | 'heldSongs'
+    | 'reportScan'
     | 'setFolders'
     | 'sharedAs'
   >;
@@ -88,7 +89,10 @@ export class MusicFolders {
       if (parent) throw new PeerError('EXISTS', `${displayPath(path)} is already shared as part of ${parent}`);
       await this.#save(realPath, { isShared: true });
     });
-    await unlessStalled(this.rescan());
+    const looked = this.rescan();
+    // The report only fails if the peer is stopping, or if the look did, which the caller is told below.
+    looked.then(() => this.#options.music.reportScan()).catch(() => undefined);
+    await unlessStalled(looked);
     return this.list();
   }
 

@@ -32,6 +32,14 @@ const shares = (peer: Peer, ...titles: string[]) =>
     (now) => !now.scanning && String(now.titles) === String(titles.toSorted()),
   );
 
+t.test('the log says how many songs are shared once an added folder has been scanned', async (t) => {
+  const attic = await computer(t, 'attic');
+  const reported = () => attic.events.filter(({ event }) => event === 'scanned').map(({ songs }) => songs);
+  await attic.run('folders', 'add', await folderWith(attic, 'added', 'One', 'Two', 'Three'));
+  await until('the scan is reported', SOON_MS, reported, (counts) => counts.length > 1);
+  t.same(reported(), [0, 3]);
+});
+
 t.test('an added folder reaches the house, is watched, and stays when start is given other folders', async (t) => {
   const folders = await home(t);
   await folderWith(folders, 'music', 'Given');

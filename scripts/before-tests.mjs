@@ -40,6 +40,10 @@ if (isUnitTest) {
   Object.assign(childProcess, { execFileSync: refuse, execSync: refuse, spawnSync: refuse });
 }
 
+// Newer versions of Node have these globals of a browser, and would give the web app's modules this computer's language.
+if (isUnitTest)
+  for (const name of ['navigator', 'localStorage', 'sessionStorage']) Reflect.deleteProperty(globalThis, name);
+
 // Songs are described at the lowest priority, which would wait here until all other tests are over.
 os.setPriority = () => {};
 syncBuiltinESMExports();

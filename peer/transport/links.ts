@@ -4,7 +4,7 @@
 import { EventEmitter } from 'node:events';
 import type { Address } from '../../discovery/address.ts';
 import { AddressBook, type AddressSource, type AddressTuple } from '../../discovery/address-book.ts';
-import { ownAddresses } from '../../discovery/interfaces.ts';
+import { ownAddresses, type ReadInterfaces } from '../../discovery/interfaces.ts';
 import { lanTest } from '../../discovery/tunnels.ts';
 import { LRUCache } from 'lru-cache';
 import { codeOf, PeerError } from '../../lib/errors.ts';
@@ -45,9 +45,9 @@ const CANDIDATES_AT_ONCE = 64;
 
 const nameOf = (peer: PeerId, purpose: Purpose): string => `${purpose}/${peer}`;
 
-function lanFirst(addresses: readonly Address[]): readonly Address[] {
+function lanFirst(addresses: readonly Address[], read: ReadInterfaces | undefined): readonly Address[] {
   if (addresses.length === 1) return addresses;
-  const isOnLan = lanTest();
+  const isOnLan = lanTest(read);
   return addresses.toSorted((a, b) => Number(isOnLan(b.host)) - Number(isOnLan(a.host)));
 }
 
@@ -65,6 +65,8 @@ export interface LinksOptions {
   readonly advertised: readonly Address[];
   /** Members that live. */
   readonly living: () => Iterable<PeerId>;
+  /** Tests pass their own interfaces. */
+  readonly readInterfaces?: ReadInterfaces;
 }
 
 export interface LinksEvents {
@@ -157,8 +159,8 @@ export class Links extends EventEmitter<LinksEvents> {
     if (!current?.distant) return;
     this.#guarded(`${peer} on the LAN`, async () => {
       // Two homes often use the same subnet, and a VPN router may give a distant laptop an address in it.
-      const taken = new Set([...ownAddresses(), ...[...streams.connections].map(({ endpoints }) => endpoints.remote)]);
-      const isOnLan = lanTest();
+      const taken = new Set([...ownAddresses(this.#options.readInterfaces), ...[...streams.connections].map(({ endpoints }) => endpoints.remote)]);
+      const isOnLan = lanTest(this.#options.readInterfaces);
       const addresses = book.addressesOf(peer).filter(({ host }) => isOnLan(host) && !taken.has(host));
       const connection = addresses.length > 0 ? await this.#dialAny(peer, addresses, 'control', current) : undefined;
       if (connection?.distant === false) return connection;
@@ -212,7 +214,7 @@ export class Links extends EventEmitter<LinksEvents> {
     const avoided = control?.distant === false ? control.hello.tunnels : undefined;
     const addresses = this.#options.book.addressesOf(peer).filter(({ host }) => !avoided?.includes(host));
     if (addresses.length === 0) return;
-    this.#guarded(nameOf(peer, purpose), () => this.#dialAny(peer, lanFirst(addresses), purpose));
+    this.#guarded(nameOf(peer, purpose), () => this.#dialAny(peer, lanFirst(addresses, this.#options.readInterfaces), purpose));
   }
 
   #attemptTarget(target: Address): void {

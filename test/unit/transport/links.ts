@@ -42,7 +42,7 @@ class Room {
   constructor(t: Test, self = randomId<PeerId>()) {
     const streams = this.#streams as unknown as Streams;
     this.book = new AddressBook({ self });
-    this.links = new Links({ self, streams, book: this.book, clock: this.clock, advertised: [], living: () => [] });
+    this.links = new Links({ self, streams, book: this.book, clock: this.clock, advertised: [], living: () => [], readInterfaces: () => ({}) });
     t.teardown(() => this.links.stop());
   }
 

@@ -54,7 +54,7 @@ export function keepTime(isWanted: boolean): void {
 
 async function keep(turn: number): Promise<void> {
   for (;;) {
-    await new Promise((resolve) => setTimeout(resolve, dueAt - performance.now()));
+    await new Promise((resolve) => setTimeout(resolve, Math.max(0, dueAt - performance.now())));
     const lead = turn === turns ? await compare(networkNow, askHouse).catch(() => undefined) : undefined;
     if (turn !== turns) return;
     if (lead) correct(lead, errorNow() < FAR_MS);

@@ -7,7 +7,7 @@ import { Gate } from '../../../storage/gate/gate.ts';
 import { holdGate } from '../../../storage/gate/gates.ts';
 import { caughtUp, fill, laptopWithDisk, musicOn, onDisk, song, withMusic } from '../../fixtures/backup-disks.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
-import { hashesIn } from '../../fixtures/computer.ts';
+import { computer, hashesIn } from '../../fixtures/computer.ts';
 
 const hidden = (disk: string, name = ''): string => onDisk(disk, '.spotify-peer', name);
 
@@ -100,4 +100,17 @@ t.test('a failed claim is retried, but not while another computer writes to the 
   remount();
   clock.skip(61_000);
   t.match(await caughtUp(desk, laptop), [{ state: 'complete', songs: 5 }]);
+});
+
+t.test('a disk that was read-only at the start catches up, although this computer wrote to it last', async (t) => {
+  const { laptop, disk, clock, parts } = await laptopWithDisk(t);
+  await laptop.peer.stop();
+  const remount = failWrites(t, disk, 'EROFS');
+  await fill(laptop.music, { 'new.flac': song(5) });
+  const restarted = await computer(t, 'laptop', laptop, parts);
+  t.match(await caughtUp(restarted), [{ state: 'failing', error: 'the disk is read-only' }]);
+  remount();
+  clock.skip(61_000);
+  t.match(await caughtUp(restarted), [{ state: 'complete', error: null, songs: 5 }]);
+  t.strictSame(await musicOn(disk), await hashesIn(laptop.music));
 });

@@ -68,9 +68,9 @@ function userDataLines({ state, userData, dataSavedAtMs, computer }: DiskJson): 
 }
 
 const heldLines = ({ heldSongs: songs }: DiskJson): string[] => [
-  `  It still keeps ${plural(songs, 'deleted song')}, because most of its music was deleted within a week.`,
-  `  To get the music back: ${program} restore --from DISK --to DIR`,
-  `  To confirm the deletion: ${program} empty-trash`,
+  `  It still keeps ${plural(songs, 'song')}, because most of its music was changed or deleted within a week.`,
+  `  To get them back: ${program} restore --from DISK --to DIR`,
+  `  If that was on purpose: ${program} empty-trash`,
 ];
 
 const cannotTellLines = ({ name, computer }: DiskJson): string[] => [

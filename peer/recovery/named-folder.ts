@@ -46,6 +46,16 @@ interface FolderOptions {
   readonly followsLinks?: boolean;
 }
 
+interface Numbering {
+  /** Leaves the name without a number free for another file. */
+  readonly isNumbered?: boolean | undefined;
+}
+
+interface NameChoice extends Numbering {
+  /** Paths that other files will get, in lower case. */
+  readonly taken?: ReadonlySet<string>;
+}
+
 export class NamedFolder {
   readonly #root: string;
   readonly #problems: Problems;
@@ -65,7 +75,7 @@ export class NamedFolder {
   /** Chooses a path from tags. Call this for one song at a time, in the same order in every run. */
   async reserve({ folders, stem, extension }: SongPath, file: StoredLayout): Promise<Place | undefined> {
     const wanted = `${this.#spelled(`${this.#spelled(folders[0])}/${folders[1]}`)}/${stem}`;
-    const choice = this.#choose(wanted, `.${extension}`, file, this.#reserved);
+    const choice = this.#choose(wanted, `.${extension}`, file, { taken: this.#reserved });
     const place = await this.#attempt(`${wanted}.${extension}`, choice);
     if (place) this.#reserved.add(place.path.toLowerCase());
     return place;
@@ -75,10 +85,10 @@ export class NamedFolder {
   put(
     wanted: string,
     file: StoredLayout,
-    from: { open: () => Contents; changedMs: number },
+    from: Numbering & { open: () => Contents; changedMs: number },
   ): Promise<Place | undefined> {
     const writing = this.#at(wanted, async (stem, extension) => {
-      const place = await this.#choose(stem, extension, file);
+      const place = await this.#choose(stem, extension, file, { isNumbered: from.isNumbered });
       if (!place.exists) await writeNewFile(join(this.#root, place.path), from.open(), from.changedMs);
       return place;
     });
@@ -94,9 +104,9 @@ export class NamedFolder {
   }
 
   /** Finds where an earlier restore put a file of this size, without reading it or creating folders. */
-  find(wanted: string, bytes: number): Promise<string | undefined> {
+  find(wanted: string, bytes: number, { isNumbered }: Numbering = {}): Promise<string | undefined> {
     const search = async (stem: string, extension: string): Promise<string> => {
-      for (let number = 1; ; number++) {
+      for (let number = isNumbered ? 2 : 1; ; number++) {
         const path = numbered(stem, number) + extension;
         await removePartial(join(this.#root, path));
         if ((await lstat(pathOnDisk(join(this.#root, path)))).size === bytes) return path;
@@ -132,13 +142,20 @@ export class NamedFolder {
     return work.catch((error: unknown) => this.#problems.addUnwritable(path, error, this.#root));
   }
 
-  async #choose(stem: string, extension: string, file: StoredLayout, taken?: ReadonlySet<string>): Promise<Place> {
+  async #choose(
+    stem: string,
+    extension: string,
+    file: StoredLayout,
+    { taken, isNumbered }: NameChoice,
+  ): Promise<Place> {
     for (let number = 1; ; number++) {
       const path = numbered(stem, number) + extension;
       if (taken?.has(path.toLowerCase())) continue;
       const size = await this.#sizeAt(path);
       const exists = size === sizeOf(file) && (await hasContentsOf(join(this.#root, path), file));
-      if (exists || size === undefined) return { path, exists };
+      // A numbered file is still looked for under the plain name, which release 0.7 may have given it.
+      const isAvailable = size === undefined && (number > 1 || !isNumbered);
+      if (exists || isAvailable) return { path, exists };
     }
   }
 

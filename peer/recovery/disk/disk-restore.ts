@@ -10,15 +10,16 @@ import { isPresent, probe } from '../../../storage/gate/presence.ts';
 import { withPaths } from '../destinations.ts';
 import { payloadIn } from './backup-contents.ts';
 import { type DiskFile, type DiskSidecar, fromAny } from './disk-file.ts';
-import { countDeleted, earlierVersions, filesOf, pathsFor } from './house-files.ts';
+import { countDeleted, filesOf, pathsFor } from './house-files.ts';
 import { chooseHouse, type DiskHouse } from './houses.ts';
 import type { Need } from '../need.ts';
 import { rememberDates } from './restored-dates.ts';
 import { libraryOfCache, rememberRestored } from './restored-libraries.ts';
 import { noteRestore } from './notes.ts';
+import { earlierVersions } from './versions.ts';
 import { NamedFolder } from '../named-folder.ts';
 import { Problems } from '../problems.ts';
-import type { FileResult, RestoreFile, RestoreSource } from '../restore-job.ts';
+import { type FileResult, type RestoreFile, type RestoreSource, totalsOf } from '../restore-job.ts';
 import { sidecarsBeside } from '../sidecars.ts';
 import type { Place } from '../target-folder.ts';
 import {
@@ -31,6 +32,9 @@ import {
 } from '../writable-folder.ts';
 
 const needsAll: Need = () => 'missing';
+
+/** A preview must answer within seconds, so it can't read a whole disk that has lost its index. */
+const PREVIEW_READ_BYTES_MAX = 250e6;
 
 export interface DiskRequest {
   readonly from: string;
@@ -74,11 +78,31 @@ async function makePlan(request: DiskRequest, musicFolders: readonly string[]): 
   return { house, from, disk, root, to, isShared, withDeleted: request.withDeleted === true };
 }
 
+const isUnlistedSong = ({ isSong, unlistedAt }: DiskFile): boolean => isSong && unlistedAt !== undefined;
+
+/** A song that the index doesn't list can only be recognised by its audio. */
+async function isRecognised(file: DiskFile, need: Need, signal: AbortSignal): Promise<boolean> {
+  if (need === needsAll || !file.isSong || file.unlistedAt === undefined) return false;
+  const song = await payloadIn(file.unlistedAt, signal);
+  return song !== undefined && need({ song }) !== 'missing';
+}
+
+async function withoutRecognised(files: DiskFile[], need: Need): Promise<DiskFile[]> {
+  if (totalsOf(files.filter(isUnlistedSong)).bytes > PREVIEW_READ_BYTES_MAX) return files;
+  const { signal } = new AbortController();
+  const rest: DiskFile[] = [];
+  for (const file of files) if (!(await isRecognised(file, need, signal))) rest.push(file);
+  return rest;
+}
+
 /** The files that a restore would write. @throws PeerError BAD_USAGE, NOT_FOUND, UNREADABLE */
 export async function previewDiskRestore(request: DiskRequest, need: Need = needsAll): Promise<DiskFile[]> {
   const house = await withTypedFolders([request.from, request.to], () => checkedHouse(request));
-  const all = await withTypedFolders([request.from, ...house.folders], () => filesOf(house));
-  return all.filter((file) => (request.withDeleted || !file.isDeleted) && need(file) === 'missing');
+  return withTypedFolders([request.from, ...house.folders], async () => {
+    const all = await filesOf(house);
+    const missing = all.filter((file) => (request.withDeleted || !file.isDeleted) && need(file) === 'missing');
+    return withoutRecognised(missing, need);
+  });
 }
 
 /** Moves a sidecar along with its song: to the new name if it is named after the song, or else to the new folder. */
@@ -105,6 +129,8 @@ export class DiskRestore implements RestoreSource {
   readonly #target: NamedFolder;
   readonly #sidecarsTried = new Set<string>();
   #earlier = new Set<DiskFile>();
+  /** The earlier versions that leave their name to a later one, even if that can't be restored now. */
+  #numbered = new Set<DiskSidecar>();
   #stillListed: Promise<Set<string>> | undefined;
 
   /** @param data the data folder of the installation that carries on with this library */
@@ -129,29 +155,37 @@ export class DiskRestore implements RestoreSource {
     await rememberDates(this.#data, dates).catch(() => undefined);
     const pathOf = pathsFor(all, (await ignoresCase(root)) ? foldedPath : undefined);
     if (!withDeleted) this.skippedDeleted = countDeleted(all);
-    this.#earlier = new Set(earlierVersions(all));
+    const kept = all.filter(({ isDeleted }) => !isDeleted);
+    const deleted = all.filter(({ isDeleted }) => isDeleted && withDeleted);
+    this.#earlier = earlierVersions(all);
+    // A deleted file never displaces one that the disk still keeps, even if it is the later version.
+    this.#numbered = new Set([...earlierVersions(kept), ...deleted.filter((file) => this.#earlier.has(file))]);
     const toRestore = (file: DiskFile): RestoreFile =>
       this.#need(file) === 'missing'
         ? { bytes: file.bytes, isSong: file.isSong, restore: () => this.#restore(file, pathOf(file), signal) }
         : { bytes: 0, isSong: false, restore: () => this.#finish(file, pathOf(file), signal) };
-    // Whatever comes first gets the name without a number.
-    return [all.filter(({ isDeleted }) => !isDeleted), all.filter(({ isDeleted }) => isDeleted && withDeleted)]
-      .flatMap((files) => [files.filter(({ unlistedAt }) => !unlistedAt), files.filter(({ unlistedAt }) => unlistedAt)])
-      .map((files) => files.map(toRestore));
+    return [...this.#inGroups(kept), ...this.#inGroups(deleted)].map((files) => files.map(toRestore));
+  }
+
+  /** Whatever comes first gets a contested name. Earlier versions come last, as a song may be called `Name (2)`. */
+  #inGroups(files: readonly DiskFile[]): DiskFile[][] {
+    const latest = files.filter((file) => !this.#numbered.has(file));
+    return [
+      latest.filter(({ unlistedAt }) => !unlistedAt),
+      latest.filter(({ unlistedAt }) => unlistedAt),
+      files.filter((file) => this.#numbered.has(file)),
+    ];
   }
 
   /** An interrupted restore may have written a song, but not yet its sidecars. */
   async #finish(file: DiskFile, wanted: string, signal: AbortSignal): Promise<FileResult> {
-    const path = await this.#target.find(wanted, file.bytes);
+    const path = await this.#target.find(wanted, file.bytes, { isNumbered: this.#numbered.has(file) });
     if (path && this.#need(file) === 'present') await this.#restoreSidecars(file, path, signal);
     return 'skipped';
   }
 
   async #restore(file: DiskFile, path: string, signal: AbortSignal): Promise<FileResult> {
-    // A song that the index doesn't list can only be recognised by its audio.
-    const song =
-      this.#need !== needsAll && file.isSong && file.unlistedAt && (await payloadIn(file.unlistedAt, signal));
-    if (song && this.#need({ song }) !== 'missing') return this.#finish(file, path, signal);
+    if (await isRecognised(file, this.#need, signal)) return this.#finish(file, path, signal);
     const place = await this.#write(file, path, signal);
     if (place === 'unwritable') return 'missing';
     if (place === 'unreadable')
@@ -189,12 +223,14 @@ export class DiskRestore implements RestoreSource {
     await this.#target.putSidecars(sidecarsBeside(songPath, { ...(await facts()), name }, read), 'damaged');
   }
 
-  async #write({ copies, changedMs }: DiskSidecar, path: string, signal: AbortSignal): Promise<Written> {
+  async #write(file: DiskSidecar, path: string, signal: AbortSignal): Promise<Written> {
+    const { copies, changedMs } = file;
+    const isNumbered = this.#numbered.has(file);
     try {
       return await fromAny(copies(), async (find) => {
         const { layout, open, doubt } = await find(signal);
         const copied = await this.#target.findCopied(path, layout);
-        const place = copied ?? (await this.#target.put(path, layout, { open, changedMs }));
+        const place = copied ?? (await this.#target.put(path, layout, { open, changedMs, isNumbered }));
         if (!place) return 'unwritable';
         if (doubt) this.summary.unverified += 1;
         if (doubt) this.problems.add(place.path, doubt);

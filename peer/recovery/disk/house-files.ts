@@ -119,12 +119,3 @@ export function countDeleted(files: readonly DiskFile[]): number {
   const songs = groupBy(files, ({ song }) => song);
   return [...songs.values()].filter((versions) => versions.every((file) => file.isSong && file.isDeleted)).length;
 }
-
-/** The files that a later version with the same name has replaced. */
-export function earlierVersions(files: readonly DiskFile[]): DiskFile[] {
-  const endOf = ({ untilMs, isDeleted }: DiskFile): number => untilMs ?? (isDeleted ? 0 : Infinity);
-  return [...groupBy(files, ({ names, name }) => `${names[0]?.computer} ${name}`).values()].flatMap((versions) => {
-    const latest = versions.reduce((end, file) => Math.max(end, endOf(file)), 0);
-    return versions.filter((file) => endOf(file) < latest);
-  });
-}

@@ -104,6 +104,16 @@ t.test('a mass deletion leaves the disk as it was, and restores, until the trash
   t.strictSame([Object.keys(await musicOn(disk)), await deletedOn(disk)], [['loose.flac'], []]);
 });
 
+t.test('songs whose audio was rewritten are restored under their own names, beside the held ones', async (t) => {
+  const { laptop, disk } = await laptopWithDisk(t, { 'A/1.flac': song(1), 'A/2.flac': song(2), 'A/3.flac': song(3) });
+  const earlier = Object.entries(await musicOn(disk)).map(([path, hash]) => [path.replace('.', ' (2).'), hash]);
+  await fill(laptop.music, { 'A/1.flac': song(11), 'A/2.flac': song(12), 'A/3.flac': song(13) });
+  t.match(await caughtUp(laptop), [{ heldSongs: 3 }]);
+  const to = (await home(t)).music;
+  await laptop.run('restore', '--from', disk, '--to', to);
+  t.strictSame(await hashesIn(to), { ...(await hashesIn(laptop.music)), ...Object.fromEntries(earlier) });
+});
+
 t.test('a full disk keeps what it has, and says how much it needs', async (t) => {
   const { laptop, disk, parts, clock } = await laptopWithDisk(t);
   const before = await musicOn(disk);

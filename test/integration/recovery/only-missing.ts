@@ -44,6 +44,7 @@ t.test('it skips readable originals and deleted songs, and finishes its own side
   await t.rejects(stat(to), { code: 'ENOENT' }, 'a preview creates no folder');
 
   await put(join(root, 'Music/unlisted.flac'), flac({ frequency: 310 }));
+  t.match(await preview(true), { songs: 3 }, 'a song that the index lacks is recognised by its audio');
   await hall.api.post('restore', { from, to: here.music, onlyMissing: true });
   await settled(hall);
   t.match(await hall.api.get('restore'), { state: 'done', songs: 3, restored: 3, problems: { length: 0 } });

@@ -36,7 +36,7 @@ t.test('each state of a disk comes with what would help', async (t) => {
     [{ state: 'unrecognised' }, /is a clone.*--full-copy --folder DIR/],
     [{ state: 'unplugged', seenAtMs: MARCH_3 }, /\(last seen 3 Mar 2026\)\. Connect it to back up 3 songs/],
     [{ state: 'overdue', seenAtMs: MARCH_3, onlyThere: 1 }, /no longer counts.*last copy of 1 song\./s],
-    [{ heldSongs: 5 }, /keeps 5 deleted songs.*restore --from.*confirm the deletion: .* empty-trash/s],
+    [{ heldSongs: 5 }, /keeps 5 songs.*changed or deleted.*restore --from.*on purpose: .* empty-trash/s],
   ];
   for (const [disk, text] of cases)
     for (const output of outputs({ backupDisks: [diskJson(disk)] })) t.match(output, text);

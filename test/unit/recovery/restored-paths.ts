@@ -38,7 +38,7 @@ t.test('paths from tags follow a linked folder, but stored paths do not', async 
   t.strictSame(await readdir(join(to, 'Ida (2)')), ['stored.mp3']);
 });
 
-t.test("a disk's versions of one name are numbered by their ids, and deleted ones last", async (t) => {
+t.test("a disk's current version gets the name, before held and then deleted ones", async (t) => {
   const { backup, restore, restored } = await writtenDisk(t);
   const { song } = await backup();
   const [low, high] = ['0'.repeat(32), 'f'.repeat(32)] as [SongId, SongId];
@@ -47,5 +47,5 @@ t.test("a disk's versions of one name are numbered by their ids, and deleted one
   await song('1.mp3', 'current', { song: high, path: 'Music/1 (2).mp3' });
   await restore({ withDeleted: true });
   t.match(await restore({ withDeleted: true }), { existing: 3 });
-  t.strictSame(await restored(), { '1.mp3': 'held', '1 (2).mp3': 'current', '1 (3).mp3': 'deleted' });
+  t.strictSame(await restored(), { '1.mp3': 'current', '1 (2).mp3': 'held', '1 (3).mp3': 'deleted' });
 });

@@ -88,7 +88,7 @@ export const backupDisks = {
   separateMore:
     'Another folder or partition on the music’s disk, or a disk in the same pool, can fail together with it.',
   held: (name: string, songs: number): string =>
-    `Most of your music was deleted, so ${name} still keeps ${common.songs(songs)}. If that was on purpose, empty the trash.`,
+    `Most of your music was changed or deleted, so ${name} still keeps ${common.songs(songs)}. If that was on purpose, empty the trash.`,
   emptyMore: 'Your backup disks will permanently lose the deleted songs too.',
   emptyHeld: 'The deleted songs on your backup disks will be permanently removed. This can’t be undone.',
 };

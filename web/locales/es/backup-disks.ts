@@ -86,7 +86,7 @@ export const backupDisks: Texts['backupDisks'] = {
   separateMore:
     'Otra carpeta o partición del disco de la música, o un disco del mismo grupo, puede fallar junto con él.',
   held: (name, songs) =>
-    `Se ha eliminado la mayor parte de tu música, así que ${name} aún conserva ${common.songs(songs)}. Si fue a propósito, vacía la papelera.`,
+    `Se ha modificado o eliminado la mayor parte de tu música, así que ${name} aún conserva ${common.songs(songs)}. Si fue a propósito, vacía la papelera.`,
   emptyMore: 'Las canciones eliminadas también se borrarán definitivamente de tus discos de respaldo.',
   emptyHeld: 'Las canciones eliminadas se borrarán definitivamente de tus discos de respaldo. No se puede deshacer.',
 };

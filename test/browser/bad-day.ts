@@ -1,14 +1,15 @@
 // The only computer of a house has died, and a new one is rebuilt from the backup disk.
-import { rename } from 'node:fs/promises';
+import { cp, rename } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { Locator, Page } from 'playwright-core';
+import type { Locator, Page, Route } from 'playwright-core';
 import type { Test } from 'tap';
+import { onDisk as inBackup } from '../fixtures/backup-disks.ts';
 import { PASSWORD } from '../fixtures/closed-house.ts';
 import { computer, hashesIn } from '../fixtures/computer.ts';
 import { stall } from '../fixtures/faulty-disk.ts';
 import { dataOn, hasSongs, lostHouse } from '../fixtures/lost-house.ts';
 import { recordCalls } from '../fixtures/replace.ts';
-import { SOON_MS } from '../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { faultsOf } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
@@ -134,3 +135,40 @@ appTest('the card can be dismissed, and forgetting the disk still says what only
   await press(page, 'Forget Elements');
   await dialog.getByText('Elements has 2 playlists, 2 likes and 2 plays that aren’t here.').waitFor();
 });
+
+appTest(
+  "the card's dialog first counts what it will restore, with the songs of a computer that is off",
+  async (t, watch) => {
+    const { disk, files, fresh } = await newComputerWithDisk(t, { songs: 2, isPrivate: false });
+    const folders = await home(t);
+    await cp(inBackup(disk, 'Music'), folders.music, { recursive: true });
+    const desk = await computer(t, 'desk', folders);
+    await hasSongs(fresh, 2);
+    const page = await watch.open();
+    const [card, dialog] = [page.locator('.restore-card'), page.getByRole('dialog')];
+    const confirm = dialog.getByRole('button', { name: 'Restore', exact: true });
+    await page.goto(fresh.peer.loginLink());
+    await card.getByText('Elements has 2 playlists').waitFor();
+    await press(card, 'Restore');
+    await confirm.click({ trial: true });
+    t.notMatch(await dialog.innerText(), /songs/, 'there are none while the computer is on');
+    await press(dialog, 'Cancel');
+
+    await desk.peer.stop();
+    const preview = () => fresh.api.post('restore/preview', { from: disk, to: fresh.music, onlyMissing: true });
+    await until('the computer counts as off', SOON_MS, preview, ({ songs }) => songs === 2);
+    const counting = new Promise<Route>((resolve) => void page.route('**/api/restore/preview', resolve));
+    const rebuilds: string[] = [];
+    page.on('request', (request) => request.url().endsWith('/rebuild') && rebuilds.push(request.url()));
+    await press(card, 'Restore');
+    const slowCount = await counting;
+    t.ok(await confirm.isDisabled());
+    await dialog.getByRole('combobox').press('Enter');
+    await slowCount.continue();
+    await dialog.getByText(/2 songs · .+B · .+B free/).waitFor();
+    t.strictSame(rebuilds, [], 'nothing starts before the number is shown');
+    await confirm.click();
+    await page.getByText('Restored 2 of 2 songs').waitFor();
+    t.strictSame(await hashesIn(fresh.music), files);
+  },
+);

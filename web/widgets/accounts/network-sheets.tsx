@@ -50,6 +50,7 @@ export function ChangeSheet({
   action,
   onSend,
   reasons,
+  isWaiting = false,
   children,
 }: {
   readonly title: string;
@@ -57,6 +58,8 @@ export function ChangeSheet({
   readonly onSend: (typed: string, form: FormData) => Promise<unknown>;
   /** More specific error messages, by code. */
   readonly reasons?: Readonly<Record<string, string>>;
+  /** Whether the form can't be sent yet. */
+  readonly isWaiting?: boolean;
   readonly children: ComponentChildren;
 }) {
   const { isBusy, attempt, fault } = useAttempt();
@@ -66,6 +69,7 @@ export function ChangeSheet({
         class="setting-form"
         onSubmit={(event) => {
           event.preventDefault();
+          if (isWaiting) return;
           const form = new FormData(event.currentTarget);
           const typed = String(form.get('code') ?? '').trim();
           void attempt(() => onSend(typed, form), { BAD_CODE: words.badCode, ...reasons });
@@ -74,7 +78,7 @@ export function ChangeSheet({
         {children}
         {fault}
         <div class="line wrap">
-          <Button type="submit" class="main" aria-disabled={isBusy}>
+          <Button type="submit" class="main" aria-disabled={isBusy || isWaiting}>
             {isBusy ? words.changing : action}
           </Button>
           <Button onClick={closeSheet}>{page.cancel}</Button>

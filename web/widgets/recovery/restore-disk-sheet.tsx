@@ -55,7 +55,10 @@ function RestoreDiskSheet({ disk, folder, onlyMissing }: Props): VNode {
   const { from, house } = disk;
   const withData = useSignal(disk.backup !== null);
   const asked = useSignal<RebuiltJson | undefined>(undefined);
-  const hasMusic = (onlyMissing ? disk.missing : disk).songs > 0;
+  // The card counts the songs that were never here, but a restore also writes those of computers that are off.
+  const songs = useSignal(onlyMissing && disk.songs > 0 ? undefined : disk.songs);
+  const onCount = onlyMissing ? (count: number) => (songs.value = count) : undefined;
+  const hasMusic = (songs.value ?? disk.missing.songs) > 0;
   const goPrivate = withData.value && disk.isPrivate && session.value?.open;
   const savingDisks = goPrivate ? houseDisks.value.filter((one) => one.withData) : [];
   const keepsSaving = useSignal(true);
@@ -89,8 +92,13 @@ function RestoreDiskSheet({ disk, folder, onlyMissing }: Props): VNode {
   };
   const Question = asked.value?.question === 'samePeople' ? Namesakes : Owner;
   return (
-    <ChangeSheet title={words.from(disk.name)} action={goPrivate ? words.goPrivate : words.title} onSend={restore}>
-      {hasMusic && <TargetFolder folder={folder} selection={{ from, house, onlyMissing }} />}
+    <ChangeSheet
+      title={words.from(disk.name)}
+      action={goPrivate ? words.goPrivate : words.title}
+      onSend={restore}
+      isWaiting={songs.value === undefined}
+    >
+      {disk.songs > 0 && <TargetFolder folder={folder} selection={{ from, house, onlyMissing }} onCount={onCount} />}
       {hasMusic && disk.backup !== null && (
         <label class="line">
           <input type="checkbox" checked={withData.value} onChange={() => (withData.value = !withData.value)} />

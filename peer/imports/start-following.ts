@@ -7,6 +7,7 @@ import { comparable } from '../../lib/typed-names.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
 import { followingId } from '../user-data/playlists/derived-ids.ts';
 import { calledBy, describedSong } from '../user-data/playlists/files/entries.ts';
+import { ANY_FOLDER } from '../user-data/playlists/follow-records.ts';
 import { calledItem, calledSongOf, playlistName } from '../user-data/playlists/playlist-records.ts';
 import type { Playlist } from '../user-data/playlists/playlist.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -63,10 +64,17 @@ function followerOf({ people, files, file, songs, who }: Start): Playlist | unde
 function earlierImport({ people, file, songs, who, name, imported }: Start): Playlist | undefined {
   const { playlists } = people;
   const idOf = (song: SongId): SongId => people.recordings().idOf(song);
+  const { reader, name: fileName, content } = file.source;
+  // Once its computer is forgotten, the same file can only turn up at another path.
+  const hasHadFile = (id: PlaylistId): boolean =>
+    playlists.following.sourcesOf(id).some((source) => {
+      const isAlike = source.content === content || (source.name === fileName && fileName !== ANY_FOLDER);
+      return source.reader === reader || (isAlike && playlists.following.isOrphaned(id));
+    });
   const isCandidate = (playlist: Playlist): boolean =>
     comparable(playlist.name) === comparable(name ?? file.name) ||
     (name === undefined && imported.has(playlist.id)) ||
-    (name === undefined && playlists.following.sourcesOf(playlist.id).some((one) => one.reader === file.source.reader));
+    (name === undefined && hasHadFile(playlist.id));
   const candidates = new SameNamePlaylists();
   for (const playlist of playlists.all(who.profile)) {
     if (playlist.rules !== null || playlist.isFollowing || !isCandidate(playlist)) continue;
@@ -90,14 +98,26 @@ function freeId({ people: { playlists }, file, who }: Start): PlaylistId {
   }
 }
 
-/** Songs that the file doesn't list may have been added by hand, so the playlist as it was goes to the trash. */
-async function trashEarlierVersion(playlist: Playlist, { people, file, songs, who }: Start): Promise<void> {
+/** Whether the file may undo a person's work: it lacks one of the songs, or differs from a list that was detached. */
+function mayUndoEdits(id: PlaylistId, { people, file, songs }: Start): boolean {
   const { playlists } = people;
   const idOf = (song: SongId): SongId => people.recordings().idOf(song);
   const named = file.entries.map((entry) => calledItem(calledBy(entry)).song);
   const listed = new Set([...named, ...songs.flatMap((song) => song ?? [])].map(idOf));
-  const items = playlists.items(playlist.id);
-  if (items.every(({ song }) => listed.has(idOf(song)))) return;
+  const present = playlists.storedSongs(id).map(idOf);
+  if (!present.every((song) => listed.has(song))) return true;
+  const isDetached = !playlists.following.isOn(id) && playlists.following.sourcesOf(id).length > 0;
+  const isInPlace = (song: SongId, i: number): boolean => [named[i], songs[i]].some((one) => one && idOf(one) === song);
+  return isDetached && (present.length !== songs.length || !present.every(isInPlace));
+}
+
+async function trashEarlierVersion(earlier: PlaylistId, start: Start): Promise<void> {
+  const { people, who } = start;
+  const { playlists } = people;
+  const playlist = playlists.playlist(earlier);
+  const isUpdatedByFile = playlist.isFollowing && playlist.fileProblem !== 'missing';
+  if (isUpdatedByFile || !mayUndoEdits(earlier, start)) return;
+  const items = playlists.items(earlier);
   const id = randomId<PlaylistId>();
   const createdAt = Math.round(people.imports.writer.wall());
   await people.imports.writer.write(playlists.recreation(id, { ...playlist, createdAt }, items));
@@ -115,11 +135,11 @@ export const missingIn = ({ playlists }: People, id: PlaylistId): string[] =>
 export async function startFollowing(start: Start): Promise<Followed> {
   const { people, file, songs, who, isPrivate } = start;
   const name = playlistName(start.name ?? file.name);
+  // The catalog knows which computers are forgotten.
+  await people.imports.writer.settledRecordings();
   const existing = followerOf(start) ?? earlierImport(start);
   if (existing && file.isPartial && lacksSongsOf(people, existing.id, songs))
     throw new PeerError('BUSY', `${file.name} is still being scanned, or is partly unreadable; try again later`);
-  if (existing && (!existing.isFollowing || existing.fileProblem === 'missing'))
-    await trashEarlierVersion(existing, start);
   const id = existing?.id ?? freeId(start);
   // A private playlist of this name may be an earlier import whose songs have changed too much to recognise it.
   const hasPrivateNamesake = people.playlists
@@ -129,7 +149,14 @@ export async function startFollowing(start: Start): Promise<Followed> {
   const createdAt = Math.round(people.imports.writer.wall());
   const record = { profile: who.profile, name, createdAt, rest: [], visibility, comment: '', cover: '' } as const;
   const created = existing ? undefined : record;
-  const acknowledged = await people.playlists.following.start(id, { ...file, songs, owner: who, created });
+  const beforeReplacing = async (): Promise<void> => existing && trashEarlierVersion(id, start);
+  const acknowledged = await people.playlists.following.start(id, {
+    ...file,
+    songs,
+    owner: who,
+    created,
+    beforeReplacing,
+  });
   await people.settled();
   return {
     id,

@@ -34,6 +34,7 @@ export interface PeopleOptions extends Pick<
   | 'formerAlbums'
   | 'albumOrArtist'
   | 'currentComputer'
+  | 'forgottenComputers'
   | 'filesOf'
   | 'matchNames'
   | 'catalogSettled'

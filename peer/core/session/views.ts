@@ -80,6 +80,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     formerAlbums: (album) => catalog.formerAlbums(album),
     albumOrArtist: (id) => catalog.albumOrArtist(id),
     currentComputer: (id) => catalog.currentComputer(id) ?? id,
+    forgottenComputers: () => catalog.forgotten,
     recordings: () => catalog.recordings,
     filesOf: (song) => catalog.uncorrected(song),
     matchNames: (names) => matchNames(names, { files: machine.files, catalog }),
@@ -126,9 +127,15 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
   });
   const smartLists = new SmartLists({ people, catalog, wall });
   const songList = new SongList({ catalog, people, isOnline: members.isOnline });
+  let forgotten = catalog.forgotten;
   catalog.onChange(() => {
     smartLists.changed();
     regrouping.catalogChanged();
+    if (forgotten === catalog.forgotten) return;
+    forgotten = catalog.forgotten;
+    // A playlist stops following when its computer is forgotten, although none of its registers changes.
+    const changes = people.playlists.following.all().map((playlist) => ({ kind: 'playlists', playlist }) as const);
+    if (changes.length > 0) emit('userData', changes);
   });
   people.playlists.late.on('change', () => {
     smartLists.changed();

@@ -23,8 +23,8 @@ export class FolderFollower {
   readonly #options: FolderFollowerOptions;
   /** Holds the folders that the last search found, by their readers. */
   #paths: Map<string, string> | undefined;
-  /** Holds the revision of each playlist that has been compared since the scanner's last change. */
-  #compared = new Map<PlaylistId, object>();
+  /** Holds the state of each playlist that has been compared since the scanner's last change. */
+  #compared = new Map<PlaylistId, { readonly revision: object; readonly isOrphaned: boolean }>();
 
   constructor(options: FolderFollowerOptions) {
     this.#options = options;
@@ -63,7 +63,10 @@ export class FolderFollower {
     for (const id of ids) {
       const revision = people.playlists.revisionOf(id);
       const status = following.statusOn(id, self);
-      if (compared.get(id) === revision && (status?.problem || !following.problemOf(id))) continue;
+      const isOrphaned = following.isOrphaned(id);
+      const last = compared.get(id);
+      const isSame = last?.revision === revision && last.isOrphaned === isOrphaned;
+      if (isSame && (status?.problem || !following.problemOf(id))) continue;
       let path = await this.#knownPath(people, id);
       if (path === undefined && (status || !following.isFollowed(id))) {
         searched ??= await this.search();
@@ -80,7 +83,7 @@ export class FolderFollower {
       await people.settled();
       const reader = typeof found === 'string' ? status?.reader : found.source.reader;
       if (reader) await following.report(id, self, { reader, problem: typeof found === 'string' ? found : null });
-      compared.set(id, revision);
+      compared.set(id, { revision, isOrphaned });
     }
   }
 
@@ -95,7 +98,7 @@ export class FolderFollower {
     return readFolder(path, music, files).catch((error) => (codeOf(error) === 'TOO_LARGE' ? 'tooLarge' : 'missing'));
   }
 
-  /** Albums have the same songs as a mix, so a copy only counts if it is new, or if the playlist was restored. */
+  /** Albums have the same songs as a mix, so a copy only counts if it is new, or if no computer has the original. */
   async #movedPath(people: People, id: PlaylistId, before?: Map<string, string>): Promise<string | undefined> {
     const { playlists } = people;
     const sources = playlists.following.sourcesOf(id);
@@ -109,7 +112,7 @@ export class FolderFollower {
       if (place !== null && sources.some((source) => source.place === place)) return path;
       const isCopy = playlists.following.isFollowed(id)
         ? before?.has(reader) === false
-        : content === sources[0]?.content;
+        : playlists.following.acceptsCopy(id) && content === sources[0]?.content;
       if (isCopy) copies.push({ file, songs: file.songs });
     }
     const namesakes = copies.filter(({ file }) => file.name === playlists.find(id)?.name);

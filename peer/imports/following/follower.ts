@@ -8,10 +8,11 @@ import { type Clock, type Millis, sleep } from '../../../lib/time.ts';
 import type { FileProblem } from '../../../lib/user-data/file-problems.ts';
 import { isWithin } from '../../../storage/scanner/folders/folder-look.ts';
 import { type PlaylistEntry, resolvedIn } from '../../user-data/playlists/files/entries.ts';
+import type { FileSource } from '../../user-data/playlists/follow-records.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { nameHash } from './file-ref.ts';
 import { type FollowableFiles, problemFrom, type ReadFile } from './files.ts';
-import { type Candidate, hasSameBytes, movedFile } from './moved-file.ts';
+import { type Candidate, hasSameBytes, isExactCopy, movedFile } from './moved-file.ts';
 
 export const DELAY_MS: Millis = 200;
 /** A changed file counts once it has stayed the same for this long, because its writer may not have finished. */
@@ -46,6 +47,8 @@ export class Follower {
   #compared = new Map<PlaylistId, Compared>();
   /** The file of each playlist; undefined if it was searched for and isn't here. */
   #paths = new Map<PlaylistId, string | undefined>();
+  /** The playlists for which a copy of the file would have done in the previous search. */
+  #acceptingCopy: ReadonlySet<PlaylistId> = new Set();
   #problems = new Map<string, FileProblem | null>();
   /** The files at the time of the previous update. */
   #listed: ReadonlySet<string> | undefined;
@@ -96,12 +99,14 @@ export class Follower {
     const self = this.#options.self();
     await this.#findFiles(people, looked);
     await this.#findMovedFiles(people, self);
+    const sourcesBefore = new Map(Array.from(this.#paths.keys(), (id) => [id, following.sourcesOf(id)]));
     await this.#readFiles(people, looked, signal);
-    await this.#compare(people, signal);
+    await this.#compare(people, sourcesBefore, signal);
     if (!signal.aborted) await this.#report(people, self);
   }
 
-  async #findFiles({ playlists: { following } }: People, looked: Looked): Promise<void> {
+  async #findFiles(people: People, looked: Looked): Promise<void> {
+    const { following } = people.playlists;
     const { files } = this.#options;
     // The whole tree is walked only as often as the scanner walks it. The folders of followed files are always listed,
     // so that both ends of a move are seen at once.
@@ -115,29 +120,38 @@ export class Follower {
       following.sourcesOf(id).flatMap(({ reader }) => files.pathOf(reader) ?? [])[0] ??
       [before.get(id)].find((path) => path !== undefined && shared.has(path));
     const lacking = ids.filter((id) => known(id) === undefined);
-    const isAnyNew = lacking.some((id) => !before.has(id));
+    const acceptingCopy = new Set(lacking.filter((id) => following.acceptsCopy(id)));
+    const isAnyNew = lacking.some((id) => !before.has(id) || (acceptingCopy.has(id) && !this.#acceptingCopy.has(id)));
     const isSearched = lacking.length > 0 && (isAnyNew || looked === 'all' || looked.size > 0);
     const paths = new Map(ids.map((id) => [id, known(id)]));
     const sought = isSearched ? ids.filter((id) => paths.get(id) === undefined) : [];
     const names = new Set(sought.flatMap((id) => following.sourcesOf(id).map(({ name }) => name)));
     const isCandidate = (path: string): boolean =>
       (isAnyNew || looked === 'all' || looked.has(dirname(path))) && names.has(nameHash(path));
-    const byHash = new Map<string | null, string>();
+    const byHash = new Map<string | null, ReadFile[]>();
     for (const path of names.size > 0 ? files.paths.filter(isCandidate) : []) {
-      const { place, content } = (await files.tryRead(path))?.source ?? {};
-      for (const hash of [place, content]) if (hash) byHash.set(hash, path);
+      const file = await files.tryRead(path);
+      if (!file) continue;
+      for (const hash of [file.source.place, file.source.content])
+        if (hash) byHash.set(hash, [...(byHash.get(hash) ?? []), file]);
     }
     for (const id of sought) {
-      // A mere copy is only taken for the file after a restore, when the music may have been copied too.
-      // It must be the latest version, or the playlist would lose songs.
       const sources = following.sourcesOf(id);
-      const copies = sources.every(({ isRestored }) => isRestored)
-        ? sources.slice(0, 1).map(({ content }) => content)
-        : [];
-      const hashes = [...sources.map(({ place }) => place), ...copies];
-      paths.set(id, hashes.flatMap((hash) => byHash.get(hash) ?? [])[0]);
+      const [original] = sources.flatMap(({ place }) => byHash.get(place) ?? []);
+      // A copy must be of the latest version, or the playlist would lose songs.
+      const copies = acceptingCopy.has(id) ? byHash.get(sources[0]?.content ?? null) : undefined;
+      paths.set(id, original?.path ?? (await this.#exactCopy(people, id, copies ?? [])));
     }
     this.#paths = paths;
+    this.#acceptingCopy = acceptingCopy;
+  }
+
+  async #exactCopy(people: People, id: PlaylistId, copies: readonly ReadFile[]): Promise<string | undefined> {
+    for (const file of copies) {
+      const songs = await this.#options.match(file.entries.map((entry) => resolvedIn(dirname(file.path), entry)));
+      if (isExactCopy(people, id, { file, songs })) return file.path;
+    }
+    return undefined;
   }
 
   /** Only a file that has just appeared can be a moved one. An older copy, such as a backup, is a different file. */
@@ -203,7 +217,11 @@ export class Follower {
     this.#read = read;
   }
 
-  async #compare({ playlists }: People, signal: AbortSignal): Promise<void> {
+  async #compare(
+    { playlists }: People,
+    sourcesBefore: ReadonlyMap<PlaylistId, readonly FileSource[]>,
+    signal: AbortSignal,
+  ): Promise<void> {
     const { following } = playlists;
     const hasLibraryChanged = this.#hasLibraryChanged;
     this.#hasLibraryChanged = false;
@@ -230,7 +248,7 @@ export class Follower {
     for (const { id, file, revision, present } of due) {
       if (signal.aborted) return;
       const songs = file.entries.map((_, i) => (present[i] ? undefined : found.next().value));
-      await following.update(id, { ...file, songs });
+      await following.update(id, { ...file, songs }, sourcesBefore.get(id));
       const lacksSongs = songs.some((song, i) => !song && !present[i]);
       compared.set(id, { revision, content: file.source.content, lacksSongs });
     }

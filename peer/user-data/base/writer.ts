@@ -50,6 +50,8 @@ export interface WriterOptions {
   readonly albumOrArtist?: (id: string) => { readonly id: string; readonly name: string } | undefined;
   /** Finds the computer that has replaced another. Default: none was replaced. */
   readonly currentComputer?: (id: PeerId) => PeerId;
+  /** Returns the same array while nothing has changed. Default: none. */
+  readonly forgottenComputers?: () => readonly PeerId[];
   readonly currentPlaylist: (id: PlaylistId) => PlaylistId;
   /** The files of one encoding of a track, with their own tags. Default: none. */
   readonly filesOf?: (song: SongId) => Promise<readonly FileDescription[]>;
@@ -73,6 +75,8 @@ export interface WriterOptions {
    *  @returns the account that has the name since lately, which may be unknown here. Default: the new one */
   readonly takeName?: (name: string, account: string, options: NameRequest) => Promise<string>;
 }
+
+const NO_COMPUTERS: readonly PeerId[] = [];
 
 export class Writer {
   readonly #options: WriterOptions;
@@ -122,6 +126,10 @@ export class Writer {
 
   currentComputer(id: PeerId): PeerId {
     return this.#options.currentComputer?.(id) ?? id;
+  }
+
+  get forgottenComputers(): readonly PeerId[] {
+    return this.#options.forgottenComputers?.() ?? NO_COMPUTERS;
   }
 
   currentPlaylist(id: PlaylistId): PlaylistId {

@@ -73,6 +73,8 @@ export interface Start extends Reading {
   readonly owner: NamedProfile;
   /** The playlist to create, if it doesn't exist yet. */
   readonly created: NewRecord | undefined;
+  /** Runs in the playlist's turn, so that no edit falls between it and the replacement of the songs. */
+  readonly beforeReplacing?: () => Promise<void>;
 }
 
 export class Following {
@@ -87,9 +89,38 @@ export class Following {
     return follows.get(id)?.isOn === true && playlists.has(id);
   }
 
-  /** Whether a file chooses its songs. A restored playlist is an ordinary one until a computer finds its file. */
+  /** Whether a file chooses its songs. A restored or orphaned playlist is ordinary until a computer finds its file. */
   isFollowed(id: PlaylistId): boolean {
-    return this.isOn(id) && this.sourcesOf(id).some(({ isRestored }) => !isRestored);
+    return this.isOn(id) && this.#computersOf(id).length > 0 && !this.isOrphaned(id);
+  }
+
+  /** Whether every computer that has read its file is forgotten. This is derived, so it ends if one of them returns. */
+  isOrphaned(id: PlaylistId): boolean {
+    const computers = this.#computersOf(id);
+    return computers.length > 0 && computers.every((peer) => this.#isForgotten(peer));
+  }
+
+  /** Whether this computer may take an exact copy for the file: after a restore, or if it replaces one that had it. */
+  acceptsCopy(id: PlaylistId): boolean {
+    const { writer } = this.#options;
+    const computers = this.#computersOf(id);
+    if (computers.length === 0) return true;
+    return this.isOrphaned(id) && computers.some((peer) => writer.currentComputer(peer) === writer.self);
+  }
+
+  /** The computers that have read its file. A source's writer only counts if no status names its computer, because
+   *  any computer writes the sources again when it restores the playlist from the trash. */
+  #computersOf(id: PlaylistId): PeerId[] {
+    const statuses = this.#statusesOf(id);
+    return [...(this.#options.data().sources.get(id)?.values() ?? [])].flatMap(({ record: source, writers }) => {
+      if (source.isRestored) return [];
+      const reporters = statuses.filter(({ record }) => record.reader === source.reader).map(({ peer }) => peer);
+      return reporters.length > 0 ? reporters : writers;
+    });
+  }
+
+  #isForgotten(peer: PeerId): boolean {
+    return this.#options.writer.forgottenComputers.includes(peer);
   }
 
   isFolder(id: PlaylistId): boolean {
@@ -107,18 +138,21 @@ export class Following {
       .map(({ record }) => record);
   }
 
-  #statusesOf(id: PlaylistId): { readonly peer: string; readonly lamport: number; readonly record: FileStatus }[] {
-    const all = Array.from(this.#options.data().fileStatuses.get(id) ?? [], ([peer, status]) => ({ peer, ...status }));
+  #statusesOf(id: PlaylistId): { readonly peer: PeerId; readonly lamport: number; readonly record: FileStatus }[] {
+    const all = Array.from(this.#options.data().fileStatuses.get(id) ?? [], ([peer, status]) => ({
+      peer: peer as PeerId,
+      ...status,
+    }));
     return all.sort((a, b) => a.lamport - b.lamport || (a.peer < b.peer ? -1 : 1));
   }
 
   /** The latest report counts, unless the file has since been read by release 0.5, which reports nothing. */
   problemOf(id: PlaylistId): FileProblem | undefined {
     const statuses = this.#statusesOf(id);
-    const latest = statuses.at(-1);
+    const latest = statuses.findLast(({ peer }) => !this.#isForgotten(peer));
     if (!latest?.record.problem || !this.isFollowed(id)) return undefined;
     const sources = [...(this.#options.data().sources.get(id)?.values() ?? [])];
-    const unreported = sources.filter(({ writers }) => !statuses.some(({ peer }) => writers.includes(peer as PeerId)));
+    const unreported = sources.filter(({ writers }) => !statuses.some(({ peer }) => writers.includes(peer)));
     return unreported.some(({ lamport }) => lamport > latest.lamport) ? undefined : latest.record.problem;
   }
 
@@ -137,7 +171,7 @@ export class Following {
       const last = data().fileStatuses.get(id)?.get(peer)?.record;
       const isSame = last?.reader === status.reader && last.problem === status.problem;
       const overrules = status.problem === null && this.problemOf(id) !== undefined;
-      if (!this.isFollowed(id) || (isSame && !overrules)) return;
+      if (!this.isOn(id) || this.#computersOf(id).length === 0 || (isSame && !overrules)) return;
       // After a move, a new file at the old path has nothing to do with this playlist.
       const hasMoved = last && last.reader !== status.reader && data().sources.get(id)?.has(status.reader);
       await writer.write([...(hasMoved ? [sourceRemoval(id, last.reader)] : []), statusChange(id, peer, status)]);
@@ -146,7 +180,7 @@ export class Following {
 
   /** Undefined unless the playlist follows a file and has no edits that would end this. */
   saved(id: PlaylistId): SavedFollow | undefined {
-    if (!this.isOn(id) || !this.#options.items(id).every(hasFileMark)) return undefined;
+    if (!this.isOn(id) || this.isOrphaned(id) || !this.#options.items(id).every(hasFileMark)) return undefined;
     const sources = this.sourcesOf(id).slice(0, FOLLOWED_SOURCES_MAX);
     return { round: this.#roundOf(id), sources: sources.map(({ isRestored: _, ...source }) => source) };
   }
@@ -169,7 +203,7 @@ export class Following {
     return this.#itemIds(id, entries, this.#roundOf(id)).ids.map((item) => songs.get(item));
   }
 
-  /** An edit ends the search for a restored playlist's file. @throws PeerError BAD_USAGE if it follows a file */
+  /** An edit ends the search for a restored or orphaned playlist's file. @throws PeerError BAD_USAGE if it follows a file */
   async prepareEdit({ id, shownName }: { readonly id: PlaylistId; readonly shownName: string }): Promise<void> {
     if (!this.isOn(id)) return;
     if (!this.isFollowed(id)) return void (await this.#turnOff(id));
@@ -180,10 +214,11 @@ export class Following {
   }
 
   /** Replaces the playlist's songs with those of a file, and keeps them so. */
-  start(id: PlaylistId, { owner, created, ...reading }: Start): Promise<Acknowledgement> {
+  start(id: PlaylistId, { owner, created, beforeReplacing, ...reading }: Start): Promise<Acknowledgement> {
     const { writer, creation } = this.#options;
     return writer.inTurn(playlistKey(id), async () => {
       await writer.settledRecordings();
+      await beforeReplacing?.();
       const round = this.#roundOf(id) + Number(!this.isOn(id));
       const { ids } = this.#itemIds(id, reading.entries, round);
       // The choice is written last, so that no computer takes the earlier songs for an edit.
@@ -203,14 +238,19 @@ export class Following {
   }
 
   /** Writes what differs from the file. A computer that still sees an older version than another one writes nothing.
-   *  An edit on an older release, or on a computer that was out of reach, detaches the playlist instead. */
-  update(id: PlaylistId, reading: Reading): Promise<void> {
+   *  An edit on an older release, or on a computer that was out of reach, detaches the playlist instead.
+   *  @param sourcesBefore the playlist's sources before the file was read */
+  update(id: PlaylistId, reading: Reading, sourcesBefore?: readonly FileSource[]): Promise<void> {
     const { writer, data, items } = this.#options;
     return writer.inTurn(playlistKey(id), async () => {
       await writer.settledRecordings();
       const profile = data().playlists.get(id)?.profile;
       const isNews = this.isNews(id, reading.source);
       if (profile === undefined || !this.isOn(id)) return;
+      // A command that follows the file again may have read a newer version in the meantime.
+      const ownVersion = (sources: readonly FileSource[]): string | undefined =>
+        sources.find(({ reader }) => reader === reading.source.reader)?.content;
+      if (isNews && sourcesBefore && ownVersion(sourcesBefore) !== ownVersion(this.sourcesOf(id))) return;
       if (!isNews && this.sourcesOf(id)[0]?.content !== reading.source.content) return;
       const { ids, isAnyRemovedByHand } = this.#itemIds(id, reading.entries, this.#roundOf(id));
       if (isAnyRemovedByHand || !items(id).every(hasFileMark)) return void (await this.#turnOff(id));

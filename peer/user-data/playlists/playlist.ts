@@ -6,6 +6,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import {
   idToBytes,
   type ItemId,
+  type PeerId,
   type PlaylistId,
   randomHalfId,
   randomHalfIds,
@@ -137,10 +138,11 @@ function derivedFrom(shown: Shown): Derived {
   return derived.get(shown) as Derived;
 }
 
-/** All playlists in order, and the names that their owners had then. */
+/** All playlists in order, with the owners' names and the forgotten computers of that time. */
 interface Listing {
   readonly playlists: readonly Playlist[];
   readonly owners: readonly (readonly [Profile, string])[];
+  readonly forgottenComputers: readonly PeerId[];
 }
 
 interface Addition {
@@ -195,6 +197,7 @@ class Playlists {
   /** Playlists of one profile or of all, sorted by owner and name. The list of all is the same array until one changes. */
   all(profile?: Profile): readonly Playlist[] {
     const kept = derivedFrom(this.#shown());
+    if (kept.listing?.forgottenComputers !== this.#writer.forgottenComputers) kept.listing = undefined;
     if (!kept.listing?.owners.every(([owner, name]) => this.#writer.nameOf(owner) === name)) kept.listing = this.#list();
     const { playlists } = kept.listing;
     return profile === undefined ? playlists : playlists.filter((playlist) => playlist.profile === profile);
@@ -223,7 +226,8 @@ class Playlists {
         }));
       })
       .sort((a, b) => alphabetically(a.profile, b.profile) || alphabetically(comparable(a.shownName), comparable(b.shownName)) || byBirth(a, b));
-    return { playlists, owners: Array.from(byProfile.keys(), (owner) => [owner, this.#writer.nameOf(owner)]) };
+    const owners = Array.from(byProfile.keys(), (owner) => [owner, this.#writer.nameOf(owner)] as const);
+    return { playlists, owners, forgottenComputers: this.#writer.forgottenComputers };
   }
 
   /** Playlists of everybody whose names match some words, as albums and artists are found. */

@@ -2,12 +2,14 @@
 import { cp, mkdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t from 'tap';
+import { messageOf } from '../../../lib/errors.ts';
 import { writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
-import { DUSK, homeWithPlaylist, m3u, playlistsOn, save, shows } from '../../fixtures/followed-playlist.ts';
+import { DUSK, homeWithPlaylist, m3u, playlistsOn, save, shows, storedOn } from '../../fixtures/followed-playlist.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { replace } from '../../fixtures/replace.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 
@@ -15,16 +17,6 @@ t.jobs = TESTS_AT_ONCE;
 
 const follow = ({ api }: Computer, path: string) => api.act('playlists/import', { path, follow: true });
 const rescan = ({ api }: Computer) => api.post('folders/rescan', {});
-
-/** The time and value of everything that is stored about playlists. */
-async function storedOn({ peer }: Computer): Promise<string[]> {
-  const { store } = await peer.core.session();
-  const stored: string[] = [];
-  for (const prefix of ['follow/', 'gone/', 'item/', 'playlist/'])
-    for await (const some of store.registers(prefix))
-      stored.push(...some.map(({ key, lamport, value }) => `${key} ${lamport} ${Buffer.from(value ?? [])}`));
-  return stored;
-}
 
 t.test('converting a playlist keeps its old version in the trash, if the file lacks one of its songs', async (t) => {
   const folders = await homeWithPlaylist(t, ['Owl', 'Bat', 'Moth', 'Fox']);
@@ -40,6 +32,22 @@ t.test('converting a playlist keeps its old version in the trash, if the file la
   t.same(...(await shows(api, 'Evening (follows): Toad Owl Moth Fox')));
   for (const { id } of await trashed()) await attic.peer.core.people(({ playlists }) => playlists.restore(id));
   t.match((await playlistsOn(api)).join('\n'), /: Owl Bat Moth Fox$/m);
+});
+
+t.test('an edit that arrives during a conversion is refused, instead of being lost', async (t) => {
+  const folders = await homeWithPlaylist(t, ['Owl', 'Bat', 'Moth']);
+  const attic = await computer(t, 'attic', folders);
+  const { id } = await attic.api.act('playlists/import', { path: folders.file });
+  await save(folders.file, ['Owl', 'Moth']);
+  const { playlists } = (await attic.peer.core.session()).people;
+  const trash = playlists.delete.bind(playlists);
+  let edit: Promise<unknown> | undefined;
+  replace(t, playlists, 'delete', (...args) => {
+    edit = playlists.move(id, { item: playlists.items(id)[0]!.id, to: 2 }).catch(messageOf);
+    return trash(...args);
+  });
+  await follow(attic, folders.file);
+  t.match(await edit, /follows a playlist file/);
 });
 
 t.test('a new playlist is private if its owner has a private one of that name', async (t) => {

@@ -72,6 +72,19 @@ t.test('a playlist file that is still being written changes nothing until it is 
   t.strictSame(listed(), NAMES);
 });
 
+t.test('a check that is under way does not undo a newer version that a command has read', async (t) => {
+  const { path, files, following, listed, check } = await followedFile(t);
+  const update = following.update.bind(following);
+  replace(t, following, 'update', async (...args) => {
+    writeFileSync(path, 'willow.mp3\n');
+    const reading = { ...(await files.read(path)), songs: [songOf('willow.mp3')] };
+    await following.start(ANNAS_PLAYLIST, { ...reading, owner: profileNamed('Anna'), created: undefined });
+    return update(...args);
+  });
+  await check();
+  t.strictSame(listed(), ['willow.mp3']);
+});
+
 t.test('a playlist keeps its songs and says why while its file cannot be followed', async (t) => {
   const { path, listed, problem, check } = await followedFile(t);
   await check();

@@ -190,6 +190,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
       'loadBackup',
       ...MARKS,
       'restartAll',
+      'forgetPlaylistComputer',
       'movePlaylistFile',
       'lookUpCover',
       'importExport',

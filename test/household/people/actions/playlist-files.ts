@@ -4,6 +4,9 @@ import { dirname, join } from 'node:path';
 import { settled } from '../../../fixtures/settled.ts';
 import { SOON_MS, until } from '../../../lab/until.ts';
 import { action } from '../../action.ts';
+import { switchOn } from '../../actions/computers.ts';
+import { synced } from '../../checks.ts';
+import { BreachError } from '../../rules.ts';
 import { peopleWho, subject } from '../actors.ts';
 import { SONGS, writeShelf } from '../shelf.ts';
 import { isKept, itemOf, openPlaylist, playlistsOf } from './own-data.ts';
@@ -37,6 +40,36 @@ export const PLAYLIST_FILE_ACTIONS = {
         read,
         (now) => now.songs === songs + 1 && !now.fileProblem,
       );
+      return undefined;
+    },
+  }),
+
+  forgetPlaylistComputer: action({
+    weight: 0,
+    choices: (model) =>
+      playlistsOf(model, peopleWho(model), isKept).flatMap((choice) =>
+        model
+          .onlineOthersOf(choice.computer)
+          .flatMap(({ name }) => (name === itemOf(model, choice).fileOn ? { ...choice, reader: name } : [])),
+      ),
+    tell: ({ computer, reader, playlist }) =>
+      `${computer} is told to forget ${reader}, which has the file of "${playlist}". Then ${reader} returns.`,
+    async run(world, choice) {
+      const { house, model } = world;
+      const { visitor, params, isFollowing } = await openPlaylist(world, choice);
+      if (!isFollowing) return 'It has been detached.';
+      const read = () => visitor.api('GET /api/playlists/:id', { params });
+      const { songs } = await read();
+      const peer = house.idOf(choice.reader);
+      await house.stop(choice.reader);
+      model.computer(choice.reader).state = 'off';
+      await house.client(choice.computer).api('POST /api/forget', { body: { peer } });
+      const orphaned = await read();
+      if (orphaned.isFollowing || orphaned.songs !== songs)
+        throw new BreachError({ rule: 'loss', text: `"${choice.playlist}" is no ordinary playlist with its songs.` });
+      await switchOn(world, choice.reader);
+      await synced(world);
+      await until('the playlist follows its file again', SOON_MS, read, (now) => now.isFollowing === true);
       return undefined;
     },
   }),

@@ -1,12 +1,12 @@
 // Live events, which say what kind of data has changed so that its views can reload.
-import { batch, computed, effect, type Signal, signal } from '@preact/signals';
+import { batch, computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { type ApiEventData, type ApiEventKind, USER_DATA_TOPICS, type UserDataChange } from '../../lib/api/events.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
 import { PROFILE_TOPICS } from '../../lib/user-data/kinds.ts';
 import { type QueryOf, urlOf } from './client.ts';
 import { isConnected, isUnreachable, until } from './connection.ts';
-import { connection, fetchWithFailover } from './machines.ts';
-import { hasAccess, openSession, permanentName } from './session.ts';
+import { connection, fetchWithFailover, isAtOwnAddress, watchOwnComputer } from './machines.ts';
+import { hasAccess, needsLogin, openSession, permanentName } from './session.ts';
 import { needsEvents, receiveRelayed, relay, release, shouldHold, type StreamUpdate } from './shared-stream.ts';
 import { device, deviceType, isPlayerTab, playerTabChosen } from './this-device.ts';
 
@@ -139,7 +139,11 @@ async function follow(answer: Response, url: string): Promise<void> {
   const reader = answer.body?.pipeThrough(new TextDecoderStream()).getReader();
   if (reader === undefined) return;
   const stop = (): void => void reader.cancel().catch(() => undefined);
-  const end = effect(() => void ((wantedStream.value !== url || isUnreachable.value) && stop()));
+  const wasAtOwnAddress = isAtOwnAddress.peek();
+  const end = effect(() => {
+    const hasReturned = isAtOwnAddress.value && !wasAtOwnAddress;
+    if (wantedStream.value !== url || isUnreachable.value || hasReturned) stop();
+  });
   let text = '';
   let kind: ApiEventKind | undefined;
   try {
@@ -169,19 +173,23 @@ async function follow(answer: Response, url: string): Promise<void> {
   }
 }
 
-/** The stream can outlive a short absence, during which views were answered from the downloads. */
-function refreshOnReturn(): void {
-  let wasConnected = true;
-  isConnected.subscribe((isNow) => {
-    if (isNow && !wasConnected) refresh();
-    wasConnected = isNow;
+/** Reloads everything whenever a condition becomes true again. */
+function refreshOnReturn(condition: ReadonlySignal<boolean>): void {
+  let wasMet = true;
+  condition.subscribe((isMet) => {
+    if (isMet && !wasMet) refresh();
+    wasMet = isMet;
   });
 }
 
 /** Listens for as long as the page is open. Whatever ends the stream, the next machine is asked at once. */
 export async function listen(): Promise<never> {
   void connection.watch();
-  refreshOnReturn();
+  void watchOwnComputer(needsLogin);
+  // The stream can outlive a short absence, during which views were answered from the downloads.
+  refreshOnReturn(isConnected);
+  // The session and the status describe the computer that answered, also in a tab that holds no stream.
+  refreshOnReturn(isAtOwnAddress);
   followOtherTabs();
   await playerTabChosen;
   for (;;) {

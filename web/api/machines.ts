@@ -1,8 +1,10 @@
-// Failover between the computers that can serve this page, starting with the one that it was loaded from.
-import { signal } from '@preact/signals';
-import { Connection, isConnected, isUnreachable } from './connection.ts';
+// Failover between the computers that can serve this page, starting and ending with the one that it was loaded from.
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import { type Output, prepare } from '../../lib/api/request.ts';
+import { Connection, isConnected, isUnreachable, until } from './connection.ts';
 import { offline } from './offline.ts';
 import { RequestTracker, SIGN } from './requests.ts';
+import { CHECK_MS, ReturnDelay } from './return-delay.ts';
 import { store, storedJson } from './stored.ts';
 
 export interface Machine {
@@ -24,6 +26,7 @@ export interface Handover {
 const REMEMBERED = 16;
 /** How many other computers are tried when the current one responds with 503. */
 const HELPERS = 2;
+const FORBIDDEN = 403;
 const UNAVAILABLE = 503;
 /** How long a request waits for a probe before it fails. */
 const QUICK_CHECK_MS = 300;
@@ -39,6 +42,15 @@ const others = known.filter(({ url }) => url !== here.url);
 
 /** All machines that may answer, the one in use first. */
 export const machines = signal<readonly Machine[]>([known.find(({ url }) => url === here.url) ?? here, ...others]);
+
+/** Whether requests go to the address that the page was loaded from. */
+export const isAtOwnAddress = computed(() => machines.value[0]?.url === here.url);
+
+/** After a failover, whether a computer of this network is at the page's own address. Otherwise it is `unknown`. */
+export const ownAddressState = signal<'unknown' | 'online' | 'offline'>('unknown');
+
+/** The computer that last answered the page at its own address. */
+let ownId: string | undefined;
 
 /** The bearer token for computers that didn't serve this page; null on an open network. */
 export const accessToken = signal<string | null>(null);
@@ -56,32 +68,37 @@ function distrustAddresses(): void {
   for (const { url } of machines.peek()) unchecked.add(url);
 }
 
+type Session = Partial<Output<'GET /api/session'>>;
+
 /** Throws unless a computer responds at this address. At an unchecked address, it must also belong to this network. */
-async function identify(url: string, ask: (options: RequestInit) => Promise<Response>): Promise<void> {
+async function identify(url: string, ask: (options: RequestInit) => Promise<Response>): Promise<Session> {
   // Without cookies, a stranger learns nothing, and the request doesn't queue behind the page's six connections.
   let response = await ask({ cache: 'no-store', credentials: 'omit', redirect: 'manual' });
   // A reverse proxy may have a login of its own.
   if (!response.ok && url === here.url) response = await ask({ cache: 'no-store' });
-  const { open, networkTags: theirs } = (await response.json()) as { open?: boolean; networkTags?: string[] };
+  const session = (await response.json()) as Session;
+  const { open, networkTags: theirs } = session;
   if (open === undefined) throw new Error('not a spotify-peer');
   const ours = networkTags.peek();
   // Releases before 0.4 have no tags, but only answer pages from their own network's addresses.
   if (unchecked.has(url) && ours.length > 0 && theirs?.some((tag) => ours.includes(tag)) === false)
     throw new Error('another network');
   unchecked.delete(url);
+  return session;
 }
 
 export const connection: Connection = new Connection((signal) => {
   if (!isConnected.peek() || connection.hasSlept) distrustAddresses();
-  const probe = ({ url }: Machine): Promise<void> =>
+  const probe = ({ url }: Machine): Promise<unknown> =>
     identify(url, (options) => fetch(url + SIGN, { ...options, signal }));
   return Promise.any(machines.peek().map(probe));
 });
 
 const questions = new RequestTracker((url) => isConnected.peek() && !unchecked.has(url) && connection.hear());
 
-/** Updates the list of computers, keeping the current one first. */
+/** Updates the list of computers, keeping the current one first. @param known starts with the computer that sent it */
 export function learnMachines(known: readonly Machine[]): void {
+  if (known[0]?.url === here.url) ownId = known[0].id;
   const [current = here, ...before] = machines.peek();
   // After a move, a computer's former address may belong to a stranger, who must not be sent the login.
   const hasMoved = ({ id, url }: Machine): boolean =>
@@ -109,8 +126,62 @@ function answered(machine: Machine): void {
   silent.delete(machine.url);
   const [current = here] = machines.peek();
   if (current.url === machine.url || !silent.has(current.url)) return;
-  machines.value = [machine, ...machines.peek().filter(({ url }) => url !== machine.url)];
+  switchTo(machine);
   handover.value = { from: current, to: machine };
+}
+
+function switchTo(machine: Machine): void {
+  machines.value = [machine, ...machines.peek().filter(({ url }) => url !== machine.url)];
+}
+
+/** Whether a computer of this network answers at the page's own address, and is ready to serve the library. */
+async function isOwnAddressReady(signal: AbortSignal): Promise<boolean> {
+  // Until a check succeeds, no other request may reach this address, which could belong to a stranger by now.
+  unchecked.add(here.url);
+  const session = await identify(here.url, (options) => fetch(here.url + SIGN, { ...options, signal }));
+  const isOurNetwork = session.networkTags?.some((tag) => networkTags.peek().includes(tag)) === true;
+  return isOurNetwork && session.indexingPercent === undefined;
+}
+
+/** The address may have passed to another computer of this network, as spotify-peer.local does. */
+async function isOwnComputer(signal: AbortSignal, needsLogin: boolean): Promise<boolean> {
+  const response = await fetch(prepare('GET /api/machines').path, { cache: 'no-store', signal });
+  // No computer gives its id to a page that is logged out, and only this address can set the cookie of a new login.
+  if (response.status === FORBIDDEN) return needsLogin;
+  const [answering] = ((await response.json()) as Output<'GET /api/machines'>).machines;
+  // A stored app that was opened away from home hasn't met its computer yet.
+  return ownId === undefined || answering?.id === ownId;
+}
+
+/** Returns to the page's own computer after each failover. Requests that are under way, such as a song's, carry on. */
+export async function watchOwnComputer(needsLogin: ReadonlySignal<boolean>): Promise<never> {
+  const delay = new ReturnDelay();
+  const hasFailedOver = computed(() => !isAtOwnAddress.value);
+
+  async function check(): Promise<void> {
+    const signal = AbortSignal.timeout(CHECK_MS);
+    const isReady = isConnected.peek() && (await isOwnAddressReady(signal).catch(() => false));
+    delay.noteCheck(isReady);
+    if (!isReady) ownAddressState.value = isConnected.peek() ? 'offline' : 'unknown';
+    else if (delay.isSteady) ownAddressState.value = 'online';
+    if (!delay.isOver) return;
+    const isSameComputer = await isOwnComputer(signal, needsLogin.peek()).catch(() => false);
+    if (!isSameComputer) return;
+    silent.delete(here.url);
+    switchTo(machines.peek().find(({ url }) => url === here.url) ?? here);
+  }
+
+  for (;;) {
+    await until(hasFailedOver);
+    delay.noteFailover(Date.now());
+    while (hasFailedOver.peek()) {
+      const pause = new Promise((resolve) => setTimeout(resolve, CHECK_MS));
+      await check();
+      if (hasFailedOver.peek()) await pause;
+    }
+    delay.noteReturn(Date.now());
+    ownAddressState.value = 'unknown';
+  }
 }
 
 /** No computer responded. */

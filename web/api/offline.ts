@@ -37,6 +37,9 @@ export interface Downloaded {
 /** Replaced whenever the lists or `offline.audio` change. */
 export const downloaded = signal<Downloaded>({ songs: new Map(), pages: new Map() });
 
+/** Whether the app is stored for this listener. Until it is, downloads can't be opened away from home. */
+export const canOpenOffline = signal(false);
+
 /** Whether a song plays without a computer. It may only be stored for the queue. */
 export const isStored = (id: string): boolean => downloaded.value.songs.has(id) || offline.audio.has(id);
 

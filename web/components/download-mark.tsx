@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { isConnected } from '../api/connection.ts';
-import { downloaded, downloadStateOf, isStored } from '../api/offline.ts';
+import { canOpenOffline, downloaded, downloadStateOf, isStored } from '../api/offline.ts';
 import { common } from '../locales/texts.ts';
 import './download-mark.css';
 import { Icon } from './icon.tsx';
@@ -14,9 +14,12 @@ export const isPageOutOfReach = (href: string): boolean => !isConnected.value &&
 /** The class of a link to an album, an artist or a playlist. */
 export const dimmedClass = (href: string): string => (isPageOutOfReach(href) ? 'not-downloaded' : '');
 
+/** The text for a finished download. It carries a warning until the app can open offline too. */
+export const downloadedLabel = (): string => (canOpenOffline.value ? common.downloaded : common.downloadedWithoutApp);
+
 const Mark = (): VNode => (
-  <span class="download-mark" role="img" aria-label={common.downloaded} title={common.downloaded}>
-    <Icon name="download" />
+  <span class="download-mark" role="img" aria-label={downloadedLabel()} title={downloadedLabel()}>
+    <Icon name={canOpenOffline.value ? 'download' : 'warn'} />
   </span>
 );
 

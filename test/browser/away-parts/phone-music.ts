@@ -2,6 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Test } from 'tap';
+import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { id3v2, mp3 } from '../../fixtures/audio.ts';
 import { TEST_INTERNET } from '../../fixtures/station-server.ts';
@@ -42,8 +43,8 @@ export const EAR = `if (!window.tones) {
 
 export interface ToneHouse {
   readonly peer: Peer;
-  /** Restarts the computer, which gets another port. */
-  restart(): Promise<void>;
+  /** Restarts the computer. It gets another port, unless the options name one. */
+  restart(changes?: Partial<PeerOptions>): Promise<void>;
   readonly music: string;
   songId(title: string): string;
   albumPath(name: string): string;
@@ -53,7 +54,11 @@ export interface ToneHouse {
   api(path: string, body?: object): Promise<any>;
 }
 
-export async function toneHouse(t: Test, albums: readonly MadeAlbum[] = [WINDOW, SALT]): Promise<ToneHouse> {
+export async function toneHouse(
+  t: Test,
+  albums: readonly MadeAlbum[] = [WINDOW, SALT],
+  options: Partial<PeerOptions> = {},
+): Promise<ToneHouse> {
   const where = await home(t);
   const titles = albums.flatMap(({ songs }) => Object.keys(songs));
   for (const { name, artist, genre, songs, words } of albums) {
@@ -68,7 +73,8 @@ export async function toneHouse(t: Test, albums: readonly MadeAlbum[] = [WINDOW,
       await writeFile(join(folder, `${index + 1}.mp3`), Buffer.concat(parts));
     }
   }
-  const start = () => startPeerOf(t, where, { roles: ['users', 'recommendations'], internet: TEST_INTERNET });
+  const start = (changes?: Partial<PeerOptions>) =>
+    startPeerOf(t, where, { roles: ['users', 'recommendations'], internet: TEST_INTERNET, ...options, ...changes });
   let peer = await start();
   await knowsSongs(peer, titles.length);
   const songs = await songsOf(peer);
@@ -76,9 +82,9 @@ export async function toneHouse(t: Test, albums: readonly MadeAlbum[] = [WINDOW,
     get peer() {
       return peer;
     },
-    async restart() {
+    async restart(changes) {
       await peer.stop();
-      peer = await start();
+      peer = await start(changes);
     },
     music: where.music,
     songId: (title) => songs.find((song) => song.title === title)!.id,

@@ -1,4 +1,5 @@
-// When the web app counts as away, and what becomes of its requests. The clock and the network are simulated.
+// When the web app counts as away, which computer it uses, and what becomes of its requests. The clock and the network
+// are simulated.
 import { mock } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import t, { type Test } from 'tap';
@@ -49,6 +50,7 @@ async function openPage(t: Test, network: Network, computers = 'a') {
     window,
     document,
     network,
+    needsLogin: false,
     sent: [] as string[],
     states: [] as boolean[],
     ask(path: string, options?: object) {
@@ -66,12 +68,13 @@ async function openPage(t: Test, network: Network, computers = 'a') {
       signal?.addEventListener('abort', () => reject(signal.reason));
       page.network(url as string).then(resolve, reject);
     });
-  web.learnMachines(computers.split('').map((name) => ({ name, url: `http://${name}` })));
+  web.learnMachines(computers.split('').map((name) => ({ id: name, name, url: `http://${name}` })));
   web.networkTags.value = ['home'];
   web.offline.audio.set('song', {});
   web.offline.respond = async (path: string) => (/albums|lyrics/.test(path) ? new Response('stored') : undefined);
   web.isConnected.subscribe((state: boolean) => page.states.push(state));
   void web.connection.watch();
+  void web.watchOwnComputer({ peek: () => page.needsLogin });
   return page;
 }
 
@@ -182,3 +185,113 @@ t.test('a hidden page probes seldom, and at once when the network returns', asyn
   await pass(STEP_MS);
   t.same(page.states, [true, false, true]);
 });
+
+const MACHINES = '/api/machines';
+
+/** A computer of this network at the page's own address. */
+const computer =
+  (id: string, session: object = { networkTags: ['home'] }): Network =>
+  async (url) => {
+    if (url.endsWith(SESSION)) return Response.json({ open: true, ...session });
+    return url === MACHINES ? Response.json({ machines: [{ id, name: id, url: 'http://a' }] }) : new Response(id);
+  };
+
+/** Opens a page whose computer `a` has gone off, so that it uses `b`. */
+async function openAfterFailover(t: Test) {
+  const page = await openPage(t, (url) => (url.startsWith('http://b') ? home : own.network)(url), 'ab');
+  const own = { network: refusing };
+  const used: string[] = [];
+  page.web.isAtOwnAddress.subscribe((isOwn: boolean) => used.push(isOwn ? 'a' : 'b'));
+  async function turnOff(): Promise<void> {
+    own.network = refusing;
+    page.ask('/api/status');
+    await pass(STEP_MS);
+  }
+  await turnOff();
+  return { page, own, used, turnOff };
+}
+
+t.test('a page returns within 30 seconds of a restart, and its open requests carry on', async (t) => {
+  const { page, own, used, turnOff } = await openAfterFailover(t);
+  t.equal(page.web.ownAddressState.value, 'offline');
+  own.network = hanging;
+  await pass(60_000);
+  const { network } = page;
+  page.network = (url) => (url.endsWith('/audio') ? after(25_000) : network)(url);
+  const song = page.ask('/api/songs/other/audio');
+  own.network = computer('a');
+  await pass(30_000);
+  const next = page.ask('/api/status');
+  await pass(STEP_MS);
+  t.same([used, song.outcome, next.outcome, page.states], [['a', 'b', 'a'], 'computer', 'a', [true]]);
+
+  await turnOff();
+  own.network = computer('a');
+  await pass(30_000);
+  t.same(used, ['a', 'b', 'a', 'b', 'a'], 'also after a second restart');
+  page.sent = [];
+  await pass(60_000);
+  t.same(page.sent, [], 'then the checks end');
+});
+
+for (const [what, network] of [
+  ['another house', computer('a', { networkTags: ['other'] })],
+  ['a computer that hides its network', computer('a', {})],
+  ['a computer that is still indexing', computer('a', { networkTags: ['home'], indexingPercent: 0 })],
+  ['a login page', async () => new Response('<p>')],
+] satisfies [string, Network][])
+  t.test(`${what} at the page's address is only probed`, async (t) => {
+    const { page, own, used } = await openAfterFailover(t);
+    own.network = network;
+    page.sent = [];
+    await pass(60_000);
+    t.same([used, page.web.ownAddressState.value], [['a', 'b'], 'offline']);
+    t.same(new Set(page.sent), new Set([`http://a${SESSION}`]));
+  });
+
+t.test("a page doesn't return to another computer that has taken its address", async (t) => {
+  const { page, own, used } = await openAfterFailover(t);
+  page.web.learnMachines([
+    { id: 'b', name: 'b', url: 'http://b' },
+    { id: 'c', name: 'c', url: 'http://a' },
+  ]);
+  own.network = computer('c');
+  await pass(60_000);
+  t.same([used, page.web.ownAddressState.value], [['a', 'b'], 'online']);
+  own.network = computer('a');
+  await pass(30_000);
+  t.same(used, ['a', 'b', 'a']);
+});
+
+t.test('a page only returns to a computer that refuses its login if it has to log in anyway', async (t) => {
+  const { page, own, used } = await openAfterFailover(t);
+  own.network = async (url) => (url === MACHINES ? Response.json({}, { status: 403 }) : home(url));
+  await pass(60_000);
+  t.same(used, ['a', 'b']);
+  page.needsLogin = true;
+  await pass(30_000);
+  t.same(used, ['a', 'b', 'a']);
+});
+
+for (const [onMs, returns] of [
+  [8_000, 0],
+  [18_000, 1],
+  [60_000, 3],
+] as const)
+  t.test(`a computer that keeps failing after ${onMs / 1_000} seconds doesn't make the page flap`, async (t) => {
+    const { own, used, turnOff } = await openAfterFailover(t);
+    for (let round = 0; round < 10; round += 1) {
+      own.network = computer('a');
+      await pass(onMs);
+      await turnOff();
+      await pass(6_000);
+    }
+    t.equal(used.lastIndexOf('a') / 2, returns);
+
+    own.network = computer('a');
+    await pass(11 * 60_000);
+    await turnOff();
+    own.network = computer('a');
+    await pass(20_000);
+    t.same(used.slice(-3), ['a', 'b', 'a'], 'once it has stayed on, the next return is quick again');
+  });

@@ -57,6 +57,7 @@ export const common = {
   onlyDownloads: 'Only your downloads are shown while you’re offline.',
   notOffline: 'Can’t open this offline',
   downloaded: 'Downloaded',
+  downloadedWithoutApp: 'Downloaded, but may not open offline yet',
   notDownloaded: 'Not downloaded',
   notDownloadedMore: 'Not downloaded. Connect to your home Wi-Fi to play it.',
   theParty: 'The party',

@@ -18,7 +18,8 @@ export const downloads = {
   checking: 'Checking downloads… They don’t work if your browser blocks storage.',
   full: 'This device can’t store more music. Free up space, remove a download or choose a lower quality.',
   broken: 'Couldn’t save a download on this device. Close this page and open it again.',
-  noLauncher: 'The app may not open offline. Reload this page at home to fix that.',
+  appNotStored:
+    'The app may not open offline yet. Turn on the computer at this address, and keep this page open at home. If the computer is on and this message stays, reload the page.',
   none: 'No downloads yet',
   noneMore: 'Download an album, a playlist or Liked Songs to listen away from home.',
   rebuilt: 'Is this your house, rebuilt from a backup?',

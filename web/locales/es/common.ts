@@ -56,6 +56,7 @@ export const common: Texts['common'] = {
   onlyDownloads: 'Sin conexión solo se muestran tus descargas.',
   notOffline: 'No se puede abrir sin conexión',
   downloaded: 'Descargado',
+  downloadedWithoutApp: 'Descargado, pero puede que aún no se abra sin conexión',
   notDownloaded: 'Sin descargar',
   notDownloadedMore: 'Sin descargar. Conéctate al wifi de casa para escucharlo.',
   theParty: 'La fiesta',

@@ -18,7 +18,8 @@ export const downloads: typeof english.downloads = {
   checking: 'Comprobando las descargas… No funcionan si tu navegador bloquea el almacenamiento.',
   full: 'Este dispositivo no puede guardar más música. Libera espacio, elimina una descarga o elige una calidad menor.',
   broken: 'No se ha podido guardar una descarga en este dispositivo. Cierra esta página y vuelve a abrirla.',
-  noLauncher: 'Puede que la aplicación no se abra sin conexión. Recarga esta página en casa para solucionarlo.',
+  appNotStored:
+    'Puede que la aplicación aún no se abra sin conexión. Enciende el ordenador de esta dirección y deja esta página abierta en casa. Si está encendido y este mensaje no desaparece, recarga la página.',
   none: 'Todavía no hay descargas',
   noneMore: 'Descarga un álbum, una lista o tus canciones favoritas para escucharlos fuera de casa.',
   rebuilt: '¿Es esta tu casa, restaurada desde una copia de seguridad?',

@@ -2,13 +2,13 @@
 import type { VNode } from 'preact';
 import { isConnected } from '../../api/connection.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
+import { downloadedLabel } from '../../components/download-mark.tsx';
 import { showError, showToast } from '../../components/toast.tsx';
 import { size } from '../../locales/format.ts';
 import { downloads as words, settings } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { DOWNLOAD_QUALITIES, type Downloader, downloadQuality } from '../../state/downloads/downloader.ts';
 import { downloader, progressOf } from '../../state/downloads/downloads.ts';
-import { hasLaunchFailed } from '../../state/downloads/launch.ts';
 import { withChanges } from '../../state/downloads/library/playlists.ts';
 import { playSongs } from '../../state/player/player.ts';
 import { isMine } from '../../state/playlists/your-library.ts';
@@ -53,7 +53,7 @@ function Row({ list, active }: { readonly list: Download; readonly active: Downl
           </a>
         </h2>
         <p class="soft">
-          {done === total ? `${common.downloaded} · ${common.songs(total)}` : words.progress(done, total)}
+          {done === total ? `${downloadedLabel()} · ${common.songs(total)}` : words.progress(done, total)}
           {failed > 0 && ` · ${words.failed(failed)}`}
         </p>
         {list.isGone && <p>{words.gone}</p>}
@@ -89,7 +89,6 @@ function Content({ filter }: { readonly filter: string }): VNode {
           <strong>{words.full}</strong>
         </p>
       )}
-      {hasLaunchFailed.value && <p role="alert">{words.noLauncher}</p>}
       <p class="soft">{words.used(size([...active.audio.values()].reduce((sum, { blob }) => sum + blob.size, 0)))}</p>
       {lists.length === 0 && <NoDownloads />}
       {lists.length > 0 && shown.length === 0 && <NoMatches text={filter} />}

@@ -1,7 +1,8 @@
 // Prepares this browser to open the app while its computer is out of reach.
 import { computed, effect, signal } from '@preact/signals';
 import { isConnected } from '../../api/connection.ts';
-import { machines, networkTags } from '../../api/machines.ts';
+import { isAtOwnAddress, machines, networkTags, ownAddressState } from '../../api/machines.ts';
+import { canOpenOffline } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { isWebKit } from '../../api/platform.ts';
 import { describeListener, hasName, isGuest, profile, session } from '../../api/session.ts';
@@ -16,7 +17,7 @@ import './pull-to-refresh.ts';
 /** A cached launcher lasts a year. */
 const LAUNCHER_RENEWAL_MS = 90 * 24 * 60 * 60_000;
 
-export const hasLaunchFailed = signal(false);
+let hasInstallFailed = false;
 
 export function rememberComputers(): void {
   if (!isConnected.value) return;
@@ -88,23 +89,34 @@ async function installApp(who: Owner): Promise<void> {
 const launchOwner = signal<Owner | undefined>(undefined);
 const listenerText = computed(() => JSON.stringify(describeListener()));
 
+function checkInstalled(): void {
+  const who = launchOwner.peek();
+  canOpenOffline.value =
+    who !== undefined && !hasInstallFailed && storedJson<StoredPlayer>(PLAYER_KEY)?.store === who.store.name;
+}
+
 effect(() => {
   const [who] = [launchOwner.value, listenerText.value];
   // The owner follows the session in an effect of its own, which has to run first.
-  if (who) Promise.resolve(who).then(saveFor).catch(console.warn);
+  if (who) void Promise.resolve(who).then(saveFor).catch(console.warn).then(checkInstalled);
+  else canOpenOffline.value = false;
 });
+
+/** After a failover, this page's own address may belong to a stranger, whose app must not be stored. */
+const mayInstall = computed(() => isAtOwnAddress.value || ownAddressState.value === 'online');
 
 const install = oneAtATime(async () => {
   const who = launchOwner.peek();
-  // While another computer is answering, this page's own address may belong to a stranger.
-  if (!who || machines.peek()[0]?.url !== location.origin) return;
+  if (!who || !mayInstall.peek()) return;
   try {
     await installLauncher().finally(() => installApp(who));
-    hasLaunchFailed.value = false;
+    hasInstallFailed = false;
   } catch {
-    hasLaunchFailed.value = isConnected.peek();
+    hasInstallFailed ||= isConnected.peek();
   }
+  checkInstalled();
 });
+mayInstall.subscribe(install);
 
 /** Stores, updates or removes the app. Away from home it stays, because it couldn't be fetched again. */
 export function prepareLaunch(who: Owner, isNeeded: boolean): void {

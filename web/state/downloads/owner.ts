@@ -1,6 +1,6 @@
 // Decides whose downloads this page may use. Two houses can have the same address, and two people the same browser.
 import { effect, signal } from '@preact/signals';
-import { machines } from '../../api/machines.ts';
+import { isAtOwnAddress } from '../../api/machines.ts';
 import { hasAccess, NOBODY, openSession, permanentName, profileIdOf, session } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
 import { DownloadStore } from '../../storage/downloads.ts';
@@ -46,7 +46,7 @@ let person = '';
 
 function chooseOwner(): void {
   const [tag] = session.value?.networkTags ?? [];
-  const isAtOlderComputer = tag === undefined && machines.peek()[0]?.url !== location.origin;
+  const isAtOlderComputer = tag === undefined && !isAtOwnAddress.peek();
   const before = person;
   person = hasAccess.value ? permanentName.value : '';
   if (isAtOlderComputer && person === before) return;

@@ -2,7 +2,7 @@
 // when they are locked. Songs follow each other with a short gap.
 import { prepare } from '../../../lib/api/request.ts';
 import { ApiError, readApiError, urlOf } from '../../api/client.ts';
-import { machines, markUnresponsive } from '../../api/machines.ts';
+import { isAtOwnAddress, machines, markUnresponsive } from '../../api/machines.ts';
 import { Amplifier } from './amplifier.ts';
 import type { Bitrates } from './bitrates.ts';
 import { fetchAudio, needsConversion, storedAudioOf } from './conversion.ts';
@@ -45,8 +45,6 @@ interface Stream {
   readonly kbps: number;
   readonly fromMs: number;
 }
-
-const isSafeHere = (): boolean => machines.peek()[0]?.url === location.origin;
 
 /** Address of the song for an element, which cannot send a login to another machine. */
 async function addressElsewhere(song: string, isConverted: boolean, stream?: Stream): Promise<string> {
@@ -147,7 +145,7 @@ export class ElementBackend implements Backend {
     this.#become(paused ? 'paused' : 'loading');
     const stored = storedAudioOf(song);
     if (stored) this.#open(URL.createObjectURL(stored.blob));
-    else if (isSafeHere() && !needsConversion(song) && !this.#stream)
+    else if (isAtOwnAddress.peek() && !needsConversion(song) && !this.#stream)
       this.#open(urlOf('GET /api/songs/:id/audio', { params: { id: this.#ids[0] } }));
     else {
       // Until the new address is known, the element would keep the sound and position of the previous song.

@@ -1,13 +1,14 @@
 // Downloads an album, a playlist, a mix or Liked Songs to this device, and then links to its progress.
 import type { VNode } from 'preact';
+import { canOpenOffline } from '../../api/offline.ts';
 import { IconButton } from '../../components/controls.tsx';
+import { downloadedLabel } from '../../components/download-mark.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { showError } from '../../components/toast.tsx';
 import { downloads as words } from '../../locales/later-texts.ts';
 import { downloader, progressOf } from '../../state/downloads/downloads.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { needsComputer } from '../../components/needs-computer.tsx';
-import { common } from '../../locales/texts.ts';
 
 export function DownloadButton({ source }: { readonly source: Source }): VNode | null {
   const active = downloader.value;
@@ -23,10 +24,14 @@ export function DownloadButton({ source }: { readonly source: Source }): VNode |
       />
     );
   const { done, total } = progressOf(list);
-  const label = done === total ? common.downloaded : words.progress(done, total);
+  const label = done === total ? downloadedLabel() : words.progress(done, total);
   return (
     <a class="icon-button small" href="/downloads" aria-label={label} title={label}>
-      {done === total ? <Icon name="check" /> : `${Math.floor((100 * done) / total)}%`}
+      {done === total ? (
+        <Icon name={canOpenOffline.value ? 'check' : 'warn'} />
+      ) : (
+        `${Math.floor((100 * done) / total)}%`
+      )}
     </a>
   );
 }

@@ -2,6 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import './library-bar.css';
 import { useLocation } from 'preact-iso';
+import { canOpenOffline, downloaded } from '../../api/offline.ts';
 import { Button } from '../../components/controls.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { withQuery } from '../../components/navigate.ts';
@@ -18,6 +19,7 @@ interface LibraryBarProps {
 
 export function LibraryBar({ title, amount, children }: LibraryBarProps): VNode {
   const { query } = useLocation();
+  const needsWarning = useDownloadedOnly() && downloaded.value.songs.size > 0 && !canOpenOffline.value;
   return (
     <div class="library-bar">
       <div class="library-title">
@@ -27,6 +29,11 @@ export function LibraryBar({ title, amount, children }: LibraryBarProps): VNode 
         </span>
       </div>
       <div class="library-controls">{children}</div>
+      {needsWarning && (
+        <p class="app-not-stored" role="alert">
+          {downloads.appNotStored}
+        </p>
+      )}
       {query['downloaded'] !== undefined && (
         <p class="manage-downloads">
           <a href={ALL_DOWNLOADS}>{downloads.manage}</a>

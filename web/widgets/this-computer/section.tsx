@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { command } from '../../../lib/system/command.ts';
 import { apiHere } from '../../api/client.ts';
-import { machines } from '../../api/machines.ts';
+import { isAtOwnAddress } from '../../api/machines.ts';
 import { session } from '../../api/session.ts';
 import { computerName, computers, status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -53,7 +53,7 @@ function Controls(): VNode {
 
 export function ThisComputer({ isDemo }: { readonly isDemo: boolean }): VNode | null {
   // After a failover, the status describes a different computer from the one that the buttons would act on.
-  if (!status.value || machines.value[0]?.url !== location.origin) return null;
+  if (!status.value || !isAtOwnAddress.value) return null;
   const { name, version = '', leaving } = status.value.peer;
   return (
     <CollapsedSection id="this-computer" title={words.title} about={words.version(name, version)} isExpanded={leaving}>

@@ -340,9 +340,13 @@ t.test('within an album, one side may lack a subtitle', async (t) => {
 
 t.test('a dash may divide a remaster from its year', async (t) => {
   const { find } = await house(t, albumOf('Dusk', ['Owl', 'Bat']));
-  const titles = ['Owl - 2012 Remaster', 'Bat - 2012 - Remaster', 'Bat - 2012'];
-  for (const album of ['Dusk', ''])
-    t.strictSame(await find(titles.map((title) => byAda(album, title))), ['Owl', 'Bat', undefined]);
+  const notes = ['Remaster', 'Remastered', 'Digital Remaster', 'Remastered Version', 'Remasterizado'];
+  const titles = notes.flatMap((note) => [`Bat - 2012 - ${note}`, `Bat - ${note} - 2012`, `Bat (${note} - 2012)`]);
+  for (const album of ['Dusk', '']) {
+    for (const title of titles) t.strictSame(await find([byAda(album, title)]), ['Bat'], title);
+    const others = ['Owl - 2012 Remaster', 'Bat - 2012', 'Bat - Remix - 2012'];
+    t.strictSame(await find(others.map((title) => byAda(album, title))), ['Owl', undefined, undefined]);
+  }
 });
 
 t.test('a file with the same path and size is the song, however a server read its tags', async (t) => {

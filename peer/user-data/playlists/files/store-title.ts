@@ -70,7 +70,9 @@ export function readTitle(title: string): StoreTitle {
 }
 
 const ANY_NOTE = new RegExp(` ?${NOTE.source}|${DASH.source}((?:(?!${DASH.source}| ?[([]).)+)`, 'g');
-const SPLIT_REMASTER = /(?<=[-–—] |[([])(?:\d{4} [-–—] re-?master(?:ed)?|re-?master(?:ed)? [-–—] \d{4})\b/gi;
+const REMASTER = '(?:digital(?:ly)? )?re-?master(?:ed|izad[oa])?(?: version| edition)?';
+/** One note that a dash divides, with its year on either side. */
+const SPLIT_REMASTER = new RegExp(`(?<=[-–—] |[([])(?:\\d{4} [-–—] ${REMASTER}|${REMASTER} [-–—] \\d{4})\\b`, 'gi');
 const UNBRACKETED_GUESTS = /\s(?:feat\.?|(?<!\d\s)ft\.?|featuring)\s.*?(?= [-–—] | ?[()[\]]|$)/i;
 
 function withoutNotes(name: string, isExtra: (note: string) => boolean): string {

@@ -7,6 +7,7 @@ import type {
   UndoneImportJson,
 } from '../../lib/api/imports.ts';
 import { entryFor } from '../../lib/api/later-values.ts';
+import type { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import {
   IMPORT_COUNTS,
@@ -20,6 +21,15 @@ import { program } from '../program.ts';
 import { type Column, type Look, table } from './table.ts';
 import { formatAge, plural, printable, quoted } from './text.ts';
 import { wishlistLines } from './wishlist.ts';
+
+/** The files of a folder that were not imported. */
+export interface OmittedFiles {
+  /** Neither exports nor tables. */
+  readonly unknown: string[];
+  /** Tables beside a service's export. */
+  readonly tables: string[];
+  readonly refused: { readonly path: string; readonly error: PeerError }[];
+}
 
 const MISSING_SHOWN = 5;
 const LOCAL_ONLY = 'Saved on this computer only, because no others are reachable.';
@@ -85,9 +95,20 @@ const scanLines = (isPreview: boolean): string[] => [
   `To see the progress, run: ${program} status`,
 ];
 
+const omittedLines = ({ unknown, tables, refused }: OmittedFiles): string[] => [
+  ...(unknown.length > 0 ? [`Skipped ${plural(unknown.length, 'file')} with nothing to import.`] : []),
+  ...(tables.length > 0 ? ["Skipped these tables beside a service's export. To import one, give its path:"] : []),
+  ...tables.map((path) => `  ${printable(path)}`),
+  ...(refused.length > 0 ? [`Refused ${plural(refused.length, 'table')}:`] : []),
+  ...refused.map(({ error }) => `  ${printable(error.message)}`),
+];
+
+const droppedDatesLine = (dates: number): string =>
+  `Unclear dates left out: ${dates.toLocaleString('en')}. This doesn't affect their songs. To keep the dates, write them like 2025-06-13.`;
+
 export function importText(
   { id, files, profile, state, summary, acknowledged }: ImportJson,
-  { skipped, look }: { readonly skipped: number; readonly look: Look },
+  { omitted, look }: { readonly omitted: readonly OmittedFiles[]; readonly look: Look },
 ): string {
   if (summary === null) return '';
   const isPreview = state === 'previewed';
@@ -99,7 +120,8 @@ export function importText(
     ...(isAheadOfScan(summary) ? scanLines(isPreview) : []),
     summary.followed !== undefined && followedLine(summary.followed, summary.playlistFiles ?? 0),
     summary.albumPlaylists !== undefined && albumsLine(summary.albumPlaylists),
-    skipped > 0 && `Skipped ${plural(skipped, 'file')} with nothing to import.`,
+    summary.droppedDates !== undefined && droppedDatesLine(summary.droppedDates),
+    ...omitted.flatMap(omittedLines),
     summary.arePlaylistsPrivate && summary.playlists.added > 0 && 'Imported playlists are private.',
     acknowledged === 'local only' && LOCAL_ONLY,
     !isPreview &&

@@ -40,6 +40,10 @@ const SummarySchema = object(
     leftOut: array(object({ reason: extensible(LEFT_OUT_REASONS), count }), {
       description: 'Rows that are not imported',
     }),
+    droppedDates: {
+      ...count,
+      description: 'Number of unclear dates added in tables, whose songs are imported without them; absent if none',
+    },
     playlistFiles: { ...count, description: 'Number of playlist files, such as M3U; absent if there are none' },
     followed: { ...count, description: 'How many of those are now followed; absent unless `follow` was given' },
     albumPlaylists: {

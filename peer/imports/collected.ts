@@ -55,6 +55,7 @@ export class Collection {
   readonly namedMarks: NamedMark[] = [];
   readonly podcasts = new Set<string>();
   readonly leftOut = Object.fromEntries(LEFT_OUT_REASONS.map((reason) => [reason, 0])) as Record<LeftOutReason, number>;
+  droppedDates = 0;
   /** Plays and playlist entries. */
   #entries = 0;
 
@@ -78,6 +79,9 @@ export class Collection {
       }
       case 'leftOut':
         this.leftOut[record.reason] += 1;
+        break;
+      case 'droppedDate':
+        this.droppedDates += 1;
         break;
       case 'podcast':
         checkCount(this.podcasts.add(record.name).size, IMPORT_SONGS_MAX, 'podcasts');
@@ -139,6 +143,7 @@ export class Collection {
     for (const mark of other.namedMarks) this.namedMarks.push(mark);
     for (const name of other.podcasts) this.podcasts.add(name);
     for (const reason of LEFT_OUT_REASONS) this.leftOut[reason] += other.leftOut[reason];
+    this.droppedDates += other.droppedDates;
     this.#entries += other.#entries;
   }
 

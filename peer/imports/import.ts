@@ -81,7 +81,7 @@ export class Import {
     let count = 0;
     for await (const record of records) {
       file.add(record, now);
-      if (record.record.type === 'leftOut' || record.record.type === 'podcast') continue;
+      if (['leftOut', 'droppedDate', 'podcast'].includes(record.record.type)) continue;
       formats.add(record.format);
       if (record.guessedFile !== undefined) guesses.set(record.guessedFile, record);
       count += 1;
@@ -193,6 +193,7 @@ export class Import {
         ...plan.summary(),
         wishlist: await markOwnedAlbums(wishlist, library),
         scanning,
+        ...(collection.droppedDates > 0 && { droppedDates: collection.droppedDates }),
         ...(playlistFiles > 0 && { playlistFiles }),
         ...(this.#albumFiles.size > 0 && { albumPlaylists: this.#albumFiles.size }),
         ...(follows && { followed: followed.length }),

@@ -37,11 +37,23 @@ const READERS: readonly Reader[] = [
 /** Small enough that one chunk is parsed in a few milliseconds. */
 const CHUNK_BYTES = 32 * 1_024;
 
-/** Whether headings put the titles or artists in other columns than Last.fm's plain file does. */
-function hasOtherColumnOrder(head: string): boolean {
+/** Whether headings give the columns another meaning than Last.fm's plain file does. */
+function isOtherTable(head: string): boolean {
   const [byOrder, byName] = [lastFmPlainCsv, songTable].map((reader) => reader.fitOf?.(head)?.headings);
-  return byName !== undefined && (byName.title !== byOrder?.title || byName.artist !== byOrder.artist);
+  if (byName === undefined) return false;
+  return byName.title !== byOrder?.title || byName.artist !== byOrder.artist || /added/i.test(byOrder.time ?? '');
 }
+
+function readerOf(head: string, name: string, readers: readonly Reader[]): Reader | undefined {
+  const reader = readers.find((one) => one.recognises(head, name));
+  if (reader?.fitOf?.(head)?.isLookalike) return songTable;
+  return reader === lastFmPlainCsv && isOtherTable(head) ? songTable : reader;
+}
+
+const sourceOf = ({ path, name }: ExportFile): Source => ({
+  name,
+  bytes: () => createReadStream(path, { highWaterMark: CHUNK_BYTES }),
+});
 
 /** @returns whether a reader recognised the file */
 async function* readSource(
@@ -50,13 +62,10 @@ async function* readSource(
   readers: readonly Reader[],
   label: string,
 ): AsyncGenerator<FormatRecord, boolean> {
-  let reader: Reader | undefined;
   try {
     const head = await headOf(source);
     if (head.trim() === '' && !upload.isArchive) throw new PeerError('UNSUPPORTED', 'it is empty');
-    reader = readers.find((one) => one.recognises(head, source.name));
-    if (reader?.fitOf?.(head)?.isLookalike) reader = songTable;
-    if (reader === lastFmPlainCsv && hasOtherColumnOrder(head)) reader = songTable;
+    const reader = readerOf(head, source.name, readers);
     if (reader === undefined) return false;
     const fit = reader.fitOf?.(head);
     const guessed = fit?.isGuess && {
@@ -66,10 +75,34 @@ async function* readSource(
     for await (const record of reader.read(source, upload)) yield { format: reader.format, record, ...guessed };
     return true;
   } catch (error) {
-    const named = errorInFile(label, error);
-    // Unsupported files are skipped in a folder, where a stray spreadsheet must not stop the import of an export.
-    throw reader === songTable ? new PeerError('UNSUPPORTED', named.message) : named;
+    throw errorInFile(label, error);
   }
+}
+
+export interface ExportKind {
+  /** Whether a service or a music program wrote it. Playlist files don't count. */
+  readonly isFromService: boolean;
+  readonly isTable: boolean;
+  /** Whether it is a table that resembles no known export. */
+  readonly isPlainTable: boolean;
+}
+
+/** Looks only at the beginning of a file, or of each file in an archive. */
+export async function kindOfExport(file: ExportFile): Promise<ExportKind> {
+  const readers: Reader[] = [];
+  let isFromService = false;
+  try {
+    for await (const source of (await isZip(file.path)) ? filesInZip(file) : [sourceOf(file)]) {
+      const head = await headOf(source);
+      const reader = readerOf(head, source.name, [...READERS, songTable]);
+      if (reader) readers.push(reader);
+      if (reader && reader !== playlistFile && !reader.fitOf?.(head)?.mayBeTyped) isFromService = true;
+    }
+  } catch {
+    // Reading the file will report what is wrong with it.
+  }
+  const isTable = readers.length > 0 && readers.every((reader) => reader.fitOf !== undefined);
+  return { isFromService, isTable, isPlainTable: isTable && readers.every((reader) => reader === songTable) };
 }
 
 /** @throws PeerError UNSUPPORTED, BAD_FILE, TOO_LARGE, with a message that names the file */
@@ -84,10 +117,10 @@ export async function* readExport({ path, name }: ExportFile): AsyncGenerator<Fo
       if (isRecognised) break;
     }
   } else {
-    const bytes = (): AsyncIterable<Buffer> => createReadStream(path, { highWaterMark: CHUNK_BYTES });
+    const source = sourceOf({ path, name });
     // The `import` command sends a Subsonic server's data as ready-made records.
-    if (isRecordsFile(await headOf({ name, bytes }))) return yield* readRecordsFile({ path, name });
-    isRecognised = yield* readSource({ name, bytes }, upload, [...READERS, songTable], name);
+    if (isRecordsFile(await headOf(source))) return yield* readRecordsFile({ path, name });
+    isRecognised = yield* readSource(source, upload, [...READERS, songTable], name);
   }
   for (const like of new Set(upload.loved.values()))
     if (!like.isNamed) yield { format: listenBrainz.format, record: leftOut('incomplete') };

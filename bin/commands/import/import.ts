@@ -1,4 +1,5 @@
 // Imports playlists, likes, ratings and listening history from other programs' exports and servers.
+import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
 import type { ImportJson } from '../../../lib/api/imports.ts';
@@ -6,10 +7,11 @@ import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { hintAtNewProfile, profileOf, type ProfileOptions } from '../../options/profile.ts';
-import { importText } from '../../output/import.ts';
+import { importText, type OmittedFiles } from '../../output/import.ts';
 import { type Progress, progressLine } from '../../output/progress-line.ts';
 import { lookOf } from '../../output/table.ts';
 import { openExport } from './files.ts';
+import { addFolder } from './folder.ts';
 import { listImports, undoImport } from './past.ts';
 import { type LoginOptions, type Source, sourcesOf } from './sources.ts';
 import { readServer } from './subsonic-records.ts';
@@ -35,23 +37,11 @@ async function addFile(path: string, { client, params, progress }: Target): Prom
   await client.upload('POST /api/imports/:id/files', { params, query: { name: path } }, await openExport(path));
 }
 
-/** @returns the files that were skipped because they are not exports */
-async function add(source: Source, target: Target): Promise<string[]> {
+async function add(source: Exclude<Source, { type: 'folder' }>, target: Target): Promise<void> {
   const { client, params, progress } = target;
-  const skipped: string[] = [];
   switch (source.type) {
     case 'file':
       await addFile(source.path, target);
-      break;
-    case 'folder':
-      for (const path of source.files) {
-        await addFile(path, target).catch((error: unknown) => {
-          if (codeOf(error) !== 'UNSUPPORTED') throw error;
-          skipped.push(path);
-        });
-      }
-      if (skipped.length === source.files.length)
-        throw new PeerError('UNSUPPORTED', `${source.path} contains no exports and is not one of your music folders`);
       break;
     case 'musicFolders':
       progress.show('Reading the playlists and ratings in your music folders');
@@ -71,7 +61,32 @@ async function add(source: Source, target: Target): Promise<string[]> {
       });
     }
   }
-  return skipped;
+}
+
+/** @returns what was left out of each folder */
+async function addAll(sources: readonly Source[], target: Target): Promise<OmittedFiles[]> {
+  const givenFiles = new Set(sources.flatMap((source) => (source.type === 'file' ? resolve(source.path) : [])));
+  const omitted: OmittedFiles[] = [];
+  for (const source of sources) {
+    if (source.type !== 'folder') await add(source, target);
+    else omitted.push(await addFolder(source, { givenFiles, addFile: (path) => addFile(path, target) }));
+  }
+  // If refused tables were all there was, the import has failed.
+  const errors = omitted.flatMap(({ refused }) => refused.map(({ error }) => error));
+  const { files } = await target.client.api('GET /api/imports/:id', { params: target.params });
+  if (errors[0] && files.length === 0)
+    throw new PeerError(errors[0].code, errors.map(({ message }) => message).join('. Also, '));
+  return omitted;
+}
+
+function omittedJson(omitted: readonly OmittedFiles[]): object {
+  const skippedTables = omitted.flatMap(({ tables }) => tables);
+  const refusedTables = omitted.flatMap(({ refused }) =>
+    refused.map(({ path, error }) => ({ path, reason: error.message })),
+  );
+  const unknown = omitted.flatMap((files) => files.unknown);
+  const skipped = [...unknown, ...skippedTables, ...refusedTables.map(({ path }) => path)];
+  return { skipped, skippedTables, refusedTables };
 }
 
 async function finished(started: ImportJson, { client, params, progress }: Target): Promise<ImportJson> {
@@ -93,11 +108,11 @@ async function importFrom(typed: readonly string[], options: ImportOptions): Pro
   await hintAtNewProfile(client, options);
   const { id } = await client.api('POST /api/imports', { body: { profile } });
   const target: Target = { client, params: { id }, progress: progressLine(process.stderr) };
-  const skipped: string[] = [];
+  let omitted: OmittedFiles[];
   let result: ImportJson;
   try {
     // Nothing is written until every source has been read, so one that is refused changes nothing.
-    for (const source of sources) skipped.push(...(await add(source, target)));
+    omitted = await addAll(sources, target);
     const started = options.dryRun
       ? await client.api('POST /api/imports/:id/preview', { params: { id } })
       : await client.api('POST /api/imports/:id/apply', { params: { id }, query: { follow: options.follow } });
@@ -106,8 +121,8 @@ async function importFrom(typed: readonly string[], options: ImportOptions): Pro
     target.progress.clear();
   }
   const text = options.json
-    ? JSON.stringify({ ...result, skipped })
-    : importText(result, { skipped: skipped.length, look: lookOf(process.stdout) });
+    ? JSON.stringify({ ...result, ...omittedJson(omitted) })
+    : importText(result, { omitted, look: lookOf(process.stdout) });
   process.stdout.write(`${text}\n`);
 }
 

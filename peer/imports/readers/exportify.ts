@@ -1,7 +1,7 @@
 // Reads the CSV files of the two programs called Exportify. Each file is one playlist, named by the file.
 import { nameOf } from '../../user-data/playlists/files/entries.ts';
 import { type ImportedSong, leftOut } from './records.ts';
-import { creditField, songOf, textField, timeField, withDateAdded } from './fields.ts';
+import { creditField, isUnclearDate, songOf, textField, timeField, withDateAdded } from './fields.ts';
 import { addSong } from './song-list.ts';
 import type { Reader } from './source.ts';
 import { columnOf, lookalikeError, tableReader } from './table.ts';
@@ -46,8 +46,12 @@ export const exportify: Reader = tableReader({
       const song = songOf({ ...row, artist: creditField(row.artist), durationMs: row.durationMs.replace(/ms$/, '') });
       if (row.uri.startsWith('spotify:episode:')) yield leftOut('notMusic');
       else if (!song) yield leftOut('incomplete');
-      else if (!isLiked) addSong(songs, withDateAdded(song, row.addedAt));
-      else yield { type: 'like', song, at: timeField(row.addedAt) };
+      else {
+        const isDropped = isUnclearDate(row.addedAt);
+        if (isDropped) yield { type: 'droppedDate' };
+        if (isLiked) yield { type: 'like', song, at: isDropped ? undefined : timeField(row.addedAt) };
+        else addSong(songs, withDateAdded(song, row.addedAt));
+      }
     }
     if (!isLiked) yield { type: 'playlist', name, songs };
   },

@@ -28,8 +28,10 @@ export const itunesText: Reader = tableReader({
       track: columnOf(row, 'tracknumber'),
       location: columnOf(row, 'location'),
     };
-    if (columns.title >= 0 && columns.artist >= 0 && columns.location >= 0)
-      return { columns, isGuess: columns.seconds < 0 || columns.track < 0 };
+    if (columns.title >= 0 && columns.artist >= 0 && columns.location >= 0) {
+      const mayBeTyped = columns.seconds < 0 || columns.track < 0;
+      return { columns, isGuess: mayBeTyped, mayBeTyped };
+    }
     // Headings are in the computer's language, but their order is fixed.
     const width = row.length;
     const isTranslated =

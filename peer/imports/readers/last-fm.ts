@@ -17,8 +17,8 @@ async function* playsOf(rows: AsyncIterable<Scrobble>): AsyncGenerator<ImportRec
   for await (const row of rows) yield playOf(row);
 }
 
-/** In seconds, in milliseconds, or like 3:35. */
-const SONG_LENGTH = /^(?:[1-9]\d{1,6}(?:\.\d+)?|\d\d?(?::\d\d)+)$/;
+/** In seconds, in milliseconds, or like 3:35. A time of day without a date is no Last.fm time either. */
+const SONG_LENGTH = /^(?:[1-9]\d{1,6}(?:\.\d+)?|\d\d?(?::\d\d)+(?:\s?[ap]\.?m\.?)?)$/i;
 
 export const lastFmCsv: Reader = tableReader({
   format: 'Last.fm',
@@ -33,13 +33,14 @@ export const lastFmCsv: Reader = tableReader({
     if (columns.artist < 0 || columns.title < 0 || columns.time < 0) return undefined;
     if (unixTime >= 0) return { columns, isGuess: false };
     const time = next[columns.time] ?? '';
-    return { columns, isLookalike: SONG_LENGTH.test(time), isGuess: !/^\d*$/.test(time) && !LAST_FM_TIME.test(time) };
+    const isGuess = !/^\d*$/.test(time) && !LAST_FM_TIME.test(time);
+    return { columns, isLookalike: SONG_LENGTH.test(time), isGuess, mayBeTyped: isGuess };
   },
   read: playsOf,
 });
 
 /** A date and a time in any notation, so that one which can't be read is reported as such. */
-const DATE_AND_TIME = /^\d{1,4}[ ./-]\w{1,9}[ ./-]\d{1,4},?[ T]\d\d?:\d\d/;
+const DATE_AND_TIME = /^(?:\d{1,4}[ ./-]\w{1,9}|\w{3,9} \d\d?,)[ ./-]\d{1,4},?[ T]\d\d?:\d\d/;
 
 export const lastFmPlainCsv: Reader = tableReader({
   format: 'Last.fm',
@@ -50,6 +51,7 @@ export const lastFmPlainCsv: Reader = tableReader({
           isData: true,
           // The original has no headings, so any that there are may give the columns another meaning.
           headings: previous[3] ? previous : undefined,
+          mayBeTyped: Boolean(previous[3]),
           isGuess: Boolean(previous[3]) || !LAST_FM_TIME.test(row[3] ?? ''),
         }
       : undefined,

@@ -42,6 +42,8 @@ export type ImportRecord =
       readonly delayMs?: Millis;
     }
   | { readonly type: 'leftOut'; readonly reason: LeftOutReason }
+  /** A date added that couldn't be read. Its song has a record of its own. */
+  | { readonly type: 'droppedDate' }
   /** A podcast that the person follows. Older Spotify histories list its episodes like songs. */
   | { readonly type: 'podcast'; readonly name: string }
   /** For programs that keep a count but no history. */

@@ -5,8 +5,9 @@ import { nameOf, refuseMoreThan } from '../../user-data/playlists/files/entries.
 import {
   countField,
   creditField,
+  isSmallNumber,
+  isUnclearDate,
   playTimeField,
-  SMALL_NUMBER,
   songOf,
   textField,
   unclearTime,
@@ -32,7 +33,9 @@ const HEADINGS = {
 };
 
 /** A date with a time other than midnight, Unix time, or a spreadsheet's day number with a fraction. */
-const MOMENT = /\d.*[\sT](?!0?0:00(?!:(?!00)))\d\d?[:.]\d\d|^(?:\d[,.' ]?){9}|^\d{5}[.,]\d|\dE\+\d/;
+const MOMENT = /\d.*[\sT](?!0?0:00(?!:(?!00))|12:00(?::00)?\s?a)\d\d?[:.]\d\d|^(?:\d[,.' ]?){9}|^\d{5}[.,]\d|\dE\+\d/i;
+/** A time of day that can't be the length of a song, as 3:35 can. */
+const CLOCK = /^\d\d:|^\d:[\d:]+\s?[ap]/i;
 const MARKDOWN_RULE = /^:?-{2,}:?$/;
 
 /** "Artist Name 1" becomes "artistname", unlike "Artist Name 2". "Track #" stays different from "Track". */
@@ -43,7 +46,7 @@ const headingOf = (cell: string): string =>
     .replace(/^master_metadata|[^a-z02-9#]/g, '');
 
 function playOf(song: ImportedSong, row: Record<'time' | 'clock' | 'end' | 'listenedMs', string>): ImportRecord {
-  if (SMALL_NUMBER.test(row.time)) throw unclearTime(row.time);
+  if (isSmallNumber(row.time)) throw unclearTime(row.time);
   const time = playTimeField(`${row.time} ${row.clock}`);
   if (!time || !row.listenedMs) return playRecord(song, time);
   const listenedMs = countField(row.listenedMs.replace(/ms$/, ''));
@@ -64,14 +67,18 @@ export const songTable: Reader = tableReader({
     const artist = find('artist');
     if (title < 0 || artist < 0) return undefined;
     // A date alone may be that of a release, and a time alone the length of a song.
-    const hasClock = (at: number): boolean => headings[at + 1] === 'time' && !has(at, MOMENT) && has(at + 1, /^\d\d:/);
+    const clock = headings.indexOf('time');
+    // Before a date, "Time" usually heads the lengths, so it takes more to be read as the time of day.
+    const isSurelyClock = has(clock, /^(?:1[2-9]|2\d):|[ap]/i) && !has(clock, /^\d:\d\d$/);
+    const hasClock = (at: number): boolean =>
+      (clock === at + 1 || (clock === at - 1 && isSurelyClock)) && !has(at, MOMENT) && has(clock, CLOCK);
     const end = find('end', (at) => has(at, MOMENT));
     const time =
       [end, find('start'), find('date', (at) => has(at, MOMENT) || hasClock(at))].find((at) => at >= 0) ?? -1;
-    const times = { time, end, clock: hasClock(time) ? time + 1 : -1, listenedMs: find('listenedMs') };
+    const times = { time, end, clock: time >= 0 && hasClock(time) ? clock : -1, listenedMs: find('listenedMs') };
     const others = { list: find('list'), isPrivate: headings.indexOf('incognitomode'), surplus: row.length };
     const columns = { title, artist, album: find('album'), addedAt: find('addedAt'), ...times, ...others };
-    return { columns, headings: row, isGuess: true };
+    return { columns, headings: row, isGuess: true, mayBeTyped: true };
   },
   async *read(rows, fileName, columns) {
     const playlists = new Map<string, ImportedSong[]>();
@@ -87,7 +94,7 @@ export const songTable: Reader = tableReader({
       else if (/^(?:true|1)$/i.test(row.isPrivate)) yield leftOut('private');
       else if (columns.time >= 0) yield playOf(song, row);
       else {
-        if (row.addedAt && !song.addedAt) throw unclearTime(row.addedAt);
+        if (isUnclearDate(row.addedAt)) yield { type: 'droppedDate' };
         if (++count > IMPORT_SONGS_MAX) refuseMoreThan(IMPORT_SONGS_MAX, 'songs');
         const name = textField(row.list || nameOf(fileName)).normalize();
         if (!playlists.get(name)?.push(song)) playlists.set(name, [song]);

@@ -26,6 +26,8 @@ export interface Fit {
   readonly isGuess: boolean;
   /** Set if the format would misread the table, which is then read by its headings alone. */
   readonly isLookalike?: boolean;
+  /** Set if no known program writes such a table, so that a person may have typed it. */
+  readonly mayBeTyped?: boolean;
 }
 
 export interface Reader {

@@ -9,6 +9,7 @@ import { PARSED_VALUE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { textField } from './fields.ts';
 import type { ImportRecord } from './records.ts';
 import { type Fit, headOf, type Reader, type Source, textIn } from './source.ts';
+import { type DateOrder, isNumericDate, orderShownBy, withYearFirst } from './written-dates.ts';
 
 export type Row = readonly string[];
 
@@ -37,6 +38,8 @@ export interface TableFormat<Field extends string> {
 }
 
 const DELIMITERS = [',', ';', '\t', '|'];
+/** The fields that hold dates, in every format. */
+const DATE_FIELDS = ['time', 'addedAt'];
 /** Rows in which a table has to start. */
 const FIRST_ROWS = 20;
 
@@ -61,7 +64,7 @@ const plainHeading = (cell: string): string => cell.toLowerCase().replace(/[^a-z
 export const columnOf = (row: Row, ...headings: readonly string[]): number =>
   row.findIndex((cell) => headings.includes(plainHeading(cell)));
 
-/** Refuses a table that would be misread. Unlike an unknown file, it is not skipped in a folder or an archive. */
+/** Refuses a table that would be misread. Unlike an unknown file, it is not skipped in an archive. */
 export const lookalikeError = (format: string, difference: string): PeerError =>
   new PeerError('BAD_FILE', `it resembles an export from ${format}, but ${difference}`);
 
@@ -119,7 +122,40 @@ async function* rowsOf<Field extends string>(
   } catch (error) {
     throw error instanceof CsvError ? new Error('a quote is never closed') : error;
   }
-  if (isShort && !endsWithLine) throw new Error('its last row is cut off');
+  // People leave out empty cells and the final line break, but in an export that means an interrupted download.
+  if (isShort && !endsWithLine && !found.mayBeTyped) throw new Error('its last row is cut off');
+}
+
+/** @returns undefined if no date in the column shows the order of day and month, or if the dates disagree */
+async function dateOrderOf<Field extends string>(
+  rows: AsyncIterable<Record<Field, string>>,
+  field: Field,
+): Promise<DateOrder | undefined> {
+  const orders = new Set<DateOrder>();
+  for await (const row of rows) {
+    const order = orderShownBy(textField(row[field]));
+    if (order) orders.add(order);
+  }
+  return orders.size === 1 ? [...orders][0] : undefined;
+}
+
+/** Rewrites dates such as 01/02/2024 in the order that their whole column shows, which takes another pass over the
+ *  file. Those that stay as they are can't be read. */
+async function* rowsWithClearDates<Field extends string>(
+  source: Source,
+  found: FoundTable<Field>,
+): AsyncGenerator<Record<Field, string>> {
+  const fields = DATE_FIELDS.filter((field): field is Field => field in found.columns);
+  const orders = new Map<Field, DateOrder | undefined>();
+  for await (const row of rowsOf(source, found)) {
+    for (const field of fields) {
+      const date = textField(row[field]);
+      if (!isNumericDate(date)) continue;
+      if (!orders.has(field)) orders.set(field, await dateOrderOf(rowsOf(source, found), field));
+      row[field] = withYearFirst(date, orders.get(field));
+    }
+    yield row;
+  }
 }
 
 export const tableReader = <Field extends string>(table: TableFormat<Field>): Reader => ({
@@ -139,6 +175,6 @@ export const tableReader = <Field extends string>(table: TableFormat<Field>): Re
   async *read(source) {
     const found = findTable(await headOf(source), table);
     if (found === undefined) throw new Error('it has no headings');
-    yield* table.read(rowsOf(source, found), source.name, found.columns);
+    yield* table.read(rowsWithClearDates(source, found), source.name, found.columns);
   },
 });

@@ -53,6 +53,8 @@ appTest('a Spotify export is previewed, imported and undone, without its IP addr
   t.same(await cells('Plays'), ['1', '0', '0']);
   t.equal(await page.locator('.side').getByRole('link', { name: 'Seaside' }).count(), 0);
 
+  await choose([fileOf('Mine.csv', 'Title,Artist,Added\nCliff,Ivo,01/02/2024')]);
+  await page.getByText('Unclear dates left out: 1.').waitFor();
   await page.getByRole('button', { name: 'Cancel' }).click();
   await choose(files);
   await page.getByRole('heading', { name: 'Ready to import for Anna' }).waitFor();

@@ -31,7 +31,7 @@ t.test('the preview and the result mention a scan, and songs that it finds after
   const run = async (one: Import, isPreview: boolean): Promise<string> => {
     one.start({ isPreview });
     await queue.settled();
-    return importText(one.toJson(), { skipped: 0, look });
+    return importText(one.toJson(), { omitted: [], look });
   };
 
   const previewed = await importOf('Pier', 'Cliff');

@@ -56,6 +56,41 @@ t.test('import', async (t) => {
     },
   );
 
+  const folderWith = async (name: string, files: Record<string, string>): Promise<string> => {
+    const folder = join(data, '..', name);
+    await mkdir(folder);
+    for (const [file, contents] of Object.entries(files)) await writeFile(join(folder, file), contents);
+    return folder;
+  };
+  const table = 'Title,Artist,Added\nAlpha,Nora Feld,01/02/2024\n';
+  const unclear = 'Played at,Title,Artist\n01/02/2024 18:05,Alpha,Nora Feld\n';
+
+  await t.test("a folder skips and names tables beside a service's export, unless they are given too", async (t) => {
+    const history = '[{"endTime":"2024-03-01 18:06","artistName":"Nora Feld","trackName":"Beta","msPlayed":60000}]';
+    const folder = await folderWith('spotify', { 'a.csv': table, 'b.json': history });
+    const path = join(folder, 'a.csv');
+    t.match(await run('import', folder, '--dry-run'), /Skipped these tables.*\n {2}.*a\.csv\n/);
+    const preview = async (...paths: string[]) => JSON.parse(await run('import', ...paths, '--dry-run', '--json'));
+    t.has(await preview(folder), { skippedTables: [path], summary: { playlists: { added: 0 }, plays: { added: 1 } } });
+    const both = await preview(folder, path);
+    t.strictSame([both.skipped, both.summary.playlists.added, both.summary.droppedDates], [[], 1, 1]);
+  });
+
+  await t.test('a refused table is named with its reason, and the rest of its folder is imported', async (t) => {
+    const folder = await folderWith('tables', { 'a.csv': unclear, 'b.csv': table, 'c.m3u': '02 Beta.flac\n' });
+    const output = await run('import', folder, '--dry-run');
+    t.match(output, /Playlists +2 /, 'a playlist file is no reason to skip a table');
+    t.match(output, /Refused 1 table:\n.*a\.csv.*whether days or months come first/);
+    t.match(output, 'Unclear dates left out: 1.');
+    const cutOff = await folderWith('cut', { 'a.csv': 'uts,artist,track\n1709316300,No' });
+    t.match(await attempt('import', cutOff), { code: 1, stderr: /a\.csv is damaged or incomplete/ });
+    t.has(JSON.parse(await run('import', cutOff, join(folder, 'b.csv'), '--dry-run', '--json')), {
+      refusedTables: [{ path: join(cutOff, 'a.csv') }],
+      summary: { playlists: { added: 1 } },
+    });
+    t.match(await attempt('import', folder, join(folder, 'a.csv')), { code: 1, stderr: /is unclear/ });
+  });
+
   await t.test('takes the playlists and rating tags from a music folder', async (t) => {
     const music = join(data, '../music');
     await mkdir(join(music, 'Lists'));

@@ -26,6 +26,7 @@ await t.test('only tables that differ from the original are reported as guesses'
     ['Last.fm', 'Tess,Wood,Elm,\nTess,Wood,Oak,01 Mar 2024 18:05'],
     ['Last.fm', 'Artist,Track,Time\nTess,Oak,1709316300'],
     ['like Table', 'Title,Artist,Album,Bought\nOak,Tess,Wood,01 Mar 2024 18:05'],
+    ['like Table', 'Artist,Album,Title,Date added\nTess,Wood,Oak,13/03/2024 18:05'],
     ['like Last.fm', 'Artist,Album,Title,When\nTess,Wood,Oak,01 Mar 2024 18:05'],
     ['like Last.fm', 'Oak,Tess,Wood,2024-03-01 18:05'],
     ['iTunes playlist', 'Name\tArtist\tTime\tTrack Number\tLocation\nOak\tTess\t200\t1\t/Oak.mp3'],

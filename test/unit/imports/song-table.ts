@@ -25,6 +25,8 @@ await t.test('titles and artists are found among similar columns, and other date
     'Name,Song,Artist 2,Artist 1\nAnna,Oak,Ivo,Tess',
     'Date,Time,Title,Artist\n2024-03-01,3:35,Oak,Tess',
     'Date,Title,Artist\n2024-03-01 00:00:00,Oak,Tess',
+    'Date,Title,Artist\n3/13/2024 12:00:00 AM,Oak,Tess',
+    'Title,Artist,Time,Date\nOak,Tess,03:35,2024-03-01',
     '| Title | Artist |\n|---|---|\n| Oak | Tess |',
   ])
     t.strictSame(await read(text), [playlist('Mix')], text);
@@ -38,9 +40,10 @@ await t.test('an entry keeps the time at which it was added', async (t) => {
   t.has(await read('Added at,Title,Artist\n2024-03-01 18:05,Oak,Tess'), [{ songs: [{ addedAt: play.at }] }]);
 });
 
-await t.test('an unclear date added is reported, rather than dropped or read as 1970', async (t) => {
-  for (const date of ['01/02/2024', '44190'])
-    await t.rejects(read(`Added,Title,Artist\n${date},Oak,Tess`), { message: `"${date}" is unclear` });
+await t.test('a typed table needs no final line break, nor the empty cells of its last row', async (t) => {
+  for (const text of ['Title,Artist,Album\nOak,Tess', 'Name,Artist,Location\nOak,Tess'])
+    t.strictSame(await read(text), [playlist('Mix')], text);
+  t.strictSame(await read('Artist,Track,Time,Album\nTess,Oak,2024-03-01 18:05'), [play]);
 });
 
 await t.test('a list called Liked Songs becomes likes', async (t) => {
@@ -53,6 +56,10 @@ await t.test('times of plays make a history', async (t) => {
     'played_at,Title,Artist\n2024-03-01T20:05:00+02:00,Oak,Tess',
     'Timestamp,Title,Artist\n1709316300,Oak,Tess',
     'Date,Time,Track,Artist\n2024-03-01,18:05,Oak,Tess',
+    'Artist,Title,Time,Date\nTess,Oak,18:05,2024-03-01',
+    'Played at,Title,Artist\n１７０９３１６３００,Oak,Tess',
+    'Played at,Title,Artist\n1.7093163E+09,Oak,Tess',
+    'Date,Time,Track,Artist\n1 March 2024,6:05 PM,Oak,Tess',
   ])
     t.strictSame(await read(text), [play], text);
   t.strictSame(await read('endTime,trackName,artistName,msPlayed\n2024-03-01 18:06,Oak,Tess,60000'), [
@@ -70,9 +77,10 @@ await t.test('unclear times and shifted cells are refused', async (t) => {
   for (const [message, text] of [
     [/"01\/03\/2024 18:05" is unclear/, 'Date,Title,Artist\n01/03/2024 18:05,Oak,Tess'],
     [/"45352.75" is unclear/, 'Date,Title,Artist\n45352.75,Oak,Tess'],
+    [/"1.71E\+09" is unclear/, 'Date,Title,Artist\n1.71E+09,Oak,Tess'],
     [/"Oak" has more cells/, 'Title,Artist\nOak, Elm,Tess'],
   ] as const)
-    await t.rejects(read(text), { code: 'UNSUPPORTED', message });
+    await t.rejects(read(text), { code: 'BAD_FILE', message });
 });
 
 await t.test("an archive's tables are read unless it has a known export", async (t) => {

@@ -67,6 +67,8 @@ export const imports = {
     dates: 'Dates added',
   },
   sharedDates: 'Dates added apply to everyone who uses this library.',
+  droppedDates: (dates: number): string =>
+    `Unclear dates left out: ${number(dates)}. This doesn’t affect their songs. To keep the dates, write them like 2025-06-13.`,
   guessed: (name: string, format: string): string =>
     `${name} was read as the format that it most resembles (${format}). Check the result.`,
   table: (name: string, { title, artist, album, time }: TableHeadings): string =>

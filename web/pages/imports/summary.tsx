@@ -98,6 +98,7 @@ export function Summary({ summary, isDone }: SummaryProps): VNode {
         <p>{summary.arePlaylistsPrivate ? words.privatePlaylists : words.sharedPlaylists}</p>
       )}
       {summary.albumPlaylists !== undefined && <p>{words.albumPlaylists(summary.albumPlaylists)}</p>}
+      {summary.droppedDates !== undefined && <p>{words.droppedDates(summary.droppedDates)}</p>}
       {summary.dates.added > 0 && <p>{words.sharedDates}</p>}
       {isAheadOfScan(summary) && (
         <p>

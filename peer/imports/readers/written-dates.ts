@@ -1,0 +1,97 @@
+// Reads dates as spreadsheets and people write them, and converts them to ISO 8601.
+
+export type DateOrder = 'dayFirst' | 'monthFirst';
+
+interface DateParts {
+  readonly year?: string | undefined;
+  readonly month?: string | undefined;
+  readonly day?: string | undefined;
+  /** Whatever follows the date. */
+  readonly rest?: string | undefined;
+}
+
+/** Forms that mean the same in every country. */
+const CLEAR_DATES = [
+  // 2025/06/13, 2025-Jun-13
+  /^(?<year>\d{4})[ ./-]+(?<month>\d\d?|\p{L}+)[ ./-]+(?<day>\d\d?)(?<rest>\D.*)?$/u,
+  // 20250613
+  /^(?<year>(?:19|20)\d\d)(?<month>\d\d)(?<day>\d\d)(?<rest>[ t].*)?$/,
+  // 13 June 2025, 13-Jun-25
+  /^(?<day>\d\d?)[ ./-]*(?<month>\p{L}+)[ ,./-]*(?<year>\d{4}|\d\d)(?<rest>[ ,].*)?$/u,
+  // Jun 13, 2025
+  /^(?<month>\p{L}+)[ ./-]+(?<day>\d\d?)[ ,./-]+(?<year>\d{4}|\d\d)(?<rest>[ ,].*)?$/u,
+];
+/** 13/06/2025 or 6/13/25, but not 25-06-13, which may start with its year. */
+const NUMERIC_DATE = /^(?!\d\d-\d\d-\d\d\b)(\d\d?)[./-] ?(\d\d?)[./-] ?(\d{4}|\d\d)([ ,T].*)?$/;
+const CLOCK =
+  /^[ ,t]+(?<hour>\d\d?)[:.](?<minute>\d\d)(?:[:.](?<second>\d\d(?:\.\d+)?))? ?(?:(?<half>[ap])\.? ?m\.?)? ?(?<zone>.*)$/;
+const ZONE = /^(?:z|utc|gmt)? ?(?:(?<sign>[+-])(?<hours>\d\d?):?(?<minutes>\d\d)?)?$/;
+/** A weekday, the ending of "13th", and the small words of "13 de junio de 2025" and "at 8:55". */
+const FILLER = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? |(?<=\d)(?:st|nd|rd|th)\b| (?:de|of|at)(?= )/g;
+
+/** The languages whose headings are recognised too. */
+const MONTH_NAMES = ['en', 'es', 'de', 'fr'].flatMap((language) => {
+  const { format } = new Intl.DateTimeFormat(language, { month: 'long', timeZone: 'UTC' });
+  return Array.from({ length: 12 }, (_, i) => ({ name: format(Date.UTC(2000, i)).toLowerCase(), month: i + 1 }));
+});
+const ABBREVIATION_LETTERS_MIN = 3;
+/** Two-digit years from this one onwards are in the twentieth century. */
+const CENTURY_PIVOT = 70;
+
+const twoDigits = (value: number | string): string => String(value).padStart(2, '0');
+
+/** @returns NaN unless the text is a number, or the beginning of exactly one month's name */
+function monthOf(text: string): number {
+  if (/^\d/.test(text) || text.length < ABBREVIATION_LETTERS_MIN) return Number(text);
+  const [first, ...others] = MONTH_NAMES.filter(({ name }) => name.startsWith(text));
+  return first && others.every(({ month }) => month === first.month) ? first.month : NaN;
+}
+
+/** @returns undefined if the calendar has no such day */
+function isoDay({ year = '', month = '', day = '' }: DateParts): string | undefined {
+  const century = Number(year) < CENTURY_PIVOT ? '20' : '19';
+  const iso = `${year.length === 2 ? century : ''}${year}-${twoDigits(monthOf(month))}-${twoDigits(day)}`;
+  return new Date(`${iso}T00:00Z`).getUTCDate() === Number(day) ? iso : undefined;
+}
+
+function isoClock(text: string): string | undefined {
+  const clock = CLOCK.exec(text)?.groups;
+  const zone = clock && ZONE.exec(clock.zone ?? '')?.groups;
+  if (!clock || !zone) return undefined;
+  const { minute, second = '00', half } = clock;
+  const hour = half ? (Number(clock.hour) % 12) + (half === 'p' ? 12 : 0) : Number(clock.hour);
+  const { sign = '+', hours = '00', minutes = '00' } = zone;
+  return `${twoDigits(hour)}:${minute}:${second}${sign}${twoDigits(hours)}:${minutes}`;
+}
+
+/** Converts a date, with or without a time, that can have only one meaning. Any other text is returned as it is. */
+export function toIso(text: string): string {
+  const plain = text.normalize('NFKC').toLowerCase().replace(FILLER, '');
+  const parts: DateParts | undefined = CLEAR_DATES.map((form) => form.exec(plain)).find(Boolean)?.groups;
+  const day = parts && isoDay(parts);
+  if (!day) return text;
+  if (!parts.rest) return day;
+  const clock = isoClock(parts.rest);
+  return clock ? `${day}T${clock}` : text;
+}
+
+/** Whether a date, such as 01/02/2024, needs an order of day and month. */
+export const isNumericDate = (text: string): boolean => NUMERIC_DATE.test(text);
+
+function readAs(order: DateOrder, text: string): string | undefined {
+  const [, first, second, year, rest = ''] = NUMERIC_DATE.exec(text) ?? [];
+  const day = isoDay(order === 'dayFirst' ? { year, month: second, day: first } : { year, month: first, day: second });
+  return day && day + rest;
+}
+
+/** The order that a numeric date proves, as 13/06/2025 does and 01/02/2024 doesn't. */
+export function orderShownBy(text: string): DateOrder | undefined {
+  const [order, other] = (['dayFirst', 'monthFirst'] as const).filter((one) => readAs(one, text));
+  return other ? undefined : order;
+}
+
+/** Rewrites a numeric date with its year first. Without an order, that only works for a date such as 05/05/2024. */
+export function withYearFirst(text: string, order: DateOrder | undefined): string {
+  const date = readAs(order ?? 'dayFirst', text);
+  return date && (order || date === readAs('monthFirst', text)) ? date : text;
+}

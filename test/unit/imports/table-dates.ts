@@ -1,0 +1,105 @@
+// Dates in tables, as spreadsheets and people write them.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { readExport } from '../../../peer/imports/read-export.ts';
+
+const path = join(t.testdir(), 'upload');
+
+interface Format {
+  readonly name?: string;
+  readonly headings: string;
+  /** The cells before the date. */
+  readonly cells: string;
+}
+
+const EXPORTIFY = { headings: 'Track URI,Track Name,Artist Name(s),Added At', cells: '1,Oak,Tess' };
+const PLAYLIST = { headings: 'Title,Artist,Date added', cells: 'Oak,Tess' };
+const HISTORY = { headings: 'Title,Artist,Played at', cells: 'Oak,Tess' };
+const LISTS = [PLAYLIST, EXPORTIFY, { ...PLAYLIST, name: 'Liked.csv' }, { ...EXPORTIFY, name: 'Liked.csv' }];
+const HISTORIES = [
+  HISTORY,
+  { headings: 'artist,track,utc_time', cells: 'Tess,Oak' },
+  { headings: '', cells: 'Tess,Wood,Oak' },
+];
+
+/** Reads a table with one song for each date. */
+async function read({ name = 'Mix.csv', headings, cells }: Format, dates: readonly string[]) {
+  writeFileSync(path, [headings, ...dates.map((date) => `${cells},"${date}"`), ''].join('\n'));
+  const times: (number | undefined)[] = [];
+  let dropped = 0;
+  for await (const { record } of readExport({ path, name })) {
+    if (record.type === 'droppedDate') dropped += 1;
+    if (record.type === 'playlist') times.push(...record.songs.map(({ addedAt }) => addedAt));
+    if (record.type === 'play' || record.type === 'like') times.push(record.at);
+  }
+  return { times: times.map((time) => time && new Date(time).toISOString().slice(0, 16)), dropped };
+}
+
+await t.test('a time with only one meaning is read in every format', async (t) => {
+  for (const date of [
+    '13/06/2025 20:55',
+    '6/13/2025 8:55 PM',
+    '6/13/25, 8:55:00\u202fp.m.',
+    '13.06.2025 20:55:00',
+    '2025/06/13 20:55',
+    '13-Jun-25 20:55',
+    'Jun 13, 2025 8:55 PM',
+    '2025-06-13 20:55:00 UTC',
+    '2025-06-13 8:55 GMT-12',
+  ])
+    for (const format of [...LISTS, ...HISTORIES])
+      t.strictSame(await read(format, [date]), { times: ['2025-06-13T20:55'], dropped: 0 }, date);
+});
+
+await t.test('midnight and noon are read on a 12-hour clock', async (t) => {
+  const { times } = await read(HISTORY, ['6/13/2025 12:05 AM', '6/13/2025 12:05 PM']);
+  t.strictSame(times, ['2025-06-13T00:05', '2025-06-13T12:05']);
+});
+
+await t.test('a day alone means the same in every notation', async (t) => {
+  const dates = [
+    '2025-06-13',
+    '13/06/2025',
+    '20250613',
+    'Friday, June 13th, 2025',
+    '13 de junio de 2025',
+    '13. Juni 2025',
+  ];
+  t.strictSame(await read(PLAYLIST, dates), { times: dates.map(() => '2025-06-13T12:00'), dropped: 0 });
+});
+
+await t.test('the whole column decides the order of day and month', async (t) => {
+  // The deciding date comes after the part of the file by which its format is recognised.
+  const unclear = Array<string>(1_000).fill('01/02/2024 18:05');
+  for (const format of [...LISTS, ...HISTORIES]) {
+    t.equal((await read(format, [...unclear, '13/02/2024 18:05'])).times[0], '2024-02-01T18:05');
+    t.equal((await read(format, [...unclear, '02/13/2024 18:05'])).times[0], '2024-01-02T18:05');
+  }
+});
+
+await t.test('an undecided or contradictory column refuses a history, and drops dates added', async (t) => {
+  const clear = ['2024-03-01 18:05', '05/05/2024 18:05'];
+  for (const unclear of [
+    ['01/02/2024 18:05', '03/04/2024 18:05'],
+    ['13/02/2024 18:05', '02/13/2024 18:05'],
+  ]) {
+    const dates = [...clear, ...unclear];
+    const times = ['2024-03-01T18:05', '2024-05-05T18:05', undefined, undefined];
+    for (const format of LISTS) t.strictSame(await read(format, dates), { times, dropped: 2 });
+    for (const format of HISTORIES)
+      await t.rejects(read(format, dates), { code: 'BAD_FILE', message: /whether days or months come first/ });
+  }
+});
+
+await t.test('an unreadable date added is dropped and counted, unlike an empty one', async (t) => {
+  const unreadable = ['-', 'yes', '44190', '31/02/2024', '25-06-13', '13 Jui 2025', '2025-06-13 20:55 CEST'];
+  for (const format of LISTS) {
+    const { times, dropped } = await read(format, [...unreadable, '']);
+    t.strictSame([times, dropped], [Array(unreadable.length + 1).fill(undefined), unreadable.length]);
+  }
+});
+
+await t.test('a placeholder for a time leaves out only its own play', async (t) => {
+  t.strictSame((await read(HISTORY, ['n/a', '2024-03-01 18:05'])).times, ['2024-03-01T18:05']);
+});

@@ -52,30 +52,42 @@ const BackupDiskSchema = object({
 });
 export type BackupDiskJson = Infer<typeof BackupDiskSchema>;
 
-const RebuiltSchema = object({
-  question: {
-    ...nullable(oneOf(['goPrivate', 'owner', 'samePeople'])),
-    description: 'If set, nothing was restored yet. Ask the person, and repeat the request with this field.',
+const RebuiltSchema = object(
+  {
+    question: {
+      ...nullable(oneOf(['goPrivate', 'owner', 'samePeople'])),
+      description: 'If set, nothing was restored yet. Ask the person, and repeat the request with this field.',
+    },
+    people: array(text, { description: "The backup's people. With a question, its accounts or the namesakes here." }),
+    data: { ...nullable(MergedSchema), description: 'Null if no user data was merged' },
+    music: nullable(RestoreSchema),
+    invitations: array(object({ name: text, path: text }), { description: 'As from POST /api/invitations' }),
   },
-  people: array(text, { description: "The backup's people. With a question, its accounts or the namesakes here." }),
-  data: { ...nullable(MergedSchema), description: 'Null if no user data was merged' },
-  music: nullable(RestoreSchema),
-  invitations: array(object({ name: text, path: text }), { description: 'As from POST /api/invitations' }),
-});
+  { ownerExists: { ...flag, description: 'Set if the question is for the login that an interrupted rebuild created' } },
+);
 export type RebuiltJson = Infer<typeof RebuiltSchema>;
 
-const DatabaseRecoverySchema = object({
-  state: {
-    ...oneOf(['none', 'restarting', 'running', 'owner', 'done']),
-    description: 'With `owner`, nobody can log in yet. Send `owner` to POST /api/database/recover.',
+const DatabaseRecoverySchema = object(
+  {
+    state: {
+      ...oneOf(['none', 'restarting', 'running', 'owner', 'done']),
+      description: 'With `owner`, nobody can log in yet. Send `owner` to POST /api/database/recover.',
+    },
+    damagedFolder: { ...nullable(text), description: 'Where the damaged database is kept' },
+    backup: { ...nullable(text), description: 'The path of the latest intact daily backup' },
+    isBackupRestored: flag,
+    hasOtherComputers: flag,
+    people: array(text, { description: 'The people to choose the owner from' }),
+    invitations: array(object({ name: text, path: text }), { description: 'Only in the response to `owner`' }),
   },
-  damagedFolder: { ...nullable(text), description: 'Where the damaged database is kept' },
-  backup: { ...nullable(text), description: 'The path of the latest intact daily backup' },
-  isBackupRestored: flag,
-  hasOtherComputers: flag,
-  people: array(text, { description: 'The people to choose the owner from' }),
-  invitations: array(object({ name: text, path: text }), { description: 'Only in the response to `owner`' }),
-});
+  {
+    hasFailed: {
+      ...flag,
+      description:
+        "Set with `done` if the daily backup couldn't be restored. POST /api/database/recover then finishes, or responds with the cause.",
+    },
+  },
+);
 export type DatabaseRecoveryJson = Infer<typeof DatabaseRecoverySchema>;
 
 const name = string({ minLength: 1, maxLength: QUERY_CHARACTERS_MAX });
@@ -167,7 +179,8 @@ export const backupRoutes = {
     response: MergedSchema,
   },
   'POST /api/backup-disk/rebuild': {
-    summary: 'Restore data and music from a backup disk. Only a house without accounts gets `owner` and invitations.',
+    summary:
+      'Restore data and music from a backup disk. Only a house without accounts gets `owner` and invitations. Repeat an interrupted request to finish it.',
     audience: 'machine',
     body: rebuild,
     response: RebuiltSchema,

@@ -6,9 +6,18 @@ const POLL_MS: Millis = 500;
 /** A peer that hasn't responded for five minutes has failed to restart. */
 const FAILURES_MAX = 600;
 
-export async function awaitRecovery(ask: () => Promise<DatabaseRecoveryJson>): Promise<DatabaseRecoveryJson> {
+interface RecoveryCalls {
+  readonly describe: () => Promise<DatabaseRecoveryJson>;
+  readonly recover: () => Promise<DatabaseRecoveryJson>;
+}
+
+export async function awaitRecovery({ describe, recover }: RecoveryCalls): Promise<DatabaseRecoveryJson> {
   for (let failures = 0; ; await new Promise((resolve) => setTimeout(resolve, POLL_MS))) {
-    const now = await ask().catch((error: unknown) => (++failures < FAILURES_MAX ? undefined : Promise.reject(error)));
-    if (now && now.state !== 'restarting' && now.state !== 'running') return now;
+    const now = await describe().catch((error: unknown) =>
+      ++failures < FAILURES_MAX ? undefined : Promise.reject(error),
+    );
+    if (!now || now.state === 'restarting' || now.state === 'running') continue;
+    // Another attempt either finishes the recovery, or is rejected with the cause.
+    return now.hasFailed ? recover() : now;
   }
 }

@@ -282,6 +282,7 @@ export class Core {
       data: music.caches.data,
       uploads,
       health: machine.health,
+      isIncomplete: () => this.databaseRecovery.hasFailed,
       clock,
       tasks,
       log,
@@ -298,7 +299,7 @@ export class Core {
       onChange: () => this.emit('cache'),
     });
     shutdown.add(() => this.userDataOnDisks.stop());
-    this.databaseRecovery = new DatabaseRecovery({ ...machine, core: this, data: music.caches.data });
+    this.databaseRecovery = new DatabaseRecovery({ ...machine, core: this, data: music.caches.data, log });
     this.requestRestart = options.onRestartRequest;
     this.diskSetup = new DiskSetup(this, music.caches.data);
     const playlistPaths = (): Promise<string[]> => this.playlistFiles.offered();
@@ -569,7 +570,7 @@ export class Core {
         leftBehind: this.#options.leftBehind.missingFrom(session.catalog.current).length,
       },
       disk: failure === undefined ? 'ok' : failure.code === 'DISK_FULL' ? 'full' : 'failing',
-      database: { ...database, damaged: database.damaged || needsOwner },
+      database: { ...database, damaged: database.damaged || needsOwner || this.databaseRecovery.hasFailed },
       copiesDiskMissing: this.#options.cacheLocation.isMissing || session.backupDisks.isMissing,
       music,
       nameOf: this.nameOf,

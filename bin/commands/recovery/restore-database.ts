@@ -85,8 +85,9 @@ export async function restoreDatabase(options: Options): Promise<void> {
   const temporary = running ? undefined : await startForRecovery(data);
   try {
     const client = running || (await Client.local(data));
-    if (running) await client.api('POST /api/database/recover', { body: {} });
-    let result = await awaitRecovery(() => client.api('GET /api/database/recovery'));
+    const recover = () => client.api('POST /api/database/recover', { body: {} });
+    if (running) await recover();
+    let result = await awaitRecovery({ describe: () => client.api('GET /api/database/recovery'), recover });
     if (result.state === 'owner') {
       const owner = await askForOwner(result.people, options);
       result = await client.api('POST /api/database/recover', { body: { owner } });

@@ -37,6 +37,8 @@ export interface BackupsOptions {
     readonly loss: { readonly backup: string | null } | null;
     recordRestore(backupCreatedAtMs: number): Promise<void>;
   };
+  /** Whether a recovery has yet to restore the daily backup. */
+  readonly isIncomplete: () => boolean;
   readonly clock: Clock;
   readonly tasks: Tasks;
   readonly log: Log;
@@ -72,7 +74,7 @@ export class Backups {
   readonly #merges = new SerialQueue();
 
   constructor(options: BackupsOptions) {
-    const { data, clock, tasks, log, session, health } = options;
+    const { data, clock, tasks, log, session, health, isIncomplete } = options;
     this.#options = options;
     this.automatic = new AutomaticBackups({
       folder: backupsFolder(data),
@@ -81,7 +83,8 @@ export class Backups {
       create: async () => {
         const { people } = await userDataOf(await session());
         // Backups of a damaged database may be incomplete, and would push the good ones out.
-        return people.profiles.all().length > 0 && health.damage === undefined ? this.create() : undefined;
+        const isTrusted = health.damage === undefined && !isIncomplete();
+        return people.profiles.all().length > 0 && isTrusted ? this.create() : undefined;
       },
       needed: () => health.loss?.backup,
       onError: (error) => log('trouble', { what: 'cannot save the daily backup', why: messageOf(error) }),

@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import type { DatabaseRecoveryJson, RebuildRequest } from '../../../lib/api/backups.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { type Network, storeOf } from '../../../lib/crypto/network-key.ts';
+import { messageOf } from '../../../lib/errors.ts';
+import type { Log } from '../../../lib/log.ts';
 import type { Database } from '../../../storage/database.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Replica } from '../../replication/replica.ts';
@@ -11,7 +13,7 @@ import type { Known } from '../../transport/known-peers.ts';
 import { PARTY } from '../../user-data/base/profile.ts';
 import { backupsFolder } from '../backup/automatic.ts';
 import { hasAccounts, type Installation, inviteOthers } from '../disk-data/disk-setup.ts';
-import { notDamaged, notePath, type RecoveryNote, requestRecovery } from './replace.ts';
+import { intactBackup, notDamaged, notePath, type RecoveryNote, requestRecovery } from './replace.ts';
 
 interface Options {
   readonly core: Installation & {
@@ -23,7 +25,11 @@ interface Options {
   readonly known: Known;
   readonly recoveryNote: RecoveryNote | undefined;
   readonly data: string;
+  readonly log: Log;
 }
+
+const pathOfBackup = (data: string, name: string | null | undefined): string | null =>
+  name ? join(backupsFolder(data), name) : null;
 
 export class DatabaseRecovery {
   readonly #options: Options;
@@ -38,7 +44,7 @@ export class DatabaseRecovery {
     this.#result = {
       state: note ? 'running' : 'none',
       damagedFolder: note ? join(data, note.damagedFolder) : null,
-      backup: note?.backup ? join(backupsFolder(data), note.backup) : null,
+      backup: pathOfBackup(data, note?.backup),
       isBackupRestored: false,
       hasOtherComputers: false,
       people: [],
@@ -51,35 +57,65 @@ export class DatabaseRecovery {
     return this.#lostAccounts;
   }
 
+  /** Whether the database still lacks the daily backup's data, because merging it failed. */
+  get hasFailed(): boolean {
+    return this.#result.hasFailed === true;
+  }
+
+  /** If this fails, the peer still starts and the note stays, so that `recover` or the next start tries again. */
   async finish(): Promise<void> {
-    const { core, known, recoveryNote } = this.#options;
+    const { health, log, recoveryNote } = this.#options;
     if (!recoveryNote) return;
+    try {
+      await this.#restoreBackup();
+    } catch (error) {
+      // If the new database is damaged too, only another recovery can help.
+      if (health.damage !== undefined) throw error;
+      this.#result = { ...this.#result, state: 'done', hasFailed: true };
+      log('trouble', { what: "cannot finish the database's recovery", why: messageOf(error) });
+    }
+  }
+
+  async #restoreBackup(): Promise<void> {
+    const { core, known } = this.#options;
     const { catalog, network, replica } = await core.session();
     await catalog.complete();
     const computers = [...(await known.members(storeOf(network))), ...replica.origins.keys()];
     const hasOtherComputers = computers.some((peer) => peer !== replica.self && !catalog.isForgotten(peer));
-    const backup = hasOtherComputers ? null : this.#result.backup;
-    // In an open house, `ask` holds back a backup that has private data.
-    const choices = { onlyMissing: true, ask: core.open };
-    const merged = backup ? await core.backups.merge(backup, choices).catch(() => undefined) : undefined;
-    this.#result = { ...this.#result, state: 'done', hasOtherComputers, isBackupRestored: merged?.question === null };
+    const merged = hasOtherComputers ? {} : await this.#mergeLatestBackup();
     if (!this.#lostAccounts) await this.#removeNote();
+    this.#result = { ...this.#result, ...merged, state: 'done', hasFailed: false, hasOtherComputers };
     await this.describe();
+  }
+
+  /** The backup that an earlier attempt chose may have been deleted or damaged since. */
+  async #mergeLatestBackup(): Promise<Pick<DatabaseRecoveryJson, 'backup' | 'isBackupRestored'>> {
+    const { core, data } = this.#options;
+    const backup = pathOfBackup(data, (await intactBackup(data)).backup);
+    if (backup === null) return { backup, isBackupRestored: false };
+    // In an open house, `ask` holds back a backup that has private data.
+    const { question } = await core.backups.merge(backup, { onlyMissing: true, ask: core.open });
+    return { backup, isBackupRestored: question === null };
   }
 
   async describe(): Promise<DatabaseRecoveryJson> {
     const { core } = this.#options;
-    if (this.#result.state !== 'done' || !this.#lostAccounts) return this.#result;
+    if (this.#result.state !== 'done' || this.hasFailed || !this.#lostAccounts) return this.#result;
     if (core.open || (await core.people(hasAccounts))) await this.#removeNote();
     if (!this.#lostAccounts || this.#result.hasOtherComputers) return this.#result;
     const names = await core.people(({ profiles }) => profiles.all().map(({ name }) => name));
     return { ...this.#result, state: 'owner', people: names.filter((name) => name !== PARTY.name) };
   }
 
-  /** The caller restarts the peer if the resulting state is `restarting`. @throws PeerError BAD_USAGE */
+  /** The caller restarts the peer if the resulting state is `restarting`. @throws PeerError BAD_USAGE, DISK_FULL */
   recover(login: RebuildRequest['owner']): Promise<DatabaseRecoveryJson> {
     const { core, data, database, health } = this.#options;
     return this.#queue.run(async () => {
+      if (this.hasFailed && health.damage === undefined) {
+        await this.#restoreBackup();
+        core.emit('cache');
+        return this.describe();
+      }
       const now = await this.describe();
       if (now.state === 'owner' && login) {
         const owner = await core.people(({ accounts }) => accounts.add({ ...login, rank: 'owner' }));
@@ -87,7 +123,7 @@ export class DatabaseRecovery {
         core.emit('cache');
         return { ...(await this.describe()), invitations: await inviteOthers(core, owner, others) };
       }
-      if (now.state !== 'none' && now.state !== 'done') return now;
+      if (['restarting', 'running', 'owner'].includes(now.state)) return now;
       const { isDamaged } = await import('../../../storage/rescue/rescue.ts');
       if (health.damage === undefined && !(await isDamaged(database))) throw notDamaged();
       await requestRecovery(data);

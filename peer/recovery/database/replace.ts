@@ -29,7 +29,7 @@ export const readNote = (data: string): Promise<RecoveryNote | undefined> =>
     .then(JSON.parse)
     .catch(() => undefined);
 
-async function intactBackup(data: string): Promise<Omit<RecoveryNote, 'damagedFolder'>> {
+export async function intactBackup(data: string): Promise<Omit<RecoveryNote, 'damagedFolder'>> {
   for (const backup of await backupsIn(backupsFolder(data))) {
     const contents = await readContents(join(backupsFolder(data), backup)).catch(() => undefined);
     if (contents) return { backup, hadAccounts: contents.persons.some(({ fingerprint }) => fingerprint) };

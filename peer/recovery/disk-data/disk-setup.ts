@@ -16,6 +16,7 @@ import type { Restore } from '../restore.ts';
 import type { Backups } from '../backup/backups.ts';
 import { includedSeries } from '../backup/included-series.ts';
 import { withTypedFolders } from '../writable-folder.ts';
+import { FirstOwner } from './first-owner.ts';
 import { backupOnDisk } from './on-disk.ts';
 import { isIncluded } from './saved-data.ts';
 
@@ -34,7 +35,12 @@ interface SetupRequest extends RebuildRequest {
   readonly passwords?: readonly { readonly name: string; readonly password: string }[] | undefined;
 }
 
-const NOTHING: RebuiltJson = { question: null, people: [], data: null, music: null, invitations: [] };
+interface RestoredData extends RebuiltJson {
+  /** The first owner, if this rebuild created them and has invited the others. */
+  readonly owner?: Account | undefined;
+}
+
+const NOTHING: RestoredData = { question: null, people: [], data: null, music: null, invitations: [] };
 
 export const hasAccounts = ({ accounts }: People): boolean => accounts.all().length > 0;
 
@@ -60,6 +66,7 @@ export function inviteOthers(
 export class DiskSetup {
   readonly #core: Installation;
   readonly #dataFolder: string;
+  readonly #firstOwner: FirstOwner;
   readonly #queue = new SerialQueue();
   /** The accounts that an earlier attempt created, which must not prevent another attempt. */
   readonly #created = new Set<string>();
@@ -67,17 +74,22 @@ export class DiskSetup {
   constructor(core: Installation, dataFolder: string) {
     this.#core = core;
     this.#dataFolder = dataFolder;
+    this.#firstOwner = new FirstOwner(dataFolder);
   }
 
-  /** Resolves with a question, or once the music is being restored. @throws PeerError BAD_USAGE, BUSY, NOT_FOUND */
+  /** Resolves with a question, or once the music is being restored. @throws PeerError BAD_USAGE, BUSY, FORBIDDEN, NOT_FOUND */
   rebuild(request: RebuildRequest): Promise<RebuiltJson> {
     const { from, to } = request;
     return this.#queue.run(async () => {
       const backup = await backupFor(request);
       if (!backup && to === undefined) throw new PeerError('BAD_USAGE', 'specify to, backup or both');
       const startMusic = to === undefined ? undefined : await this.#prepareMusic({ ...request, to }, backup);
-      const result = backup ? await withTypedFolders([from], () => this.#restoreData(backup, request)) : NOTHING;
-      return startMusic && !result.question ? { ...result, music: await startMusic() } : result;
+      const { owner, ...result } = backup
+        ? await withTypedFolders([from], () => this.#restoreData(backup, request))
+        : NOTHING;
+      const music = startMusic && !result.question ? await startMusic() : null;
+      if (owner) await this.#firstOwner.finish();
+      return { ...result, music };
     });
   }
 
@@ -105,10 +117,20 @@ export class DiskSetup {
     };
   }
 
-  async #restoreData(backup: DiskBackupJson, request: RebuildRequest): Promise<RebuiltJson> {
+  async #restoreData(backup: DiskBackupJson, request: RebuildRequest): Promise<RestoredData> {
     const core = this.#core;
     const { people, store } = await core.backups.target();
     const { onlyMissing, samePeople } = request;
+
+    const earlierOwner = await this.#firstOwner.find(people.accounts, backup.house);
+    if (earlierOwner) {
+      const login = request.owner;
+      if (login && (await people.accounts.logIn(login.name, login.password))?.id === earlierOwner.id)
+        return this.#mergeAndInvite(backup, request, earlierOwner);
+      // With `samePeople`, the request only adds data, as it would in any house that has accounts.
+      if (!samePeople && login) throw new PeerError('FORBIDDEN', 'wrong name or password', { reason: 'wrongLogin' });
+      if (!samePeople) return { ...NOTHING, question: 'owner', people: [earlierOwner.name], ownerExists: true };
+    }
     if (onlyMissing && isIncluded(backup.path, await includedSeries(store)))
       return { ...NOTHING, people: backup.people.map((name) => people.profiles.named(name).name) };
 
@@ -130,15 +152,22 @@ export class DiskSetup {
         { reason: 'privateDataHeldBack' },
       );
     // Going private may have brought earlier accounts back.
-    const hadAccounts = await core.people(hasAccounts);
-    const owner = login && !hadAccounts && (await core.people((now) => now.accounts.add({ ...login, rank: 'owner' })));
+    const owner = await core.people((now) =>
+      login && !hasAccounts(now) ? this.#firstOwner.create(now.accounts, login, backup.house) : undefined,
+    );
+    return this.#mergeAndInvite(backup, request, owner);
+  }
 
-    const data = await core.backups.merge(backup.path, { ask: hadAccounts && !samePeople, onlyMissing });
+  /** The invitations come last, because only the merge tells what each person is called here. */
+  async #mergeAndInvite(backup: DiskBackupJson, request: RebuildRequest, owner?: Account): Promise<RestoredData> {
+    const core = this.#core;
+    const ask = !owner && !request.samePeople && (await core.people(hasAccounts));
+    const data = await core.backups.merge(backup.path, { ask, onlyMissing: request.onlyMissing });
     if (data.question) return { ...NOTHING, question: 'samePeople', people: data.privateAccounts };
     const namesHere = new Map(data.people.map(({ name, profile }) => [name, profile]));
     const others = backup.accounts.map(({ name, rank }) => ({ name: namesHere.get(name) ?? name, rank }));
     const invitations = owner ? await inviteOthers(core, owner, others) : [];
-    return { ...NOTHING, data, invitations, people: data.people.map(({ profile }) => profile) };
+    return { ...NOTHING, data, invitations, people: data.people.map(({ profile }) => profile), owner };
   }
 
   async #restoreWithAccounts(backup: DiskBackupJson, passwords: SetupRequest['passwords']): Promise<void> {

@@ -9,6 +9,7 @@ import { addPeople, PASSWORD } from '../../fixtures/closed-house.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
+import { replace } from '../../fixtures/replace.ts';
 import { settled } from '../../fixtures/settled.ts';
 
 const SONGS = 4;
@@ -32,6 +33,23 @@ async function restarted(t: Test, laptop: Computer): Promise<Computer> {
   await laptop.peer.stop();
   return computer(t, 'laptop', laptop);
 }
+
+/** A kill is a copy of the data folder from the moment at which the merge would begin. */
+async function killedOnceOwnerExists(t: Test, disk: string, owner: RebuildRequest['owner']): Promise<Computer> {
+  const laptop = await computer(t, 'laptop');
+  const copy = { music: laptop.music, data: `${laptop.data}-killed` };
+  replace(t, laptop.peer.core.backups, 'merge', async () => {
+    await settled(laptop);
+    await cp(laptop.data, copy.data, { recursive: true });
+    throw new Error('killed');
+  });
+  await t.rejects(start(laptop, disk, { goPrivate: true, owner }));
+  await laptop.peer.stop();
+  return computer(t, 'laptop', copy);
+}
+
+const accept = ({ api }: Computer, { invitations }: RebuiltJson): Promise<unknown> =>
+  api.post('invitations/accept', { secret: invitations[0]?.path.split('#')[1], password: PASSWORD });
 
 async function seenBy({ api, peer }: Computer, name: string): Promise<string> {
   const { user, pass } = await api.post('login', loginOf(name));
@@ -97,11 +115,11 @@ t.test("a private house's disk", async (t) => {
     await t.rejects(start(laptop, disk, { goPrivate: true, owner, to: disk }), /never writes/);
     t.strictSame([laptop.peer.core.open, await dataOn(laptop)], [true, []], 'nothing has changed so far');
 
-    const { invitations } = await rebuild(laptop, disk, { goPrivate: true, owner });
-    t.strictSame([names(invitations), names(await laptop.api.get('users'))], [['Benji'], ['Anna']]);
+    const result = await rebuild(laptop, disk, { goPrivate: true, owner });
+    t.strictSame([names(result.invitations), names(await laptop.api.get('users'))], [['Benji'], ['Anna']]);
     t.equal(await seenBy(laptop, 'Anna'), 'owner: For Anna');
     t.has(await rebuild(laptop, disk), { question: null });
-    await laptop.api.post('invitations/accept', { secret: invitations[0]?.path.split('#')[1], password: PASSWORD });
+    await accept(laptop, result);
     t.equal(await seenBy(laptop, 'Benji'), 'member: For Ben');
     t.strictSame(await dataOn(laptop), data);
   });
@@ -119,17 +137,6 @@ t.test("a private house's disk", async (t) => {
     await t.rejects(start(laptop, disk, { goPrivate: true, owner }), /"reason":"privateDataHeldBack"/);
   });
 
-  await t.test('is finished after a restart between the account and the data', async (t) => {
-    let laptop = await computer(t, 'laptop');
-    await laptop.api.post('network/close', {});
-    laptop.peer.core.backups.merge = () => Promise.reject(new Error('the disk was unplugged'));
-    await t.rejects(start(laptop, disk, { owner: loginOf('Benji') }));
-    laptop = await restarted(t, laptop);
-    await rebuild(laptop, disk, { samePeople: true });
-    t.equal(await seenBy(laptop, 'Benji'), 'owner: For Ben');
-    t.strictSame(await dataOn(laptop), data);
-  });
-
   await t.test('adds only data to a house with accounts, after asking about namesakes', async (t) => {
     const laptop = await computer(t, 'laptop');
     const { api } = laptop;
@@ -140,5 +147,65 @@ t.test("a private house's disk", async (t) => {
     t.strictSame([names(await api.get('users')), await api.get('invitations')], [['Anna'], []]);
     t.equal(await seenBy(laptop, 'Anna'), 'owner: For Anna');
     t.strictSame(await dataOn(laptop), data);
+  });
+});
+
+t.test("a private house's interrupted rebuild", async (t) => {
+  const { disk, data } = await lostHouse(t, { songs: SONGS, isPrivate: true });
+  const owner = loginOf('Anna');
+  const wrong = { ...owner, password: 'not the password' };
+
+  await t.test('invites the others under their current names when it is repeated, and only once', async (t) => {
+    const laptop = await killedOnceOwnerExists(t, disk, owner);
+    t.has(await start(laptop, disk), { question: 'owner', people: ['Anna'], ownerExists: true });
+    await t.rejects(start(laptop, disk, { owner: wrong }), /"reason":"wrongLogin"/);
+    t.strictSame([await laptop.api.get('playlists'), await laptop.api.get('invitations')], [[], []]);
+
+    const result = await rebuild(laptop, disk, { goPrivate: true, owner });
+    t.strictSame(names(result.invitations), ['Benji']);
+    t.strictSame((await rebuild(laptop, disk, { goPrivate: true, owner })).invitations, []);
+    await accept(laptop, result);
+    t.equal(await seenBy(laptop, 'Benji'), 'member: For Ben');
+    t.strictSame(await dataOn(laptop), data);
+  });
+
+  await t.test('recognises an owner who was renamed, before and after the backup', async (t) => {
+    const laptop = await killedOnceOwnerExists(t, disk, loginOf('Benji'));
+    await laptop.api.post('profiles/rename', { from: 'Benji', to: 'Benjamin' });
+    const result = await rebuild(laptop, disk, { owner: loginOf('Benji') });
+    t.strictSame(names(result.invitations), ['Anna']);
+    await accept(laptop, result);
+    t.equal(await seenBy(laptop, 'Benjamin'), 'owner: For Ben');
+    t.equal(await seenBy(laptop, 'Anna'), 'owner: For Anna');
+  });
+
+  await t.test('adds only the data without the password', async (t) => {
+    const laptop = await killedOnceOwnerExists(t, disk, loginOf('Benji'));
+    await rebuild(laptop, disk, { samePeople: true });
+    await rebuild(laptop, disk, { samePeople: true, owner: { ...wrong, name: 'Benji' }, onlyMissing: false });
+    t.equal(await seenBy(laptop, 'Benji'), 'owner: For Ben');
+    t.strictSame([await dataOn(laptop), await laptop.api.get('invitations')], [data, []]);
+  });
+
+  await t.test('replaces invitations that it created but never returned', async (t) => {
+    let laptop = await computer(t, 'laptop');
+    replace(t, laptop.peer.core.restore, 'start', () => Promise.reject(new Error('the disk was unplugged')));
+    await t.rejects(start(laptop, disk, { goPrivate: true, owner }));
+    laptop = await restarted(t, laptop);
+    const result = await rebuild(laptop, disk, { goPrivate: true, owner });
+    t.strictSame(names(await laptop.api.get('invitations')), ['Benji']);
+    await t.resolves(accept(laptop, result));
+  });
+
+  await t.test('invites nobody once the house has any other account', async (t) => {
+    const laptop = await killedOnceOwnerExists(t, disk, owner);
+    const { api } = laptop;
+    await addPeople(laptop.peer, { Max: 'owner' });
+    t.has(await start(laptop, disk, { owner }), { question: 'samePeople' });
+    await rebuild(laptop, disk, { owner, samePeople: true });
+    t.strictSame(await api.get('invitations'), [], 'beside the first owner');
+    await laptop.peer.core.people(({ accounts }) => accounts.remove(accounts.named('Anna')!.id));
+    await rebuild(laptop, disk, { owner: loginOf('Max'), samePeople: true, onlyMissing: false });
+    t.strictSame(await api.get('invitations'), [], 'instead of the first owner');
   });
 });

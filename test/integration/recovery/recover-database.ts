@@ -1,7 +1,9 @@
 // `restore --database` recovers from damaged LevelDB files, and neither revives nor exposes anything.
-import { cp, readdir, rm } from 'node:fs/promises';
+import { cp, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { PeerError } from '../../../lib/errors.ts';
+import { Merge } from '../../../peer/recovery/backup/merge.ts';
 import { replaceDatabase, requestRecovery } from '../../../peer/recovery/database/replace.ts';
 import { callInPool } from '../../../storage/gate/calls.ts';
 import { routeCalls } from '../../../storage/gate/fs.ts';
@@ -15,6 +17,7 @@ import { damageUnusedRow, destroy, tablesOf } from '../../fixtures/damaged-datab
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { dataOn, hasSongs } from '../../fixtures/lost-house.ts';
 import { startProgram } from '../../fixtures/released.ts';
+import { replace } from '../../fixtures/replace.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { GROUP, type Home, home } from '../../fixtures/whole-peer.ts';
 
@@ -96,6 +99,41 @@ t.test('a recovery that is interrupted at any step resumes at the next start', a
   t.ok(steps > 3);
 });
 
+/** Starts a recovery whose merge finds the disk full, after it has written the first record. */
+async function recoverOnFullDisk(t: Test, folders: Home) {
+  const { add } = Merge.prototype;
+  let isFull = true;
+  replace(t, Merge.prototype, 'add', async function (this: Merge, record) {
+    await add.call(this, record);
+    await this.flush();
+    if (isFull) throw new PeerError('DISK_FULL', 'the disk is full');
+  });
+  await destroy(await tablesOf(folders.data));
+  await requestRecovery(folders.data);
+  return { ...(await computer(t, 'attic', folders)), freeSpace: () => (isFull = false) };
+}
+
+t.test('a failed merge is reported with its cause, and the next attempt finishes it', async (t) => {
+  const first = await withBackup(t);
+  const before = await dataOn(first);
+  await first.peer.stop();
+  const backups = join(first.data, 'backups');
+  const old = 'spotify-peer-2020-01-01.jsonl.gz';
+  await rename(join(backups, (await readdir(backups))[0] as string), join(backups, old));
+  const attic = await recoverOnFullDisk(t, first);
+  t.match(await recover(attic), { code: 1, stdout: /^$/, stderr: /disk is full/ });
+  t.equal((await attic.api.get('status')).database.damaged, true);
+  await attic.peer.core.backups.automatic.saveToday();
+  t.strictSame(await readdir(backups), [old], 'the incomplete data gets no daily backup');
+
+  await attic.peer.stop();
+  t.match(await recover(attic), { code: 0, stdout: /Added what was missing/ });
+  const after = await computer(t, 'attic', attic);
+  await hasSongs(after, 1);
+  t.strictSame([await dataOn(after), await databasesIn(after)], [before, ['db', 'db.damaged']]);
+  t.match(await recover(after), { stderr: /found no damage/ });
+});
+
 for (const isAllLost of [false, true])
   t.test(
     `with a computer that is off, nothing deleted returns after ${isAllLost ? 'total' : 'slight'} damage`,
@@ -148,6 +186,28 @@ t.test('a lone private house admits nobody until it has an owner again', async (
   await t.resolves(browserOf(after.peer, 'Anna', 'a brand new password'));
   t.match((await dataOn(after)).join(), 'Ben: Secret, private');
   t.equal((await core.status()).database?.damaged, false);
+});
+
+t.test('an open house never gets a daily backup that has private data', async (t) => {
+  const attic = await computer(t, 'attic', await privateHouse(t));
+  await attic.peer.core.network.open();
+  await attic.peer.stop();
+  await destroy(await tablesOf(attic.data));
+  await requestRecovery(attic.data);
+  const after = await computer(t, 'attic', attic);
+  const result = await after.api.get('database/recovery');
+  t.match(result, { backup: /jsonl/, isBackupRestored: false, hasOtherComputers: false, hasFailed: false });
+  t.strictSame([after.peer.core.open, await dataOn(after)], [true, []]);
+});
+
+t.test('a running private house gets its owner only after a failed merge is finished', async (t) => {
+  const attic = await recoverOnFullDisk(t, await privateHouse(t));
+  t.match(await chooseAnna(attic), { code: 1, stderr: /disk is full/ });
+  t.strictSame([await attic.api.get('users'), await attic.peer.core.appPasswords()], [[], []]);
+  attic.freeSpace();
+  t.match(await chooseAnna(attic), { code: 0, stdout: /Added what was missing[^]*only to Ben: http/ });
+  t.match((await dataOn(attic)).join(), 'Ben: Secret, private');
+  t.equal((await attic.api.get('status')).database.damaged, false);
 });
 
 t.test('the browser keeps its login, and another computer sends the accounts back', async (t) => {

@@ -40,4 +40,16 @@ export const INVITATION_FAULTS: readonly Mutation[] = [
     patches: [{ file: 'peer/core/networks/migration.js', find: 'move.withoutSongs ?', replace: 'false ?' }],
     trace: { file: 'core/joining-alone', claim: 'only the named person comes along' },
   },
+  {
+    name: 'rebuild-invites-without-password',
+    why: "Repeating an interrupted rebuild returns invitations without the owner's password.",
+    patches: [
+      {
+        file: 'peer/recovery/disk-data/disk-setup.js',
+        find: ' && (await people.accounts.logIn(login.name, login.password))?.id === earlierOwner.id',
+        replace: '',
+      },
+    ],
+    trace: { file: 'recovery/rebuild', claim: "a private house's interrupted rebuild" },
+  },
 ];

@@ -34,6 +34,7 @@ export const restore = {
   goPrivate: 'Make private and restore',
   who: 'Who are you?',
   ownerMore: 'You’ll be an owner. Passwords can’t be restored, so choose a new one.',
+  ownerAgain: 'This restore was interrupted. To finish it, enter your password.',
   recoverDatabase: 'Recover database',
   recoverMore:
     'spotify-peer restarts and keeps everything that is still readable. The rest comes from your other computers, ' +

@@ -30,6 +30,7 @@ export const restore: Texts['restore'] = {
   goPrivate: 'Hacer privada y restaurar',
   who: '¿Quién eres?',
   ownerMore: 'Serás propietario. Las contraseñas no se pueden restaurar, así que elige una nueva.',
+  ownerAgain: 'Esta restauración se interrumpió. Para terminarla, escribe tu contraseña.',
   recoverDatabase: 'Recuperar base de datos',
   recoverMore:
     'spotify-peer se reinicia y conserva todo lo que aún se puede leer. El resto llega de tus otros ordenadores, ' +

@@ -42,8 +42,9 @@ async function chooseOwner(_: string, form: FormData): Promise<void> {
 }
 
 async function recover(): Promise<void> {
-  await apiHere('POST /api/database/recover', { body: {} });
-  const result = await awaitRecovery(() => apiHere('GET /api/database/recovery'));
+  const request = () => apiHere('POST /api/database/recover', { body: {} });
+  await request();
+  const result = await awaitRecovery({ describe: () => apiHere('GET /api/database/recovery'), recover: request });
   await openSession();
   reconnections.value += 1;
   if (result.state !== 'owner') return openSheet(<Recovered {...result} />);

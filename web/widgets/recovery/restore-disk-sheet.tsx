@@ -35,11 +35,11 @@ const Namesakes = ({ people }: RebuiltJson): VNode => (
   </>
 );
 
-export const Owner = ({ people }: Pick<RebuiltJson, 'people'>): VNode => (
+export const Owner = ({ people, ownerExists }: Pick<RebuiltJson, 'people' | 'ownerExists'>): VNode => (
   <>
     <div class="setting-note" role="radiogroup" aria-label={words.who}>
       <b role="alert">{words.who}</b>
-      <p class="small soft">{words.ownerMore}</p>
+      <p class="small soft">{ownerExists ? words.ownerAgain : words.ownerMore}</p>
       {people.map((name) => (
         <label key={name} class="line">
           <input type="radio" name="name" value={name} required />

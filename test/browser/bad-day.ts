@@ -1,5 +1,5 @@
 // The only computer of a house has died, and a new one is rebuilt from the backup disk.
-import { cp, rename } from 'node:fs/promises';
+import { cp, readdir, rename } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Locator, Page, Route } from 'playwright-core';
 import type { Test } from 'tap';
@@ -118,8 +118,10 @@ appTest('a house that is already private is asked about namesakes', async (t, wa
   await hasSongs(fresh, 2);
 });
 
-appTest('the card can be dismissed, and forgetting the disk still says what only it holds', async (t, watch) => {
-  const { fresh } = await newComputerWithDisk(t, { songs: 2, isPrivate: false });
+appTest('the card can be dismissed, and forgetting the disk names and keeps what only it holds', async (t, watch) => {
+  const { disk, fresh } = await newComputerWithDisk(t, { songs: 2, isPrivate: false });
+  const backups = async () => (await readdir(disk, { recursive: true })).filter((name) => name.endsWith('.jsonl.gz'));
+  const saved = await backups();
   const page = await watch.open(PHONE);
   const dialog = page.getByRole('dialog');
   await page.goto(fresh.peer.loginLink());
@@ -134,6 +136,10 @@ appTest('the card can be dismissed, and forgetting the disk still says what only
   await page.getByRole('heading', { name: 'Your music is safe.' }).waitFor();
   await press(page, 'Forget Elements');
   await dialog.getByText('Elements has 2 playlists, 2 likes and 2 plays that aren’t here.').waitFor();
+  await dialog.getByRole('switch').waitFor();
+  await press(dialog, 'Forget');
+  await dialog.waitFor({ state: 'hidden' });
+  t.strictSame(await backups(), saved);
 });
 
 appTest(

@@ -5,6 +5,7 @@ import { AWAY_FOLDERS } from './away-folders.ts';
 import { BACKUP_FAULTS } from './backups.ts';
 import { BACKUP_DISK } from './backup-disk.ts';
 import { DATA_RULES } from './data-rules.ts';
+import { DATABASE_RECOVERY } from './database-recovery.ts';
 import { KEEPING_BACKUPS } from './keeping-backups.ts';
 import { HOMECOMING_FAULTS } from './homecoming.ts';
 import { STARTUP_FAULTS } from './startup.ts';
@@ -572,6 +573,7 @@ export const FAULTS: readonly Mutation[] = [
   ...OTHER_SYSTEMS,
   ...BACKUP_DISK,
   ...DATA_RULES,
+  ...DATABASE_RECOVERY,
   ...KEEPING_BACKUPS,
   ...PRIVACY,
   ...PEOPLE,

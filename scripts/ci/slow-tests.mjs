@@ -39,6 +39,7 @@ export const CI_TESTS = [
   'test/integration/copies/shared-originals.ts',
   'test/integration/copies/switched-off.ts',
   'test/integration/imports/followed-folders.ts',
+  'test/integration/imports/orphaned-playlists.ts',
   'test/integration/recovery/backups.ts',
   'test/integration/recovery/daily-backups.ts',
   'test/integration/recovery/damaged-database.ts',

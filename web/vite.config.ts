@@ -107,7 +107,7 @@ export default defineConfig({
             // Texts load before the app runs, so whatever they share with it belongs to the boot script.
             {
               name: 'boot',
-              test: /web[\\/](index\.html|locales[\\/]shared[\\/])|lib[\\/]system[\\/]command\.ts$/,
+              test: /web[\\/](index\.html|locales[\\/]shared[\\/])|lib[\\/](system[\\/]command|api[\\/]later-values)\.ts$/,
               priority: 4,
             },
             { ...textFiles('first'), priority: 3 },

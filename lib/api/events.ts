@@ -1,5 +1,5 @@
 // Live notifications of changes.
-import { kindsWith } from '../user-data/kinds.ts';
+import type { USER_DATA_TOPICS } from '../user-data/kinds.ts';
 import { deviceId } from './fields.ts';
 import { DEVICE_TYPES, person } from './playback.ts';
 import type { Routes } from './route.ts';
@@ -21,8 +21,6 @@ const EventsQuerySchema = input(
 /** Kind of data that has changed. A page that shows such data asks for it again. */
 export type ApiEventKind = 'cache' | 'catalog' | 'members' | 'network' | 'playing' | 'scan' | 'userData';
 
-/** `smartSongs` means that the rules of a smart playlist may select other songs now. */
-export const USER_DATA_TOPICS = [...kindsWith({ event: 'userData' }), 'smartSongs'] as const;
 export type UserDataTopic = (typeof USER_DATA_TOPICS)[number];
 
 /** A change of user data. Without `profile` or `playlist`, it may concern any of them. */

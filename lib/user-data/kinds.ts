@@ -224,6 +224,9 @@ export function kindsWith<const Fields extends Partial<Pick<KindDeclaration, 'pr
   return matching.map(([name]) => name as KindWith<Fields>);
 }
 
+/** `smartSongs` means that the rules of a smart playlist may select other songs now. */
+export const USER_DATA_TOPICS = [...kindsWith({ event: 'userData' }), 'smartSongs'] as const;
+
 /** The topics whose changes name the person whose data has changed. */
 export const PROFILE_TOPICS = [
   ...kindsWith({ privacy: 'listening', event: 'userData' }),

@@ -1,7 +1,7 @@
 // Collects which user data has changed, and whose, so that pages fetch only that.
-import { USER_DATA_TOPICS, type UserDataChange } from '../../lib/api/events.ts';
+import type { UserDataChange } from '../../lib/api/events.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
-import { PROFILE_TOPICS } from '../../lib/user-data/kinds.ts';
+import { PROFILE_TOPICS, USER_DATA_TOPICS } from '../../lib/user-data/kinds.ts';
 import { REGISTERS } from './kinds.ts';
 import { parseProfilePart } from './base/profile.ts';
 import { startedPathOf } from './queues/started.ts';

@@ -1,8 +1,8 @@
 // Live events, which say what kind of data has changed so that its views can reload.
 import { batch, computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { type ApiEventData, type ApiEventKind, USER_DATA_TOPICS, type UserDataChange } from '../../lib/api/events.ts';
+import type { ApiEventData, ApiEventKind, UserDataChange } from '../../lib/api/events.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
-import { PROFILE_TOPICS } from '../../lib/user-data/kinds.ts';
+import { PROFILE_TOPICS, USER_DATA_TOPICS } from '../../lib/user-data/kinds.ts';
 import { type QueryOf, urlOf } from './client.ts';
 import { isConnected, isUnreachable, until } from './connection.ts';
 import { connection, fetchWithFailover, isAtOwnAddress, watchOwnComputer } from './machines.ts';

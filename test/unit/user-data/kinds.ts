@@ -1,11 +1,11 @@
 // Pins the lists that derive from the table of kinds, because stored data and older peers depend on them.
 import t from 'tap';
-import { USER_DATA_TOPICS } from '../../../lib/api/events.ts';
 import { isEvent, LISTENING_KINDS, QUIET_KINDS, USER_KINDS } from '../../../lib/protocol/kinds.ts';
 import {
   declareKind,
   kindsWith,
   PROFILE_TOPICS,
+  USER_DATA_TOPICS,
   registersWhere,
   RESTORE_COUNTS,
   USER_DATA_KINDS,

@@ -61,8 +61,14 @@ async function askForOwner(people: readonly string[], { profile, passwordStdin =
   }
 }
 
-/** @param url the web app's address, unless the peer is stopped */
-function* reportLines(result: DatabaseRecoveryJson, url: string | undefined): Generator<string> {
+interface ReportOptions {
+  /** The web app's address, unless the peer is stopped. */
+  readonly url: string | undefined;
+  /** The name of the owner that this recovery created. Only then are there invitations. */
+  readonly owner: string | undefined;
+}
+
+function* reportLines(result: DatabaseRecoveryJson, { url, owner = '' }: ReportOptions): Generator<string> {
   const { damagedFolder, backup, isBackupRestored, hasOtherComputers, invitations } = result;
   yield `Recovered what was readable. The damaged database is kept in ${damagedFolder}`;
   if (hasOtherComputers) yield 'Turn on your other computers. They send back the rest, including any logins.';
@@ -73,8 +79,10 @@ function* reportLines(result: DatabaseRecoveryJson, url: string | undefined): Ge
     yield `If something stays missing, run: ${program} restore --backup ${quoted(backup)}`;
   }
   if (url === undefined) yield 'You can start spotify-peer now.';
-  for (const { name, path } of invitations)
-    yield url ? `Send this link only to ${name}: ${url}${path}` : `Then run: ${program} user invite ${quoted(name)}`;
+  for (const { name, path } of invitations) {
+    if (url) yield `Send this link only to ${name}: ${url}${path}`;
+    else yield `Then run: ${program} user invite ${quoted(name)} --as ${quoted(owner)}`;
+  }
 }
 
 export async function restoreDatabase(options: Options): Promise<void> {
@@ -88,12 +96,11 @@ export async function restoreDatabase(options: Options): Promise<void> {
     const recover = () => client.api('POST /api/database/recover', { body: {} });
     if (running) await recover();
     let result = await awaitRecovery({ describe: () => client.api('GET /api/database/recovery'), recover });
-    if (result.state === 'owner') {
-      const owner = await askForOwner(result.people, options);
-      result = await client.api('POST /api/database/recover', { body: { owner } });
-    }
+    const owner = result.state === 'owner' ? await askForOwner(result.people, options) : undefined;
+    if (owner) result = await client.api('POST /api/database/recover', { body: { owner } });
     const url = running ? ((await client.api('GET /api/addresses'))[0]?.url ?? client.url) : undefined;
-    const lines = options.json ? [JSON.stringify(result)] : [...reportLines(result, url)].map((one) => printable(one));
+    const report = reportLines(result, { url, owner: owner?.name });
+    const lines = options.json ? [JSON.stringify(result)] : Array.from(report, (line) => printable(line));
     process.stdout.write(`${lines.join('\n')}\n`);
   } finally {
     await temporary?.stop();

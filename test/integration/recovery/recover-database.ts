@@ -188,6 +188,19 @@ t.test('a lone private house admits nobody until it has an owner again', async (
   t.equal((await core.status()).database?.damaged, false);
 });
 
+t.test('the advised command invites a person after a recovery on a stopped computer', async (t) => {
+  const attic = await privateHouse(t);
+  await destroy(await tablesOf(attic.data));
+  const { stdout } = await chooseAnna(attic);
+  const advised = /Then run: .* (user invite .*)/.exec(stdout)?.[1]?.replaceAll(/['"]/g, '') ?? '';
+  await computer(t, 'attic', attic);
+  const invited = await carryOut({
+    args: [...advised.split(' '), '--password-stdin', '--data', attic.data],
+    input: 'a brand new password',
+  });
+  t.match(invited, { code: 0, stdout: /Ben/ });
+});
+
 t.test('an open house never gets a daily backup that has private data', async (t) => {
   const attic = await computer(t, 'attic', await privateHouse(t));
   await attic.peer.core.network.open();

@@ -9,7 +9,7 @@ export const PROGRAM = 'build/program/spotify-peer.js';
 
 /** @typedef {'modules' | 'program' | 'web'} Output */
 
-const SHARED_SOURCES = ['lib', 'package.json', 'package-lock.json', 'scripts/notices.mjs'];
+const SHARED_SOURCES = ['lib', 'package.json', 'package-lock.json', 'tsconfig.json', 'scripts/notices.mjs'];
 export const BUNDLES = {
   program: {
     file: PROGRAM,
@@ -53,7 +53,7 @@ function lastChangeMs(path) {
 }
 
 /**
- * @param {readonly Output[]} outputs `program` is bundled from `modules`, so it needs them too
+ * @param {readonly Output[]} outputs
  * @returns {Promise<boolean>} whether every step succeeded
  */
 export async function build(outputs) {

@@ -37,7 +37,7 @@ async function rebuild() {
   isQueued = false;
   if (isStopping) return;
   console.log('dev: building');
-  if (!(await build(['modules', 'program', 'web']))) return console.log('dev: the build failed; waiting for a change');
+  if (!(await build(['program', 'web']))) return console.log('dev: the build failed; waiting for a change');
   await peer?.stop();
   if (!isStopping) peer = startPeer();
 }

@@ -1,4 +1,4 @@
-// Builds downloads that include their own Node. It expects an up-to-date build and runs from the root of the repository.
+// Builds downloads that include their own Node. It expects `npm run build` to have run, and runs from the root of the repository.
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';

@@ -1,11 +1,10 @@
-// Builds the program when npm installs a clone or a git URL, or packs it. The packed file ships the build and never
-// runs this script.
+// Builds the program and the web app when npm installs a clone or a git URL, or packs it. The packed file ships the build
+// and never runs this script. Tests and benchmarks compile what else they need.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 
 const PROGRAM = 'build/program/spotify-peer.js';
-// dependency-cruiser needs the older TypeScript, which takes six times as long
-const TSC = 'node_modules/typescript-7/bin/tsc';
+const VITE = 'node_modules/vite/bin/vite.js';
 const { env } = process;
 
 /**
@@ -62,15 +61,16 @@ if (major < leastMajor || (major === leastMajor && minor < leastMinor)) {
 }
 
 // The first `npx spotify-peer` in a clone prepares it again, and `npm install --omit=dev` leaves no tools to build with.
-if (existsSync(PROGRAM) && (env['npm_command'] === 'exec' || !existsSync(TSC))) process.exit(0);
+if (existsSync(PROGRAM) && (env['npm_command'] === 'exec' || !existsSync(VITE))) process.exit(0);
 
 // Rolldown doesn't support these versions, so npm skips its native binary.
 if (major === 21 || (major === 22 && minor < 12)) {
   fail(`building spotify-peer needs Node 20 (from ${needed}) or Node 22.12 or newer, ${thisNode}`);
 }
 
-if (!existsSync(TSC)) installBuildTools();
-// Skipping the type check halves the wait. `npm run build` does check.
-run(TSC, ['-p', 'tsconfig.json', '--noCheck']);
+if (!existsSync(VITE)) installBuildTools();
+// These lines stay off stdout, where `npm pack` prints its result.
+console.error('Building spotify-peer: the program (1 of 2)');
 run('scripts/bundle.mjs', []);
-run('node_modules/vite/bin/vite.js', ['build', '--config', 'web/vite.config.ts']);
+console.error('Building spotify-peer: the web app (2 of 2)');
+run(VITE, ['build', '--config', 'web/vite.config.ts']);

@@ -37,6 +37,7 @@ jobs:
             exit 1
           fi
       - run: npm ci
+      - run: npm run build
       - name: Build each download with official Node
         run: |
           version=$(node -p 'require("./scripts/package/targets.mjs").NODE_VERSION')

@@ -15,6 +15,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import t from 'tap';
+import { stubProject } from '../../fixtures/stub-project.ts';
 import { findProgram } from '../../../lib/programs.ts';
 import { scanFile } from '../../../storage/scanner/scan-file.ts';
 import { SoundReader } from '../../../storage/sound/sound-reader.ts';
@@ -177,6 +178,17 @@ t.test('an old Node is told so in one sentence, at install and at start', async 
     'building spotify-peer needs Node 20 (from 20.19) or Node 22.12 or newer, but this is 22.11.0; download a newer version from https://nodejs.org\n',
   ]);
   t.match(says('22.11.0', start), [0, /^\d/, ''], 'what is compiled runs');
+});
+
+t.test('npm install bundles the program and the web app without the compiler, and says so', async (t) => {
+  const project = stubProject(t);
+  project.write('package.json', readFileSync(join(ROOT, 'package.json'), 'utf8'));
+  project.write('node_modules/typescript-7/bin/tsc', 'console.log("compiler")');
+  project.write('node_modules/vite/bin/vite.js', 'console.log("web app")');
+  project.write('scripts/bundle.mjs', 'console.log("program")');
+  const { status, stdout, stderr } = project.run('prepare.mjs');
+  t.strictSame([status, stdout], [0, 'program\nweb app\n']);
+  t.match(stderr, /Building .*the program[^]*Building .*the web app/);
 });
 
 t.test('npx compiles nothing that is compiled already', async (t) => {

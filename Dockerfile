@@ -1,11 +1,16 @@
 # An image for a NAS or home server. compose.yaml shows how to run it.
-FROM node:22-bookworm-slim AS build
+
+# Node 24 isn't built for 32-bit Arm, which is the platform that has a variant (v7).
+ARG NODE_MAJOR=${TARGETVARIANT:+22}
+FROM node:${NODE_MAJOR:-24}-bookworm-slim AS base
+
+FROM base AS build
 WORKDIR /source
 COPY . .
 # `npm ci` also builds the program.
 RUN npm ci --no-audit --no-fund && npm prune --omit=dev --ignore-scripts --no-audit --no-fund
 
-FROM node:22-bookworm-slim
+FROM base
 RUN apt-get update \
   && apt-get install --yes --no-install-recommends ffmpeg \
   && rm -rf /var/lib/apt/lists/*

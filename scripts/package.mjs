@@ -15,6 +15,7 @@ const USAGE = `Usage: npm run package -- [OPTION...] [TARGET...]
   TARGET         ${TARGETS.map(({ name }) => name).join(', ')} (default: all)
   --out DIR      where to put the downloads (default: dist)
   --runtime DIR  for a single target, use this unpacked Node release instead of conda-forge's
+  --node MAJOR   for testing: take this line of Node from conda-forge, instead of each target's own
   --fast         for testing: compress quickly, and leave out Windows' ffmpeg and setup file`;
 const EXIT_USAGE = 2;
 /** A tool or a download is missing. The checks in test/package skip themselves on this code. */
@@ -24,11 +25,17 @@ function readArguments() {
   try {
     const { values, positionals } = parseArgs({
       allowPositionals: true,
-      options: { out: { type: 'string' }, runtime: { type: 'string' }, fast: { type: 'boolean' } },
+      options: {
+        out: { type: 'string' },
+        runtime: { type: 'string' },
+        node: { type: 'string' },
+        fast: { type: 'boolean' },
+      },
     });
     const unknown = positionals.find((word) => !TARGETS.some(({ name }) => name === word));
     if (unknown !== undefined) throw new Error(`Unknown target '${unknown}'`);
-    const targets = TARGETS.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
+    const chosen = TARGETS.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
+    const targets = chosen.map((target) => ({ ...target, nodeVersion: values.node ?? target.nodeVersion }));
     if (values.runtime !== undefined && targets.length > 1) throw new Error('--runtime needs exactly one target');
     return { targets, out: resolve(values.out ?? 'dist'), runtime: values.runtime, isFast: values.fast === true };
   } catch (error) {

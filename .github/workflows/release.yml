@@ -26,7 +26,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 24
       - name: Check that the tag names this version
         if: github.ref_type == 'tag'
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
@@ -40,10 +40,11 @@ jobs:
       - run: npm run build
       - name: Build each download with official Node
         run: |
-          version=$(node -p 'require("./scripts/package/targets.mjs").NODE_VERSION')
+          targets=$(node -p 'require("./scripts/package/targets.mjs").TARGETS.map((one) => one.name + "=" + one.nodeVersion).join(" ")')
           cd "$RUNNER_TEMP"
-          curl -fsSLO "https://nodejs.org/dist/v$version/SHASUMS256.txt"
-          for target in linux-x64 linux-arm64 windows-x64 macos-arm64 macos-x64; do
+          for pair in $targets; do
+            target=${pair%=*} version=${pair#*=}
+            curl -fsSLO "https://nodejs.org/dist/v$version/SHASUMS256.txt"
             system=${target/macos/darwin}
             name=node-v$version-${system/windows/win}
             if [ "$target" = windows-x64 ]; then file=$name.zip; else file=$name.tar.gz; fi

@@ -10,14 +10,12 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { GLIBC_MIN, MACOS_MIN, NODE_VERSION } from './targets.mjs';
+import { GLIBC_MIN, MACOS_MIN } from './targets.mjs';
 import { download, readJson, requireTool, Unavailable } from './tools.mjs';
 
 /** @import { Target } from './targets.mjs' */
 /** @typedef {{ name: string, version: string, license: string, files: string[], extracted_package_dir: string }} CondaPackage */
 
-/** conda-forge doesn't have every Node release for every target, so its newest build of this line is used. */
-const [NODE_MAJOR] = NODE_VERSION.split('.');
 const SHARED_LIBRARY = /^lib\/[^/]+\.(so\.\d[\d.]*|dylib)$/;
 
 /** @param {Target} target */
@@ -30,11 +28,13 @@ const nodePath = ({ os }) => (os === 'win32' ? 'node.exe' : 'bin/node');
  */
 function installNode(target, prefix) {
   requireTool('micromamba');
+  // conda-forge doesn't have every Node release for every target, so its newest build of this line is used.
+  const [major] = target.nodeVersion.split('.');
   const from = ['--platform', target.condaPlatform, '--override-channels', '--channel', 'conda-forge'];
-  download('micromamba', ['create', '--yes', '--prefix', prefix, ...from, `nodejs=${NODE_MAJOR}`], {
+  download('micromamba', ['create', '--yes', '--prefix', prefix, ...from, `nodejs=${major}`], {
     // Without these, the solver would pick libraries to suit the computer that is building.
     env: { ...process.env, CONDA_OVERRIDE_GLIBC: GLIBC_MIN, CONDA_OVERRIDE_OSX: MACOS_MIN },
-    advice: `Couldn't get Node ${NODE_MAJOR} from conda-forge. To use a Node release of your own, pass --runtime DIR.`,
+    advice: `Couldn't get Node ${major} from conda-forge. To use a Node release of your own, pass --runtime DIR.`,
   });
   const records = join(prefix, 'conda-meta');
   return readdirSync(records)

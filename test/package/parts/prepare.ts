@@ -8,17 +8,19 @@ import { buildDownload, buildReleasedDownload, installWithNpm, requireTools, Ski
 
 /** Release 0.5.0. */
 const LAST_WITHOUT_SETUP = '880aa466';
+/** Wine 8 can't start Node 24, which the published download contains. */
+const NODE_FOR_WINE = ['--node', '22'];
 
 const PREPARATIONS: Readonly<Record<string, (scratch: string) => void>> = {
   linux: (scratch) => buildDownload(scratch, 'linux-x64'),
   npm: installWithNpm,
   windows(scratch) {
     requireTools({ wine: 'wine and wine64', unzip: 'unzip' });
-    buildDownload(scratch, 'windows-x64');
+    buildDownload(scratch, 'windows-x64', { options: ['--fast', ...NODE_FOR_WINE] });
   },
   'windows-setup'(scratch) {
     requireTools({ wine: 'wine and wine64', unzip: 'unzip', ffmpeg: 'ffmpeg', makensis: 'nsis' });
-    buildDownload(scratch, 'windows-x64', { options: [] });
+    buildDownload(scratch, 'windows-x64', { options: NODE_FOR_WINE });
     buildReleasedDownload(join(scratch, 'released'), 'windows-x64', LAST_WITHOUT_SETUP);
   },
   arm64(scratch) {

@@ -2,7 +2,7 @@
 import { remembering } from '../../lib/collections/remembering.ts';
 import { contentId } from '../../lib/ids.ts';
 import { withoutEdition } from '../../storage/library/names.ts';
-import { namesIn } from '../user-data/playlists/files/artist-names.ts';
+import { mainArtistKey } from '../user-data/playlists/files/artist-names.ts';
 import { matchName } from '../user-data/playlists/files/match-name.ts';
 import { plainAlbum } from '../user-data/playlists/files/store-title.ts';
 import type { CalledSong } from '../user-data/playlists/playlist-records.ts';
@@ -38,7 +38,7 @@ export function songIn(songs: Map<string, Song>, key: string, title: string): So
 
 export class Releases {
   /** Some exports credit a song's guests too, which must not split its album. */
-  readonly mainArtistOf = remembering((credit) => namesIn(credit)[0] ?? matchName(credit));
+  readonly mainArtistOf = remembering(mainArtistKey);
   readonly byKey = new Map<string, Release>();
   readonly #albumOf = remembering((text) => {
     // A name may have two notes, as in "(Deluxe Edition) [Remastered]".

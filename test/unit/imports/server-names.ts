@@ -4,6 +4,7 @@ import type { FileDescription } from '../../../lib/music/song.ts';
 import type { ImportedSong, ImportRecord } from '../../../peer/imports/readers/records.ts';
 import { calledBy } from '../../../peer/user-data/playlists/files/entries.ts';
 import { MissingMusic } from '../../../peer/wishlist/missing-music.ts';
+import { Releases } from '../../../peer/wishlist/releases.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { anna, importingComputer } from '../../fixtures/importing-computer.ts';
 
@@ -86,4 +87,17 @@ t.test('a liked album may have its version or "- EP" appended, but a single is n
   t.has(await computer.counts(), { likes: 0, waiting: 3 });
   await computer.import({ server: ['Solo (Japan pressing)', 'Frost - EP'].map(like) });
   t.has(await computer.counts(), { likes: 2, waiting: 3 });
+});
+
+for (const artist of ['Ada Reed; Bo Lind', 'Ada Reed & Bo Lind', 'Ada Reed • Bo Lind', 'Ada Reed'])
+  t.test(`an album by "A • B" is found if its tags say "${artist}"`, async (t) => {
+    const computer = importingComputer(t);
+    computer.addMusic([describeFile({ artist, album: 'Fells' })]);
+    await computer.import({ server: [{ type: 'likeAlbum', artist: 'Ada Reed • Bo Lind', album: 'Fells' }] });
+    t.has(await computer.counts(), { likes: 1, waiting: 0 });
+  });
+
+t.test('a missing album by "A • B" keeps the id that "Not wanted" is stored with', async (t) => {
+  const { id } = new Releases().of({ artist: 'Ada Reed • Bo Lind', album: 'Fells' });
+  t.equal(id, '6f1dec0861d40ca0984d642864fc7601');
 });

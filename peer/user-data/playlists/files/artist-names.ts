@@ -5,13 +5,21 @@ import type { Library } from '../../../../storage/library/library.ts';
 import { matchName } from './match-name.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
 
-const BETWEEN_NAMES = /[,;/&]|[\s([](?:(?:and|with|x|\+|vs|feat|ft|featuring)\s|(?:vs|feat|ft)\.)/i;
+/** Stored ids depend on these separators, so add new ones to `BETWEEN_NAMES`. */
+const BETWEEN_NAMES_IN_IDS = /[,;/&]|[\s([](?:(?:and|with|x|\+|vs|feat|ft|featuring)\s|(?:vs|feat|ft)\.)/i;
+/** Navidrome joins the values of a tag with a bullet. */
+const BETWEEN_NAMES = new RegExp(`${BETWEEN_NAMES_IN_IDS.source}| • `, 'i');
 /** Artists indexed before the event loop gets its turn: a few milliseconds of work. */
 const ARTISTS_PER_TURN = 1_000;
 
+const plainNames = (names: readonly string[]): string[] => names.flatMap((name) => matchName(name) || []);
+
 /** The plain names in a credit, the main artist first. */
-export const namesIn = (credit: string): readonly string[] =>
-  credit.split(BETWEEN_NAMES).flatMap((name) => matchName(name) || []);
+export const namesIn = (credit: string): readonly string[] => plainNames(credit.split(BETWEEN_NAMES));
+
+/** The plain name of the main artist, for stored ids. It must be the same in every release. */
+export const mainArtistKey = (credit: string): string =>
+  plainNames(credit.split(BETWEEN_NAMES_IN_IDS))[0] ?? matchName(credit);
 
 /** The first name in a credit, in its own spelling. Try the whole credit first, since "AC/DC" gives "AC". */
 export const firstArtist = (credit: string): string => credit.split(BETWEEN_NAMES)[0]?.trim() || credit;

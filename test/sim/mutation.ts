@@ -3,7 +3,7 @@
 // mutation is data: what is replaced by what in the built JavaScript. So the product holds no switch for it, and a
 // mutation that no longer fits the code says so, because what it replaces has to be there exactly once. A mutation
 // framework would make thousands of small changes, and none of those that matter here, such as a delta for each epoch.
-import { cpSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { testFileOf, type Trace } from './named-test.ts';
 import type { Scenario } from './scenario.ts';
@@ -56,9 +56,9 @@ export function broken({ name, patches }: Pick<Mutation, 'name' | 'patches'>): R
 /** Hard links are much quicker to make than copies, and take no space. */
 function linkFolder(from: string, to: string): void {
   mkdirSync(to, { recursive: true });
-  for (const entry of readdirSync(from, { withFileTypes: true })) {
-    if (entry.isDirectory()) linkFolder(join(from, entry.name), join(to, entry.name));
-    else if (!entry.name.endsWith('.map')) linkSync(join(from, entry.name), join(to, entry.name));
+  for (const name of readdirSync(from)) {
+    if (statSync(join(from, name)).isDirectory()) linkFolder(join(from, name), join(to, name));
+    else if (!name.endsWith('.map')) linkSync(join(from, name), join(to, name));
   }
 }
 

@@ -1,5 +1,5 @@
 // What the documents say against what the code does.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import t from 'tap';
 import { GROUP_BASE, GROUP_PORT, groupAddress } from '../../../discovery/group.ts';
@@ -144,15 +144,18 @@ t.test('every section of the database is in ARCHITECTURE.md, and no other', asyn
   t.same([...documented].sort(), [...new Set(named)].sort());
 });
 
+const foldersIn = (folder: string): string[] =>
+  readdirSync(join(root, folder)).filter((name) => statSync(join(root, folder, name)).isDirectory());
+
 t.test('every room of peer and storage is in ARCHITECTURE.md, and no other', async (t) => {
   const documented = rowsOf(section(architecture, 'Folders'), 'folder').flatMap(([cell]) => [...(cell as string).matchAll(/`((?:peer|storage)\/[\w-]+)\/`/g)].map(([, folder]) => folder as string));
-  const folders = ['peer', 'storage'].flatMap((layer) => readdirSync(join(root, layer), { withFileTypes: true }).filter((entry) => entry.isDirectory()).map(({ name }) => `${layer}/${name}`));
+  const folders = ['peer', 'storage'].flatMap((layer) => foldersIn(layer).map((name) => `${layer}/${name}`));
   t.same([...documented].sort(), folders.sort());
 });
 
 t.test('every folder of the web app is in ARCHITECTURE.md, and no other', async (t) => {
   const documented = rowsOf(section(architecture, 'The web app'), 'in `web/`').flatMap(([cell]) => /^`(.+)\/`$/.exec(cell as string)?.[1] ?? []);
-  const folders = readdirSync(join(root, 'web'), { withFileTypes: true }).filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  const folders = foldersIn('web');
   t.strictSame(documented.sort(), folders.sort());
 });
 

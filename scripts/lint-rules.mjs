@@ -92,12 +92,49 @@ const noLocationPath = {
   }),
 };
 
+const LISTS_ENTRIES = /^(opendir|glob)(Sync)?$/;
+const READDIR = /^readdir(Sync)?$/;
+
+/**
+ * The name that an identifier, a string or a member such as `fs.readdir` refers to.
+ * @param {Node | undefined} node
+ * @returns {string}
+ */
+const nameOf = (node) => (node?.property ? nameOf(node.property) : String(node?.name ?? node?.value));
+
+/** On Windows, Node lists OneDrive's files and folders as links. A recursive listing also bypasses the gates. */
+const noTypedListing = {
+  /** @param {Context} context */
+  create(context) {
+    const message = "Use entriesOf() from storage/gate/entries.ts. Node's own listings call OneDrive's files links.";
+    return {
+      /** @param {Node} node */
+      Property(node) {
+        if (nameOf(node.key) === 'withFileTypes') context.report({ node, message });
+      },
+      /** @param {Node} node */
+      ImportSpecifier(node) {
+        if (LISTS_ENTRIES.test(nameOf(node.imported))) context.report({ node, message });
+      },
+      /** @param {Node} node */
+      CallExpression(node) {
+        const name = nameOf(node.callee);
+        /** @type {Node[]} */
+        const options = node.arguments[1]?.properties ?? [];
+        const isRecursive = READDIR.test(name) && options.some(({ key }) => nameOf(key) === 'recursive');
+        if (isRecursive || LISTS_ENTRIES.test(name)) context.report({ node, message });
+      },
+    };
+  },
+};
+
 export default {
   meta: { name: 'project' },
   rules: {
     'no-bare-timer': noBareTimer,
     'no-empty-array-pattern': noEmptyArrayPattern,
     'no-location-path': noLocationPath,
+    'no-typed-listing': noTypedListing,
     'no-wait-for-string': noWaitForString,
   },
 };

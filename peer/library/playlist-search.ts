@@ -3,6 +3,8 @@
 import { basename, dirname, join } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import { PLAYLIST_FILE_BYTES_MAX } from '../../lib/limits.ts';
+import { pathOnDisk } from '../../lib/system/path-bytes.ts';
+import { entriesOf } from '../../storage/gate/entries.ts';
 import { lstat, readdir, readFile } from '../../storage/gate/fs.ts';
 import { withGate } from '../../storage/gate/gates.ts';
 import { isSkippedName } from '../../storage/scanner/folders/folder.ts';
@@ -32,7 +34,7 @@ export type Listings = Map<string, Listing>;
 
 async function list(place: Place, root: string): Promise<Listing> {
   const { folder, inherited } = place;
-  const entries = await readdir(folder, { withFileTypes: true });
+  const entries = await entriesOf(folder);
   const names = entries.map(({ name }) => name);
   const own = await readIgnoreFiles(folder, names);
   const isLeftOut = folder !== root && (exclusionOf(folder, entries) || ignorerOf(folder, own, inherited));
@@ -71,10 +73,11 @@ export const playlistsIn = (listings: Listings): string[] =>
 /** @throws PeerError BAD_USAGE, TOO_LARGE, or the file system's error */
 export async function readPlaylistBytes(path: string): Promise<{ bytes: Uint8Array; mtimeMs: number }> {
   const name = basename(path);
-  const stats = await withGate(path, () => lstat(path));
+  const stats = await withGate(path, () => lstat(pathOnDisk(path)));
   if (!stats.isFile()) throw new PeerError('BAD_USAGE', `${name} is not a playlist file`);
   if (stats.size > PLAYLIST_FILE_BYTES_MAX) throw new PeerError('TOO_LARGE', `${name} is too large for a playlist`);
-  return { bytes: await withGate(path, () => readFile(path)), mtimeMs: stats.mtimeMs };
+  return { bytes: await withGate(path, () => readFile(pathOnDisk(path))), mtimeMs: stats.mtimeMs };
 }
 
-export const namesBeside = (path: string): Promise<string[]> => withGate(path, () => readdir(dirname(path)));
+export const namesBeside = (path: string): Promise<string[]> =>
+  withGate(path, () => readdir(pathOnDisk(dirname(path))));

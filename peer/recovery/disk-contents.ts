@@ -6,7 +6,7 @@ import { descriptionsIn, type LabelledFile, readLabel } from '../../storage/cach
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { DiskAway } from '../../storage/disks/away.ts';
 import { DiskError, diskProblem } from '../../storage/disks/disk-error.ts';
-import { readdir } from '../../storage/gate/fs.ts';
+import { entriesOf } from '../../storage/gate/entries.ts';
 import type { CopiedFile } from '../copies/names/messages.ts';
 import { pathText, songPathOf } from './file-names.ts';
 import { layoutOf, pathFromTags } from './unlabelled-copy.ts';
@@ -72,7 +72,7 @@ export class DiskContents {
     const listings = new Map<string, string[]>();
     for (const folder of folders) {
       const names: string[] = [];
-      const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
+      const entries = await entriesOf(folder).catch((error: unknown) => {
         throw unreadableDisk(folder, error);
       });
       // It had songs a moment ago, and a dead mount may list as empty.

@@ -2,8 +2,9 @@
 import { dirname, join, posix } from 'node:path';
 import { makeFolder, syncFolder } from '../../storage/files/durable.ts';
 import { hashOfFile } from '../../storage/files/read-hashes.ts';
+import { entriesOf } from '../../storage/gate/entries.ts';
 import { blocksOf, lstat, rm, rmdir } from '../../storage/gate/fs.ts';
-import { entriesOf, isMusic } from '../../storage/scanner/folders/folder.ts';
+import { isMusic } from '../../storage/scanner/folders/folder.ts';
 import { Obstacle } from '../recovery/outcome.ts';
 import { writeNewFile } from '../recovery/target-folder.ts';
 import { freeBytesAt, namesIn } from './disk.ts';

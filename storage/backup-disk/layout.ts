@@ -8,7 +8,8 @@ import { fieldsOf } from '../cache/file-name.ts';
 import { CACHE_NAME } from '../cache/move-caches.ts';
 import { BACKUP_ROOT, hasBackupName, MUSIC } from '../disks/backup-root.ts';
 import { exists, makeFolder, saveFile, syncFile } from '../files/durable.ts';
-import { constants, lstat, open, readdir, readFile } from '../gate/fs.ts';
+import { entriesOf } from '../gate/entries.ts';
+import { constants, lstat, open, readFile } from '../gate/fs.ts';
 import { birthTimeOf, wereCreatedApart } from './birth-time.ts';
 
 export { BACKUP_ROOT, MUSIC };
@@ -84,7 +85,7 @@ async function readFields(path: string): Promise<Readonly<Record<string, unknown
 
 /** The roots of the backups in a folder, or that folder if it is one. @throws the errors of the disk */
 export async function backupRootsIn(folder: string): Promise<string[]> {
-  const entries = (await readdir(folder, { withFileTypes: true }).catch(ignoreMissing)) ?? [];
+  const entries = (await entriesOf(folder).catch(ignoreMissing)) ?? [];
   const names = entries.flatMap((entry) => (entry.isDirectory() ? entry.name : []));
   if (names.includes(MUSIC) && hasBackupName(folder)) return [folder];
   if (names.includes(OURS) && (await readIdentity(folder))) return [folder];

@@ -3,7 +3,7 @@
 import type { Stats } from 'node:fs';
 import { join, posix } from 'node:path';
 import { groupBy } from '../../lib/collections/group-by.ts';
-import { entriesOf } from '../scanner/folders/folder.ts';
+import { entriesOf } from '../gate/entries.ts';
 import { foldedPath } from './backup-index.ts';
 import { isBackupPath } from './entry.ts';
 

@@ -1,5 +1,5 @@
 // Lists where disks and shares are mounted, apart from the system's own. It touches none of them.
-import { readdir } from '../gate/fs.ts';
+import { entriesOf } from '../gate/entries.ts';
 import { readMounts } from './linux.ts';
 
 export type ListDrives = () => Promise<readonly string[]>;
@@ -13,7 +13,7 @@ export const systemDrives: ListDrives = async () => {
   if (process.platform === 'win32') return [...'DEFGHIJKLMNOPQRSTUVWXYZ'].map((letter) => `${letter}:\\`);
   if (process.platform === 'darwin') {
     // The system disk is a link there.
-    const volumes = await readdir('/Volumes', { withFileTypes: true });
+    const volumes = await entriesOf('/Volumes');
     return volumes.flatMap((one) => (one.isDirectory() && !one.name.startsWith('.') ? `/Volumes/${one.name}` : []));
   }
   const folders = (await readMounts('/')).flatMap(({ folder, type }) => (NOT_A_DISK.test(type) ? [] : folder));

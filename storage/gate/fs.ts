@@ -1,6 +1,6 @@
 // Stands in for node:fs/promises. A call on a path behind a gate passes through that gate, and may also fail with
 // NotResponding. Other paths go straight to Node. It also hides the ways in which Windows differs.
-import type { MakeDirectoryOptions, PathLike } from 'node:fs';
+import type { MakeDirectoryOptions, PathLike, Stats } from 'node:fs';
 import * as direct from 'node:fs/promises';
 import { sep } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
@@ -56,6 +56,12 @@ export const rmdir = gated('rmdir');
 export const stat = gated('stat');
 export const statfs = gated('statfs');
 export const unlink = outlastingLocks(gated('unlink'));
+
+/** `lstat` through the gate of the entry's folder. A link's own gate is that of the disk that it leads to. */
+export function lstatIn(folder: Path, entry: Path): Promise<Stats> {
+  const call = { name: 'lstat', args: [entry] } as const;
+  return (routeOf(folder)?.run(call) ?? callInPool(call)) as Promise<Stats>;
+}
 
 /** Fails with EEXIST for every folder that exists. Windows has other codes for a drive's root, and on some shares. */
 export async function mkdir(path: PathLike, options: MakeDirectoryOptions = {}): Promise<unknown> {

@@ -1,9 +1,11 @@
 // Finds and opens the files that `import` uploads.
-import { open, readdir } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { IMPORT_FILE_BYTES_MAX, IMPORT_FOLDER_FILES_MAX } from '../../../lib/limits.ts';
+import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
+import { entriesOf } from '../../../storage/gate/entries.ts';
 import { formatBytes, plural } from '../../output/text.ts';
 
 /** The contents decide what a file is. This only avoids uploading music, pictures and documents. */
@@ -21,7 +23,7 @@ export async function exportsIn(top: string): Promise<string[]> {
   const found: string[] = [];
   const folders = [top];
   for (const folder of folders) {
-    const entries = await readdir(folder, { withFileTypes: true }).catch((cause: unknown) => {
+    const entries = await entriesOf(folder).catch((cause: unknown) => {
       throw unreadable(folder, cause);
     });
     for (const entry of entries.filter(({ name }) => !HIDDEN.test(name))) {
@@ -38,7 +40,7 @@ export async function exportsIn(top: string): Promise<string[]> {
 
 /** @throws PeerError BAD_FILE, NOT_FOUND, TOO_LARGE */
 export async function openExport(path: string): Promise<Readable> {
-  const file = await open(path).catch((cause: unknown) => {
+  const file = await open(pathOnDisk(path)).catch((cause: unknown) => {
     throw unreadable(path, cause);
   });
   if ((await file.stat()).size <= IMPORT_FILE_BYTES_MAX) return file.createReadStream();

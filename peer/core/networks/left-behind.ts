@@ -17,6 +17,7 @@ import { isStalled } from '../../../storage/files/first-to-read.ts';
 import { unlessStalled } from '../../../storage/gate/look-up.ts';
 import { exists, isReachable } from '../../../storage/files/durable.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
+import { entriesOf } from '../../../storage/gate/entries.ts';
 import * as fileSystem from '../../../storage/gate/fs.ts';
 import { Holdings } from '../../../storage/library/holdings.ts';
 import type { Library } from '../../../storage/library/library.ts';
@@ -115,7 +116,7 @@ export class LeftBehind {
     networks: { readonly network: string; readonly left: ReadonlySet<string> },
     now: WallClock,
   ): Promise<void> {
-    const entries = await fileSystem.readdir(cachesFolder(this.#caches), { withFileTypes: true }).catch(() => []);
+    const entries = await entriesOf(cachesFolder(this.#caches)).catch(() => []);
     const others = entries.flatMap((entry) =>
       entry.isDirectory() && CACHE_NAME.test(entry.name) && entry.name !== networks.network ? entry.name : [],
     );

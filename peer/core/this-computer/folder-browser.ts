@@ -6,10 +6,11 @@ import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
 import { BROWSED_FOLDERS_MAX } from '../../../lib/limits.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
+import { entriesOf } from '../../../storage/gate/entries.ts';
 import { withGate } from '../../../storage/gate/gates.ts';
 import { lookUpFolder, lookUpRealPath, NO_ANSWER, unlessStalled } from '../../../storage/gate/look-up.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
-import { entriesOf, isMusic, reasonOf } from '../../../storage/scanner/folders/folder.ts';
+import { isMusic, reasonOf } from '../../../storage/scanner/folders/folder.ts';
 
 /** @throws PeerError BAD_USAGE */
 export function fullPath(typed: string): string {

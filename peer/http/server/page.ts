@@ -3,13 +3,14 @@
 // program does not change them under a page that is open.
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { dirname, extname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { FastifyInstance } from 'fastify';
 import { PeerError } from '../../../lib/errors.ts';
+import { entriesOf } from '../../../storage/gate/entries.ts';
 
 /** Scripts and styles come from here alone. Music, covers and answers also come from other machines of the house.
  *  Machines have any address and port, and more of them join while a page is open, so a list would be too short. */
@@ -63,14 +64,22 @@ function webFolder(): string {
   throw new PeerError('NOT_FOUND', 'the web app is missing from this installation; in a clone, build it with `npm run build`');
 }
 
+async function filesBelow(folder: string): Promise<string[]> {
+  const paths: string[] = [];
+  for (const entry of await entriesOf(folder)) {
+    const path = join(folder, entry.name);
+    if (entry.isDirectory()) paths.push(...(await filesBelow(path)));
+    else if (entry.isFile()) paths.push(path);
+  }
+  return paths;
+}
+
 async function readFiles(folder: string): Promise<ReadonlyMap<string, File>> {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
-  const files = entries.filter((entry) => entry.isFile()).map(async ({ parentPath, name }): Promise<[string, File]> => {
-    const path = join(parentPath, name);
+  const files = (await filesBelow(folder)).map(async (path): Promise<[string, File]> => {
     const bytes = await readFile(path);
     const etag = `W/"${createHash('sha256').update(bytes).digest('base64url').slice(0, 22)}"`;
     const zipped = await promisify(gzip)(bytes, { level: 9 });
-    const type = TYPES[extname(name)] ?? 'application/octet-stream';
+    const type = TYPES[extname(path)] ?? 'application/octet-stream';
     return [`/${relative(folder, path).split(sep).join('/')}`, { type, etag, bytes, zipped }];
   });
   return new Map(await Promise.all(files));

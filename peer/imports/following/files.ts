@@ -2,6 +2,7 @@
 import { basename, dirname } from 'node:path';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { contentId } from '../../../lib/ids.ts';
+import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import type { FileProblem } from '../../../lib/user-data/file-problems.ts';
 import { stat } from '../../../storage/gate/fs.ts';
 import { withGate } from '../../../storage/gate/gates.ts';
@@ -58,7 +59,7 @@ export function problemFrom(error: unknown): FileProblem | null {
 }
 
 export async function placeOf(folder: string, name: string): Promise<string | null> {
-  const { ino, birthtimeMs } = await withGate(folder, () => stat(folder, { bigint: true }));
+  const { ino, birthtimeMs } = await withGate(folder, () => stat(pathOnDisk(folder), { bigint: true }));
   const isTelling = birthtimeMs > 0n || ino >= TELLING_INODE_MIN;
   return isTelling ? contentId('follow', `${ino} ${birthtimeMs} ${name}`) : null;
 }

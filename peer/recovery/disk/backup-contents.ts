@@ -25,9 +25,10 @@ import {
   statRegular,
   unavailable,
 } from '../../../storage/files/read-verified.ts';
+import { entriesOf } from '../../../storage/gate/entries.ts';
 import { findLayout } from '../../../storage/scanner/formats/layout.ts';
 import { withSource } from '../../../storage/scanner/loaded-source.ts';
-import { entriesOf, isAudioName, isSkippedName, LITTER } from '../../../storage/scanner/folders/folder.ts';
+import { isAudioName, isSkippedName, LITTER } from '../../../storage/scanner/folders/folder.ts';
 import { type DiskCopy, type DiskFile, type DiskSidecar, type FindCopy } from './disk-file.ts';
 import { Nesting, repeatedStepIn, unnest } from '../nesting.ts';
 

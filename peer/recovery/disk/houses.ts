@@ -9,6 +9,7 @@ import { COPIES_FOLDER } from '../../../storage/cache/disk-note.ts';
 import { CACHE_NAME } from '../../../storage/cache/move-caches.ts';
 import { USED_FILE } from '../../../storage/cache/other-caches.ts';
 import { payloadsAmong } from '../../../storage/cache/stored-copies.ts';
+import { entriesOf } from '../../../storage/gate/entries.ts';
 import { lstat, readdir, stat } from '../../../storage/gate/fs.ts';
 import { withGate } from '../../../storage/gate/gates.ts';
 import { isAudioName } from '../../../storage/scanner/folders/folder.ts';
@@ -39,7 +40,7 @@ interface Cache {
 }
 
 async function foldersIn(parent: string, pattern: RegExp): Promise<string[]> {
-  const entries = await readdir(parent, { withFileTypes: true });
+  const entries = await entriesOf(parent);
   return entries.flatMap((entry) => (entry.isDirectory() && pattern.test(entry.name) ? join(parent, entry.name) : []));
 }
 

@@ -1,8 +1,9 @@
 // Finds the music that is left out only because a name begins with a dot, as that of the band .38 Special does.
 import { join } from 'node:path';
 import { DOT_FOLDER_LISTINGS_MAX } from '../../../lib/limits.ts';
+import { entriesOf } from '../../gate/entries.ts';
 import type { FolderGates } from './folder-gates.ts';
-import { entriesOf, isAudioName, isMusic, type Listing } from './folder.ts';
+import { isAudioName, isMusic, type Listing } from './folder.ts';
 import type { LeftOut } from './left-out.ts';
 
 /** Folders in which programs keep their own data, including deleted files and old versions. They are neither searched

@@ -3,9 +3,10 @@
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { Millis } from '../../../lib/time.ts';
+import { entriesOf } from '../../gate/entries.ts';
 import { abandon, isAway } from '../../gate/outside.ts';
 import type { FolderGates } from './folder-gates.ts';
-import { entriesOf, isAudioName, isMusic, type Listing, listFolder, type Place, type StatOf } from './folder.ts';
+import { isAudioName, isMusic, type Listing, listFolder, type Place, type StatOf } from './folder.ts';
 
 /** Listing this many entries through the thread pool costs about as much as starting the worker. */
 export const ENTRIES_WITHOUT_WORKER = 500;

@@ -1,12 +1,13 @@
 // What lies in one folder, by the rules of a music library. Audio files count by their extension, and their content decides later.
 // Hidden files and the folders that systems make for themselves are left out. Links are followed, unless they lead nowhere.
 import { createHash } from 'node:crypto';
-import type { Dirent, Stats } from 'node:fs';
+import type { Stats } from 'node:fs';
 import { basename, dirname, extname, join, relative } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { PICTURE } from '../../../lib/pictures/picture-type.ts';
-import { mayBeLossy, pathFromBytes, pathOnDisk } from '../../../lib/system/path-bytes.ts';
-import { open, readdir, realpath, stat } from '../../gate/fs.ts';
+import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
+import { entriesOf, type FolderEntry } from '../../gate/entries.ts';
+import { open, realpath, stat } from '../../gate/fs.ts';
 import { ARTIST_PICTURE, ARTWORK_FOLDER } from '../covers/picture-names.ts';
 import { isSheetName, stampSheets } from '../cue/sheet-stamp.ts';
 import { isAudioExtension } from '../formats/formats.ts';
@@ -199,23 +200,12 @@ async function isLookalike(path: string, isPlaceholder: boolean): Promise<boolea
 /** One dot hides a file, also the "._song.mp3" that macOS writes beside a song. Two begin a title: "...Baby One More Time.mp3". */
 export const isHidden = (name: string): boolean => name.startsWith('.') && !name.startsWith('..');
 
-type Entry = Pick<Dirent, 'name' | 'isFile' | 'isSymbolicLink'>;
-
-/** @throws the operating system's error when the folder cannot be listed */
-export async function entriesOf(folder: string): Promise<Entry[]> {
-  const path = pathOnDisk(folder);
-  const entries = await readdir(path, { withFileTypes: true });
-  if (!entries.some(({ name }) => mayBeLossy(name))) return entries;
-  const exact = await readdir(path, { withFileTypes: true, encoding: 'buffer' });
-  return exact.map((entry) => ({ name: pathFromBytes(entry.name), isFile: () => entry.isFile(), isSymbolicLink: () => entry.isSymbolicLink() }));
-}
-
-export const isMusic = (entry: Entry): boolean => !isHidden(entry.name) && (entry.isFile() ? isAudioName(entry.name) : !SYSTEM_FOLDERS.has(entry.name));
+export const isMusic = (entry: FolderEntry): boolean => !isHidden(entry.name) && (entry.isFile() ? isAudioName(entry.name) : !SYSTEM_FOLDERS.has(entry.name));
 
 export const isSkippedName = (folder: string): boolean => isHidden(basename(folder)) || SYSTEM_FOLDERS.has(basename(folder));
 
 /** The audio files that have a stub. "._.song.mp3.icloud" only holds a stub's attributes. */
-const stubbedIn = (entries: readonly Entry[]): string[] =>
+const stubbedIn = (entries: readonly FolderEntry[]): string[] =>
   entries
     .filter(({ name }) => name.startsWith('.'))
     .flatMap(({ name }) => stubbedNameOf(name) ?? [])
@@ -227,12 +217,12 @@ export async function isEmptyOfMusic(folder: string): Promise<boolean> {
   return !entries.some(isMusic) && stubbedIn(entries).length === 0;
 }
 
-export async function listFolder({ path: folder, disk }: Place, entries: readonly Entry[], statOf: StatOf): Promise<Listing> {
+export async function listFolder({ path: folder, disk }: Place, entries: readonly FolderEntry[], statOf: StatOf): Promise<Listing> {
   const files: SeenFile[] = [];
   const folders: SeenFolder[] = [];
   const deadLinks: Problem[] = [];
   const unreadable: Problem[] = [];
-  const look = async (entry: Entry): Promise<void> => {
+  const look = async (entry: FolderEntry): Promise<void> => {
     const path = join(folder, entry.name);
     const link = entry.isSymbolicLink();
     try {
@@ -285,8 +275,8 @@ export async function listFolder({ path: folder, disk }: Place, entries: readonl
 }
 
 /** The lyrics and pictures that a folder's songs may use: also those in a folder of scans, and those of a box set. */
-async function companionsOf(folder: string, entries: readonly Entry[]): Promise<string[]> {
-  const pathsIn = (place: string, all: readonly Entry[], pattern: RegExp): string[] =>
+async function companionsOf(folder: string, entries: readonly FolderEntry[]): Promise<string[]> {
+  const pathsIn = (place: string, all: readonly FolderEntry[], pattern: RegExp): string[] =>
     all.filter(({ name }) => pattern.test(name) && !ARTIST_PICTURE.test(name)).map(({ name }) => join(place, name));
   const paths = pathsIn(folder, entries, LYRICS);
   for (const album of DISC.test(basename(folder)) ? [folder, dirname(folder)] : [folder]) {

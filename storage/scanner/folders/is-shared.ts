@@ -1,7 +1,8 @@
 // Applies the scanner's rules to a single folder, which need not exist yet.
 import { dirname } from 'node:path';
 import { FOLDER_DEPTH_MAX } from '../../../lib/limits.ts';
-import { entriesOf, isSkippedName } from './folder.ts';
+import { entriesOf } from '../../gate/entries.ts';
+import { isSkippedName } from './folder.ts';
 import { type IgnoreRules, ignorerOf, readIgnoreFiles, rulesWith } from './ignore-rules.ts';
 import { exclusionOf } from './left-out.ts';
 

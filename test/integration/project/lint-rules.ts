@@ -42,6 +42,20 @@ const RULES = [
     ],
     allowed: ["import { setImmediate } from 'node:timers/promises';", 'clock.after(1, work);', 'socket.setTimeout(1);'],
   },
+  {
+    rule: 'no-typed-listing',
+    mistake: 'a listing that would take the files in OneDrive for links',
+    folder: 'bin',
+    forbidden: [
+      "import { opendir as openFolder } from 'node:fs/promises';",
+      'readdir(folder, { withFileTypes: true });',
+      "const options = { 'withFileTypes': true };",
+      'fs.readdirSync(folder, { recursive: true });',
+      'fs.promises.opendir(folder);',
+      'globSync(pattern);',
+    ],
+    allowed: ['entriesOf(folder);', "readdir(folder, { encoding: 'buffer' });", 'mkdir(folder, { recursive: true });'],
+  },
 ];
 
 for (const { rule, mistake, folder = 'test', forbidden, allowed } of RULES)

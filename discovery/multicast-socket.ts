@@ -5,6 +5,7 @@
 import { createSocket, type RemoteInfo, type Socket, type SocketOptions } from 'node:dgram';
 import { EventEmitter } from 'node:events';
 import { codeOf, messageOf } from '../lib/errors.ts';
+import { refusalOf } from '../lib/system/free-port.ts';
 import { RECEIVE_BUFFER_BYTES } from '../lib/limits.ts';
 import type { Millis } from '../lib/time.ts';
 import type { Interface } from './interfaces.ts';
@@ -183,7 +184,10 @@ export class MulticastSocket extends EventEmitter<{ message: [bytes: Buffer, fro
     this.#senders.set(address, socket);
     // at a shared port it hears the group, as the receiver does
     if (!isShared) socket.on('message', (bytes, from) => this.#receive(bytes, from));
-    socket.on('error', (error) => this.#repair(address, socket, error));
+    socket.on('error', (error) => {
+      this.#isOwnPortTaken ||= refusalOf(error) !== undefined;
+      this.#repair(address, socket, error);
+    });
     // At the interface's address it would take what is sent to a shared port from all programs that listen at the wildcard.
     const shared = { port: this.#options.port, address: SENDS_FROM_GROUP ? this.#options.address : WILDCARD };
     socket.bind(isShared ? shared : { port: this.#isOwnPortTaken ? 0 : (this.#options.ownPort ?? 0), address }, () => {
@@ -207,7 +211,6 @@ export class MulticastSocket extends EventEmitter<{ message: [bytes: Buffer, fro
   /** A sender remembers its interface by number: after the interface was made anew, only a new socket sends again. */
   #repair(address: string, socket: Socket, error: unknown): void {
     if (this.#senders.get(address) !== socket) return;
-    this.#isOwnPortTaken ||= codeOf(error) === 'EADDRINUSE';
     this.#failed(error);
     this.#closeSender(address);
     this.#repairing ??= setTimeout(() => {

@@ -437,8 +437,8 @@ export const WEB_NAMES_MAX = 6;
 /** Time for which the page of a machine that has gone may ask the others: somebody listens on all day, and routers
  *  lease an address for about a day before another device can have it. */
 export const GONE_PAGE_LIFE_MS = 24 * 3_600_000;
-/** Ports that are tried after the default one. */
-export const HTTP_PORT_TRIES = 32;
+/** Ports that are tried, counting up from a default one. Windows reserves them in blocks of 100, often many in a row. */
+export const PORT_SEARCH_COUNT = 10_000;
 /** Files that cannot be shared, as listed for a person. */
 export const FILE_PROBLEMS_MAX = 10_000;
 /** An ignore file is read at every look at its folder. This is room for about two thousand patterns. */

@@ -289,6 +289,11 @@ export class Peer {
     return (this.#http as HttpServer).url;
   }
 
+  /** Why the web app isn't on the default port, unless a person chose its port. */
+  get defaultPortRefusal(): HttpServer['defaultRefusal'] {
+    return (this.#http as HttpServer).defaultRefusal;
+  }
+
   get httpPort(): number {
     return (this.#http as HttpServer).port;
   }

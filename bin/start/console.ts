@@ -250,6 +250,7 @@ export async function peopleConsole(): Promise<Console> {
         plan: peer.plan,
         house: { name: peer.networkName, isOpen: peer.core.open },
         addresses,
+        port: { number: peer.httpPort, defaultRefusal: peer.defaultPortRefusal },
         isFirstStart: peer.isFirstStart,
         hasBrowser: hasBrowser(process.env, process.platform),
         loginPath: isLog ? undefined : peer.loginLink().slice(peer.httpUrl.length),

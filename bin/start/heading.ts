@@ -1,4 +1,6 @@
 // The first lines of `start`: where the web app is, and what to do next.
+import { type PortRefusal, refusalText } from '../../lib/system/free-port.ts';
+import { HTTP_PORT_DEFAULT } from '../../lib/text/http-address.ts';
 import type { StartPlan } from '../../peer/core/startup/start-plan.ts';
 import { inFolder, isClone, program, startLine } from '../program.ts';
 import { planLines } from './plan-lines.ts';
@@ -17,6 +19,8 @@ export interface Heading {
   readonly plan: StartPlan;
   readonly house: { readonly name: string; readonly isOpen: boolean };
   readonly addresses: Addresses;
+  /** The web app's port, and why the default one was passed over, if it was. */
+  readonly port: { readonly number: number; readonly defaultRefusal: PortRefusal | undefined };
   readonly isFirstStart: boolean;
   readonly hasBrowser: boolean;
   /** The path of a login link. Undefined in a log, because the link is a key to this computer. */
@@ -58,6 +62,11 @@ export function webAppLines(heading: Heading): Line[] {
   return [['web app', address], ...vpn, ['log in', `in a new browser, open ${address}${loginPath}`], ...fallback];
 }
 
+function portLines({ number, defaultRefusal }: Heading['port']): Line[] {
+  if (defaultRefusal === undefined) return [];
+  return [['port', `the web app is on ${number}, because ${refusalText(HTTP_PORT_DEFAULT, defaultRefusal)}`]];
+}
+
 export function headingLines(heading: Heading): Line[] {
   const { name, isOpen } = heading.house;
   const access = isOpen
@@ -69,5 +78,6 @@ export function headingLines(heading: Heading): Line[] {
     ...planLines(heading.plan),
     ['house', name === 'home' ? access : `${name}, ${access}`],
     ['next', `to add a computer, run this ${where}: ${startLine(options)}`],
+    ...portLines(heading.port),
   ];
 }

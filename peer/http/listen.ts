@@ -1,10 +1,11 @@
 // Opens the port of the server, given as `[HOST:]PORT`. A port that somebody chose has to be free. Instead of a taken
 // default port, the next free one is used.
+import { once } from 'node:events';
 import type { Server } from 'node:http';
 import { isIPv6 } from 'node:net';
 import { HTTP_PORT_DEFAULT, type HttpAddress } from '../../lib/text/http-address.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { HTTP_PORT_TRIES } from '../../lib/limits.ts';
+import { type PortRefusal, portsFrom, refusalOf, refusalText } from '../../lib/system/free-port.ts';
 
 /** Whether `http://spotify-peer.local:7700` may lead to this machine. The name stands for an address without a port, so the
  *  page has to be at the default port, and open to other machines. */
@@ -26,35 +27,40 @@ export const urlOf = ({ host, port }: HttpAddress): string => {
   return `http://${isIPv6(name) ? `[${name}]` : name}:${port}`;
 };
 
-const listenOnce = (server: Server, host: string, port: number): Promise<void> =>
-  new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen({ host, port }, () => {
-      server.removeListener('error', reject);
-      resolve();
-    });
-  });
+/** @returns why the port was refused, or undefined once the server is listening. Throws ADDRESS_INVALID. */
+async function tryListening(server: Server, { host, port }: HttpAddress): Promise<PortRefusal | undefined> {
+  // '::' takes IPv4 too; a machine without IPv6 refuses it.
+  const at = host ?? '::';
+  try {
+    await once(server.listen({ host: at, port }), 'listening');
+    return undefined;
+  } catch (cause) {
+    const code = codeOf(cause);
+    if (host === undefined && (code === 'EAFNOSUPPORT' || code === 'EADDRNOTAVAIL')) return tryListening(server, { host: '0.0.0.0', port });
+    const refusal = refusalOf(cause);
+    if (refusal) return refusal;
+    throw new PeerError('ADDRESS_INVALID', `cannot listen on ${at}:${port}; is that one of this computer's addresses?`, { cause });
+  }
+}
+
+export interface Listening extends HttpAddress {
+  /** Why the default port was passed over, if it was. */
+  readonly defaultRefusal?: PortRefusal | undefined;
+}
 
 /** @param address default: port 7700, or the next free one
  *  @returns the address in use. Throws PORT_TAKEN, ADDRESS_INVALID, FORBIDDEN. */
-export async function listen(server: Server, address?: HttpAddress): Promise<HttpAddress> {
-  const { host, port } = address ?? { port: HTTP_PORT_DEFAULT };
-  const last = address === undefined ? port + HTTP_PORT_TRIES : port;
-  // '::' takes IPv4 too; a machine without IPv6 refuses it.
-  const hosts = host === undefined ? ['::', '0.0.0.0'] : [host];
-  for (let next = port, kind = 0; ; ) {
-    const at = hosts[kind] as string;
-    try {
-      await listenOnce(server, at, next);
-      const bound = server.address() as { port: number };
-      return host === undefined ? { port: bound.port } : { host, port: bound.port };
-    } catch (cause) {
-      const code = codeOf(cause);
-      if ((code === 'EAFNOSUPPORT' || code === 'EADDRNOTAVAIL') && kind + 1 < hosts.length) kind += 1;
-      else if (code === 'EADDRINUSE' && next < last) next += 1;
-      else if (code === 'EADDRINUSE') throw new PeerError('PORT_TAKEN', `port ${next} is already in use; choose another with --http`, { cause });
-      else if (code === 'EACCES') throw new PeerError('FORBIDDEN', `port ${next} requires elevated privileges; choose one above 1023 with --http`, { cause });
-      else throw new PeerError('ADDRESS_INVALID', `cannot listen on ${at}:${next}; is that one of this computer's addresses?`, { cause });
-    }
+export async function listen(server: Server, address?: HttpAddress): Promise<Listening> {
+  if (address !== undefined) {
+    const refusal = await tryListening(server, address);
+    if (refusal) throw new PeerError(refusal === 'taken' ? 'PORT_TAKEN' : 'FORBIDDEN', `${refusalText(address.port, refusal)}; choose another with --http`);
+    return { ...address, port: (server.address() as { port: number }).port };
   }
+  let defaultRefusal: PortRefusal | undefined;
+  for (const port of portsFrom(HTTP_PORT_DEFAULT)) {
+    const refusal = await tryListening(server, { port });
+    if (!refusal) return { port, defaultRefusal };
+    defaultRefusal ??= refusal;
+  }
+  throw new PeerError('PORT_TAKEN', 'no free port for the web app; choose one with --http');
 }

@@ -20,7 +20,7 @@ import { PlayUrls } from '../../streaming/play-urls.ts';
 import { compressResponse } from './compression.ts';
 import { httpErrorOf, NOTHING_HERE } from '../errors.ts';
 import { EventStreams } from '../events.ts';
-import { listen, urlOf } from '../listen.ts';
+import { listen, type Listening, urlOf } from '../listen.ts';
 import { LogStreams } from '../log-streams.ts';
 import { registerPage, SECURITY_HEADERS } from './page.ts';
 import type { RouteContext } from '../route.ts';
@@ -41,6 +41,7 @@ export interface HttpOptions {
 
 export interface HttpServer {
   readonly port: number;
+  readonly defaultRefusal: Listening['defaultRefusal'];
   /** Address that works from this machine: 'http://127.0.0.1:7700'. */
   readonly url: string;
   readonly playUrls: PlayUrls;
@@ -140,7 +141,7 @@ export async function openHttp({
   await app.ready();
   app.server.maxConnections = HTTP_CONNECTIONS_MAX;
   app.server.on('connect', (request) => joinAttempts.finish(request, request.socket));
-  let bound: HttpAddress;
+  let bound: Listening;
   try {
     bound = await listen(app.server, address);
   } catch (error) {
@@ -150,6 +151,7 @@ export async function openHttp({
   const url = urlOf(bound);
   return {
     port: bound.port,
+    defaultRefusal: bound.defaultRefusal,
     url,
     playUrls,
     loginLink: () => url + access.createLoginLink().url,

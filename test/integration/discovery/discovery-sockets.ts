@@ -11,6 +11,7 @@ import { type Candidate, hostName, type Instance, instanceName, instanceOf } fro
 import { type Interface, InterfaceWatcher, listInterfaces, type ReadInterfaces } from '../../../discovery/interfaces.ts';
 import type { Named } from '../../../discovery/lan-name.ts';
 import { MdnsSocket } from '../../../discovery/mdns-socket.ts';
+import { MulticastSocket } from '../../../discovery/multicast-socket.ts';
 import { Names } from '../../../discovery/names.ts';
 import { roleName } from '../../../discovery/role-records.ts';
 import { Unicast } from '../../../discovery/unicast.ts';
@@ -167,6 +168,17 @@ t.test('a port that another program owns is tried again, without an exception', 
   const heard = nextMessage(group);
   while (!group.listening) await new Promise(setImmediate);
   group.send(Buffer.from('hello'));
+  t.equal(await heard, 'hello');
+});
+
+t.test('a sender whose own port is reserved sends from another', async (t) => {
+  const ownPort = freshPort();
+  const udp = failing('bind', 'EACCES', Infinity, (_, [options]) => (options as { port: number }).port === ownPort);
+  const group = new MulticastSocket({ address: base, port: freshPort(), sendFrom: 'own', ownPort, ttl: 1, interfaces: [loopback], udp });
+  t.teardown(() => group.close());
+  const heard = nextMessage(group);
+  const sending = setInterval(() => group.send(Buffer.from('hello')), 50);
+  t.teardown(() => clearInterval(sending));
   t.equal(await heard, 'hello');
 });
 

@@ -1,6 +1,6 @@
 // Which addresses `start` prints, and which of them gets the login link.
 import t from 'tap';
-import { hasBrowser, type Heading, webAppLines } from '../../../bin/start/heading.ts';
+import { hasBrowser, type Heading, headingLines, webAppLines } from '../../../bin/start/heading.ts';
 
 const [HERE, NAMED, LAN, VPN] = ['127.0.0.1', 'sp-1a2b3c4d.local', '192.168.1.20', '100.64.0.1'].map(
   (host) => `http://${host}:7700`,
@@ -11,6 +11,7 @@ const FIRST: Heading = {
   plan: { settings: {}, reused: [], folders: ['/music'], folderSource: 'default', warnings: [] },
   house: { name: 'home', isOpen: false },
   addresses: { here: HERE, named: NAMED, lan: LAN, vpn: [VPN] },
+  port: { number: 7700, defaultRefusal: undefined },
   isFirstStart: true,
   hasBrowser: true,
   loginPath: LOGIN,
@@ -32,6 +33,16 @@ t.test('without a screen, the link has the name of the computer and never its le
 
 t.test('a log gets every address and no login link', async (t) => {
   t.strictSame(linksOf({ loginPath: undefined }), [HERE, LAN, NAMED, VPN]);
+});
+
+t.test("the heading says why the web app isn't on the default port, unless that was a choice", async (t) => {
+  const portText = (port: Heading['port']) => headingLines({ ...FIRST, port }).find(([label]) => label === 'port')?.[1];
+  t.equal(
+    portText({ number: 7701, defaultRefusal: 'taken' }),
+    'the web app is on 7701, because port 7700 is already in use',
+  );
+  t.match(portText({ number: 7900, defaultRefusal: 'reserved' }), /on 7900, because port 7700 is reserved/);
+  t.equal(portText({ number: 8080, defaultRefusal: undefined }), undefined);
 });
 
 t.test('a server, or any computer over SSH, is opened from another device', async (t) => {

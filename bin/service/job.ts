@@ -1,7 +1,8 @@
 // Describes what a service runs, independently of the service manager.
-import { realpathSync } from 'node:fs';
-import { delimiter, isAbsolute, join } from 'node:path';
+import { delimiter, join } from 'node:path';
+import { PeerError } from '../../lib/errors.ts';
 import type { StartOptions } from '../options/start.ts';
+import { lastingFolders, lastingNode, realPathOf } from './node-path.ts';
 import { unitArguments } from './start-arguments.ts';
 
 export interface Job {
@@ -14,19 +15,18 @@ export interface Job {
   readonly path: string;
 }
 
-/** The command that runs this program again without relying on the PATH. */
-export const ownCommand = (): string[] => [process.execPath, ...process.execArgv, realpathSync(process.argv[1] ?? '')];
-
-/** The PATH without relative folders and the ones that npm adds while it runs a command. */
-function lastingPath(): string {
-  const folders = (process.env.PATH ?? '').split(delimiter);
-  return [...new Set(folders.filter((folder) => isAbsolute(folder) && !/[\\/]node_modules[\\/]/.test(folder)))].join(
-    delimiter,
-  );
+/** The command that runs this program again without relying on the PATH, also after an upgrade of Node.
+ *  @throws PeerError NOT_FOUND */
+export function ownCommand(): string[] {
+  const node = lastingNode(process.execPath);
+  const script = realPathOf(process.argv[1] ?? '');
+  if (node === undefined || script === undefined)
+    throw new PeerError('NOT_FOUND', 'Node or spotify-peer has moved since it started; restart it and try again');
+  return [node, ...process.execArgv, script];
 }
 
 export function jobFor(data: string, options: StartOptions): Job {
-  return { command: ownCommand(), data, args: unitArguments(options), path: lastingPath() };
+  return { command: ownCommand(), data, args: unitArguments(options), path: lastingFolders().join(delimiter) };
 }
 
 /** A file that exists once the data folder is available. A service waits for it, because a peer that started on the empty

@@ -49,17 +49,31 @@ export const launchAgent = ({ command, data, args, path }: Job): string => `<?xm
 </plist>
 `;
 
+export function commandInAgent(plist: string): string[] {
+  const [, words = ''] = /<key>ProgramArguments<\/key>\s*<array>(.*?)<\/array>/s.exec(plist) ?? [];
+  return Array.from(words.matchAll(/<string>([^<]*)<\/string>/g), ([, word = '']) =>
+    word.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&'),
+  );
+}
+
 export function launchdService({ uid, home }: Account): Service {
   const file = join(home, 'Library', 'LaunchAgents', `${LABEL}.plist`);
   const domain = `gui/${uid}`;
   const target = `${domain}/${LABEL}`;
   const isLoaded = async (): Promise<boolean> => (await tryTool('launchctl', 'print', target)) !== undefined;
+  const hasProcess = async (): Promise<boolean> =>
+    /^\s*pid = \d+/m.test((await tryTool('launchctl', 'print', target)) ?? '');
+  const unload = async (): Promise<void> => {
+    await tryTool('launchctl', 'bootout', target);
+    const deadline = performance.now() + UNLOAD_MS;
+    while ((await isLoaded()) && performance.now() < deadline) await sleep(POLL_MS);
+  };
   return {
     kind: 'launchd',
     title: `LaunchAgent ${LABEL}`,
     file,
     render: launchAgent,
-    find: () => readUnit(file),
+    find: () => readUnit(file, commandInAgent),
     async checkAccess() {
       if ((await tryTool('launchctl', 'print', domain)) === undefined)
         throw new PeerError('UNSUPPORTED', "you aren't logged in to this Mac's desktop; log in there and try again");
@@ -72,19 +86,16 @@ export function launchdService({ uid, home }: Account): Service {
     uninstall: () => rm(file, { force: true }),
     async start({ data }) {
       await clearFailure(data);
+      // launchd keeps the command that it loaded at login, even if the file has been repaired since.
+      if (!(await hasProcess())) await unload();
       // Loading fails if the agent is already loaded. If it failed for another reason, so does the next step.
       await tryTool('launchctl', 'bootstrap', domain, file);
       await runTool('launchctl', 'kickstart', target);
     },
-    async stop() {
-      await tryTool('launchctl', 'bootout', target);
-      const deadline = performance.now() + UNLOAD_MS;
-      while ((await isLoaded()) && performance.now() < deadline) await sleep(POLL_MS);
-    },
+    stop: unload,
     async activity({ data }) {
       const problem = await readFailure(data);
-      const state = (await tryTool('launchctl', 'print', target)) ?? '';
-      return { running: problem === undefined && /^\s*pid = \d+/m.test(state), problem };
+      return { running: problem === undefined && (await hasProcess()), problem };
     },
     startsAt: async () => 'login',
     logs: ({ data }) => logFile(data),

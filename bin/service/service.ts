@@ -5,6 +5,8 @@ export interface Installation {
   /** The unit, property list or script. */
   readonly file: string;
   readonly data: string;
+  /** The path of Node or the script, if the file names one that no longer exists. */
+  readonly missing?: string | undefined;
 }
 
 export interface Activity {
@@ -35,6 +37,7 @@ export interface Service {
   /** Also cancels a pending restart. */
   stop(installation: Installation): Promise<void>;
   activity(installation: Installation): Promise<Activity>;
+  /** What the service manager intends. To tell a user, ask `nextStart`. */
   startsAt(): Promise<StartsAt>;
   /** The path of the log, or the command that shows it. */
   logs(installation: Installation): string;

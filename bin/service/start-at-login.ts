@@ -8,6 +8,7 @@ import type { StartOptions } from '../options/start.ts';
 import { findAccount } from './account.ts';
 import { chooseService, findInstalled } from './choose.ts';
 import { jobFor } from './job.ts';
+import { nextStart } from './missing-program.ts';
 import type { Service } from './service.ts';
 
 /** @throws PeerError if there is no service manager, or if the user has a service that isn't this peer's to change */
@@ -24,7 +25,9 @@ async function serviceFor(data: string): Promise<Service> {
 }
 
 async function stateOf(service: Service): Promise<StartAtLoginJson> {
-  return { state: (await service.find()) && (await service.startsAt()) !== 'never' ? 'on' : 'off' };
+  const installation = await service.find();
+  const isOn = installation !== undefined && (await nextStart({ service, installation })) !== 'never';
+  return { state: isOn ? 'on' : 'off', ...(service.kind === 'launchd' && { needsPermissions: true }) };
 }
 
 export function startAtLogin(data: string, options: StartOptions): StartAtLogin {

@@ -46,6 +46,22 @@ const quoted = (word: string): string =>
 const commandLine = (words: readonly string[]): string =>
   words.map((word) => quoted(word).replaceAll('$', () => '$$')).join(' ');
 
+const THROUGH_SHELL = ['/bin/sh', '-c', 'exec "$0" "$@"'];
+
+const unquoted = (word: string): string =>
+  word
+    .replaceAll(/([%$])\1/g, '$1')
+    .replaceAll(/\\(?:u([\da-f]{4})|(.))/g, (_, code: string | undefined, character: string) =>
+      code === undefined ? character : String.fromCharCode(Number.parseInt(code, 16)),
+    );
+
+/** Empty if someone has rewritten the line in another style. */
+export function commandInUnit(unit: string): string[] {
+  const [, line = ''] = /^ExecStart=(".*)$/m.exec(unit) ?? [];
+  const words = Array.from(line.matchAll(/"((?:\\.|[^"\\])*)"/g), ([, word = '']) => unquoted(word));
+  return words[0] === THROUGH_SHELL[0] ? words.slice(THROUGH_SHELL.length) : words;
+}
+
 const GIVE_UP_ON_USAGE = ["# 2 means invalid options, which a restart can't fix.", 'RestartPreventExitStatus=2'];
 
 /** Unlike RequiresMountsFor, a failed check is retried, so the disk may be connected at any time. */
@@ -55,7 +71,7 @@ const CHECK_DATA =
 function jobLines({ command, data, args, path }: Job): string[] {
   const words = [...command, 'start', `--data=${data}`, ...args];
   // systemd rejects a program whose path contains a quote or a backslash, but accepts the same path as an argument.
-  if (/["'\\$]/.test(words[0] ?? '')) words.unshift('/bin/sh', '-c', 'exec "$0" "$@"');
+  if (/["'\\$]/.test(words[0] ?? '')) words.unshift(...THROUGH_SHELL);
   return [
     `# ${dataNote(data)}`,
     `ExecStartPre=${commandLine(['/bin/sh', '-c', CHECK_DATA, dataMarker(data)])}`,

@@ -6,7 +6,7 @@ import { program } from '../program.ts';
 import { type Account, isRoot, standardData } from './account.ts';
 import { reasonIn } from './failure.ts';
 import type { Service } from './service.ts';
-import { systemUnit, userUnit } from './systemd-unit.ts';
+import { commandInUnit, systemUnit, userUnit } from './systemd-unit.ts';
 import { readUnit, runTool, tryTool, writeUnit } from './tools.ts';
 
 interface Unit {
@@ -77,7 +77,7 @@ export function systemdUserService(account: Account): Service {
     kind: 'systemd-user',
     title: `systemd user service ${name}`,
     render: userUnit,
-    find: () => readUnit(unit.file),
+    find: () => readUnit(unit.file, commandInUnit),
     async checkAccess() {
       if (!account.isCurrent)
         throw new PeerError('BAD_USAGE', `run this as ${account.name}, without sudo, to manage a user service`);
@@ -115,7 +115,7 @@ export function systemdSystemService(account: Account): Service {
       if (!file) return undefined;
       // A package's template exists for every user, so it only counts for those who use it.
       const isInUse = UnitFileState === 'enabled' || ActiveState === 'active' || ActiveState === 'activating';
-      return (await readUnit(file)) ?? (isInUse ? { file, data: standardData(account) } : undefined);
+      return (await readUnit(file, commandInUnit)) ?? (isInUse ? { file, data: standardData(account) } : undefined);
     },
     async checkAccess() {
       if (!(await isReachable('--system'))) throw noSystemd();

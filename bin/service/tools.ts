@@ -6,6 +6,7 @@ import { text as readAll } from 'node:stream/consumers';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { spawn } from '../../lib/launcher/spawn.ts';
 import { dataFromNote } from './job.ts';
+import { missingProgram } from './missing-program.ts';
 import type { Installation } from './service.ts';
 
 /** @returns the tool's output
@@ -38,8 +39,10 @@ export async function writeUnit(file: string, text: string): Promise<void> {
   }
 }
 
-/** @returns undefined unless `service install` wrote the file */
-export async function readUnit(file: string): Promise<Installation | undefined> {
-  const data = dataFromNote(await readFile(file, 'utf8').catch(() => ''));
-  return data === undefined ? undefined : { file, data };
+/** @param commandIn reads the words of the command line from the file's text
+ *  @returns undefined unless `service install` wrote the file */
+export async function readUnit(file: string, commandIn: (text: string) => string[]): Promise<Installation | undefined> {
+  const text = await readFile(file, 'utf8').catch(() => '');
+  const data = dataFromNote(text);
+  return data === undefined ? undefined : { file, data, missing: await missingProgram(commandIn(text)) };
 }

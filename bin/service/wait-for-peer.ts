@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
 import { Client } from '../client.ts';
+import { missingText } from './missing-program.ts';
 import type { Installed } from './service.ts';
 
 /** Long enough for a small computer to repair a large database. */
@@ -44,6 +45,7 @@ export async function waitForPeer({ data, logs, problem }: Starting): Promise<Cl
 
 /** Starts the service unless it is running, and waits for its peer. */
 export async function startService({ service, installation }: Installed): Promise<Client> {
+  if (installation.missing !== undefined) throw new PeerError('UNSUPPORTED', missingText(installation.missing));
   const problem = async (): Promise<string | undefined> => (await service.activity(installation)).problem;
   try {
     if (!(await service.activity(installation)).running) await service.start(installation);

@@ -14,6 +14,12 @@ import { isSupervised, stopSupervisor } from './supervisor-pipe.ts';
 import { readUnit, runTool, tryTool, writeUnit } from './tools.ts';
 
 const RUN_VALUE = ['HKCU\\Software\\Microsoft\\Windows\\CurrentVersion\\Run', '/v', 'spotify-peer'];
+/** Task Manager and Settings disable a startup app here, and leave its Run value in place. */
+const APPROVAL_VALUE = [
+  'HKCU\\Software\\Microsoft\\Windows\\CurrentVersion\\Explorer\\StartupApproved\\Run',
+  '/v',
+  'spotify-peer',
+];
 /** No error dialogs, and JScript even if .js files belong to an editor. They follow the file name, or Wine can't run it. */
 const SCRIPT_FLAGS = ['//B', '//E:JScript'];
 const TOOLS = ['ffmpeg.exe', 'mpv.exe'];
@@ -44,12 +50,16 @@ export function logonScript({ command, data, args, path }: Job): string {
   ].join('\r\n');
 }
 
-/** Reads back what `logonScript` wrote. */
-export async function readJob({ file, data }: Installation): Promise<Omit<Job, 'command'>> {
-  const line = JSON.parse(/"\\".*\\""/.exec(await readFile(file, 'utf8'))?.[0] ?? '""') as string;
-  const words = Array.from(line.matchAll(/"((?:\\.|[^"\\])*)"/g), ([, word = '']) =>
+export function commandInScript(script: string): string[] {
+  const line = JSON.parse(/"\\"(?:\\["\\bfnrt]|\\u[\da-f]{4}|[^"\\\p{Cc}])*"/u.exec(script)?.[0] ?? '""') as string;
+  return Array.from(line.matchAll(/"((?:\\.|[^"\\])*)"/gs), ([, word = '']) =>
     word.replaceAll(/(\\*)\1(?:\\(")|$)/g, '$1$2'),
   );
+}
+
+/** Reads back what `logonScript` wrote. */
+export async function readJob({ file, data }: Installation): Promise<Omit<Job, 'command'>> {
+  const words = commandInScript(await readFile(file, 'utf8'));
   const path = words.find((word) => word.startsWith('--path='))?.slice('--path='.length) ?? '';
   return { data, path, args: words.slice(words.indexOf('--') + 1) };
 }
@@ -64,11 +74,12 @@ export function windowsService({ home }: Account): Service {
     title: 'startup app spotify-peer',
     file,
     render: logonScript,
-    find: () => readUnit(file),
+    find: () => readUnit(file, commandInScript),
     checkAccess: async () => undefined,
     async install(job) {
       await writeUnit(file, logonScript(job));
       await runTool(reg, 'add', ...RUN_VALUE, '/d', [quoted(wscript), quoted(file), ...SCRIPT_FLAGS].join(' '), '/f');
+      await tryTool(reg, 'delete', ...APPROVAL_VALUE, '/f');
       return { file, data: job.data };
     },
     async uninstall() {

@@ -1,8 +1,14 @@
 // Whether spotify-peer starts when its user logs in to the computer that serves the API.
 import type { Routes } from './route.ts';
-import { flag, type Infer, input, object, oneOf } from './schema.ts';
+import { alwaysTrue, flag, type Infer, input, object, oneOf } from './schema.ts';
 
-const StartAtLoginSchema = object({ state: oneOf(['on', 'off', 'unavailable']) });
+const StartAtLoginSchema = object(
+  { state: oneOf(['on', 'off', 'unavailable']) },
+  {
+    /** On a Mac, where the service doesn't inherit Terminal's permissions. */
+    needsPermissions: alwaysTrue,
+  },
+);
 export type StartAtLoginJson = Infer<typeof StartAtLoginSchema>;
 
 /** The command line implements this, because only it knows how the peer was started. */

@@ -34,4 +34,12 @@ t.test('Start at login is turned on in setup and off on House, and explains a fa
   await toggle(false).click();
   await page.getByText('The system refused this change').waitFor();
   t.equal(await toggle(false).count(), 1);
+
+  const macPermissions = page.getByText('Local Network, Media & Apple Music');
+  t.equal(await macPermissions.count(), 0);
+  await page.route('**/api/start-at-login', (route) =>
+    route.fulfill({ json: { state: 'off', needsPermissions: true } }),
+  );
+  await page.reload();
+  await macPermissions.waitFor();
 });

@@ -3,6 +3,7 @@ import { printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
 import { type Account, findAccount } from '../../service/account.ts';
 import { findInstalled } from '../../service/choose.ts';
+import { missingText, nextStart } from '../../service/missing-program.ts';
 import type { Service, StartsAt } from '../../service/service.ts';
 
 export interface StatusOptions {
@@ -26,20 +27,24 @@ export async function status({ user, json }: StatusOptions): Promise<void> {
     return void process.stdout.write(`${json ? JSON.stringify({ installed: false }) : text}\n`);
   }
   const { service, installation } = installed;
-  const { running, problem = null } = await service.activity(installation);
-  const startsAt = await service.startsAt();
+  const { file, data, missing } = installation;
+  const { running, problem: failure } = await service.activity(installation);
+  const problem = missing === undefined ? (failure ?? null) : missingText(missing);
+  const startsAt = await nextStart(installed);
   const logs = service.logs(installation);
   if (json) {
-    const facts = { installed: true, kind: service.kind, ...installation, running, problem, startsAt, logs };
+    const facts = { installed: true, kind: service.kind, file, data, running, problem, startsAt, logs };
     return void process.stdout.write(`${JSON.stringify(facts)}\n`);
   }
   const idle = problem === null ? `stopped; to start it, run: ${program} open` : `failed: ${problem}`;
+  // The reason is given once: in the state, unless the service is still running.
+  const never = running ? `never, because ${problem}` : 'never';
   const rows = {
     service: service.title,
     state: running ? 'running' : idle,
-    starts: startsText(startsAt, service, account).replace(/\.$/, ''),
-    data: installation.data,
-    file: installation.file,
+    starts: missing === undefined ? startsText(startsAt, service, account).replace(/\.$/, '') : never,
+    data,
+    file,
     log: logs,
   };
   for (const [label, text] of Object.entries(rows)) process.stdout.write(`${label.padEnd(9)}${printable(text)}\n`);

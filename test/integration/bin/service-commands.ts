@@ -1,7 +1,9 @@
 // `service install`, `status` and `uninstall` with the real program and a stand-in for systemd.
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import t from 'tap';
+import { userUnit } from '../../../bin/service/systemd-unit.ts';
+import { PROGRAM } from '../../fixtures/command.ts';
 import { notLinux, PATIENCE_MS, serviceComputer } from '../../fixtures/service-computer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -67,6 +69,18 @@ t.test('--print, wrong options and a computer without systemd change nothing', O
   rmSync(join(home, 'bin', 'systemctl'));
   t.match(await install(), { code: 1, stderr: /^spotify-peer: this computer doesn't run systemd; .*\n$/ });
   t.same([read(UNIT), existsSync(data)], ['', false]);
+});
+
+t.test('a service whose Node is gone is reported, and not started', OPTIONS, async (t) => {
+  const { home, data, run } = serviceComputer(t);
+  const node = join(home, 'Cellar/node/1/bin/node');
+  mkdirSync(dirname(join(home, UNIT)), { recursive: true });
+  writeFileSync(join(home, UNIT), userUnit({ command: [node, PROGRAM], data, args: [], path: '' }));
+  writeFileSync(join(home, 'enabled'), '');
+  const problem = `${node} no longer exists; to repair the service, run:`;
+  t.match(JSON.parse((await run('service', 'status', '--json')).stdout), { startsAt: 'never', problem });
+  t.match((await run('service', 'status')).stdout, /failed: .* no longer exists.*\nstarts +never\n/);
+  t.match(await run('open'), { code: 1, stderr: problem });
 });
 
 t.test('a system service runs as the chosen user, and never as root', OPTIONS, async (t) => {

@@ -6,17 +6,29 @@ import { runInNewContext } from 'node:vm';
 import t, { type Test } from 'tap';
 import { readFailure } from '../../../bin/service/failure.ts';
 import { dataFromNote, dataMarker, type Job } from '../../../bin/service/job.ts';
-import { launchAgent } from '../../../bin/service/launchd.ts';
+import { commandInAgent, launchAgent } from '../../../bin/service/launchd.ts';
 import { appendToLog, LOG_BYTES_MAX, logFile, makeLogFolder } from '../../../bin/service/log-file.ts';
 import { nextDelayMs, supervise } from '../../../bin/service/supervisor.ts';
-import { systemUnit, templateUnit, userUnit } from '../../../bin/service/systemd-unit.ts';
-import { logonScript, readJob } from '../../../bin/service/windows.ts';
+import { commandInUnit, systemUnit, templateUnit, userUnit } from '../../../bin/service/systemd-unit.ts';
+import { commandInScript, logonScript, readJob } from '../../../bin/service/windows.ts';
 
 const data = `/a b/100%h%/$HOME/"it's"/<&>--é\\`;
 const job: Job = { command: [process.execPath, '/app/main.js'], data, args: ['--port=1'], path: '/50%/$bin' };
 
 t.test('every format records its data folder', async (t) => {
   for (const render of [userUnit, systemUnit, launchAgent, logonScript]) t.equal(dataFromNote(render(job)), data);
+});
+
+t.test('every format gives back its command, whatever the paths contain', async (t) => {
+  for (const command of [
+    ['/usr/bin/node', '/app/main.js'],
+    [`${data}/node`, '--flag', `${data}\n&amp;%%$$\\u0041/main.js`],
+  ]) {
+    t.strictSame(commandInUnit(userUnit({ ...job, command })).slice(0, command.length), command);
+    t.strictSame(commandInAgent(launchAgent({ ...job, command })).slice(0, command.length), command);
+    t.strictSame(commandInScript(logonScript({ ...job, command })).slice(0, command.length), command);
+  }
+  t.strictSame(commandInUnit(templateUnit()), []);
 });
 
 t.test('systemd units escape specifiers, variables, quotes and line breaks', async (t) => {

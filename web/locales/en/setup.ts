@@ -34,6 +34,9 @@ export const welcome = {
 export const startAtLogin = {
   label: 'Start at login',
   hint: (computer: string): string => `Start spotify-peer in the background whenever you log in to ${computer}.`,
+  macPermissions:
+    'You’ll then need to allow “node” under Privacy & Security in System Settings: Local Network, Media & Apple Music, and Files & Folders.',
+  moved: 'Node or spotify-peer has moved since it started. Restart spotify-peer and try again.',
   otherService: 'A different spotify-peer service is already installed. Remove it first.',
   refused: 'The system refused this change. Check that you’re logged in to the computer itself, and try again.',
 };

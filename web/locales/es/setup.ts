@@ -34,6 +34,9 @@ export const welcome: Texts['welcome'] = {
 export const startAtLogin: Texts['startAtLogin'] = {
   label: 'Abrir al iniciar sesión',
   hint: (computer) => `Abre spotify-peer en segundo plano cada vez que inicies sesión en ${computer}.`,
+  macPermissions:
+    'Después tendrás que dar permiso a «node» en Ajustes del Sistema, en Privacidad y seguridad: Red local, Multimedia y Apple Music, y Archivos y carpetas.',
+  moved: 'Node o spotify-peer ha cambiado de ubicación desde que se inició. Reinicia spotify-peer y reinténtalo.',
   otherService: 'Ya hay otro servicio de spotify-peer instalado. Elimínalo primero.',
   refused: 'El sistema ha rechazado el cambio. Comprueba que has iniciado sesión en el propio ordenador y reinténtalo.',
 };

@@ -16,13 +16,19 @@ async function save(isOn: boolean): Promise<void> {
 export function StartAtLogin(): VNode | null {
   const { value } = useQuery('GET /api/start-at-login', session.value?.machine ? {} : null, ['network']).value;
   if (!value || value.state === 'unavailable') return null;
+  const hint = words.hint(computerName());
   return (
     <Switch
       label={words.label}
-      hint={words.hint(computerName())}
+      hint={value.needsPermissions ? `${hint} ${words.macPermissions}` : hint}
       isOn={value.state === 'on'}
       save={save}
-      reasons={{ EXISTS: words.otherService, FORBIDDEN: words.refused, UNSUPPORTED: words.refused }}
+      reasons={{
+        EXISTS: words.otherService,
+        FORBIDDEN: words.refused,
+        NOT_FOUND: words.moved,
+        UNSUPPORTED: words.refused,
+      }}
     />
   );
 }

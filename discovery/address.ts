@@ -54,9 +54,27 @@ export const isPrivate = (host: string): boolean => {
 export const isNowhere = (host: string): boolean =>
   host === '::' || /^ff/i.test(host) && isIP(host) === 6 || (isIPv4(host) && (host.startsWith('0.') || Number(host.split('.', 1)[0]) >= 224));
 
-/** Domains that only resolve inside a home, including those that common routers hand out. */
-const HOME_DOMAINS = /\.(local|localhost|localdomain|lan|home|home\.arpa|internal|intranet|private|fritz\.box)\.?$/i;
+/** Domains that only resolve inside a home, including those that common routers hand out. The most common come first,
+ *  because releases up to 0.7 read only the first six names that a computer announces. */
+const HOME_DOMAINS = [
+  ...['fritz.box', 'lan', 'home', 'localdomain', 'local', 'speedport.ip'],
+  ...['home.arpa', 'internal', 'intranet', 'private', 'localhost'],
+];
+
+/** A host name in lower case and without a final dot, so that it can be compared. */
+export const normaliseName = (name: string): string => name.toLowerCase().replace(/\.$/, '');
+
+const isInHomeDomain = (name: string): boolean => HOME_DOMAINS.some((domain) => normaliseName(name).endsWith(`.${domain}`));
 
 /** Whether an address or a name is one that people on the internet could use. */
 export const isPublicHost = (host: string): boolean =>
-  isIP(host) === 0 ? /\../.test(host) && !HOME_DOMAINS.test(host) : !isPrivate(host);
+  isIP(host) === 0 ? /\../.test(host) && !isInHomeDomain(host) : !isPrivate(host);
+
+/** The names that a router may give the computer with this host name, such as `nas`, `nas.fritz.box` and `nas.lan`.
+ *  The domain that DHCP or DNS reports is never used, because any network could name a website's. */
+export function homeNamesOf(hostname: string): readonly string[] {
+  const fullName = normaliseName(hostname);
+  const shortName = fullName.split('.', 1)[0] as string;
+  const names = new Set([shortName, ...HOME_DOMAINS.map((domain) => `${shortName}.${domain}`), fullName]);
+  return [...names].filter((name) => isHost(name) && !isLoopback(name) && !isPublicHost(name));
+}

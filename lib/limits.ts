@@ -431,9 +431,11 @@ export const HTTP_CHANGES_PER_SECOND = 5;
 export const HTTP_ADDRESSES_MAX = 4_096;
 /** Addresses at which one machine serves its page. With IPv6, each interface has a few. They fit a hello. */
 export const WEB_HOSTS_MAX = 32;
-/** Names under which one computer serves the web app: two from Tailscale and a few advertised ones. They fit in a hello
- *  even at their maximum length. */
-export const WEB_NAMES_MAX = 6;
+/** Names under which one computer serves the web app: two from Tailscale, a few advertised ones, and a dozen that
+ *  routers may give it. */
+export const WEB_NAMES_MAX = 18;
+/** The total length of those names. It fits in a hello, and is enough for six of the longest that DNS allows. */
+export const WEB_NAMES_CHARACTERS_MAX = 6 * 253;
 /** Time for which the page of a machine that has gone may ask the others: somebody listens on all day, and routers
  *  lease an address for about a day before another device can have it. */
 export const GONE_PAGE_LIFE_MS = 24 * 3_600_000;

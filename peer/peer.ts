@@ -1,5 +1,6 @@
 // A peer, whole: everything that it needs is opened here, and closed here in the opposite order. The web address serves
 // the core.
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { formatAddress, isLoopback } from '../discovery/address.ts';
 import { InterfaceWatcher } from '../discovery/interfaces.ts';
@@ -165,7 +166,8 @@ export class Peer {
       demo: options.demo,
     });
     this.#cacheLocation = cacheLocation;
-    this.#ownNames = new OwnNames({ advertised: options.advertise.map(({ host }) => host), clock });
+    const advertised = options.advertise.map(({ host }) => host);
+    this.#ownNames = new OwnNames({ advertised, hostname: hostname(), clock });
     this.#options = options;
     this.#clock = clock;
     this.#machine = machine;

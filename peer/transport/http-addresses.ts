@@ -46,6 +46,9 @@ export type PageTuple = readonly [address: string, endsAt: WallClock];
 /** Longest time for which nothing is written down. A machine that is killed knows the pages of that time ago. */
 const REMEMBER_MS: Millis = 3_600_000;
 
+/** A typical computer has a few IP addresses and a dozen names. */
+const ADDRESSES_PER_PEER = 16;
+
 export interface WebPagesOptions {
   readonly clock: Clock;
   readonly isOpen: boolean;
@@ -73,7 +76,7 @@ export class WebPages {
     this.#isOpen = isOpen;
     this.#gatewayName = gatewayName;
     this.#addresses = new LRUCache({
-      max: 4 * PEERS_REMEMBERED_MAX,
+      max: ADDRESSES_PER_PEER * PEERS_REMEMBERED_MAX,
       ttl: GONE_PAGE_LIFE_MS,
       perf: clock,
       ttlResolution: 0,

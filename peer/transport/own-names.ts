@@ -1,9 +1,10 @@
-// The names under which browsers reach this computer: those given with `--advertise`, and its Tailscale name.
+// The names under which browsers reach this computer: its Tailscale name, those given with `--advertise`, and
+// those that a router may give it.
 import { lookup, lookupService } from 'node:dns/promises';
 import { EventEmitter } from 'node:events';
-import { isHost } from '../../discovery/address.ts';
+import { homeNamesOf, isHost, isPublicHost, normaliseName } from '../../discovery/address.ts';
 import { tunnelAddresses } from '../../discovery/tunnels.ts';
-import { TUNNELS_MAX } from '../../lib/limits.ts';
+import { TUNNELS_MAX, WEB_NAMES_CHARACTERS_MAX, WEB_NAMES_MAX } from '../../lib/limits.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { isTailscaleAddress } from './overlay.ts';
 
@@ -28,16 +29,17 @@ const systemResolver: Resolver = {
 
 export interface OwnNamesOptions {
   readonly advertised: readonly string[];
+  /** The system's host name, which routers know, rather than the name that people gave this computer in the app. */
+  readonly hostname: string;
   readonly clock: Clock;
   readonly tunnels?: () => readonly string[];
   readonly resolver?: Resolver;
 }
 
-const normalise = (name: string): string => name.toLowerCase().replace(/\.$/, '');
-
 /** Emits `change` when this computer's names or tunnel addresses have changed. */
 export class OwnNames extends EventEmitter<{ change: [] }> {
   readonly #options: Required<OwnNamesOptions>;
+  readonly #homeNames: readonly string[];
   /** The full and the short name of each tunnel address. */
   #found = new Map<string, readonly string[]>();
   #lookedUpAt: Millis = -Infinity;
@@ -47,10 +49,21 @@ export class OwnNames extends EventEmitter<{ change: [] }> {
   constructor(options: OwnNamesOptions) {
     super();
     this.#options = { tunnels: tunnelAddresses, resolver: systemResolver, ...options };
+    this.#homeNames = homeNamesOf(options.hostname);
   }
 
   get all(): readonly string[] {
-    return [...new Set([...[...this.#found.values()].flat(), ...this.#options.advertised.map(normalise)])];
+    const tailscale = [...this.#found.values()].flat();
+    const advertised = this.#options.advertised.map(normaliseName);
+    return [...new Set([...tailscale, ...advertised, ...this.#homeNames])];
+  }
+
+  /** The names that other members are told, as many as fit in a hello. */
+  announced({ isOpen }: { readonly isOpen: boolean }): readonly string[] {
+    // Members of an open network don't believe public names, so its neighbours needn't learn them.
+    const names = this.all.filter((name) => !isOpen || !isPublicHost(name)).slice(0, WEB_NAMES_MAX);
+    while (names.join('').length > WEB_NAMES_CHARACTERS_MAX) names.pop();
+    return names;
   }
 
   start(): void {
@@ -87,7 +100,7 @@ export class OwnNames extends EventEmitter<{ change: [] }> {
 
   async #lookUp(address: string): Promise<readonly string[]> {
     const { resolver } = this.#options;
-    const name = normalise(await resolver.nameOf(address));
+    const name = normaliseName(await resolver.nameOf(address));
     const short = TAILSCALE_NAME.exec(name)?.[1];
     if (short === undefined || !isHost(name)) return [];
     // The short name can't be confirmed, because many systems resolve their own hostname to a loopback address.

@@ -5,7 +5,7 @@ import { guarded, type Methods, withAudience } from './requests/declared.ts';
 import { EventEmitter } from 'node:events';
 import { LRUCache } from 'lru-cache';
 import { AddressBook } from '../../discovery/address-book.ts';
-import { type Address, isPublicHost } from '../../discovery/address.ts';
+import type { Address } from '../../discovery/address.ts';
 import type { Candidate } from '../../discovery/instance.ts';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import {
@@ -23,7 +23,7 @@ import type { Keyring } from '../../lib/crypto/keyring.ts';
 import { networkHash as hashOf, openNetwork } from '../../lib/crypto/network-key.ts';
 import type { Elsewhere } from '../../lib/crypto/seal.ts';
 import { type BootId, hex, type PeerId } from '../../lib/ids.ts';
-import { PEERS_REMEMBERED_MAX, TUNNELS_MAX, WEB_NAMES_MAX } from '../../lib/limits.ts';
+import { PEERS_REMEMBERED_MAX, TUNNELS_MAX } from '../../lib/limits.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { Beat } from '../../lib/protocol/messages.ts';
@@ -220,10 +220,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     const { name, programVersion, port, httpPort, keys, ownNames } = this.#options;
     // Anyone can derive the key of an open network, so it doesn't reach beyond the home unless its owner says where.
     const tunnels = keys.current.network.open ? [] : tunnelAddresses().slice(0, TUNNELS_MAX);
-    // Members of an open network don't believe public names, so its neighbours needn't learn them.
-    const names = ownNames.all
-      .filter((one) => !keys.current.network.open || !isPublicHost(one))
-      .slice(0, WEB_NAMES_MAX);
+    const names = ownNames.announced({ isOpen: keys.current.network.open });
     return { name, programVersion, port, httpPort, tunnels, ...(httpPort > 0 && { hosts: webHosts(), names }) };
   }
 

@@ -81,10 +81,7 @@ export class Access {
   /** Throws FORBIDDEN if a stranger may have pointed the Host name here, or if another site asks for a change. */
   async checkOrigin(request: FastifyRequest): Promise<void> {
     if (!this.#origins.knowsHost(request)) {
-      throw new PeerError(
-        'FORBIDDEN',
-        'unknown host name; use the IP address, localhost or a name ending in .local, or start with --advertise',
-      );
+      throw new PeerError('FORBIDDEN', 'unknown host name; use the IP address, localhost or a name ending in .local');
     }
     if (SAFE_METHODS.has(request.method)) return;
     const page = await this.#origins.pageOf(request);

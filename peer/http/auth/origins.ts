@@ -104,6 +104,9 @@ export class Origins {
    *  `nas-2.local` of a hostname that is taken, and macOS has a name beside its hostname. Nothing is lost by that: an
    *  attacker on the link who can claim any of these names can claim the gateway's too.
    *
+   *  In a router's domain, only this machine's own name is accepted (`homeNamesOf`). Such names are looked up in DNS,
+   *  and `fritz.box` also exists on the internet.
+   *
    *  A private address may be that of a container's host, which forwards a port. A public one has to be this machine's
    *  own, or the visitor comes from the internet as well, through a port that a router forwards. */
   knowsHost(request: FastifyRequest): boolean {

@@ -26,6 +26,7 @@ import { registerPage, SECURITY_HEADERS } from './page.ts';
 import type { RouteContext } from '../route.ts';
 import { handlers } from '../routes/index.ts';
 import { registerSubsonic } from '../subsonic/server.ts';
+import { sendUnknownHostPage, wantsPage } from './unknown-host-page.ts';
 import { compileInput } from './validate.ts';
 
 export interface HttpOptions {
@@ -34,7 +35,7 @@ export interface HttpOptions {
   readonly address?: HttpAddress | undefined;
   /** Version of the program, for the API description. */
   readonly version: string;
-  /** Names by which others reach this machine (Tailscale's and `--advertise`), allowed as Host. */
+  /** Names by which others reach this machine (Tailscale's, a router's and `--advertise`), allowed as Host. */
   readonly names?: () => readonly string[];
   readonly clock?: Clock;
 }
@@ -119,7 +120,10 @@ export async function openHttp({
   });
   app.addHook('onSend', compressResponse);
   app.register(async (own) => {
-    own.addHook('onRequest', async (request) => access.checkOrigin(request));
+    own.addHook('onRequest', async (request, reply) => {
+      if (!origins.knowsHost(request) && wantsPage(request)) return sendUnknownHostPage(request, reply);
+      return access.checkOrigin(request);
+    });
     own.addHook('onSend', (request, reply, _payload, done) => {
       secureCookies(request, reply);
       done();

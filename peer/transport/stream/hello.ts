@@ -26,8 +26,8 @@ export interface Hello {
   readonly httpPort: number;
   /** IP addresses of its machine, at which browsers may have its web page open. */
   readonly hosts?: readonly string[] | undefined;
-  /** Its Tailscale names, and the hosts given with `--advertise`. Browsers may have its web app open under these
-   *  too. */
+  /** Its Tailscale names, the hosts given with `--advertise`, and the names that a router may give it. Browsers may
+   *  have its web app open under these too. */
   readonly names?: readonly string[] | undefined;
   /** Its addresses in tunnels, at which it can be reached from outside its LAN. */
   readonly tunnels?: readonly string[] | undefined;

@@ -5,10 +5,12 @@ import { hostName } from '../../../discovery/instance.ts';
 import { closeNetwork, codeOf } from '../../../lib/crypto/network-key.ts';
 import { HTTP_CHANGES_BURST, HTTP_SESSION_LIFE_MS, LOGIN_LINK_LIFE_MS } from '../../../lib/limits.ts';
 import { hostnameOf } from '../../../peer/http/auth/origins.ts';
-import { type Answer, failed, serve } from '../../fixtures/http-server.ts';
+import { withHostname } from '../../fixtures/hostname.ts';
+import { type Answer, askAt, failed, serve } from '../../fixtures/http-server.ts';
 import { startLonePeer } from '../../fixtures/lone-peer.ts';
 import { recordCalls, replace } from '../../fixtures/replace.ts';
-import { networkNamed } from '../../fixtures/whole-peer.ts';
+import { home, networkNamed, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
 
 const { core, ids } = await startLonePeer(t);
 const closed = await startLonePeer(t, { open: false });
@@ -242,6 +244,62 @@ t.test('a stranger neither points a name here nor posts from another site', asyn
   );
   t.equal(hostnameOf('[::1]:80'), '::1');
   t.equal(hostnameOf('a:b:c'), undefined);
+});
+
+t.test("a router's name opens its own computer and may call the others, and similar names may not", async (t) => {
+  const start = async (name: string) => startPeerOf(t, await home(t), { http: { port: 0 }, name });
+  const nas = await withHostname('NAS.example.com', () => start('cellar'));
+  const desk = await withHostname('desk', () => start('study'));
+  const nasPort = Number(new URL(nas.httpUrl).port);
+  const deskPort = Number(new URL(desk.httpUrl).port);
+  const open = (port: number, name: string) => askAt(port)('/api/status', { headers: { host: `${name}:${port}` } });
+  /** The status of a change that a page sends to the desk, and the origin that may read the response. */
+  const callDesk = async (origin: string): Promise<unknown[]> => {
+    const body = { profile: 'Anna', name: origin };
+    const { status, headers } = await askAt(deskPort)('/api/playlists', { method: 'POST', body, headers: { origin } });
+    return [status, headers['access-control-allow-origin']];
+  };
+  await until(
+    'the desk knows the NAS',
+    SOON_MS,
+    () => askAt(deskPort)('/api/session', { headers: { origin: nas.httpUrl } }),
+    ({ headers }) => headers['access-control-allow-origin'] !== undefined,
+  );
+
+  for (const name of ['nas', 'nas.fritz.box', 'nas.lan', 'nas.speedport.ip', 'nas.home.arpa', 'nas.private']) {
+    const origin = `http://${name}:${nasPort}`;
+    t.equal((await open(nasPort, name)).status, 200, `Host ${name}`);
+    t.strictSame(await callDesk(origin), [200, origin], `Origin ${name}`);
+  }
+  t.equal((await open(nasPort, 'NAS.Fritz.Box.')).status, 200);
+
+  const strangers = ['nas.fritz.box.example.com', 'evil.fritz.box', 'evil.nas.lan', 'fritz.box', 'cellar.fritz.box'];
+  for (const name of strangers) {
+    t.same(failed(await open(nasPort, name)), [403, 'FORBIDDEN'], `Host ${name}`);
+    t.strictSame(await callDesk(`http://${name}:${nasPort}`), [403, undefined], `Origin ${name}`);
+  }
+  for (const name of ['nas.example.com', 'desk.example.com', 'nas.fritz.box'])
+    t.same(failed(await open(deskPort, name)), [403, 'FORBIDDEN'], `Host ${name}, at the desk`);
+  for (const origin of [`http://nas.example.com:${nasPort}`, `http://nas.lan:${deskPort}`, 'http://nas.lan'])
+    t.strictSame(await callDesk(origin), [403, undefined], origin);
+});
+
+t.test('a browser that uses an unknown name gets a page with a link to the address that it reached', async (t) => {
+  const { server, ask } = await serve(t, core);
+  const browser = { host: 'nas.example.com:7700', accept: 'text/html,*/*;q=0.8' };
+  const page = await ask('/albums', { headers: browser });
+  t.strictSame([page.status, page.headers['content-type']], [403, 'text/html; charset=utf-8']);
+  t.match(page.text, 'nas.example.com');
+  t.match(page.text, `<a href="${server.url}/">`);
+
+  const markup = await ask('/', { headers: { ...browser, host: '<b>&"x' } });
+  t.match(markup.text, '&#60;b&#62;&#38;&#34;x', 'the name stays text');
+  const proxied = await ask('/', { headers: { ...browser, 'x-forwarded-for': '203.0.113.9' } });
+  t.equal(proxied.status, 403);
+  t.notMatch(proxied.text, '127.0.0.1', "a proxy's client doesn't learn the address behind it");
+  const program = await ask('/', { headers: { host: browser.host } });
+  t.same(failed(program), [403, 'FORBIDDEN']);
+  t.notMatch(page.text + program.text, 'advertise');
 });
 
 t.test('changes of one address are limited, and the limit wears off', async (t) => {

@@ -30,7 +30,7 @@ t.test('an open network refuses relayed devices, and a private one asks them to 
     t.match(await ask(host), /^403 .*over a VPN/, host);
   t.match(await ask(NAME, '/api/status', { 'x-forwarded-for': '100.64.0.9' }), /^403 /, 'tailscale serve');
   t.match(await ask(ADDRESS, '/rest/ping'), /over a VPN/, 'music apps');
-  t.match(await ask('other.tail1.ts.net'), /^403 .*--advertise/);
+  t.match(await ask('other.tail1.ts.net'), /^403 .*unknown host name/);
   for (const host of ['localhost', '127.0.0.1', '192.168.1.7']) t.match(await ask(host), /^200 /, host);
 
   await client.api('POST /api/network/close', { body: {} });

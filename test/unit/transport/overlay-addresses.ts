@@ -1,6 +1,7 @@
 // Tests which addresses a browser is given for other computers, and which names count as theirs.
 import type { NetworkInterfaceInfo } from 'node:os';
 import t from 'tap';
+import { homeNamesOf } from '../../../discovery/address.ts';
 import { generateIdentity } from '../../../lib/crypto/identity.ts';
 import { type BootId, randomId } from '../../../lib/ids.ts';
 import * as limits from '../../../lib/limits.ts';
@@ -109,14 +110,36 @@ t.test("a member's public names are only believed on a private network", async (
   for (const damaged of [null, 7, { names: 'nas' }]) t.same(decodeAddresses(damaged).names, []);
 });
 
+t.test(
+  "a router's names are made of the host name and fixed domains, never of the host name's own domain",
+  async (t) => {
+    const names = homeNamesOf('nas');
+    for (const hostname of ['NAS', 'nas.', 'Nas.local', 'nas.fritz.box', 'nas.example.com'])
+      t.strictSame(homeNamesOf(hostname), names, hostname);
+    t.strictSame(homeNamesOf('nas.attic.lan'), [...names, 'nas.attic.lan']);
+    for (const hostname of ['', 'my nas']) t.strictSame(homeNamesOf(hostname), [], `'${hostname}' is no name in DNS`);
+  },
+);
+
+t.test('the six names that release 0.7 reads are the chosen ones, and then those of common routers', async (t) => {
+  const firstSix = (advertised: string[], isOpen: boolean): readonly string[] =>
+    new OwnNames({ advertised, hostname: 'nas', clock: systemClock }).announced({ isOpen }).slice(0, 6);
+  const common = ['nas', 'nas.fritz.box', 'nas.lan', 'nas.home', 'nas.localdomain'];
+  t.strictSame(firstSix(['music.example'], false), ['music.example', ...common]);
+  t.strictSame(firstSix(['music.example'], true), [...common, 'nas.local']);
+});
+
 t.test('the largest hello is within its limit', async (t) => {
   const end = { side: 'client', binding: new Uint8Array(32) } as const;
   const longest = Array(4).fill('a'.repeat(63)).join('.').slice(0, limits.HOST_CHARACTERS_MAX);
+  const advertised = Array.from({ length: limits.WEB_NAMES_MAX }, (_, i) => `${i}${longest.slice(2)}`);
+  const names = new OwnNames({ advertised, hostname: 'nas', clock: systemClock }).announced({ isOpen: false });
+  t.same(names, advertised.slice(0, 6));
   const hello = {
     ...HELLO,
     name: '音'.repeat(limits.NAME_CHARACTERS_MAX),
     hosts: Array(limits.WEB_HOSTS_MAX).fill(Array(8).fill('fd00').join(':')),
-    names: Array(limits.WEB_NAMES_MAX).fill(longest),
+    names,
     tunnels: Array(limits.TUNNELS_MAX).fill('100.100.100.100'),
   };
   t.same(decodeHello(encodeHello({ hello, purpose: 'control' }, identity, end), end).hello.names, hello.names);
@@ -135,6 +158,7 @@ t.test('a computer takes the Tailscale name of its tunnel address, and no other 
     return reverse;
   };
   const names = new OwnNames({
+    hostname: '',
     advertised: ['Music.example'],
     clock: { ...systemClock, now: () => now, wall: () => now },
     tunnels: () => tunnels,

@@ -114,8 +114,23 @@ t.test('the router is found in the tables of each system', async (t) => {
 });
 
 t.test('only a public name or address opts in to the internet', async (t) => {
-  const hosts = ['music.example.org', '203.0.113.5', '2001:db8::1'];
-  const atHome = ['nas', 'nas.local', 'nas.fritz.box', 'nas.home.arpa', '192.168.1.5', '100.100.1.1', 'fd00::1'];
+  const hosts = [
+    'music.example.org',
+    '203.0.113.5',
+    '2001:db8::1',
+    'nas.speedport.ip.example.org',
+    'nas.myspeedport.ip',
+  ];
+  const atHome = [
+    'nas',
+    'NAS.Speedport.ip.',
+    'nas.local',
+    'nas.fritz.box',
+    'nas.home.arpa',
+    '192.168.1.5',
+    '100.100.1.1',
+    'fd00::1',
+  ];
   t.same([...hosts, ...atHome].filter(isPublicHost), hosts);
 });
 

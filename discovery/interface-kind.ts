@@ -1,5 +1,4 @@
 // Tells LAN interfaces from VPNs and virtual adapters, by the names that their software gives them.
-import type { Interface } from './interfaces.ts';
 
 /** Interfaces by their names: a home's network, a private network over the internet, or one inside this computer. */
 export type InterfaceKind = 'lan' | 'vpn' | 'inside';
@@ -10,5 +9,5 @@ const INSIDE =
 /** Any other Hyper-V switch may be an external one, which carries the computer's real address. */
 const INTERNAL_SWITCH = /^vethernet \((?!.*(extern|bridge))(wsl|default|internal|(docker)?nat(\b|_|switch|network))/i;
 
-export const kindOfInterface = ({ name }: Pick<Interface, 'name'>): InterfaceKind =>
+export const kindOfInterface = ({ name }: { readonly name: string }): InterfaceKind =>
   VPN.test(name) ? 'vpn' : INSIDE.test(name) || INTERNAL_SWITCH.test(name) ? 'inside' : 'lan';

@@ -1,10 +1,10 @@
 // Which network interfaces peers can meet on. Multicast is sent and joined per interface, so every other file here asks
-// this one. Node has no event for a cable that is pulled or an address that changes; asking once a second costs 0.1 ms.
+// this one. Node has no event for a cable that is pulled or an address that changes, so we ask once a second.
 // Carrier loss shows too: the system lists an interface only while it is up and running.
 import { EventEmitter } from 'node:events';
-import { networkInterfaces } from 'node:os';
 import { everySecond } from '../lib/clocks/every-second.ts';
 import { INTERFACES_MAX } from '../lib/limits.ts';
+import { lanFirst, type ReadInterfaces, readInterfaces } from './interface-table.ts';
 import { defaultRouteSource } from './route.ts';
 
 export interface Interface {
@@ -22,16 +22,16 @@ export interface InterfaceChange {
   readonly removed: readonly Interface[];
 }
 
-export type ReadInterfaces = typeof networkInterfaces;
+export type { ReadInterfaces };
 
 export const LOOPBACK: Interface = { name: 'loopback', address: '127.0.0.1', netmask: '255.0.0.0', loopback: true };
 
 export const isLinkLocal = (address: string): boolean => address.startsWith('169.254.');
 
-/** The interfaces to use now, one IPv4 address each, because a group is joined once per interface. The loopback
+/** The interfaces to use now, LANs first, one IPv4 address each, because a group is joined once per interface. The loopback
  *  interface is among them only when it is named or nothing else is there: then several peers on one machine still meet.
  *  @param names what `--interface` allows; empty allows all */
-export function listInterfaces(names: readonly string[] = [], read: ReadInterfaces = networkInterfaces): readonly Interface[] {
+export function listInterfaces(names: readonly string[] = [], read: ReadInterfaces = readInterfaces): readonly Interface[] {
   let table: ReturnType<ReadInterfaces>;
   try {
     table = read();
@@ -40,7 +40,7 @@ export function listInterfaces(names: readonly string[] = [], read: ReadInterfac
     table = {};
   }
   const found: Interface[] = [];
-  for (const [name, entries] of Object.entries(table)) {
+  for (const [name, entries] of lanFirst(table)) {
     if (names.length > 0 && !names.includes(name)) continue;
     const ipv4 = (entries ?? []).filter((entry) => entry.family === 'IPv4');
     const entry = ipv4.find((candidate) => !isLinkLocal(candidate.address)) ?? ipv4[0];
@@ -51,10 +51,10 @@ export function listInterfaces(names: readonly string[] = [], read: ReadInterfac
   return outward.length > 0 ? outward : found.slice(0, 1);
 }
 
-/** All IP addresses of this machine, also those that `--interface` leaves out: its web page answers there too. */
-export function ownAddresses(read: ReadInterfaces = networkInterfaces): readonly string[] {
+/** All IP addresses of this machine, LANs first, also those that `--interface` leaves out: its web page answers there too. */
+export function ownAddresses(read: ReadInterfaces = readInterfaces): readonly string[] {
   try {
-    return Object.values(read()).flatMap((entries = []) => entries.map(({ address }) => address));
+    return lanFirst(read()).flatMap(([, entries = []]) => entries.map(({ address }) => address));
   } catch {
     return [];
   }
@@ -95,7 +95,7 @@ export class InterfaceWatcher extends EventEmitter<{ change: [InterfaceChange] }
   #defaultRoute: string | undefined;
   #stopPolling: (() => void) | undefined;
 
-  constructor({ names = [], read = networkInterfaces, readDefaultRoute = defaultRouteSource }: InterfaceWatcherOptions = {}) {
+  constructor({ names = [], read = readInterfaces, readDefaultRoute = defaultRouteSource }: InterfaceWatcherOptions = {}) {
     super();
     this.#names = names;
     this.#read = read;

@@ -1,6 +1,7 @@
 // Lists the subnets that this computer is attached to, one for each network interface.
 import { BlockList, isIPv4 } from 'node:net';
-import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
+import type { NetworkInterfaceInfo } from 'node:os';
+import { readInterfaces } from './interface-table.ts';
 import { isLinkLocal, isOnLink, numberOf, type ReadInterfaces } from './interfaces.ts';
 
 export interface Subnet {
@@ -59,7 +60,7 @@ function subnetOf(name: string, entries: readonly NetworkInterfaceInfo[]): Subne
   return [{ interface: name, cidr: cidrOf(primary), addresses, address, lease: `${address} ${mac}`, contains }];
 }
 
-export function listSubnets(read: ReadInterfaces = networkInterfaces): readonly Subnet[] {
+export function listSubnets(read: ReadInterfaces = readInterfaces): readonly Subnet[] {
   try {
     return Object.entries(read()).flatMap(([name, entries = []]) => subnetOf(name, entries));
   } catch {

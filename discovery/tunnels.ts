@@ -1,9 +1,9 @@
 // Finds this computer's tunnels (WireGuard, Tailscale and the like), and the route by which a connection reaches it.
 import { isIPv4 } from 'node:net';
-import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
+import type { NetworkInterfaceInfo } from 'node:os';
 import { isLoopback } from './address.ts';
 import { kindOfInterface } from './interface-kind.ts';
-import type { ReadInterfaces } from './interfaces.ts';
+import { type ReadInterfaces, readInterfaces } from './interface-table.ts';
 import { listSubnets } from './subnets.ts';
 
 /** A connection's route as one end sees it: within its own LAN, through one of its tunnels, or through a router. */
@@ -21,7 +21,7 @@ const VIRTUAL_ETHERNET = /^(zt|tap)/i;
 
 const hasMac = (entries: readonly NetworkInterfaceInfo[]): boolean => entries.some(({ mac }) => /[1-9a-f]/i.test(mac));
 
-export function listTunnels(read: ReadInterfaces = networkInterfaces): readonly Tunnel[] {
+export function listTunnels(read: ReadInterfaces = readInterfaces): readonly Tunnel[] {
   let table: [string, NetworkInterfaceInfo[] | undefined][];
   try {
     table = Object.entries(read());

@@ -1,0 +1,29 @@
+// Reads the system's table of network interfaces. Each reading blocks the process, on Windows for about 3 ms.
+import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os';
+import { type InterfaceKind, kindOfInterface } from './interface-kind.ts';
+
+export type ReadInterfaces = typeof networkInterfaces;
+type InterfaceTable = ReturnType<ReadInterfaces>;
+
+/** Lets code that runs in one go, such as the checks of `everySecond`, share a reading. It is never kept for later, because
+ *  trust in a LAN depends on noticing a move at once. */
+export function sharedReading(read: ReadInterfaces): ReadInterfaces {
+  let table: InterfaceTable | undefined;
+  return () => {
+    if (table === undefined) {
+      table = read();
+      queueMicrotask(() => (table = undefined));
+    }
+    return table;
+  };
+}
+
+export const readInterfaces: ReadInterfaces = sharedReading(networkInterfaces);
+
+const RANKS: Readonly<Record<InterfaceKind, number>> = { lan: 0, vpn: 1, inside: 2 };
+
+/** Systems list interfaces by age, so a list that is cut in their order could hold nothing but container networks. */
+export function lanFirst(table: InterfaceTable): [name: string, entries: NetworkInterfaceInfo[] | undefined][] {
+  const rankOf = (name: string): number => RANKS[kindOfInterface({ name })];
+  return Object.entries(table).sort(([a], [b]) => rankOf(a) - rankOf(b));
+}

@@ -6,6 +6,7 @@ import { formatAddress, isLoopback } from '../discovery/address.ts';
 import { InterfaceWatcher } from '../discovery/interfaces.ts';
 import { lanAddresses } from '../discovery/lan-addresses.ts';
 import { LanWatcher } from '../discovery/lan-watcher.ts';
+import { tunnelNames } from '../discovery/tunnels.ts';
 import { unrestricted } from '../lib/async/background.ts';
 import { Tasks } from '../lib/async/tasks.ts';
 import { type Network, storeOf } from '../lib/crypto/network-key.ts';
@@ -304,7 +305,14 @@ export class Peer {
   get addresses(): readonly string[] {
     const { interfaces, defaultRoute } = this.#interfaces;
     const peers = this.#latest?.neighbours.members.flatMap(({ address }) => address?.host ?? []);
-    return lanAddresses(interfaces, { bound: this.#options.http?.host, defaultRoute, peers });
+    return lanAddresses(interfaces, {
+      bound: this.httpHost,
+      defaultRoute,
+      peers,
+      chosen: [...this.#options.interfaces, ...this.#options.advertise.map(({ host }) => host)],
+      tunnels: tunnelNames(),
+      isTrusted: this.core.open ? (address) => this.core.lans.trustsAddress(address) : undefined,
+    });
   }
 
   #lanUrls(): string[] {

@@ -14,6 +14,9 @@ const nic = (name: string, address: string, netmask = '255.255.255.0'): Interfac
 });
 const wifi = nic('Wi-Fi', '192.168.1.5');
 const second = nic('Ethernet 2', '10.0.0.7');
+const docker = nic('docker0', '172.17.0.9');
+const vpn = nic('tun0', '10.8.0.6');
+const open: LanHints = { isTrusted: () => true };
 
 const cases: readonly (readonly [loser: string, Interface, LanHints])[] = [
   ['an interface without the default route', second, { defaultRoute: wifi.address }],
@@ -25,15 +28,14 @@ const cases: readonly (readonly [loser: string, Interface, LanHints])[] = [
     { defaultRoute: wifi.address, peers: ['192.168.56.101'] },
   ],
   ['a host-only adapter, when nothing else is known', nic('Ethernet 2', '192.168.56.1'), {}],
-  ['a container bridge with a peer', nic('docker0', '172.17.0.9'), { peers: ['172.17.0.2'] }],
   ['a VPN with the default route', nic('utun3', '10.8.0.2'), { defaultRoute: '10.8.0.2' }],
   [
     'a tunnel of any name with the default route',
     nic('Office', '10.8.0.2', '255.255.255.255'),
     { defaultRoute: '10.8.0.2' },
   ],
-  ['a cable without DHCP', nic('eth0', '169.254.3.4', '255.255.0.0'), {}],
-  ['an interface where the web server does not listen', second, { bound: wifi.address, defaultRoute: second.address }],
+  ['a chosen container bridge with a peer', docker, { peers: ['172.17.0.2'], chosen: [docker.name] }],
+  ['an advertised VPN address in an open house', vpn, { ...open, chosen: [vpn.address] }],
 ];
 
 for (const [loser, other, hints] of cases) {
@@ -43,9 +45,33 @@ for (const [loser, other, hints] of cases) {
   });
 }
 
+const unusable: readonly (readonly [what: string, Interface, LanHints])[] = [
+  ['a container bridge', docker, {}],
+  ['a cable without DHCP', nic('eth0', '169.254.3.4', '255.255.0.0'), {}],
+  ['a VPN in an open house', vpn, { ...open, defaultRoute: vpn.address }],
+  ['a tunnel of any name in an open house', nic('office', '10.8.0.6'), { ...open, tunnels: ['office'] }],
+  ['a LAN that is not trusted', second, { isTrusted: (own) => own === wifi.address, defaultRoute: second.address }],
+];
+
+for (const [what, other, hints] of unusable) {
+  t.test(`${what} is only offered if there is nothing else`, async (t) => {
+    t.same(lanAddresses([other, wifi], hints), [wifi.address]);
+    t.same(lanAddresses([other], hints), [other.address]);
+  });
+}
+
+t.test('away from home, container networks are still left out', async (t) => {
+  t.same(lanAddresses([docker, wifi], { isTrusted: (own) => own === docker.address }), [wifi.address]);
+});
+
+t.test('a web server that listens on one address is only offered there', async (t) => {
+  t.same(lanAddresses([wifi, docker], { bound: docker.address }), [docker.address]);
+  t.same(lanAddresses([wifi, docker], { bound: '0.0.0.0' }), [wifi.address]);
+});
+
 t.test('a bridge with the default route is the LAN, and loopback is never listed', async (t) => {
   const loopback = { ...nic('lo', '127.0.0.1'), loopback: true };
-  const bridge = nic('br-lan', '192.168.1.9');
+  const bridge = nic('br-1a2b', '192.168.1.9');
   t.same(lanAddresses([loopback, second, bridge], { defaultRoute: bridge.address }), [bridge.address, second.address]);
 });
 

@@ -15,7 +15,7 @@ import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { listeningOf, type ListenOptions, existingSettings } from '../options/network.ts';
 import { elsewhereLines } from '../output/copies.ts';
 import { reportPath, writeReport } from '../output/doctor-report.ts';
-import { findingLines, healthLine, meshTable } from '../output/doctor.ts';
+import { findingLines, healthLines, meshTable } from '../output/doctor.ts';
 import { recognitionNotices } from '../output/exposure.ts';
 import { privateNetworkHint } from '../output/locations.ts';
 import { lookOf } from '../output/table.ts';
@@ -63,6 +63,14 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
         say(`Checking whether multicast keeps arriving (${plural(Math.ceil(leftMs / 60_000), 'minute')} left)...`),
     }),
   }).finally(() => say(''));
+  // The peer has to check for itself before it drops a warning, because a service may lack this terminal's permissions.
+  const warning = status?.network.finding;
+  if (warning && !findings.some(({ id }) => id === warning.id)) {
+    say('Checking again from the running spotify-peer...');
+    // An older release lacks this route, which must not cost the findings above.
+    await client?.api('POST /api/diagnostics/network').catch(() => undefined);
+    say('');
+  }
   const running = client && {
     status: () => client.status(),
     computer: () => client.api('GET /api/computer'),
@@ -86,7 +94,7 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
   }
   const look = lookOf(process.stdout);
   const where = interfaces.map(({ name, address }) => `${name} (${address})`).join(', ');
-  const verdict = first ? findingLines(findings, look) : [look.colors.green(healthLine(mesh))];
+  const verdict = first ? findingLines(findings, look) : healthLines(mesh, look);
   const lines = [`House ${network.name}${where && ` on ${where}`}`, '', ...meshTable(mesh, look), ...verdict];
   for (const hint of hints) lines.push('', ...hint);
   if (reportFile) lines.push('', `Saved ${printable(reportFile)}. Look it over, then attach it to your bug report.`);

@@ -43,8 +43,19 @@ export function meshTable(mesh: readonly MeshJson[], look: Look): string[] {
 const INDENT = 2;
 const WIDTH_MAX = 100;
 
-/** The line where no cause was found. */
-export function healthLine(mesh: readonly MeshJson[]): string {
+/** The verdict where no cause was found. A total loss of multicast is no finding if a router may explain it. */
+export function healthLines(mesh: readonly MeshJson[], { width, colors }: Look): string[] {
+  const cutOff = mesh
+    .filter(({ answers, multicastLossPercent: { there, here } }) => answers && (there === 100 || here === 100))
+    .map(({ id, name }) => name || shortId(id));
+  if (cutOff.length === 0) return [colors.green(healthLine(mesh))];
+  const verdict =
+    `This computer can reach ${listed(cutOff)} by address, but multicast is not getting through. ` +
+    'That is normal if there is a router between them. Otherwise, check any --interface option on both sides.';
+  return wrapped(verdict, Math.min(width, WIDTH_MAX));
+}
+
+function healthLine(mesh: readonly MeshJson[]): string {
   const silent = mesh.filter(({ answers }) => !answers).map(({ id, name }) => printable(name || shortId(id)));
   const hasRemote = mesh.some(({ distant }) => distant);
   // Each pair of computers has its own tunnel, so this one's connections say nothing about the others'.

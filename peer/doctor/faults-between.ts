@@ -127,9 +127,7 @@ export const smallFrames: Rule = ({ machines }) => {
 };
 
 export const weakConnection: Rule = ({ machines }) => {
-  const weak = machines.filter(
-    ({ questions }) => questions.arrived > 0 && (percentLost(questions) ?? 0) >= WEAK_PERCENT,
-  );
+  const weak = machines.filter(({ questions, isOlder }) => !isOlder && (percentLost(questions) ?? 0) >= WEAK_PERCENT);
   const [first] = weak;
   if (!first) return undefined;
   return {

@@ -7,10 +7,17 @@ import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { PEER_PORT_DEFAULT } from '../transport/ports.ts';
 import type { Examination } from './examine.ts';
+import type { FindingId } from './finding-ids.ts';
 import type { Finding } from './findings.ts';
 
 /** Longer than machines take to find each other on a bad Wi-Fi. */
 const APART_MS: Millis = 12_000;
+
+/** Being alone is no fault, and the other three are reported as problems of their own or are plain to see. */
+const NO_WARNING: readonly FindingId[] = ['nobody-answers', 'no-network', 'untrusted-lan', 'unreachable'];
+
+const warningIn = ({ findings }: Examination): Finding | undefined =>
+  findings.find(({ id }) => !NO_WARNING.includes(id));
 
 export interface SelfCheckOptions {
   readonly clock: Clock;
@@ -53,6 +60,19 @@ export class SelfCheck {
     this.#stopLooking?.();
   }
 
+  /** Runs a check that a person asked for, and lets its result replace the finding. */
+  async recheck(examine: () => Promise<Examination>): Promise<Examination> {
+    const { isApart, onFinding, onOver } = this.#options;
+    const place = this.#place;
+    const examination = await examine();
+    const finding = warningIn(examination);
+    if (place !== this.#place || !isApart() || finding?.id === this.#finding?.id) return examination;
+    this.#finding = finding;
+    if (finding) onFinding(finding);
+    else onOver();
+    return examination;
+  }
+
   /** Settles when nothing is under way; only tests wait for that. */
   async look(): Promise<void> {
     const { clock, interfaces, isApart, examine, onFinding, onOver, onMachine, onError } = this.#options;
@@ -71,10 +91,11 @@ export class SelfCheck {
     if (this.#hasLooked || clock.now() - this.#apartSince < APART_MS) return;
     this.#hasLooked = true;
     try {
-      const { findings, mesh } = await examine(outward);
+      const examination = await examine(outward);
       if (place !== this.#place) return;
-      this.#finding = findings.find(({ id }) => id !== 'nobody-answers');
-      for (const { id, address, answers } of mesh) if (answers) onMachine(id, parseAddress(address, PEER_PORT_DEFAULT));
+      this.#finding = warningIn(examination);
+      for (const { id, address, answers } of examination.mesh)
+        if (answers) onMachine(id, parseAddress(address, PEER_PORT_DEFAULT));
       onFinding(this.#finding);
     } catch (error) {
       onError(error);

@@ -88,7 +88,8 @@ export async function datagramsDropped(ports: readonly number[]): Promise<number
   return sockets.reduce((sum, { drops }) => sum + drops, 0);
 }
 
-/** Neighbours that this computer has found by ARP, without routers. @returns undefined on other systems than Linux */
+/** Neighbours that this computer has found by ARP, without routers and containers.
+ *  @returns undefined on other systems than Linux */
 export async function neighboursByArp(): Promise<readonly string[] | undefined> {
   const [table, routes] = await Promise.all([readText('/proc/net/arp'), readText('/proc/net/route')]);
   return table === '' ? undefined : neighboursIn(table, routes);
@@ -107,8 +108,8 @@ export function neighboursIn(table: string, routes: string): readonly string[] {
     .slice(1)
     .map((line) => line.split(/\s+/));
   // flags 0x2: it has answered
-  return rows.flatMap(([address = '', , flags = '']) =>
-    (Number(flags) & 2) !== 0 && !isRouter(address) ? [address] : [],
+  return rows.flatMap(([address = '', , flags = '', , , name = '']) =>
+    (Number(flags) & 2) !== 0 && !isRouter(address) && kindOfInterface({ name }) !== 'inside' ? [address] : [],
   );
 }
 

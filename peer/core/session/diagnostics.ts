@@ -55,7 +55,7 @@ export function openDiagnostics(context: SessionContext & MemberParts): Diagnost
     const lans = network.open ? context.lans.all.filter(({ vpn }) => !vpn) : [];
     const untrusted = lans.some(({ trusted }) => trusted) ? [] : lans;
     const options = { network, self, group, interfaces: outward, untrusted, ports: [port], ...membersIn(status) };
-    return { ...(await examine(options)), interfaces };
+    return { ...(await selfCheck.recheck(() => examine(options))), interfaces };
   };
   return { selfCheck, reachability, checkNetwork, checkAccess: (targets) => checkAccess(targets, { group, clock }) };
 }

@@ -15,7 +15,7 @@ import type { Examination } from '../../../peer/doctor/examine.ts';
 import type { Evidence } from '../../../peer/doctor/evidence.ts';
 import type { FindingId } from '../../../peer/doctor/finding-ids.ts';
 import { type Finding, findingsOf } from '../../../peer/doctor/findings.ts';
-import { findingLines, healthLine, meshTable } from '../../../bin/output/doctor.ts';
+import { findingLines, healthLines, meshTable } from '../../../bin/output/doctor.ts';
 import { locate } from '../../../peer/doctor/locate.ts';
 import { meshRow } from '../../../peer/doctor/mesh.ts';
 import { jitterOf, ProbedMachine, median, percentLost } from '../../../peer/doctor/probed-machine.ts';
@@ -154,6 +154,11 @@ const cases: readonly (readonly [what: string, id: FindingId | undefined, eviden
   ],
   ['a machine that does not hear this one', 'one-way', { machines: [machine({ calls: 0 })] }],
   ['a machine that is not heard', 'one-way', { machines: [machine({ multicasts: 0, newGroup: 0 })] }],
+  [
+    'a machine that answers once, and then loses everything',
+    'weak-connection',
+    { machines: [machine({ questions: 0 })] },
+  ],
   ['large datagrams that get lost', 'small-frames', { machines: [machine({ large: 0 })] }],
   [
     'many devices, all out of reach',
@@ -252,9 +257,16 @@ t.test('commands stay whole on narrow screens, and names cannot steer a terminal
 t.test('machines that do not answer are named where nothing else is wrong', async (t) => {
   const rows = [machine(), silent('192.168.1.9')].map((one) => meshRow(one, CALLS));
   t.match(meshTable(rows, PLAIN).join('\n'), /kitchen.*0%[\s\S]*attic.*none/);
-  t.match(healthLine(rows), /attic is not responding/);
-  t.match(healthLine(rows.slice(0, 1)), /^No problems found/);
-  t.match(healthLine([]), /^No problems found/);
+  t.match(healthLines(rows, PLAIN)[0], /attic is not responding/);
+  t.match(healthLines(rows.slice(0, 1), PLAIN)[0], /^No problems found/);
+  t.match(healthLines([], PLAIN)[0], /^No problems found/);
+});
+
+t.test('a total loss of multicast is never called healthy, unless the computer is in another location', async (t) => {
+  const verdict = (one: ProbedMachine): string => healthLines([meshRow(one, CALLS)], PLAIN).join(' ');
+  for (const arriving of [blocked, { calls: 0 }, { multicasts: 0 }])
+    t.match(verdict(machine(arriving)), /^This computer can reach kitchen by address, but multicast is not/);
+  t.match(verdict(distant(machine(blocked))), /^No problems found/);
 });
 
 t.test('a machine is remote only if it is neither heard nor found on the LAN', async (t) => {
@@ -296,9 +308,10 @@ t.test('tables of Linux', async (t) => {
   const arp = `IP address       HW type     Flags       HW address            Mask     Device
 192.168.1.1      0x1         0x2         aa:bb:cc:00:00:01     *        wlan0
 192.168.1.20     0x1         0x2         aa:bb:cc:00:00:02     *        wlan0
+172.17.0.2       0x1         0x2         aa:bb:cc:00:00:03     *        docker0
 192.168.1.30     0x1         0x0         00:00:00:00:00:00     *        wlan0\n`;
   const routes = 'Iface\tDestination\tGateway\tFlags\nwlan0\t00000000\t0101A8C0\t0003\n';
-  t.same(neighboursIn(arp, routes), ['192.168.1.20'], 'neither the router nor who did not answer');
+  t.same(neighboursIn(arp, routes), ['192.168.1.20'], 'neither the router, nor a container, nor who did not answer');
 });
 
 t.test('a sample of a network lies in both of its halves, and is never the own address', async (t) => {

@@ -43,10 +43,10 @@ export function declareNetwork(program: Command): void {
   network
     .command('trust')
     .description('Trust the local network that this computer is on, so that other devices on it can use your library')
-    .option('--interface <name>', 'Trust only this connection, such as a VPN')
+    .option('--interface <name>', 'Trust only this connection')
     .option('--yes', 'Do not ask for confirmation')
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('network trust', 'network trust --interface wg0'))
+    .addHelpText('after', examples('network trust', 'network trust --interface eth1'))
     .action(async (options) => (await import('../commands/trust.ts')).trust(all(options)));
   network
     .command('untrust')

@@ -9,7 +9,7 @@ import { program } from '../program.ts';
 import { STATE_LABELS } from './availability.ts';
 import { copiesLines } from './copies.ts';
 import { wrapped } from './doctor.ts';
-import { privateNetworkHint, remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } from './locations.ts';
+import { remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } from './locations.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf, timeLeft } from './text.ts';
 import { leftOutSongsText } from './left-out.ts';
@@ -217,7 +217,6 @@ export function statusText(
     ...titled('', ...problems('computer')),
     shown('house', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('private')}, ${network.away ? 'away from home' : MODES[network.mode]}`),
     ...titled('', ...problems('house')),
-    ...privateNetworkHint(network).map((line) => shown('', line)),
     ...titled('remote', ...remoteLines(status, printed)),
     ...titled("can't reach", ...paragraphs('unreachable')),
     ...(hasOthers ? titled('coordinator', coordinatorText(status, printed)) : []),

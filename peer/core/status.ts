@@ -1,5 +1,4 @@
 // The state of a peer at one moment, as `status` shows it.
-import { tunnelNames } from '../../discovery/tunnels.ts';
 import type { ExposureJson } from '../../lib/api/network.ts';
 import type { StatusJson, VerificationJson } from '../../lib/api/status.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
@@ -50,7 +49,6 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
       dropped: { ...neighbours.dropped },
       finding: session.selfCheck.finding ?? null,
       ...facts.exposure,
-      tunnels: tunnelNames(),
     },
     members: session.members
       .all()

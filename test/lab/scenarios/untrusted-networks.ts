@@ -38,13 +38,16 @@ t.test('a laptop on unfamiliar networks', { skip: skip || programMissing(), time
     await expectFixed(t, laptop, 'away', 'trust-network');
   });
 
-  await t.test('a VPN is trusted', async (t) => {
-    await host.run('ip', ['link', 'add', 'tun0', 'type', 'veth', 'peer', 'name', 'far0']);
-    await host.run('ip', ['address', 'add', '10.8.0.2/24', 'dev', 'tun0']);
-    for (const name of ['tun0', 'far0']) await host.run('ip', ['link', 'set', name, 'up']);
-    await expectProblem(t, laptop, 'untrusted-network', { lan: { interface: 'tun0' } });
-    await api.post('/api/network/trust', { interface: 'tun0' });
+  await t.test('a second LAN can be trusted, but a VPN causes no notice', async (t) => {
+    for (const [name, address] of Object.entries({ tun0: '10.8.0.2/24', eth1: '10.9.0.2/24' })) {
+      await host.run('ip', ['link', 'add', name, 'type', 'veth', 'peer', 'name', `far-${name}`]);
+      await host.run('ip', ['address', 'add', address, 'dev', name]);
+      for (const end of [name, `far-${name}`]) await host.run('ip', ['link', 'set', end, 'up']);
+    }
+    await expectProblem(t, laptop, 'untrusted-network', { lan: { interface: 'eth1' } });
+    t.notMatch(JSON.stringify(await api.get('/api/addresses')), /10\.[89]\.0\.2/);
+    await api.post('/api/network/trust', { interface: 'eth1' });
     await expectFixed(t, laptop, 'untrusted-network', 'trust-network');
-    t.match((await laptop()).network.lans, [{ trusted: true }, { trusted: true }]);
+    t.match((await laptop()).network.lans, [{ trusted: true }, { vpn: true, trusted: false }, { trusted: true }]);
   });
 });

@@ -1,5 +1,6 @@
 // Detecting unreachable members, limiting the requests for that, and showing the result in `status`.
 import t from 'tap';
+import { privateNetworkHint } from '../../../bin/output/locations.ts';
 import { statusText } from '../../fixtures/printed-status.ts';
 import { colorsFor } from '../../../bin/output/table.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
@@ -108,9 +109,17 @@ t.test('status lists remote and unreachable computers, and only online ones as r
   t.notMatch(shown({}), /remote|can't reach/);
 });
 
-t.test('status explains how to make the network private only if it is open and there is a VPN', async (t) => {
+t.test('doctor explains how to make the network private only if it is open and there is a VPN', async (t) => {
   const hint = /VPN \(wg0\) needs a private house.*network close/s;
-  t.match(shown({ network: { ...STATUS.network, tunnels: ['wg0'] } }), hint);
-  t.notMatch(shown({ network: { ...STATUS.network, tunnels: ['wg0'], open: false } }), hint);
-  t.notMatch(shown({ network: { ...STATUS.network, tunnels: [] } }), /VPN/);
+  t.match(privateNetworkHint({ open: true, tunnels: ['wg0'] }).join(' '), hint);
+  t.same(privateNetworkHint({ open: false, tunnels: ['wg0'] }), []);
+  t.same(privateNetworkHint({ open: true, tunnels: [] }), []);
+});
+
+t.test('a VPN of any name adds nothing to the status of an open house, but a second LAN does', async (t) => {
+  const lan = { interface: 'office', subnet: '10.8.0.0/24', router: null, vpn: false, trusted: false };
+  const statusWith = (network: object): string => shown({ network: { ...STATUS.network, ...network } });
+  t.equal(statusWith({ lans: [{ ...lan, interface: 'tap0', vpn: true }] }), shown({}));
+  t.equal(statusWith({ lans: [lan], tunnels: ['office'] }), shown({}));
+  t.match(statusWith({ lans: [lan] }), /trust --interface office/);
 });

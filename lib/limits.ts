@@ -104,6 +104,10 @@ export const KEY_BYTES_MAX = 256;
 export const VALUE_BYTES_MAX = 8 * KiB;
 /** Computers that a privacy setting or a mark can name within VALUE_BYTES_MAX. With more, the last write wins. */
 export const PRIVACY_WRITERS_MAX = 256;
+/** Unreadable folders that a report names. One wrong `chmod` can affect thousands, which `status --files` lists. */
+export const UNREADABLE_FOLDERS_SHOWN_MAX = 3;
+/** Unreadable folders without known songs that are tried every few seconds. The rest wait their turn, or for a scan. */
+export const REFUSED_FOLDERS_CHECKED_MAX = 100;
 /** Unreadable folders that a computer names to the others, and the length of each name. Together they fit one value. */
 export const UNREADABLE_FOLDERS_MAX = 16;
 export const UNREADABLE_FOLDER_CHARACTERS_MAX = 64;

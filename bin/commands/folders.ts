@@ -29,12 +29,22 @@ function folderLine({ label, problem, isInBackup }: FolderJson): string {
   return printable(note ? `${label} (${note})` : label);
 }
 
+function unreadableLines({ unreadable = [], moreUnreadable = 0 }: FolderJson): string[] {
+  const lines = unreadable.map(({ label, reason }) => `  ${printable(`${label} ${reason}`)}`);
+  if (moreUnreadable === 0) return lines;
+  return [
+    ...lines,
+    `  ${plural(moreUnreadable, 'more folder')} can't be read; for details, run: ${program} status --files`,
+  ];
+}
+
 const SCANNING = `New songs appear as they are scanned; to see the progress, run: ${program} status`;
 
 export async function list(options: FolderOptions): Promise<void> {
   const folders = await (await Client.local(dataFolder(options))).api('GET /api/folders');
   if (options.json) return print(JSON.stringify(folders));
-  print(folders.map(folderLine).join('\n') || `No music folders yet. To add one, run: ${program} folders add DIR`);
+  const lines = folders.flatMap((folder) => [folderLine(folder), ...unreadableLines(folder)]);
+  print(lines.join('\n') || `No music folders yet. To add one, run: ${program} folders add DIR`);
 }
 
 export async function add(typed: string, options: FolderOptions): Promise<void> {

@@ -227,6 +227,7 @@ export function statusText(
     shown('music', catalog.indexingPercent != null ? colors.cyan(`indexing the library, ${catalog.indexingPercent}%`) : `${plural(catalog.songs, 'song')}, ${plural(catalog.albums, 'album')}, ${plural(catalog.artists, 'artist')}; ${catalog.ownSongs.toLocaleString('en')} local`),
     ...(catalog.scanning && catalog.indexingPercent == null ? [shown('', colors.cyan(scan))] : []),
     ...(catalog.rereading ? [shown('', `rereading tags for ${plural(catalog.rereading, 'song')}`)] : []),
+    ...(catalog.unreadableFolders ? [shown('', `${plural(catalog.unreadableFolders, 'folder')} can't be read; for details, run: ${program} status --files`)] : []),
     ...(catalog.problems ? [shown('', `${plural(catalog.problems, 'file')} can't be shared; for details, run: ${program} status --files`)] : []),
     ...titled('missing', ...problems('missing')),
     ...soundLines(status).map((line) => shown('analysis', line)),

@@ -24,6 +24,7 @@ import { appLogin, passwordForLogs } from './app-login.ts';
 import { type Addresses, hasBrowser, headingLines, webAppLines } from './heading.ts';
 import { type LocatedFacts, type MemberFacts, MemberLines, type MovedFacts } from './member-lines.ts';
 import { musicOfOthers } from './music-of-others.ts';
+import { describeScan, type ScanFacts } from './scan-line.ts';
 import {
   type CoordinatorFacts,
   DutyLines,
@@ -138,7 +139,7 @@ export async function peopleConsole(): Promise<Console> {
         case 'scanned':
           live?.clear();
           if (facts.songs === 0) void ready.then((peer) => musicOfOthers(peer.core, { folders: peer.plan.folders, tell: (text) => label('music', text) }));
-          else label('music', describeScan(facts as { songs: number; problems: number }));
+          else label('music', describeScan(facts as unknown as ScanFacts));
           return;
         case 'member': {
           const member = facts as unknown as MemberFacts;
@@ -302,8 +303,4 @@ function progressBar({ filesDone, filesTotal, filesPerSecond, secondsLeft }: Sca
   const filled = filesTotal === 0 ? 0 : Math.floor((filesDone / filesTotal) * BAR_CHARACTERS);
   const left = secondsLeft === null ? '' : `, ${formatDuration(secondsLeft * 1_000)} left`;
   return `scanning [${'#'.repeat(filled)}${'-'.repeat(BAR_CHARACTERS - filled)}] ${filesDone.toLocaleString('en')} of ${plural(filesTotal, 'file')}, ${Math.round(filesPerSecond)}/s${left}`;
-}
-
-function describeScan({ songs, problems }: { readonly songs: number; readonly problems: number }): string {
-  return `${plural(songs, 'song')} shared${problems > 0 ? `; ${plural(problems, 'file')} skipped (for details, run: ${program} status --files)` : ''}`;
 }

@@ -35,7 +35,11 @@ export function musicOfOthersText(
   { catalog, replication, sample }: Pick<StatusJson, 'catalog' | 'replication' | 'sample'>,
   folders: readonly string[],
 ): string | undefined {
-  const none = folders.length > 0 ? 'no songs in these folders yet' : 'no songs on this computer yet';
+  const empty = folders.length > 0 ? 'no songs in these folders yet' : 'no songs on this computer yet';
+  const { unreadableFolders } = catalog;
+  const none = unreadableFolders
+    ? `${plural(unreadableFolders, 'folder')} can't be read, and no songs were found`
+    : empty;
   if (replication.transfer) return undefined;
   if (catalog.songs > 0)
     return replication.behind > 0

@@ -2,11 +2,32 @@
 import { NAME_CHARACTERS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
 import { count, diskPath, id, OkSchema, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { anyObject, array, flag, type Infer, input, nullable, object, oneOf, orNull, string } from './schema.ts';
+import {
+  anyObject,
+  array,
+  extensible,
+  flag,
+  type Infer,
+  input,
+  nullable,
+  object,
+  oneOf,
+  orNull,
+  string,
+} from './schema.ts';
 import { FindingSchema } from './status.ts';
 
 const path = { ...text, description: 'Full path, to be passed back to other routes' };
 const label = { ...text, description: 'The path as readable text' };
+
+const CauseSchema = {
+  ...extensible(['permission', 'macos-media', 'macos-files', 'disk-error', 'not-responding', 'unavailable']),
+  description: 'The kind of reason why a folder cannot be read. Two are privacy settings of macOS.',
+};
+export type UnreadableCause = Infer<typeof CauseSchema>;
+
+const UnreadableFolderSchema = object({ path, label, reason: text, cause: CauseSchema });
+export type UnreadableFolderJson = Infer<typeof UnreadableFolderSchema>;
 
 const FoldersSchema = array(
   object(
@@ -16,6 +37,9 @@ const FoldersSchema = array(
       problem: { ...nullable(text), description: 'Why the folder cannot be read at the moment; null if it can' },
     },
     {
+      problemCause: CauseSchema,
+      unreadable: array(UnreadableFolderSchema, { description: 'The first few folders inside it that cannot be read' }),
+      moreUnreadable: { ...count, description: 'How many more there are. GET /api/files lists them.' },
       leftOut: array(object({ path, label, reason: text }), {
         description: 'Folders inside it that are left out. Adding one shares it.',
       }),

@@ -246,6 +246,11 @@ const StatusSchema = object(
           ...count,
           description: 'Files on this computer that cannot be shared. GET /api/files lists the reasons.',
         },
+        unreadableFolders: {
+          ...count,
+          description:
+            'Music folders on this computer, and folders inside them, that cannot be read. GET /api/files lists the reasons.',
+        },
         otherFiles: { ...count, description: "Files in this computer's music folders that backups leave out" },
         rereading: {
           ...count,

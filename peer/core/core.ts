@@ -476,12 +476,12 @@ export class Core {
 
   /** Files here that cannot be shared, and why. */
   async files(): Promise<readonly FileProblem[]> {
-    const { originals, problems } = this.#options.music;
+    const { originals, reportedProblems } = this.#options.music;
     const damaged = (await originals.damaged(VERIFY_PROBLEMS_MAX)).files.map(({ path }) => ({
       path,
       reason: 'is damaged',
     }));
-    return [...damaged, ...problems]
+    return [...damaged, ...reportedProblems]
       .slice(0, FILE_PROBLEMS_MAX)
       .map(({ path, reason }) => ({ path: displayPath(path), reason }));
   }

@@ -25,7 +25,7 @@ export interface StatusFacts {
   readonly disk: StatusJson['disk'];
   readonly database: StatusJson['database'];
   readonly copiesDiskMissing: boolean;
-  readonly music: Pick<OwnMusic, 'otherFiles' | 'progress' | 'scanning' | 'sample' | 'stats'>;
+  readonly music: Pick<OwnMusic, 'folderWarnings' | 'otherFiles' | 'progress' | 'scanning' | 'sample' | 'stats'>;
   /** Name of a machine; empty where it is not known. */
   readonly nameOf: (peer: PeerId) => string;
 }
@@ -80,6 +80,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
           }
         : null,
       problems,
+      unreadableFolders: music.folderWarnings.length,
       rereading,
       otherFiles: music.otherFiles.length,
     },

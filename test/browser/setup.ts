@@ -2,6 +2,7 @@
 import './app-parts/first-run.ts';
 import './app-parts/first-start.ts';
 import './app-parts/left-out-folders.ts';
+import './app-parts/unreadable-folders.ts';
 import './app-parts/importing.ts';
 import './app-parts/wishlist.ts';
 import './app-parts/personal-backups.ts';

@@ -193,9 +193,19 @@ export class OwnMusic implements MachineMusic {
     return this.#scanner.settled();
   }
 
-  /** Files and folders that cannot be shared, and why. */
+  /** Everything that the scanner couldn't share, and why. */
   get problems(): readonly Problem[] {
-    return [...this.#scanner.folderProblems, ...this.#scanner.problems()];
+    return [...this.#scanner.folderProblems, ...this.#scanner.unreached, ...this.#scanner.problems()];
+  }
+
+  /** The files and folders among them that people are told of. */
+  get reportedProblems(): readonly Problem[] {
+    return [...this.folderWarnings, ...this.#scanner.problems()];
+  }
+
+  /** Every folder that can't be read, whether or not its songs are known. It is only for reports. */
+  get folderWarnings(): readonly Problem[] {
+    return this.#scanner.unreadableFolders;
   }
 
   get otherFiles(): readonly string[] {
@@ -299,7 +309,11 @@ export class OwnMusic implements MachineMusic {
   }
 
   #logScan({ catalog }: Session): void {
-    this.#options.log('scanned', { songs: catalog.counts.ownSongs, problems: this.#scanner.progress.problems });
+    this.#options.log('scanned', {
+      songs: catalog.counts.ownSongs,
+      problems: this.#scanner.progress.problems,
+      unreadableFolders: this.folderWarnings.length,
+    });
   }
 
   async #share(change: ScanChange): Promise<void> {

@@ -3,11 +3,13 @@ import { resolve } from 'node:path';
 import type { FolderJson, ListingJson } from '../../../lib/api/computer.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
-import { FILE_PROBLEMS_MAX } from '../../../lib/limits.ts';
+import { FILE_PROBLEMS_MAX, UNREADABLE_FOLDERS_SHOWN_MAX } from '../../../lib/limits.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { lookUpRealPath, NO_ANSWER, unlessStalled } from '../../../storage/gate/look-up.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
+import type { Problem } from '../../../storage/scanner/folders/folder.ts';
+import { causeOf } from '../../../storage/scanner/folders/unreadable-folders.ts';
 import { isSharedWith } from '../../../storage/scanner/folders/is-shared.ts';
 import type { OwnMusic } from './local-music.ts';
 import type { Settings } from '../settings/settings.ts';
@@ -22,8 +24,8 @@ export interface MusicFoldersOptions {
     OwnMusic,
     | 'applyIgnoreFiles'
     | 'excludedFolders'
-    | 'folderProblems'
     | 'foldersInBackups'
+    | 'folderWarnings'
     | 'heldSongs'
     | 'reportScan'
     | 'setFolders'
@@ -35,6 +37,19 @@ export interface MusicFoldersOptions {
 interface Folder {
   readonly path: string;
   readonly realPath: string;
+}
+
+function ownProblem(folder: string, warnings: readonly Problem[]): Pick<FolderJson, 'problem' | 'problemCause'> {
+  const reason = warnings.find(({ path }) => path === folder || isBelow(folder, path))?.reason;
+  return reason === undefined ? { problem: null } : { problem: reason, problemCause: causeOf(reason) };
+}
+
+function unreadableJson(subfolders: readonly Problem[]): Pick<FolderJson, 'moreUnreadable' | 'unreadable'> {
+  if (subfolders.length === 0) return {};
+  const unreadable = subfolders
+    .slice(0, UNREADABLE_FOLDERS_SHOWN_MAX)
+    .map(({ path, reason }) => ({ path, label: displayPath(path), reason, cause: causeOf(reason) }));
+  return { unreadable, moreUnreadable: subfolders.length - unreadable.length };
 }
 
 export class MusicFolders {
@@ -53,10 +68,11 @@ export class MusicFolders {
   }
 
   async list(): Promise<FolderJson[]> {
-    const { folderProblems, excludedFolders, heldSongs, foldersInBackups } = this.#options.music;
+    const { folderWarnings, excludedFolders, heldSongs, foldersInBackups } = this.#options.music;
     const folders = await this.#resolve(this.#paths);
     const innermostFirst = folders.map(({ realPath }) => realPath).sort((a, b) => b.length - a.length);
     const parentOf = (path: string): string | undefined => innermostFirst.find((folder) => isBelow(path, folder));
+    const subfolders = folderWarnings.filter(({ path }) => !innermostFirst.includes(path));
     const heldIn = heldSongs.map(({ path }) => parentOf(path));
     const leftOut = excludedFolders.slice(0, FILE_PROBLEMS_MAX).map(({ path, reason }) => ({
       parent: parentOf(path),
@@ -65,7 +81,8 @@ export class MusicFolders {
     return folders.map(({ path, realPath }) => ({
       path,
       label: displayPath(path),
-      problem: folderProblems.find((problem) => problem.path === realPath)?.reason ?? null,
+      ...ownProblem(realPath, folderWarnings),
+      ...unreadableJson(subfolders.filter((subfolder) => parentOf(subfolder.path) === realPath)),
       leftOut: leftOut.filter(({ parent }) => parent === realPath).map(({ json }) => json),
       ...(foldersInBackups.has(realPath) && { isInBackup: true }),
       ...(heldIn.includes(realPath) && { heldSongs: heldIn.filter((parent) => parent === realPath).length }),

@@ -10,18 +10,24 @@ import { isDeadMount, isDiskFault, probe } from '../../gate/presence.ts';
 import { type GuestFiles, withArtistFiles, withInherited } from './artist-files.ts';
 import { hiddenMusicIn } from './dot-folders.ts';
 import { type FileIndex, hasOtherCompanions, hasOtherSheets, isAlike, isOnNewDisk, isUnchanged, NO_COMPANIONS, type Renamed } from './file-index.ts';
-import { deviceOf, DISK_AWAY, identityOf, isSkippedName, isUnresponsive, reasonOf } from './folder.ts';
+import { deviceOf, DISK_AWAY, identityOf, isAudioName, isSkippedName, isUnresponsive, reasonOf } from './folder.ts';
 import type { Listing, Place, Problem, SeenFile, SeenFolder, StatOf } from './folder.ts';
 import type { KnownFolders } from './known-folders.ts';
 import type { FolderGates } from './folder-gates.ts';
 import type { HeldSongs } from './held-songs.ts';
 import { areSameRules, everythingBy, type IgnoreFile, ignorerOf, type IgnoreRules, problemsOf, readIgnoreFiles, rulesWith } from './ignore-rules.ts';
 import { ignoredReason, withoutIgnored } from './ignored.ts';
-import { isBelow } from './is-below.ts';
+import { isBelow, isWithin } from './is-below.ts';
 import { FolderLister } from './folder-lister.ts';
-import { type LeftOut, stampOf } from './left-out.ts';
+import { exclusionOf, type LeftOut, stampOf } from './left-out.ts';
+import { outermostOf, PERMISSION_DENIED } from './unreadable-folders.ts';
 
 export type { Problem } from './folder.ts';
+
+export interface LookProblem extends Problem {
+  /** The fault is a folder's, so people are told of it through `unreadableFolders`, if at all. */
+  readonly isOfFolder?: boolean;
+}
 
 export interface Look {
   /** New, or different from what is known. */
@@ -34,7 +40,9 @@ export interface Look {
   /** Music folders, and folders below them with known songs, that cannot be read now. Their songs are kept. */
   readonly rootProblems: readonly Problem[];
   /** Links that dangle, other folders that may not be listed. */
-  readonly problems: readonly Problem[];
+  readonly problems: readonly LookProblem[];
+  /** Every folder to warn of, with or without known songs, also where this look did not list. */
+  readonly unreadableFolders: readonly Problem[];
   /** Everything that is left out, also in folders that this look did not list. */
   readonly leftOut: readonly LeftOut[];
   readonly guestFiles?: GuestFiles;
@@ -65,16 +73,7 @@ export interface FoundFolder {
 
 export const ONLINE_ONLY = 'is stored only in the cloud';
 
-export { isBelow };
-
-/** Whether a path is one of `folders` or below one. */
-export function isWithin(path: string, folders: ReadonlySet<string>): boolean {
-  if (folders.size === 0) return false;
-  for (let at = path, above = dirname(at); ; at = above, above = dirname(at)) {
-    if (folders.has(at)) return true;
-    if (above === at) return false;
-  }
-}
+export { isBelow, isWithin };
 
 /** The music folders, and the disks with known files that are mounted or linked inside them. */
 export function placesOf({ roots, index }: Pick<FolderLookOptions, 'roots' | 'index'>): string[] {
@@ -145,7 +144,9 @@ export class FolderLook {
   readonly #missing = new Map<string, string>();
   /** Music folders and disks that failed as a whole. Nothing more is asked of them, or said about their contents. */
   readonly #away = new Set<string>();
-  readonly #problems: Problem[] = [];
+  /** The folders to warn of that are not in `#missing`, with the reason. */
+  readonly #refused = new Map<string, string>();
+  readonly #problems: LookProblem[] = [];
 
   constructor(options: FolderLookOptions) {
     this.#options = options;
@@ -174,13 +175,15 @@ export class FolderLook {
     await this.#findUnpluggedMeanwhile();
     await this.#findMissingDisks();
     this.#keepMissing();
+    this.#keepRefused();
     const foldersGone = this.#forgetFolders(wasMissing);
     const guestFiles = this.#folders.guestFiles();
     const files = this.#compareFiles(guestFiles);
     const rootProblems = [...this.#missing].map(([path, reason]) => ({ path, reason }));
     const problems = this.#problems.filter(({ path }) => !isWithin(dirname(path), this.#away));
     const leftOut = this.#folders.leftOut();
-    return { ...files, foldersGone, rootProblems, problems, leftOut, ...(guestFiles && { guestFiles }) };
+    const unreadableFolders = outermostOf(new Map([...this.#refused, ...this.#missing]));
+    return { ...files, foldersGone, rootProblems, problems, unreadableFolders, leftOut, ...(guestFiles && { guestFiles }) };
   }
 
   // --- what is there
@@ -226,7 +229,8 @@ export class FolderLook {
   async #visit(place: Place, { isParentNew, isAsked, isTreeTop }: Visit): Promise<void> {
     const { path, identity } = place;
     // A disk that is mounted again has lost all its watches. It may have other numbers, or the same.
-    const isNew = isParentNew || this.#folders.missing.has(path) || this.#folders.get(path)?.identity !== identity;
+    const wasUnreadable = this.#folders.missing.has(path) || this.#folders.refused.has(path);
+    const isNew = isParentNew || wasUnreadable || this.#folders.get(path)?.identity !== identity;
     if (!(isNew || isAsked) || this.#listed.has(path)) return;
     this.#options.closing?.throwIfAborted();
     if (isWithin(path, this.#away)) return;
@@ -242,6 +246,7 @@ export class FolderLook {
     const guestFiles = listing.files.length + listing.folders.length === 0 ? listing.artistFiles : [];
     this.#folders.add(place, { isExcluded, rules, leftOut: listing.leftOut, unscanned: listing.unscanned, artistFiles, guestFiles });
     this.#options.held.record(path, listing.leftOut.filter(({ kind }) => kind === 'held').map((song) => song.path));
+    if (await this.#deniesEntry(path, listing)) this.#warnOf({ path, reason: PERMISSION_DENIED });
     this.#takeIn(path, { ...listing, files: withArtistFiles(listing.files, artistFiles) });
     this.#problems.push(...listing.loneSheets);
     const below = { isParentNew: isNew || hasSwitched, isAsked: this.#isFull || hasOtherPictures };
@@ -342,6 +347,12 @@ export class FolderLook {
     return deviceOf(identityOf(around)) === deviceOf(identity);
   }
 
+  /** Whether a folder can be listed but nothing in it can be opened, as after `chmod 644`. */
+  async #deniesEntry(path: string, { unreadable }: Listing): Promise<boolean> {
+    if (!unreadable.some(({ reason }) => reason === PERMISSION_DENIED)) return false;
+    return this.#options.stat(`${path}${sep}.`).then(() => false, () => true);
+  }
+
   #takeIn(path: string, { files, folders, deadLinks, unreadable, leftOut }: Listing): void {
     for (const file of leftOut) if (file.kind === 'stub') this.#unreadable.add(file.path);
     for (const file of files) {
@@ -370,8 +381,18 @@ export class FolderLook {
   #fail({ path, reason }: Problem): void {
     if (this.#away.has(path)) return;
     this.#unreadable.add(path);
-    if (this.#options.index.isPopulated(path) || this.#options.roots.includes(path)) this.#missing.set(path, reason);
-    else this.#problems.push({ path, reason });
+    if (this.#options.index.isPopulated(path) || this.#options.roots.includes(path)) return void this.#missing.set(path, reason);
+    const isFolder = this.#listed.has(path) || !isAudioName(path);
+    if (isFolder) this.#warnOf({ path, reason });
+    this.#problems.push({ path, reason, ...((isFolder || this.#refused.has(dirname(path))) && { isOfFolder: true }) });
+  }
+
+  /** Records an unreadable folder, unless it would be left out anyway. */
+  #warnOf({ path, reason }: Problem): void {
+    const { roots, nested = [] } = this.#options;
+    const isWanted = [...roots, ...nested].some((named) => named === path || isBelow(named, path));
+    const isLeftOut = exclusionOf(path, []) ?? ignorerOf(path, [], this.#folders.rulesIn(dirname(path)));
+    if (isWanted || !isLeftOut) this.#refused.set(path, reason);
   }
 
   // --- what it means
@@ -416,6 +437,15 @@ export class FolderLook {
     }
     for (const path of this.#missing.keys()) if (path !== dirname(path) && isWithin(dirname(path), this.#away)) this.#missing.delete(path);
     this.#folders.missing = this.#missing;
+  }
+
+  /** Keeps the warnings for folders that this look did not try again. */
+  #keepRefused(): void {
+    for (const [path, reason] of this.#folders.refused) {
+      const wasTried = this.#listed.has(path) || this.#listed.has(dirname(path));
+      if (!wasTried && !this.#refused.has(path) && !this.#isGone(path)) this.#refused.set(path, reason);
+    }
+    this.#folders.refused = this.#refused;
   }
 
   #compareFiles(guestFiles: GuestFiles | undefined): Pick<Look, 'changed' | 'renamed' | 'gone'> {

@@ -1,12 +1,14 @@
 // The music folders and everything below them, as last seen.
 import { basename, dirname, resolve, sep } from 'node:path';
+import { REFUSED_FOLDERS_CHECKED_MAX } from '../../../lib/limits.ts';
+import { entriesOf } from '../../gate/entries.ts';
 import { isDiskFault, probe } from '../../gate/presence.ts';
 import { ARTWORK_FOLDER } from '../covers/picture-names.ts';
 import { DISC } from '../tags/path-words.ts';
 import type { FileIndex } from './file-index.ts';
 import type { FolderGates } from './folder-gates.ts';
 import { FolderLook, type FoundFolder, isBelow, type Look, placesOf } from './folder-look.ts';
-import { deviceOf, identityOf, isEmptyOfMusic, type StatOf, statOf } from './folder.ts';
+import { deviceOf, identityOf, isEmptyOfMusic, reasonOf, type StatOf, statOf } from './folder.ts';
 import { HeldSongs } from './held-songs.ts';
 import { KnownFolders } from './known-folders.ts';
 
@@ -84,14 +86,17 @@ export class FolderTree {
     }).run();
   }
 
-  /** The music folders, the disks inside them, and any other folders that are missing. */
+  /** The music folders, the disks inside them, and any other folders that are missing or can't be read. */
   places(): string[] {
-    return [...new Set([...placesOf(this.#options), ...this.#folders.missing.keys()])];
+    const refused = [...this.#folders.refused.keys()].slice(0, REFUSED_FOLDERS_CHECKED_MAX);
+    return [...new Set([...placesOf(this.#options), ...this.#folders.missing.keys(), ...refused])];
   }
 
-  /** Whether a place may have gone or returned since the last look. It isn't listed, so its disk can stay asleep. */
+  /** Whether a place may have gone or returned since the last look. A readable one isn't listed, so its disk can stay asleep. */
   async needsLook(place: string): Promise<boolean> {
     const isMissing = this.#folders.missing.has(place);
+    const refusal = this.#folders.refused.get(place);
+    if (!isMissing && refusal !== undefined) return (await this.#whyUnreadable(place)) !== refusal;
     try {
       await probe(place);
       return isMissing || !(await this.#folders.isUnchanged(place));
@@ -114,6 +119,16 @@ export class FolderTree {
       }),
     );
     return answers.includes(true) || (answers.includes(undefined) ? undefined : false);
+  }
+
+  async #whyUnreadable(folder: string): Promise<string | undefined> {
+    try {
+      await entriesOf(folder);
+      await this.#stat(`${folder}${sep}.`);
+      return undefined;
+    } catch (error) {
+      return reasonOf(error);
+    }
   }
 
   async #isMissing(place: string): Promise<boolean | undefined> {

@@ -67,8 +67,9 @@ export class FolderWatch {
 
   #fail(error: unknown): void {
     // Windows reports a watched folder that is deleted as EPERM; what is gone needs no watching.
+    // A folder that may not be read is reported by the scan, and watched once it can be read.
     const code = codeOf(error) ?? 'unknown';
-    if (this.#failed || code === 'ENOENT' || code === 'EPERM' || isDiskFault(error)) return;
+    if (this.#failed || ['ENOENT', 'EPERM', 'EACCES'].includes(code) || isDiskFault(error)) return;
     this.#failed = true;
     this.#options.onFailure(code);
   }

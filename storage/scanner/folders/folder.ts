@@ -166,13 +166,16 @@ const REASONS: Record<string, string> = {
   ENODEV: DISK_AWAY,
 };
 /** The privacy settings of macOS cause EPERM, whereas file permissions cause EACCES. */
-const BLOCKED_BY_MACOS =
-  'cannot be read (permission denied; allow node, or the app that starts it, under System Settings > ' +
-  'Privacy & Security > Files & Folders or Full Disk Access)';
+const blockedByMacos = (setting: string): string =>
+  `cannot be read (permission denied; allow node, or the app that starts it, under System Settings > Privacy & Security > ${setting})`;
+export const BLOCKED_BY_MACOS = blockedByMacos('Files & Folders, Media & Apple Music or Full Disk Access');
+export const MEDIA_BLOCKED_BY_MACOS = blockedByMacos('Media & Apple Music');
+const APPLE_MUSIC_FOLDER = /\/Music\/Music(?:\/|$)/;
 /** Why the operating system does not let us look at a file or folder. */
 export const reasonOf = (error: unknown, platform = process.platform): string => {
   const code = codeOf(error) ?? 'unknown error';
-  return code === 'EPERM' && platform === 'darwin' ? BLOCKED_BY_MACOS : (REASONS[code] ?? `cannot be read (${code})`);
+  if (code !== 'EPERM' || platform !== 'darwin') return REASONS[code] ?? `cannot be read (${code})`;
+  return APPLE_MUSIC_FOLDER.test((error as NodeJS.ErrnoException).path ?? '') ? MEDIA_BLOCKED_BY_MACOS : BLOCKED_BY_MACOS;
 };
 
 export const isAudioName = (name: string): boolean =>

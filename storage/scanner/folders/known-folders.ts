@@ -22,6 +22,8 @@ export class KnownFolders {
   readonly #owners = new Map<string, string>();
   /** Folders that the last scan couldn't read, with the reason. Their previous state is kept. */
   missing: ReadonlyMap<string, string> = new Map();
+  /** The other folders that couldn't be read, with the reason. They only cause a warning. */
+  refused: ReadonlyMap<string, string> = new Map();
   /** Folders that are watched although their files are not shared. */
   readonly #excluded = new Set<string>();
   /** What was left out, by the folder whose listing showed it. */

@@ -1,4 +1,5 @@
 // Texts about copies and music folders.
+import type { UnreadableCause } from '../../../lib/api/computer.ts';
 import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 
@@ -110,7 +111,9 @@ export const folders = {
   add: 'Add folder',
   rescan: 'Rescan',
   rescanned: 'Folders checked for changes',
-  unavailable: (reason: string): string => `This folder ${reason}.`,
+  unavailable: (reason: string, _cause?: UnreadableCause): string => `This folder ${reason}.`,
+  unreadable: (count: number, computer: string): string =>
+    `${computer} can’t read ${plural(count, { one: '1 folder', other: `${number(count)} folders` })}.`,
   remove: 'Remove',
   removeOne: (folder: string): string => `Remove ${folder}`,
   removeTitle: 'Remove this folder?',

@@ -1,3 +1,5 @@
+import type { UnreadableCause } from '../../../lib/api/computer.ts';
+import { entryFor, type Known } from '../../../lib/api/later-values.ts';
 import type { Texts } from '../en/types.ts';
 import { common } from './common.ts';
 import { number, plural } from './intl.ts';
@@ -67,6 +69,16 @@ export const copies: Texts['copies'] = {
   on: (computer) => `Copias en ${computer}`,
 };
 
+const ALLOW_ON_MAC = '. Da permiso a node, o a la app que lo inicia, en Ajustes del Sistema > Privacidad y seguridad';
+const CAUSES: Record<Known<UnreadableCause>, string> = {
+  permission: ' (permiso denegado)',
+  'macos-media': `${ALLOW_ON_MAC} > Multimedia y Apple Music`,
+  'macos-files': `${ALLOW_ON_MAC} > Archivos y carpetas, Multimedia y Apple Music o Acceso total al disco`,
+  'disk-error': ' (error del disco)',
+  'not-responding': '. Su disco o servidor no responde',
+  unavailable: '. Comprueba que su disco está conectado',
+};
+
 export const folders: Texts['folders'] = {
   notBackedUp: (files, computer) =>
     `Hay ${number(files)} ${files === 1 ? 'archivo' : 'archivos'} más sin respaldo en las carpetas de música de ${computer}`,
@@ -106,7 +118,9 @@ export const folders: Texts['folders'] = {
   add: 'Añadir carpeta',
   rescan: 'Volver a analizar',
   rescanned: 'Carpetas comprobadas',
-  unavailable: () => 'No se puede leer esta carpeta. Comprueba que su disco está conectado.',
+  unavailable: (_reason, cause = 'unavailable') => `No se puede leer esta carpeta${entryFor(CAUSES, cause) ?? ''}.`,
+  unreadable: (count, computer) =>
+    `${computer} no puede leer ${plural(count, { one: '1 carpeta', other: `${number(count)} carpetas` })}.`,
   remove: 'Quitar',
   removeOne: (folder) => `Quitar ${folder}`,
   removeTitle: '¿Quitar esta carpeta?',

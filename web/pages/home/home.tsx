@@ -88,6 +88,8 @@ const loadWelcome = lazyModule(() => import('./welcome.tsx'));
 const Welcome = lazy(() => loadWelcome().then((module) => module.Welcome));
 const loadRestoreCard = lazyModule(() => import('../../widgets/recovery/restore-card.tsx'));
 const RestoreCard = lazy(() => loadRestoreCard().then((module) => module.HomeRestoreCard));
+const loadUnreadable = lazyModule(() => import('../../widgets/setup/unreadable-folders.tsx'));
+const UnreadableFolders = lazy(() => loadUnreadable().then((module) => module.UnreadableFoldersNotice));
 
 /** Time in which a page that opens may still move. */
 const OPENING_MS = 1_500;
@@ -119,6 +121,9 @@ export function Home() {
   return (
     <>
       <ErrorBoundary>{session.value?.machine && <RestoreCard />}</ErrorBoundary>
+      <ErrorBoundary>
+        {session.value?.machine && Boolean(status.value?.catalog.unreadableFolders) && <UnreadableFolders />}
+      </ErrorBoundary>
       <JoinBanner />
       <Shortcuts recent={recent?.sources ?? []} />
       <ContinueListening key={profile.value} recent={played} />

@@ -22,7 +22,7 @@ import { StartAtLogin } from '../../widgets/this-computer/start-at-login.tsx';
 import { UploadLink } from '../../widgets/library/upload-link.tsx';
 import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
 import './welcome.css';
-import { imports, restore, welcome as words, wishlist } from '../../locales/later-texts.ts';
+import { folders as folderWords, imports, restore, welcome as words, wishlist } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 import { currentAddress } from '../../storage/address.ts';
@@ -77,7 +77,10 @@ function PrivateNetwork(): VNode | null {
 
 function NoSongs(): VNode | null {
   const { value: folders = [] } = useQuery('GET /api/folders', session.value?.machine ? {} : null, ['scan']).value;
-  const { ownSongs, scanning } = status.value?.catalog ?? {};
+  const { ownSongs, scanning, unreadableFolders } = status.value?.catalog ?? {};
+  // The folder list gives the reasons, but only to those who may see paths.
+  if (unreadableFolders)
+    return session.value?.machine ? null : <p>{folderWords.unreadable(unreadableFolders, computerName())}</p>;
   return folders.length > 0 && ownSongs === 0 && !scanning ? <p>{words.noSongs}</p> : null;
 }
 

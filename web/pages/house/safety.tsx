@@ -5,7 +5,7 @@ import { named } from '../../../lib/problems/kinds.ts';
 import { type Headline, headlineOf } from '../../../lib/problems/problems.ts';
 import { isGuest, session } from '../../api/session.ts';
 import { date } from '../../locales/format.ts';
-import { attention, house as words } from '../../locales/later-texts.ts';
+import { attention, folders, house as words } from '../../locales/later-texts.ts';
 import { problems } from '../../state/problems.ts';
 import { useRestoreDisks } from '../../state/restore.ts';
 import { RemedyButton } from '../../widgets/problems/remedy-button.tsx';
@@ -16,12 +16,13 @@ export function Safety({ now }: { readonly now: StatusJson }): VNode {
   const backups = useRestoreDisks();
   const isLoading = session.value?.machine && !backups.value && !backups.error;
   const { songs = 0, total = 0, offline = [] } = now.copies?.protection ?? {};
+  const { unreadableFolders } = now.catalog;
   const headlines: Record<Headline, string> = {
     'not-restored': words.notRestored,
     retiring: words.retiring(now.peer.name),
     counting: words.counting,
     attention: words.needsAttention,
-    empty: words.empty,
+    empty: unreadableFolders ? folders.unreadable(unreadableFolders, now.peer.name) : words.empty,
     'all-safe': words.allSafe,
     'some-safe': words.someSafe(songs, total),
     'none-safe': words.noneSafe,

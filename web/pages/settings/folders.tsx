@@ -79,8 +79,10 @@ function Rescan(): VNode {
 export function Folders(): VNode | null {
   if (status.value === undefined) return null;
   const { peer, catalog, sounds, loudness } = status.value;
-  const { problems = 0, ownSongs } = catalog;
+  const { problems = 0, unreadableFolders = 0, ownSongs } = catalog;
   const machine = session.value?.machine;
+  // An owner on another device has no folder list, and finds unreadable folders among the files.
+  const listed = !machine && session.value?.owner ? problems + unreadableFolders : problems;
   return (
     <CollapsedSection id="folders" title={words.title} about={words.shared(peer.name, ownSongs)}>
       <ScanProgress />
@@ -92,7 +94,7 @@ export function Folders(): VNode | null {
         <Rescan />
       )}
       <Analysis sounds={sounds} loudness={loudness} catalog={catalog} />
-      {problems > 0 && <Problems count={problems} />}
+      {listed > 0 && <Problems count={listed} />}
       {machine && (
         <>
           <h3>{words.forUploads}</h3>

@@ -12,6 +12,7 @@ import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
 import { folders as words } from '../../locales/later-texts.ts';
 import { openFolderPicker } from './folder-picker.tsx';
+import { UnreadableSubfolders } from './unreadable-folders.tsx';
 
 const remove = ({ path, label, isInBackup }: FolderJson): void =>
   askToConfirm({
@@ -83,7 +84,7 @@ export function FolderList({ children }: { readonly children?: ComponentChildren
                 <b dir="auto">{folder.label}</b>
                 {folder.isInBackup && <span class="small soft">{words.inBackup}</span>}
                 {folder.problem !== null && (
-                  <span class="small setting-fault">{words.unavailable(folder.problem)}</span>
+                  <span class="small setting-fault">{words.unavailable(folder.problem, folder.problemCause)}</span>
                 )}
               </span>
               <Button aria-label={words.removeOne(folder.label)} onClick={() => remove(folder)}>
@@ -93,6 +94,7 @@ export function FolderList({ children }: { readonly children?: ComponentChildren
           ))}
         </ul>
       )}
+      <UnreadableSubfolders folders={folders} />
       <LeftOut folders={folders.flatMap(({ leftOut = [] }) => leftOut)} />
       <HeldSongs songs={folders.reduce((sum, { heldSongs = 0 }) => sum + heldSongs, 0)} />
       <div class="line wrap">

@@ -27,3 +27,11 @@ export function lanFirst(table: InterfaceTable): [name: string, entries: Network
   const rankOf = (name: string): number => RANKS[kindOfInterface({ name })];
   return Object.entries(table).sort(([a], [b]) => rankOf(a) - rankOf(b));
 }
+
+/** wg-quick names a tunnel after its configuration file, so it may only be recognisable by having no MAC address.
+ *  That says nothing on a system that hides all of them. */
+export function tunnelsByMac(table: InterfaceTable): ReadonlySet<string> {
+  const names = Object.keys(table);
+  const withoutMac = names.filter((name) => !table[name]?.some(({ mac }) => /[1-9a-f]/i.test(mac)));
+  return new Set(withoutMac.length < names.length ? withoutMac : []);
+}

@@ -94,7 +94,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
 
   /** Whether a network exists only inside this computer, like that of a container or a virtual machine. */
   isInsideComputer(lan: Lan): boolean {
-    if (kindOfInterface({ name: lan.interface }) === 'inside') return true;
+    if (lan.kind === 'inside') return true;
     const isChosen = this.#interfaces.includes(lan.interface);
     return isContainerNetwork(lan, { isChosen, read: this.#system.readFile });
   }

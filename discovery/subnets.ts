@@ -1,11 +1,13 @@
 // Lists the subnets that this computer is attached to, one for each network interface.
 import { BlockList, isIPv4 } from 'node:net';
 import type { NetworkInterfaceInfo } from 'node:os';
-import { readInterfaces } from './interface-table.ts';
+import { type InterfaceKind, kindOfInterface } from './interface-kind.ts';
+import { readInterfaces, tunnelsByMac } from './interface-table.ts';
 import { isLinkLocal, isOnLink, numberOf, type ReadInterfaces } from './interfaces.ts';
 
 export interface Subnet {
   readonly interface: string;
+  readonly kind: InterfaceKind;
   /** Such as 192.168.1.0/24. It is an IPv6 prefix only on an interface that has no IPv4 address. */
   readonly cidr: string;
   /** This computer's addresses on the interface, IPv4 and IPv6. */
@@ -45,7 +47,7 @@ function prefixesOf(entries: readonly NetworkInterfaceInfo[]): BlockList {
   return prefixes;
 }
 
-function subnetOf(name: string, entries: readonly NetworkInterfaceInfo[]): Subnet[] {
+function subnetOf(name: string, kind: InterfaceKind, entries: readonly NetworkInterfaceInfo[]): Subnet[] {
   const usable = entries.filter(({ internal, address }) => !internal && !isIPv6LinkLocal(address));
   const ipv4 = usable.filter(({ family }) => family === 'IPv4');
   const primary = ipv4.find(({ address }) => !isLinkLocal(address)) ?? ipv4[0] ?? usable[0];
@@ -57,12 +59,17 @@ function subnetOf(name: string, entries: readonly NetworkInterfaceInfo[]): Subne
     isIPv4(host) ? ipv4.some((entry) => isOnLink(entry, host)) : (prefixes ??= prefixesOf(usable)).check(host, 'ipv6');
   const { address, mac } = primary;
   const addresses = entries.map((entry) => entry.address);
-  return [{ interface: name, cidr: cidrOf(primary), addresses, address, lease: `${address} ${mac}`, contains }];
+  return [{ interface: name, kind, cidr: cidrOf(primary), addresses, address, lease: `${address} ${mac}`, contains }];
 }
 
 export function listSubnets(read: ReadInterfaces = readInterfaces): readonly Subnet[] {
   try {
-    return Object.entries(read()).flatMap(([name, entries = []]) => subnetOf(name, entries));
+    const table = read();
+    const tunnels = tunnelsByMac(table);
+    return Object.entries(table).flatMap(([name, entries = []]) => {
+      const byName = kindOfInterface({ name });
+      return subnetOf(name, byName === 'lan' && tunnels.has(name) ? 'vpn' : byName, entries);
+    });
   } catch {
     // Android 13 and later don't let programs list interfaces.
     return [];

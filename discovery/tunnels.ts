@@ -1,9 +1,8 @@
 // Finds this computer's tunnels (WireGuard, Tailscale and the like), and the route by which a connection reaches it.
 import { isIPv4 } from 'node:net';
-import type { NetworkInterfaceInfo } from 'node:os';
 import { isLoopback } from './address.ts';
 import { kindOfInterface } from './interface-kind.ts';
-import { type ReadInterfaces, readInterfaces } from './interface-table.ts';
+import { type ReadInterfaces, readInterfaces, tunnelsByMac } from './interface-table.ts';
 import { listSubnets } from './subnets.ts';
 
 /** A connection's route as one end sees it: within its own LAN, through one of its tunnels, or through a router. */
@@ -19,23 +18,19 @@ export interface Tunnel {
 /** ZeroTier and OpenVPN's tap devices emulate Ethernet, multicast included, so they count as a LAN. */
 const VIRTUAL_ETHERNET = /^(zt|tap)/i;
 
-const hasMac = (entries: readonly NetworkInterfaceInfo[]): boolean => entries.some(({ mac }) => /[1-9a-f]/i.test(mac));
-
 export function listTunnels(read: ReadInterfaces = readInterfaces): readonly Tunnel[] {
-  let table: [string, NetworkInterfaceInfo[] | undefined][];
+  let table: ReturnType<ReadInterfaces>;
   try {
-    table = Object.entries(read());
+    table = read();
   } catch {
     // Android 13 and later don't let programs list interfaces.
     return [];
   }
-  // wg-quick names a tunnel after its configuration file, so it may only be recognisable by having no MAC address.
-  // That says nothing on a system that hides all of them.
-  const showsMacs = table.some(([, entries = []]) => hasMac(entries));
-  return table.flatMap(([name, entries = []]) => {
+  const withoutMac = tunnelsByMac(table);
+  return Object.entries(table).flatMap(([name, entries = []]) => {
     const addresses = entries.filter(({ internal, address }) => !internal && !/^fe80:/i.test(address));
     const isVpn = kindOfInterface({ name }) === 'vpn' && !VIRTUAL_ETHERNET.test(name);
-    const isTunnel = addresses.length > 0 && (isVpn || (showsMacs && !hasMac(entries)));
+    const isTunnel = addresses.length > 0 && (isVpn || withoutMac.has(name));
     return isTunnel ? [{ name, addresses: addresses.map(({ address }) => address) }] : [];
   });
 }

@@ -49,7 +49,6 @@ export type JoiningJson = Infer<typeof JoiningSchema>;
 /** Fields that describe who can reach the network. Both the network and the status include them. */
 export const exposureFields = {
   lans: array(LanSchema, { description: 'Local networks and VPNs that this computer is connected to' }),
-  tunnels: array(text, { description: "Names of this computer's VPN interfaces, such as wg0" }),
   away: { ...flag, description: 'Whether the network is open and this computer is only on untrusted local networks' },
   publicHost: {
     ...nullable(text),

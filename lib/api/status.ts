@@ -191,6 +191,7 @@ const StatusSchema = object(
         },
         apart: ApartSchema,
         ...exposureFields,
+        tunnels: array(text, { description: "Names of this computer's VPN interfaces, such as wg0" }),
         version: { ...count, description: 'Version of the protocol between computers' },
         otherVersions: array(OtherVersionSchema, {
           description:

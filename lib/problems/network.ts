@@ -1,5 +1,5 @@
 // Finds problems with who can reach the house, and with the connections between its computers.
-import type { ExposureJson, LanJson } from '../api/network.ts';
+import type { ExposureJson } from '../api/network.ts';
 import type { StatusJson } from '../api/status.ts';
 import { type Detected, type Named, named } from './kinds.ts';
 
@@ -13,15 +13,12 @@ export type ExposureKind =
   | 'still-open'
   | 'not-joined';
 
-/** An open house is not meant to be used over a VPN, so no view suggests trusting one: it may be a provider's network. */
-export const isVpn = (lan: LanJson, { tunnels }: ExposureJson): boolean =>
-  lan.vpn || tunnels?.includes(lan.interface) === true;
-
 export function* exposureProblems(network: Exposure, members: readonly Named[] = []): Iterable<Detected<ExposureKind>> {
   const { open, away, lans = [], publicHost, privateNearby = [], joining = [] } = network;
   if (away) yield { kind: 'away', lans: lans.filter(({ trusted, vpn }) => !trusted && !vpn) };
   for (const lan of open ? lans : []) {
-    if (isVpn(lan, network)) continue;
+    // An open house is not meant to be used over a VPN, which may be a provider's network.
+    if (lan.vpn) continue;
     if (!lan.trusted && !away) yield { kind: 'untrusted-network', lan };
     if (lan.assumed) yield { kind: 'assumed-network', lan };
   }

@@ -1,4 +1,5 @@
 // The state of a peer at one moment, as `status` shows it.
+import { tunnelNames } from '../../discovery/tunnels.ts';
 import type { ExposureJson } from '../../lib/api/network.ts';
 import type { StatusJson, VerificationJson } from '../../lib/api/status.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
@@ -49,6 +50,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
       dropped: { ...neighbours.dropped },
       finding: session.selfCheck.finding ?? null,
       ...facts.exposure,
+      tunnels: tunnelNames(),
     },
     members: session.members
       .all()

@@ -3,7 +3,6 @@ import { EventEmitter } from 'node:events';
 import { isIP } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
 import { isLoopback, isPrivate, isPublicHost } from '../../discovery/address.ts';
-import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import { isLinkLocal } from '../../discovery/interfaces.ts';
 import type { Lan, LanWatcher } from '../../discovery/lan-watcher.ts';
 import type { LanJson } from '../../lib/api/network.ts';
@@ -35,7 +34,6 @@ export interface TrustedLansOptions {
 /** Where the other end of a connection is: on this computer, at home, on some other LAN, or on the internet. */
 export type Location = 'here' | 'trusted' | 'untrusted' | 'internet';
 
-const kindOf = (lan: Lan): ReturnType<typeof kindOfInterface> => kindOfInterface({ name: lan.interface });
 const withoutZone = (host: string): string => host.replace(/^::ffff:(?=\d+\.)|%.*$/g, '');
 
 /** Emits `change` when the computer has moved, or a LAN has gained or lost trust. */
@@ -87,7 +85,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
       interface: lan.interface,
       subnet: lan.cidr,
       router: lan.router,
-      vpn: kindOf(lan) === 'vpn',
+      vpn: lan.kind === 'vpn',
       trusted: this.#trusts(lan),
       identifiedBy: identifiedBy(lan),
       assumed: this.#trusts(lan) && this.#storedFor(lan)?.assumed === true,
@@ -96,7 +94,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
 
   /** Whether the computer is on a LAN, but on none that it trusts. VPNs don't count either way. */
   get isAway(): boolean {
-    const lans = this.#outside.filter((lan) => kindOf(lan) === 'lan');
+    const lans = this.#outside.filter((lan) => lan.kind === 'lan');
     return lans.length > 0 && !lans.some((lan) => this.#trusts(lan));
   }
 
@@ -136,6 +134,11 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     return lan !== undefined && this.#trusts(lan);
   }
 
+  /** Whether this address of our own is in a VPN. */
+  isVpnAddress(local: string): boolean {
+    return this.#lanWith(local)?.kind === 'vpn';
+  }
+
   /** Whether Tailscale's interface is trusted. Without an interface, advertising its address has the same effect. */
   get trustsTailscale(): boolean {
     const { watcher, advertised } = this.#options;
@@ -173,7 +176,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     this.poll();
     await this.settled();
     const lans = this.#outside.filter((lan) =>
-      interfaceName === undefined ? kindOf(lan) === 'lan' : lan.interface === interfaceName,
+      interfaceName === undefined ? lan.kind === 'lan' : lan.interface === interfaceName,
     );
     if (lans.length === 0) {
       const where = interfaceName === undefined ? '' : ` through ${interfaceName}`;
@@ -217,7 +220,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     if (stored) return stored.trust !== 'refused';
     const { interfaces, advertised } = this.#options;
     const isNamed = interfaces.includes(lan.interface) || advertised.some((host) => lan.addresses.includes(host));
-    return kindOf(lan) === 'vpn' && isNamed;
+    return lan.kind === 'vpn' && isNamed;
   }
 
   #lanWith(local: string): Lan | undefined {
@@ -234,7 +237,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     const { watcher, store } = this.#options;
     this.#inside = new Set(watcher.lans.filter((lan) => watcher.isInsideComputer(lan)).map((lan) => lan.interface));
     // A link-local or IPv6 address alone may only mean that DHCP hasn't answered yet.
-    const isRealLan = (lan: Lan): boolean => kindOf(lan) === 'lan' && !isLinkLocal(lan.cidr) && !lan.cidr.includes(':');
+    const isRealLan = (lan: Lan): boolean => lan.kind === 'lan' && !isLinkLocal(lan.cidr) && !lan.cidr.includes(':');
     const latest =
       this.#stored === undefined && this.#outside.some(isRealLan)
         ? this.#outside.map((lan) => withEvidence({ subnet: lan.cidr, trust: 'setup' }, lan))

@@ -1,5 +1,4 @@
 // Reports who can reach this computer's network, for `status`, `network show` and the web app.
-import { tunnelNames } from '../../../discovery/tunnels.ts';
 import type { ExposureJson } from '../../../lib/api/network.ts';
 import type { TrustedLans } from '../../transport/trusted-lans.ts';
 import type { Session } from '../session/session.ts';
@@ -9,7 +8,6 @@ export function exposureOf({ network, neighbours, household }: Session, lans: Tr
   const joinable = neighbours.nearby.namesakes.filter(({ peer }) => !household.isInPreviousNetwork(peer));
   return {
     lans: lans.all,
-    tunnels: tunnelNames(),
     away: network.open && lans.isAway,
     publicHost: network.open ? (lans.publicHost ?? null) : null,
     privateNearby: network.open ? joinable : [],

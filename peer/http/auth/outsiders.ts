@@ -1,7 +1,6 @@
 // Keeps an open network from being open to clients outside the home: on a LAN that isn't trusted, in a VPN that isn't
 // trusted, or on the internet.
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { listTunnels } from '../../../discovery/tunnels.ts';
 import type { RefusalReason } from '../../../lib/api/session.ts';
 import { command } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -40,9 +39,7 @@ export class Outsiders {
     if (locations.includes('internet') && lans.publicHost === undefined) return 'internet';
     if (isRelayed(request) && !lans.trustsTailscale) return 'tunnel';
     if (!locations.includes('untrusted')) return undefined;
-    return listTunnels().some(({ addresses }) => addresses.includes(localAddressOf(request)))
-      ? 'tunnel'
-      : 'untrusted-lan';
+    return lans.isVpnAddress(localAddressOf(request)) ? 'tunnel' : 'untrusted-lan';
   }
 
   /** Refuses an outsider. The response to anyone else is cut off if they become one while it is still running.

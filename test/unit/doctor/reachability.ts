@@ -116,10 +116,9 @@ t.test('doctor explains how to make the network private only if it is open and t
   t.same(privateNetworkHint({ open: true, tunnels: [] }), []);
 });
 
-t.test('a VPN of any name adds nothing to the status of an open house, but a second LAN does', async (t) => {
+t.test('a VPN adds nothing to the status of an open house, but a second LAN does', async (t) => {
   const lan = { interface: 'office', subnet: '10.8.0.0/24', router: null, vpn: false, trusted: false };
   const statusWith = (network: object): string => shown({ network: { ...STATUS.network, ...network } });
   t.equal(statusWith({ lans: [{ ...lan, interface: 'tap0', vpn: true }] }), shown({}));
-  t.equal(statusWith({ lans: [lan], tunnels: ['office'] }), shown({}));
   t.match(statusWith({ lans: [lan] }), /trust --interface office/);
 });

@@ -4,7 +4,7 @@ import { isPublicHost } from '../../../discovery/address.ts';
 import { isContainerNetwork } from '../../../discovery/container.ts';
 import { parseBsd, parseLinux, parseWindows, routerOf } from '../../../discovery/routers.ts';
 import type { Subnet } from '../../../discovery/subnets.ts';
-import { CAFE, computerOnLan as computer, HOME, subnetsOf } from '../../fixtures/simulated-lan.ts';
+import { CAFE, computerOnLan as computer, HOME, PROVIDER_TUNNEL, subnetsOf } from '../../fixtures/simulated-lan.ts';
 
 t.test('switching from cable to Wi-Fi, or to a new address, stays at home', async (t) => {
   const { lans, change } = await computer(t, { eth0: '192.168.1.20' });
@@ -79,6 +79,21 @@ t.test('a VPN that appears later is only trusted by name', async (t) => {
   await lans.decide('confirmed', 'wg0');
   t.equal(lans.locate('10.8.0.3'), 'trusted');
   await t.rejects(lans.decide('confirmed', 'wg7'), { code: 'NOT_FOUND' });
+});
+
+t.test("trusting a new LAN leaves out a provider's VPN, whatever it is called", async (t) => {
+  const { lans, change } = await computer(t, { eth0: '192.168.1.20' });
+  await change({ router: CAFE, addresses: { eth0: '192.168.1.57', [PROVIDER_TUNNEL]: '10.8.0.2', zt0: '10.9.0.2' } });
+  await lans.decide('confirmed');
+  t.strictSame([lans.locate('192.168.1.5'), lans.locate('10.8.0.3')], ['trusted', 'untrusted']);
+  t.strictSame(
+    lans.all.map(({ vpn }) => vpn),
+    [false, true, true],
+  );
+  t.strictSame(
+    ['192.168.1.57', '10.8.0.2', '10.9.0.2'].map((own) => lans.isVpnAddress(own)),
+    [false, true, true],
+  );
 });
 
 t.test("a container's network, as the system's own files describe it, is not one of the LANs", async (t) => {

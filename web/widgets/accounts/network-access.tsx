@@ -1,7 +1,6 @@
 // The networks on which an open house can be reached.
 import type { VNode } from 'preact';
 import type { LanJson } from '../../../lib/api/network.ts';
-import { isVpn } from '../../../lib/problems/network.ts';
 import { api } from '../../api/client.ts';
 import { status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
@@ -39,9 +38,8 @@ function LocalNetwork({ lan }: { readonly lan: LanJson }): VNode {
 }
 
 export function LocalNetworks(): VNode | null {
-  const network = status.value?.network;
   // A VPN is only listed so that its trust can be withdrawn.
-  const lans = network?.lans?.filter((lan) => lan.trusted || !isVpn(lan, network)) ?? [];
+  const lans = status.value?.network.lans?.filter(({ trusted, vpn }) => trusted || !vpn) ?? [];
   if (lans.length === 0) return null;
   return (
     <>

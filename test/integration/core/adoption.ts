@@ -65,11 +65,13 @@ async function missing(peer: Peer, prefixes: readonly string[]): Promise<string[
 
 t.test("every kind of a computer's own registers survives or returns", async (t) => {
   const loudness = { delayMs: 20, lookMs: 20, load: () => 0, isOnBattery: async () => false };
+  // The disk is created first, so that it is only deleted once the peer has stopped writing to it.
+  const disk = await home(t);
   const { laptop, song } = await house(t, { loudness });
   await original(laptop, song);
   await asMachine(laptop, '/api/plays', { profile: 'Anna', song, listenedMs: 1_000 });
   await asMachine(laptop, '/api/storage', { verify: false });
-  await asMachine(laptop, '/api/storage/disks', { folder: (await home(t)).music });
+  await asMachine(laptop, '/api/storage/disks', { folder: disk.music });
   await (await laptop.core.session()).ownRegisters.setLeaving(true);
   const holdings = [
     'computer/name',

@@ -7,7 +7,7 @@ import { Phone } from './away-parts/phone.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
-const { common } = labels;
+const { addDevices, common } = labels;
 const TEST_MS = 240_000;
 const options = { skip: withChromium.skip, timeout: TEST_MS };
 const ALBUM = {
@@ -40,7 +40,7 @@ const WALK = [
   ['/settings', 'English', '.top .push button', `role=menuitem[name="${common.settingsPage}"]`],
 ] as const;
 
-t.setTimeout(2 * TEST_MS);
+t.setTimeout(3 * TEST_MS);
 
 t.test('every page that works offline reopens after a restart without a network', options, async (t) => {
   const house = await toneHouse(t, [ALBUM]);
@@ -119,4 +119,19 @@ t.test('old addresses, Back and Close work, and each tab remembers its place', o
   await page.keyboard.press('Escape');
   t.equal(...(await isAt(phone, album)), 'Now playing closes to the page before it, even if it was opened twice');
   t.strictSame(phone.errors, []);
+});
+
+t.test('a link to a section of the same page opens it, and scrolls to it again the second time', options, async (t) => {
+  const phone = await Phone.start(t, await toneHouse(t, [ALBUM]));
+  const isInView = () =>
+    phone.page.evaluate('document.getElementById("add").getBoundingClientRect().top < innerHeight');
+  await phone.open('/house');
+  for (const time of ['first', 'second']) {
+    await phone.page.getByRole('link', { name: addDevices.phone }).tap();
+    t.equal(...(await isAt(phone, '/#at=/house#add')), time);
+    await phone.page.locator('#add svg').first().waitFor();
+    t.equal(...(await eventually(isInView, true)), time);
+    await phone.page.mouse.wheel(0, -10_000);
+    await eventually(() => phone.page.evaluate('scrollY'), 0);
+  }
 });

@@ -1,5 +1,5 @@
 // Makes the browser's storage match what one person wants in it: fetches what is missing, and deletes the rest.
-import { batch, signal } from '@preact/signals';
+import { batch, computed, effect, signal } from '@preact/signals';
 import { ApiError, isNotFound } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { downloaded } from '../../api/offline.ts';
@@ -57,7 +57,9 @@ export class Downloader {
   readonly owner: Owner;
   readonly #transfers = new Map<string, AbortController>();
   readonly #tabs: BroadcastChannel;
-  readonly #timer = setInterval(() => this.#advance(), TICK_MS);
+  /** Without downloads, only a playing queue has songs to fetch. */
+  readonly #mayFetch = computed(() => Boolean(this.lists.value?.length) || isPlaying.value);
+  readonly #stopTicking = effect(() => (this.#mayFetch.value ? this.#tick() : this.#tidyAfterChange()));
   #restUntil = 0;
   #lyricsDueAt = 0;
   #isStale = true;
@@ -73,7 +75,7 @@ export class Downloader {
 
   close(): void {
     this.#isClosed = true;
-    clearInterval(this.#timer);
+    this.#stopTicking();
     this.#tabs.onmessage = null;
     for (const transfer of this.#transfers.values()) transfer.abort();
   }
@@ -195,6 +197,20 @@ export class Downloader {
     const isWanted = (id: string): boolean => !this.#isClosed && downloaded.peek().songs.has(id);
     await fetchPendingLyrics(this.owner.store, isWanted).catch(() => (this.#lyricsDueAt = Date.now() + RETRY_MS));
   });
+
+  /** @returns a function that stops it */
+  #tick(): () => void {
+    const timer = setInterval(() => this.#advance(), TICK_MS);
+    return () => clearInterval(timer);
+  }
+
+  /** Reads the signals that can leave stored songs to delete, so that its effect runs again when they change.
+   *  @returns a function that cancels it */
+  #tidyAfterChange(): () => void {
+    void [songsAhead(), current.value, this.lists.value, isPlayerTab.value, isConnected.value];
+    const timer = setTimeout(() => this.#advance(), TICK_MS);
+    return () => clearTimeout(timer);
+  }
 
   #wanted(): Map<string, Wanted> {
     const chosen = downloadQuality.peek();

@@ -61,6 +61,8 @@ export const queueSync = new QueueSync({
 });
 
 const LOOK_MS = 250;
+/** A paused song keeps loading for a moment, which the seek bar shows. */
+const LOOK_WHILE_PAUSED_MS = 10_000;
 /** Songs in a row that cannot be played, after which the music stops. A queue on repeat would never end. */
 const TROUBLES_MAX = 5;
 let troubles = 0;
@@ -260,10 +262,17 @@ function followEngine(): void {
 }
 
 const isIdle = computed(() => state.value === 'idle');
+/** Undefined unless the song is paused. It changes with each seek or skip during the pause. */
+const pausedAtJump = computed(() => (state.value === 'paused' ? jumps.value : undefined));
 effect(() => {
   if (isIdle.value) return void (conversion.value = undefined);
   const timer = setInterval(followEngine, LOOK_MS);
-  return () => clearInterval(timer);
+  const stop = (): void => clearInterval(timer);
+  const end = pausedAtJump.value === undefined ? undefined : setTimeout(stop, LOOK_WHILE_PAUSED_MS);
+  return () => {
+    clearTimeout(end);
+    stop();
+  };
 });
 isVisible.subscribe(showProgress);
 

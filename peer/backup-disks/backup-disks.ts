@@ -401,7 +401,8 @@ export class BackupDisks extends EventEmitter<Events> {
   async #dropMissing(): Promise<void> {
     for (const disk of this.connected) {
       const needsClaim = disk.connection.wasShared && disk.sharers.length === 0;
-      if (!this.known.get(disk.id)?.isForgotten && !needsClaim && (await disk.isThere())) await this.#identify(disk);
+      if (!this.known.get(disk.id)?.isForgotten && !needsClaim && (await disk.isStillThere()))
+        await this.#identify(disk);
       else await this.#disconnect(disk);
     }
   }

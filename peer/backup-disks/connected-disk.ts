@@ -15,6 +15,7 @@ import {
   type DiskWriter,
   readIdentity,
   readWriter,
+  stampOf,
 } from '../../storage/backup-disk/layout.ts';
 import { BackupReader } from '../../storage/backup-disk/reader.ts';
 import { BackupWriter } from '../../storage/backup-disk/writer.ts';
@@ -90,6 +91,8 @@ export class ConnectedDisk {
   #inspection: Promise<void> | undefined;
   #inspectedAt: Millis = -Infinity;
   #recheckedAt: Millis = 0;
+  /** The disk's stamp when `isStillThere` last read it and found it there. */
+  #stamp: string | undefined;
   #isAllChanged = true;
   #isConverted = false;
   #isPrepared = false;
@@ -163,6 +166,17 @@ export class ConnectedDisk {
     } catch {
       return false;
     }
+  }
+
+  /** For the regular looks. It opens no file while nothing has changed, except on a share, which may cache attributes. */
+  async isStillThere(): Promise<boolean> {
+    if (this.connection.drive.isShare) return this.isThere();
+    const stamp = await probe(this.root)
+      .then(() => stampOf(this.root))
+      .catch(() => undefined);
+    if (stamp === undefined) return false;
+    if (stamp !== this.#stamp) this.#stamp = (await this.isThere()) ? stamp : undefined;
+    return this.#stamp !== undefined;
   }
 
   /** Call this before writing. @throws DiskAway, or the reason why the disk can't be written to */

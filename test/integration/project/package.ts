@@ -191,6 +191,15 @@ t.test('npm install bundles the program and the web app without the compiler, an
   t.match(stderr, /Building .*the program[^]*Building .*the web app/);
 });
 
+t.test('no command imports node:http as a module, which would load all of fetch', async (t) => {
+  const folder = join(ROOT, 'build/program');
+  const modules = readdirSync(folder).filter((name) => name.endsWith('.js'));
+  const containing = (text: string) =>
+    modules.filter((name) => readFileSync(join(folder, name), 'utf8').includes(text));
+  t.strictSame(containing('from "node:http"'), []);
+  t.not(containing('require("node:http")').length, 0);
+});
+
 t.test('npx compiles nothing that is compiled already', async (t) => {
   const program = join(ROOT, 'build/program/spotify-peer.js');
   const before = statSync(program).mtimeMs;

@@ -27,6 +27,8 @@ RUN ln -s /opt/spotify-peer/build/program/spotify-peer.js /usr/local/bin/spotify
 
 # SPOTIFY_PEER_CONTAINER is the container's name, for the `docker exec` commands that messages suggest.
 ENV SPOTIFY_PEER_DATA=/data SPOTIFY_PEER_CONTAINER=spotify-peer
+# These make the C library return freed memory to the system.
+ENV MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=131072
 VOLUME /data
 USER node
 

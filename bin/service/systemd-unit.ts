@@ -15,6 +15,11 @@ const SUPERVISION = [
   'NoNewPrivileges=yes',
 ];
 
+const ALLOCATOR = [
+  '# These make the C library return freed memory to the system.',
+  'Environment=MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=131072',
+];
+
 interface Sections {
   readonly unit: readonly string[];
   readonly service: readonly string[];
@@ -30,6 +35,7 @@ const render = ({ unit, service, wantedBy }: Sections): string =>
     '[Service]',
     ...service,
     ...SUPERVISION,
+    ...ALLOCATOR,
     '',
     '[Install]',
     `WantedBy=${wantedBy}`,

@@ -37,6 +37,11 @@ t.test('systemd units escape specifiers, variables, quotes and line breaks', asy
   t.notMatch(userUnit({ ...job, data: '/a\nUser=root' }), /^User=/m);
 });
 
+t.test('every systemd unit has the C library return freed memory', async (t) => {
+  for (const unit of [userUnit(job), systemUnit(job), templateUnit()])
+    t.match(unit, /^Environment=MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=\d+$/m);
+});
+
 t.test('wrong usage is final, unless the peer needs an address that may come late', async (t) => {
   const isFinal = (http: string): boolean =>
     userUnit({ ...job, args: [`--http=${http}`] }).includes('RestartPreventExitStatus=2');

@@ -1,4 +1,4 @@
-// What a page that is left open costs a phone's battery.
+// Pausing on a phone, and what a paused page costs its battery.
 import t from 'tap';
 import { eventually } from '../fixtures/listener.ts';
 import { WINDOW } from './app-parts/house.ts';
@@ -42,4 +42,16 @@ t.test('a paused page without downloads has no timer that fires every second', w
     t.strictSame(...(await eventually(quickPeriods, [])));
   }
   t.strictSame(phone.errors, []);
+});
+
+t.test("tapping the pause icon in a song's row doesn't also play the row", withChromium, async (t) => {
+  const house = await toneHouse(t, [ALBUM]);
+  const phone = await Phone.start(t, house);
+  await phone.open(house.albumPath(ALBUM.name));
+  const row = phone.page.locator('main .song').first();
+  await row.locator('.song-title').tap();
+  await phone.hears('Kettle');
+  await row.getByRole('button', { name: common.pause }).tap();
+  await row.getByRole('button', { name: labels.songMenu.playNow('Kettle') }).waitFor();
+  t.equal(await phone.hears(''), '');
 });

@@ -13,8 +13,9 @@ import { lacksComputer } from '../../components/needs-computer.tsx';
 
 let isTouch = false;
 
-const isOnControl = ({ target }: Event, controls = 'a, button'): boolean =>
-  (target as Element).closest(controls) !== null;
+/** The target may have left the page by now, as the pause icon does when it is pressed. */
+const isOnControl = (event: Event, controls = 'a, button'): boolean =>
+  event.composedPath().some((node) => node instanceof Element && node.matches(controls));
 
 export function pointerHandlers<T>(
   row: Picked<T>,

@@ -26,6 +26,7 @@ export const CI_TESTS = [
   // Data safety.
   'test/integration/backup-disks/files.ts',
   'test/integration/backup-disks/growing-files.ts',
+  'test/integration/backup-disks/idle-looks.ts',
   'test/integration/backup-disks/lost-index.ts',
   'test/integration/backup-disks/nested.ts',
   'test/integration/backup-disks/removed-folder.ts',
@@ -66,6 +67,7 @@ export const CI_TESTS = [
   'test/integration/verification/failing-disk.ts',
   'test/integration/verification/repair.ts',
   'test/integration/windows/files.ts',
+  'test/integration/windows/one-drive.ts',
   'test/browser/bad-day.ts',
   'test/lab/scenarios/backup-disk.ts',
   'test/lab/scenarios/copies.ts',

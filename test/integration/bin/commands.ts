@@ -94,7 +94,7 @@ t.test('what cannot work is said in one line, with the code for scripts', async 
     ['a second peer on one data folder', 1, /is already running/, 'start', '--data', data],
     ['a data folder that is a file', 1, /choose another folder with --data/, 'start', '--data', file],
     ['a data folder where no folder can be', 1, /choose another folder with --data/, 'start', '--data', '/proc/self/nowhere'],
-    ['a taken port', 1, /port \d+ is in use.*--port/, 'start', '--data', other, '--port', String(port)],
+    ['a taken port', 1, /port \d+ is already in use.*--port/, 'start', '--data', other, '--port', String(port)],
     ['a taken web port', 1, /--http/, 'start', '--data', other, '--http', `0.0.0.0:${port}`],
     ['a port that is none', 2, /invalid port 'many'/, 'start', '--data', other, '--port', 'many'],
     ['a group that is no multicast address', 2, /multicast/, 'start', '--data', other, '--group', '10.0.0.1'],

@@ -92,7 +92,7 @@ t.test('a pattern applies to subfolders when it comes and goes, except to those 
 
 t.test('an ignore file or a line that cannot be followed is named', async (t) => {
   const { root, put, tree } = await musicFolder(t, ['A/a.mp3', 'A/b.mp3', 'B/a.mp3', 'C/a.mp3']);
-  await put('A/.ndignore', '# first\n[é-a]\nb.mp3');
+  await put('A/.ndignore', '# first\na\0.mp3\n[é-a]\nb.mp3');
   await put('B/.ndignore', '#'.repeat(IGNORE_FILE_BYTES_MAX + 1));
   await put('C/.ndignore', `${'*?'.repeat(30)}x`);
   const { changed, problems } = await tree.look();

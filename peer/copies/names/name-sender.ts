@@ -33,6 +33,8 @@ export class NameSender {
       this.#unsupported.delete(peer);
       this.#backlogOf(peer)?.resume();
     });
+    // A slow start meets other computers before it gets here.
+    for (const peer of members.online()) this.#backlogOf(peer);
     members.on('links', () => {
       for (const peer of members.online()) this.#backlogs.get(peer)?.resume();
     });

@@ -1,7 +1,8 @@
 // A backup disk in a house where another computer still runs release 0.4, 0.5 or 0.6.
 import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
-import t from 'tap';
+import t, { type Test } from 'tap';
+import { Neighbourhood } from '../../../peer/transport/transport.ts';
 import { ALBUMS, caughtUp, musicOn, song, withMusic } from '../../fixtures/backup-disks.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
@@ -12,6 +13,15 @@ import { home } from '../../fixtures/whole-peer.ts';
 const skip = releasedMissing();
 /** A file may be renamed while it is being read. */
 const filesOn = (disk: string) => musicOn(disk).catch(() => ({}));
+
+/** Holds up the next computer's start until it has heard from another one, as happens on a busy machine. */
+function meetWhileStarting(t: Test): void {
+  const { listen } = Neighbourhood.prototype;
+  t.capture(Neighbourhood.prototype, 'listen', async function (this: Neighbourhood) {
+    await listen.call(this);
+    await eventually(async () => this.members.some(({ state }) => state === 'alive'), true);
+  });
+}
 
 t.test(`the paths of a ${FIFTH} computer reach the disk, and follow a move`, { skip }, async (t) => {
   const [desk, { music: disk }] = [await withMusic(t, 'desk', {}, { cacheBytes: 0 }), await home(t)];
@@ -30,7 +40,10 @@ t.test(`the songs of a ${FOURTH} computer are stored under their tags until it i
   const old = await releasedComputer(t, FOURTH, { 'Kites/3.flac': song(3) });
   const files = await hashesIn(old.music);
   t.strictSame(...(await eventually(() => filesOn(disk), { 'Somebody/Something/Song 3.flac': files['Kites/3.flac'] })));
+  // Once the old computer knows of the copy, no later change reminds it to send its names.
+  t.equal(...(await eventually(async () => (await old.api.get('search')).songs[0]?.machines, 2)));
   await old.stop();
+  meetWhileStarting(t);
   await computer(t, 'updated', old);
   t.strictSame(...(await eventually(() => filesOn(disk), files)));
 });

@@ -15,13 +15,14 @@ import { Browser } from '../../fixtures/browser.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import {
-  RELEASES,
+  FIRST,
   releasedMissing,
   releasedProgram,
   runReleased,
   SECOND,
   type Started,
   startProgram,
+  THIRD,
 } from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -237,7 +238,8 @@ t.test(
   },
 );
 
-for (const commit of RELEASES)
+// Bookmarks came with the third release.
+for (const commit of [FIRST, SECOND, THIRD] as const)
   t.test(`${commit} keeps working beside bookmarks, and passes them on`, { skip: releasedMissing() }, async (t) => {
     const [attic, hall, porch] = [await home(t), await home(t), await home(t)];
     await writeFile(join(attic.music, 'song.opus'), opus({ tags: { title: 'Attic' } }));

@@ -1,20 +1,21 @@
 // When to beat and when to pulse, to whom, and whom to name. Both are multicast; they go by unicast too to members that multicast
 // does not reach. A pulse is the small part of a beat that coordination lives on; to membership it only says that its sender lives.
 import type { PeerId } from '../lib/ids.ts';
+import { PACE_TIMES } from '../lib/pace.ts';
 import type { Millis } from '../lib/time.ts';
 import {
-  BEAT_EVERY_MS,
   type Beat,
   DISTANT_EVERY_MS,
   distantMembers,
   type Effect,
+  expectedEveryMs,
   type Member,
   type Membership,
   NEVER,
   othersHere,
-  QUICK_EVERY_MS,
   SILENCE_BEATS,
 } from './members.ts';
+import { activeForMs, activeUntil } from './pace.ts';
 
 /** All members together beat so often where there are more than 18: at a Wi-Fi's basic rate more would fill the air.
  *  With NAMED_PER_BEAT, each of 20 idle peers stays below 150 bytes a second. In smaller networks each sends 161.
@@ -39,7 +40,11 @@ const SOON_MS: Millis = 150;
 /** @param dueAt when it is later than now, the beat is said early and stands for the one that is due then */
 export function beat(state: Membership, now: Millis, dueAt: Millis = now): Effect[] {
   const periodMs = periodOf(state);
-  const said = { everyMs: state.quick ? QUICK_EVERY_MS : periodMs, hears: nextNamed(state, now) };
+  const said = {
+    everyMs: Math.min(pulseEveryMs(state), periodMs),
+    hears: nextNamed(state, now),
+    activeForMs: activeForMs(state.pace, now),
+  };
   state.lastBeatAt = now;
   state.lastSaidAt = now;
   const effects: Effect[] = [{ kind: 'beat', ...said, asks: false }];
@@ -104,7 +109,7 @@ export function announce(state: Membership, now: Millis): Effect[] {
 
 /** Others miss a peer after four of the periods that it last said. So both changes are announced: a quick one that is still
  *  thought slow would be missed late, and a slow one that is still thought quick would be suspected without cause. */
-export function pace(state: Membership, quick: boolean, now: Millis): Effect[] {
+export function setQuick(state: Membership, quick: boolean, now: Millis): Effect[] {
   if (quick === state.quick) return [];
   state.quick = quick;
   return hasStarted(state) ? announce(state, now) : [];
@@ -113,8 +118,13 @@ export function pace(state: Membership, quick: boolean, now: Millis): Effect[] {
 export const hasStarted = (state: Membership): boolean => state.announcedAt !== NEVER;
 
 /** Who was away asks nobody whom multicast once reached for unicast before multicast has had its time: many would answer. */
-const isUnheard = ({ jumpedAt }: Membership, { lastMulticastAt, everyMs }: Member, now: Millis): boolean =>
-  lastMulticastAt === NEVER || now - Math.max(lastMulticastAt, jumpedAt) > SILENCE_BEATS * everyMs;
+function isUnheard(state: Membership, member: Member, now: Millis): boolean {
+  if (member.lastMulticastAt === NEVER) return true;
+  const since = Math.max(member.lastMulticastAt, state.jumpedAt);
+  // Waking up must not interrupt the unicast beats to a member that multicast already missed at rest.
+  if (now - since > SILENCE_BEATS * Math.max(member.everyMs, PACE_TIMES.resting.heartbeatMs)) return true;
+  return now - Math.max(since, state.pace.wokeAt) > SILENCE_BEATS * expectedEveryMs(state, member);
+}
 
 /** Did it say that it does not hear our multicast? It says so in beats only, and those of the quick are as far apart as ours. */
 export const wantsUnicast = (state: Membership, { everyMs, lastAskedAt }: Member, now: Millis): boolean =>
@@ -137,12 +147,17 @@ function nextBeatAt(state: Membership, periodMs: Millis, now: Millis): Millis {
 
 /** Drifting as beats do. */
 function nextPulseAt(state: Membership, now: Millis): Millis {
-  if (!state.quick) return Number.POSITIVE_INFINITY;
+  const everyMs = pulseEveryMs(state);
+  if (everyMs === Number.POSITIVE_INFINITY) return everyMs;
   const againAt = state.spokenAt + SPEAK_AGAIN_MS;
-  return againAt > now ? againAt : now + Math.round(QUICK_EVERY_MS * (0.9 + 0.2 * state.random()));
+  return againAt > now ? againAt : now + Math.round(everyMs * (0.9 + 0.2 * state.random()));
 }
 
-const periodOf = (state: Membership): Millis => Math.max(BEAT_EVERY_MS, Math.round(((othersHere(state).length + 1) * 1_000) / BEATS_PER_SECOND));
+const pulseEveryMs = ({ quick, pace }: Membership): Millis =>
+  quick ? PACE_TIMES[pace.current].pulseMs : Number.POSITIVE_INFINITY;
+
+const periodOf = (state: Membership): Millis =>
+  Math.max(PACE_TIMES[state.pace.current].heartbeatMs, Math.round(((othersHere(state).length + 1) * 1_000) / BEATS_PER_SECOND));
 
 /** Beats soon, because somebody is new: it shall not wait a whole period to know us. */
 export function answer(state: Membership, now: Millis): Effect[] {
@@ -156,14 +171,16 @@ export function answer(state: Membership, now: Millis): Effect[] {
   return [armBeat(state, now)];
 }
 
-/** When the timer is due. */
-export const nextSayingAt = (state: Membership): Millis => Math.min(state.beatAt, state.pulseAt);
+/** When the timer is due. Going to rest is announced too. */
+export const nextSayingAt = ({ beatAt, pulseAt, pace }: Membership): Millis =>
+  Math.min(beatAt, pulseAt, pace.current === 'active' ? activeUntil(pace) : Number.POSITIVE_INFINITY);
 
 const armBeat = (state: Membership, now: Millis): Effect => ({ kind: 'arm', timer: { kind: 'beat' }, ms: Math.max(0, nextSayingAt(state) - now) });
 
 /** Members that we hear ourselves: others may vouch for one whose datagrams do not reach us, and it shall find that out. */
 function nextNamed(state: Membership, now: Millis): PeerId[] {
-  const isHeard = ({ state, lastDirectAt, everyMs }: Member): boolean => state === 'alive' && now - lastDirectAt <= SILENCE_BEATS * everyMs;
+  const isHeard = (member: Member): boolean =>
+    member.state === 'alive' && now - member.lastDirectAt <= SILENCE_BEATS * expectedEveryMs(state, member);
   const heardOf = othersHere(state).filter(isHeard).map(({ peer }) => peer);
   const count = Math.min(NAMED_PER_BEAT, heardOf.length);
   const named = Array.from({ length: count }, (_, i) => heardOf[(state.rotation + i) % heardOf.length] as PeerId);

@@ -2,10 +2,12 @@
 // out. A timer armed again replaces the one of the same name; one that fires for an old reason only looks at the clock
 // again, so nothing ever needs to be cancelled.
 import type { BootId, PeerId } from '../lib/ids.ts';
+import { PACE_TIMES, type PaceChange, type WakeReason } from '../lib/pace.ts';
 import type { Random } from '../lib/random.ts';
 import type { Millis } from '../lib/time.ts';
 import type { Address } from './address.ts';
 import { type Awareness, createAwareness } from './awareness.ts';
+import { createPace, type PaceState } from './pace.ts';
 
 /** `by` wants to know about a member that is asked here. */
 export interface Relaying {
@@ -30,6 +32,8 @@ export interface Beat {
   readonly asks: boolean;
   /** The sender regards the receiver as distant. */
   readonly distant?: boolean;
+  /** How much longer the sender's LAN stays active: zero at rest, and undefined if the sender can't rest. */
+  readonly activeForMs?: Millis | undefined;
 }
 
 export interface Member {
@@ -38,6 +42,7 @@ export interface Member {
   state: MemberState;
   /** Where it was last heard from, at its own port. */
   address: Address | undefined;
+  /** Its period when it was last active, which applies again as soon as the house wakes. */
   everyMs: Millis;
   /** Whether it is on another LAN. It then exchanges heartbeats rarely, and takes no part in our elections. */
   distant: boolean;
@@ -71,6 +76,7 @@ export interface Membership {
   readonly self: PeerId;
   readonly random: Random;
   readonly members: Map<PeerId, Member>;
+  readonly pace: PaceState;
   /** Is it coordinator or holder of a role, which others must miss soon? */
   quick: boolean;
   /** When it last had to be heard by everybody: at its start, and when its pace or its interfaces changed. */
@@ -125,7 +131,9 @@ export type Input =
   | { readonly kind: 'refused'; readonly peer: PeerId; readonly bootId: BootId; readonly now: Millis }
   | { readonly kind: 'expired'; readonly timer: Timer; readonly now: Millis }
   /** The peer became coordinator or holder of a role, or is neither any more. */
-  | { readonly kind: 'pace'; readonly quick: boolean; readonly now: Millis }
+  | { readonly kind: 'quick'; readonly quick: boolean; readonly now: Millis }
+  /** This computer has a reason to be active. */
+  | { readonly kind: 'wake'; readonly reason: WakeReason; readonly now: Millis }
   /** What a pulse says has changed: it is said at once. */
   | { readonly kind: 'speak'; readonly now: Millis }
   /** The library has changed, so distant members get the next beat too. */
@@ -173,25 +181,34 @@ export type Effect =
   | { readonly kind: 'probeVia'; readonly peer: PeerId; readonly via: PeerId; readonly address: Address | undefined }
   /** Tell who asked that this member lives. */
   | { readonly kind: 'relayed'; readonly to: PeerId; readonly peer: PeerId; readonly bootId: BootId; readonly address: Address | undefined }
+  | ({ readonly kind: 'pace' } & PaceChange)
   /** An online member has arrived on this LAN or left it. */
   | { readonly kind: 'moved'; readonly peer: PeerId; readonly distant: boolean }
   | { readonly kind: 'changed'; readonly peer: PeerId; readonly from: MemberState | 'unknown'; readonly to: MemberState; readonly reason: Reason };
 
 export const NEVER = Number.NEGATIVE_INFINITY;
 /** The slowest beat of those without a role in a network of up to 20, and of whom nothing is known yet. */
-export const BEAT_EVERY_MS: Millis = 1_000;
+export const BEAT_EVERY_MS: Millis = PACE_TIMES.active.heartbeatMs;
 /** Of the coordinator and of holders of roles, whose silent death is to be noticed within two seconds. */
-export const QUICK_EVERY_MS: Millis = 300;
+export const QUICK_EVERY_MS: Millis = PACE_TIMES.active.pulseMs;
 /** Between LANs. Each distant member then costs about 0.2 MB an hour, and its silent death is noticed within a
  *  minute. */
 export const DISTANT_EVERY_MS: Millis = 10_000;
 /** 30% loss takes four beats in a row once in 120; a probe then refutes the suspicion. */
 export const SILENCE_BEATS = 4;
 
-export const createMembership = ({ self, random }: { readonly self: PeerId; readonly random: Random }): Membership => ({
+export interface MembershipOptions {
+  readonly self: PeerId;
+  readonly random: Random;
+  /** How long a reason keeps this computer active. Only tests set it. */
+  readonly activeForMs?: Millis | undefined;
+}
+
+export const createMembership = ({ self, random, activeForMs }: MembershipOptions): Membership => ({
   self,
   random,
   members: new Map(),
+  pace: createPace(activeForMs),
   quick: false,
   announcedAt: NEVER,
   beatAt: Number.POSITIVE_INFINITY,
@@ -213,6 +230,10 @@ export const createMembership = ({ self, random }: { readonly self: PeerId; read
 });
 
 export const isHere = (member: Member): boolean => member.state === 'alive' || member.state === 'suspect';
+
+/** The period at which a member is expected to be heard at our own pace. Members on other LANs keep theirs. */
+export const expectedEveryMs = ({ pace }: Membership, { everyMs }: Member): Millis =>
+  pace.current === 'resting' ? Math.max(everyMs, PACE_TIMES.resting.heartbeatMs) : everyMs;
 
 export const hasOthers = (state: Membership): boolean => othersHere(state).length > 0;
 

@@ -5,19 +5,21 @@
 //
 // Invariants: a member that is heard at least once in four of its beats, by us or by somebody who tells us, is never dead,
 // unless its stream ended or somebody else found it dead, and it answers no question. One that is silent is dead within
-// SILENCE_BEATS of its period, a verdict's wait and twice POSTPONE_MAX_MS, counted from when this process last was asleep. Nobody
-// is suspected for not naming us. Nobody is forgotten by age.
+// SILENCE_BEATS of its period, a verdict's wait and twice POSTPONE_MAX_MS, counted from when this process last was asleep or
+// the house last woke up. Nobody is suspected for not naming us. Nobody is forgotten by age.
 //
 // A pure machine, without clock, timers, sockets and chance of its own.
 import type { BootId } from '../lib/ids.ts';
 import { MEMBERS_MAX } from '../lib/limits.ts';
+import { PACE_TIMES, type WakeReason } from '../lib/pace.ts';
 import type { Millis } from '../lib/time.ts';
 import { raise, scoreAt } from './awareness.ts';
-import { announce, answer, distantBeat, doubtMulticast, hasStarted, nextSayingAt, pace, say, speak } from './beats.ts';
+import { announce, answer, distantBeat, doubtMulticast, hasStarted, nextSayingAt, say, setQuick, speak } from './beats.ts';
 import {
   BEAT_EVERY_MS,
   DISTANT_EVERY_MS,
   type Effect,
+  expectedEveryMs,
   hasOthers,
   type Input,
   isHere,
@@ -31,6 +33,7 @@ import {
   SILENCE_BEATS,
   type Timer,
 } from './members.ts';
+import { activeUntil, decidePace, noteHeartbeat, noteReason, WORTH_WAKING_MS } from './pace.ts';
 import { answerAskers, asked } from './relays.ts';
 
 // To its users the machine and its words are one thing.
@@ -71,7 +74,6 @@ const JUMP_MS: Millis = 1_000;
 const DEAF_MS: Millis = 500;
 const POSTPONE_MAX_MS: Millis = 3_000;
 const FORMER_BOOTS_MAX = 8;
-const MULTICAST_MODE_MS: Millis = 10_000;
 /** Three questions of DNS-SD's browser, which asks every minute. */
 const NAMES_MODE_MS: Millis = 180_000;
 
@@ -90,11 +92,49 @@ const REFUSED_QUESTIONS = questionsAt(REFUSED_PROBES_AT_MS, false);
 const DISTANT_QUESTIONS = QUESTIONS.map((question) => ({ ...question, ms: 2 * DISTANT_SLOWDOWN * question.ms }));
 
 export function step(state: Membership, input: Input): Effect[] {
+  const { now } = input;
+  const { pace } = state;
+  const wasActiveUntil = activeUntil(pace);
+  const effects = take(state, input);
+  const reason = reasonToWake(state, input, effects);
+  if (reason !== undefined) noteReason(pace, reason, now);
+  const change = decidePace(pace, now);
+  if (change === undefined) {
+    // Others may have gone to rest already if the minute was nearly over.
+    const wasEnding = wasActiveUntil < now + WORTH_WAKING_MS && activeUntil(pace) >= wasActiveUntil + WORTH_WAKING_MS;
+    return wasEnding && hasStarted(state) ? [...effects, ...announce(state, now)] : effects;
+  }
+  // The change comes first, so that coordination knows of it before it hears of its cause or writes a pulse.
+  return [
+    { kind: 'pace', ...change },
+    ...effects,
+    ...(hasStarted(state) ? announce(state, now) : []),
+    ...othersHere(state).flatMap((member) => (member.state === 'alive' ? watchSilence(state, member, now) : [])),
+  ];
+}
+
+/** Whether an input, or what it has caused, keeps this computer active. Members on other LANs never do. */
+function reasonToWake(state: Membership, input: Input, effects: readonly Effect[]): WakeReason | undefined {
+  if (input.kind === 'wake') return input.reason;
+  if (input.kind === 'started') return 'start';
+  if (input.kind === 'interfaces') return 'network';
+  if (state.jumpedAt === input.now) return 'sleep';
+  for (const effect of effects) {
+    if (effect.kind === 'moved') return 'member';
+    if (effect.kind !== 'changed' || state.members.get(effect.peer)?.distant) continue;
+    return effect.to === 'suspect' ? 'suspect' : 'member';
+  }
+  return undefined;
+}
+
+function take(state: Membership, input: Input): Effect[] {
   switch (input.kind) {
     case 'started':
       return announce(state, input.now);
-    case 'pace':
-      return pace(state, input.quick, input.now);
+    case 'wake':
+      return [];
+    case 'quick':
+      return setQuick(state, input.quick, input.now);
     case 'speak':
       return speak(state, input.now);
     case 'interfaces':
@@ -126,9 +166,11 @@ export function step(state: Membership, input: Input): Effect[] {
 }
 
 export function modeOf(state: Membership, now: Millis): Mode {
-  if (now - state.lastMulticastAt <= MULTICAST_MODE_MS || !hasOthers(state)) return 'multicast';
+  const { current, wokeAt } = state.pace;
+  const { multicastSilenceMs } = PACE_TIMES[state.lastMulticastAt < wokeAt ? 'resting' : current];
+  if (now - state.lastMulticastAt <= multicastSilenceMs || !hasOthers(state)) return 'multicast';
   // mDNS uses multicast too, so it only counts if it was heard after our own multicast had stopped.
-  const outlasted = state.lastNamesAt > state.lastMulticastAt + MULTICAST_MODE_MS;
+  const outlasted = state.lastNamesAt > state.lastMulticastAt + multicastSilenceMs;
   return outlasted && now - state.lastNamesAt <= NAMES_MODE_MS ? 'names' : 'unicast';
 }
 
@@ -271,7 +313,11 @@ function note(state: Membership, member: Member, { via, address, beat, now }: Ex
   }
   // A member that has just moved may still be sending at its former pace.
   if (beat === undefined || member.distant !== (beat.distant === true)) return;
-  member.everyMs = Math.min(Math.max(beat.everyMs, PERIOD_MIN_MS), PERIOD_MAX_MS);
+  if (!member.distant) noteHeartbeat(state.pace, beat.activeForMs, now);
+  const everyMs = Math.min(Math.max(beat.everyMs, PERIOD_MIN_MS), PERIOD_MAX_MS);
+  // The resting period says nothing about the active one. Only a large house has a longer one, at both paces.
+  const isRestingPeriod = beat.activeForMs === 0 && everyMs === PACE_TIMES.resting.heartbeatMs;
+  if (!isRestingPeriod) member.everyMs = everyMs;
   if (beat.asks) member.lastAskedAt = now;
   member.beatsUnnamed = beat.hears.includes(state.self) ? 0 : member.beatsUnnamed + 1;
 }
@@ -341,15 +387,16 @@ function look(state: Membership, member: Member, now: Millis): Effect[] {
   return suspect(state, member, isDoubted(state, member) ? 'doubted' : 'silent', now);
 }
 
-/** Since when its silence counts: since it was heard, or since we woke up, but not for ever, if we were not away altogether. */
-const silentSince = ({ stalledAt, jumpedAt }: Membership, { lastHeardAt }: Member): Millis =>
-  Math.max(lastHeardAt, jumpedAt, Math.min(stalledAt, lastHeardAt + POSTPONE_MAX_MS));
+/** Since when its silence counts: since it was heard, or since we woke up, but not for ever, if we were not away altogether.
+ *  A resting member gets its whole active timeout to answer when the house wakes. */
+const silentSince = ({ stalledAt, jumpedAt, pace }: Membership, { lastHeardAt, distant }: Member): Millis =>
+  Math.max(lastHeardAt, jumpedAt, distant ? NEVER : pace.wokeAt, Math.min(stalledAt, lastHeardAt + POSTPONE_MAX_MS));
 
 const isDoubted = (state: Membership, member: Member): boolean => member.doubtedAt > silentSince(state, member);
 
 /** When silence becomes suspicion. */
 const silentAt = (state: Membership, member: Member): Millis =>
-  silentSince(state, member) + (isDoubted(state, member) ? DOUBTED_BEATS : SILENCE_BEATS) * member.everyMs;
+  silentSince(state, member) + (isDoubted(state, member) ? DOUBTED_BEATS : SILENCE_BEATS) * expectedEveryMs(state, member);
 
 /** The timer that is armed for later only looks at the clock again when it fires: it need not be moved each time. */
 function watchSilence(state: Membership, member: Member, now: Millis): Effect[] {

@@ -37,6 +37,7 @@ export type LogEvent =
   | 'gateway-name'
   | 'insane-term'
   | 'slept'
+  | 'pace'
   | 'trouble';
 
 export type Log = (event: LogEvent, facts: Readonly<Record<string, unknown>>) => void;

@@ -372,6 +372,7 @@ export class Peer {
       ffmpeg: this.#ffmpeg,
       allowedRoles: this.#mayHold,
       programs,
+      activeForMs: this.#options.activeForMs,
       loudnessTuning: this.#options.loudness,
       machine: this.#music,
       isPlaying: (people) => this.#music.guard.isPlaying || this.core.house.isSounding(people),

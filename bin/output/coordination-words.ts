@@ -1,6 +1,6 @@
 // Words for elections, hand-overs and leases, in `events` and in the lines of `start`. Each kind of reason has a table.
 // A reason of a newer version is shown by its code.
-import type { ElectionReason } from '../../peer/coordination/election.ts';
+import type { ElectionReason } from '../../peer/coordination/election-steps.ts';
 import type { HandOverReason } from '../../peer/coordination/grants.ts';
 
 /** @param before name of the former coordinator */

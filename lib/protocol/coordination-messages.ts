@@ -10,7 +10,7 @@ import type { Millis } from '../time.ts';
 /** 2 is the coordinator's, 1 that of a peer that has been up for a minute and has what the others have. */
 export type Rank = 0 | 1 | 2;
 
-/** A role that the sender holds by a lease that has not run out. */
+/** A role that the sender holds by a lease that has not run out, or has kept through a rest. */
 export interface Claim {
   readonly role: Role;
   /** The grant's, of the coordinator that the pulse names; 0 when an earlier coordinator granted it. */
@@ -40,6 +40,8 @@ export interface Pulse {
   readonly lone: boolean;
   /** "Renew my leases now." */
   readonly asks: boolean;
+  /** The sender is resting. It keeps the roles that it claims, but needs no leases for them. */
+  readonly resting?: boolean;
   readonly claims: readonly Claim[];
   /** Of the coordinator only. */
   readonly renewals: readonly Renewal[];
@@ -150,6 +152,7 @@ const AGE_STEP_MS: Millis = 10;
 const AGE_STEPS_MAX = 0xffff;
 const FLAG_LONE = 4;
 const FLAG_ASKS = 8;
+const FLAG_RESTING = 16;
 
 const roleNumber = (role: Role): number => ROLES.indexOf(role);
 
@@ -161,13 +164,13 @@ function termOf(value: unknown, check: Checker): Term {
   return term <= TERM_MAX ? term : check.fail('a term');
 }
 
-export function pulseTuple({ number, coordinator, term, ageMs, rank, lone, asks, claims, renewals }: Pulse): unknown[] {
+export function pulseTuple({ number, coordinator, term, ageMs, rank, lone, asks, resting, claims, renewals }: Pulse): unknown[] {
   return [
     number,
     coordinator && idToBytes(coordinator),
     term,
     Math.min(Math.ceil(ageMs / AGE_STEP_MS), AGE_STEPS_MAX),
-    rank | (lone ? FLAG_LONE : 0) | (asks ? FLAG_ASKS : 0),
+    rank | (lone ? FLAG_LONE : 0) | (asks ? FLAG_ASKS : 0) | (resting ? FLAG_RESTING : 0),
     claims.flatMap((claim) => [roleNumber(claim.role), claim.number]),
     renewals.flatMap((renewal) => [renewal.number, renewal.echo]),
   ];
@@ -184,6 +187,7 @@ export function pulseOf(tuple: unknown, check: Checker): Pulse {
     rank: Math.min(bits & 3, 2) as Rank,
     lone: (bits & FLAG_LONE) !== 0,
     asks: (bits & FLAG_ASKS) !== 0,
+    ...((bits & FLAG_RESTING) !== 0 && { resting: true }),
     claims: pairsOf(claims, check).flatMap(([role, claimed]) => {
       const name = roleOf(role, check);
       return name ? [{ role: name, number: claimed }] : [];

@@ -41,6 +41,8 @@ export interface Beat extends ReplicaBeat {
   readonly offer: Offer;
   /** "You are on another LAN": the receiver keeps the sender out of its elections. */
   readonly distant?: boolean;
+  /** How much longer the sender's LAN stays active: zero at rest. It is missing if the sender can't rest. */
+  readonly activeForMs?: Millis | undefined;
 }
 
 /** What the coordinator weighs when it grants roles. */
@@ -117,6 +119,9 @@ const FLAG_DISTANT = 8;
 /** One byte of CBOR. */
 const SMALL_MAX = 23;
 
+/** In these steps, a minute fits two bytes of CBOR. */
+const ACTIVE_STEP_MS: Millis = 250;
+
 const ROOT_BYTES = 8;
 const HEARD_BYTES = 4;
 /** Short names in one beat: six fit 150 bytes with everything else. */
@@ -144,6 +149,7 @@ export function encodeMessage(message: Message): Buffer {
         Math.min(message.offer.load, SMALL_MAX),
         Math.min(message.offer.stability, SMALL_MAX),
         pulseTuple(message.pulse),
+        ...(message.activeForMs === undefined ? [] : [Math.ceil(message.activeForMs / ACTIVE_STEP_MS)]),
       ]);
     case 'goodbye':
       return encode([TYPE.goodbye]);
@@ -228,7 +234,7 @@ export function refusalOf(payload: Uint8Array): Buffer | undefined {
 }
 
 function decodeBeat(tuple: readonly unknown[]): Beat {
-  const [port, periodMs, lamport, root, head, heard, network, flags, roles, load, stability, pulse] = check.list(tuple, 12);
+  const [port, periodMs, lamport, root, head, heard, network, flags, roles, load, stability, pulse, active] = check.list(tuple, 12);
   const bits = check.count(flags);
   const names = hex(check.bytes(heard, { atMost: HEARD_MAX * HEARD_BYTES }));
   const ownHead = head === null ? null : check.list(head, 2);
@@ -252,5 +258,6 @@ function decodeBeat(tuple: readonly unknown[]): Beat {
       apps: (bits & FLAG_APPS) !== 0,
     },
     pulse: pulseOf(pulse, check),
+    ...(active !== undefined && { activeForMs: check.count(active) * ACTIVE_STEP_MS }),
   };
 }

@@ -12,6 +12,9 @@ export interface HeardClaim {
   /** Of this grant, as far as heard. */
   readonly since: Millis;
   readonly heardAt: Millis;
+  /** When its lease may have begun at the latest: when it was heard, or when the house woke from the rest it was heard in. */
+  readonly leaseFrom: Millis;
+  readonly isResting: boolean;
 }
 
 export interface FormerHolder {
@@ -25,7 +28,7 @@ export class Claims {
   readonly #former = new Map<Role, FormerHolder>();
 
   /** @returns whether it holds something else than before */
-  hear(from: PeerId, { coordinator, term, claims }: Pulse, now: Millis): boolean {
+  hear(from: PeerId, { coordinator, term, claims, resting = false }: Pulse, now: Millis): boolean {
     let changed = false;
     for (const [role, claimants] of this.#roles) {
       if (claims.some((claim) => claim.role === role) || !claimants.delete(from)) continue;
@@ -40,10 +43,19 @@ export class Claims {
       const token = number > 0 && coordinator !== null ? { term, coordinator, number } : (before?.token ?? null);
       const same = before !== undefined && (before.token === token || (before.token !== null && token !== null && compareTokens(before.token, token) === 0));
       this.#former.delete(role);
-      claimants.set(from, { peer: from, token, since: same ? before.since : now, heardAt: now });
+      claimants.set(from, { peer: from, token, since: same ? before.since : now, heardAt: now, leaseFrom: now, isResting: resting });
       changed ||= before === undefined;
     }
     return changed;
+  }
+
+  /** Those who kept their roles at rest get the time of a lease to claim them again. */
+  woke(now: Millis): void {
+    for (const claimants of this.#roles.values()) {
+      for (const [peer, claim] of claimants) {
+        if (claim.isResting) claimants.set(peer, { ...claim, leaseFrom: now, isResting: false });
+      }
+    }
   }
 
   /** Its process has ended, so it holds nothing; of one that is only silent nobody can say so.

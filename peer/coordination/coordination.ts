@@ -8,13 +8,15 @@
 // sleeps.
 import type { DiedMessage, ElectionTalk, LeaseTalk, Pulse, ReleaseReason } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
+import type { Pace, WakeReason } from '../../lib/pace.ts';
 import type { Offer } from '../../lib/protocol/messages.ts';
 import type { Random } from '../../lib/random.ts';
 import { type Coordinatorship, type FencingToken, type Role, ROLES, type Term } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 import { Claims, type HeardClaim } from './claims.ts';
 import { DeafnessDetector } from './deafness.ts';
-import { Election, type ElectionEffect, type ElectionInput, type ElectionReason, type ElectionTimer } from './election.ts';
+import { Election } from './election.ts';
+import type { ElectionEffect, ElectionInput, ElectionReason, ElectionTimer } from './election-steps.ts';
 import { type Offerer, rolesWithout, type Succession } from './assignment.ts';
 import { FAILED_MS, type GrantEffect, Grants, type GrantTimer, type HandOverReason, type HeardPulse } from './grants.ts';
 import { ALONE_LEASE_MS, type Lease, LEASE_MS, type LeaseEffect, Leases, type LeaseTimer } from './leases.ts';
@@ -41,6 +43,7 @@ export type CoordinationInput =
   /** The service of a role has failed for good. */
   | { readonly kind: 'failed'; readonly role: Role; readonly now: Millis }
   | { readonly kind: 'slept'; readonly now: Millis }
+  | { readonly kind: 'pace'; readonly pace: Pace; readonly now: Millis }
   /** The machine has been connected to a LAN. */
   | { readonly kind: 'arrived'; readonly now: Millis }
   /** Roles pass to others, and nothing is claimed any more. */
@@ -62,7 +65,9 @@ export type CoordinationEffect =
   /** Send a pulse to all, in a moment. */
   | { readonly kind: 'speak' }
   /** Beat quickly, or as the others do. */
-  | { readonly kind: 'pace'; readonly quick: boolean }
+  | { readonly kind: 'quick'; readonly quick: boolean }
+  /** Keep the house active. */
+  | { readonly kind: 'wake'; readonly reason: WakeReason }
   | { readonly kind: 'persist'; readonly claim: Coordinatorship }
   | { readonly kind: 'doubt'; readonly peer: PeerId }
   /** Somebody hears this member, whether it is heard here or not. */
@@ -83,8 +88,19 @@ export interface CoordinationOptions {
 }
 
 /** What others wait for goes out before services are started and the event log is written. */
-const SENDS: ReadonlySet<CoordinationEffect['kind']> = new Set(['persist', 'multicast', 'send', 'pulseTo', 'speak', 'pace']);
+const SENDS: ReadonlySet<CoordinationEffect['kind']> = new Set(['persist', 'multicast', 'send', 'pulseTo', 'speak', 'quick']);
 const sendsFirst = (effects: readonly CoordinationEffect[]): CoordinationEffect[] => [...effects.filter(({ kind }) => SENDS.has(kind)), ...effects.filter(({ kind }) => !SENDS.has(kind))];
+
+/** Coordination has work to do after these inputs, or if it has these effects. The others also occur at rest. */
+const WAKING_INPUTS: Partial<Record<CoordinationInput['kind'], WakeReason>> = {
+  message: 'election',
+  failed: 'election',
+  gone: 'member',
+  leaving: 'member',
+  slept: 'sleep',
+  arrived: 'network',
+};
+const WAKING_EFFECTS: ReadonlySet<CoordinationEffect['kind']> = new Set(['multicast', 'send', 'doubt', 'hold', 'drop', 'persist']);
 
 const NOTHING: Offer = { roles: [], load: 0, stability: 0, apps: true };
 const LEASE_TIMERS: ReadonlySet<string> = new Set<LeaseTimer>(['lease', 'release']);
@@ -104,6 +120,7 @@ export class Coordination {
   #number = 0;
   #links = 0;
   #quick = false;
+  #pace: Pace = 'active';
   #leaving = false;
 
   constructor({ self, bootId, random, stored }: CoordinationOptions) {
@@ -160,6 +177,11 @@ export class Coordination {
     return this.#leases.holds(role, now);
   }
 
+  /** Whether the role is this peer's, also while the house rests and no lease runs. */
+  keeps(role: Role, now: Millis): boolean {
+    return this.#leases.keeps(role, now);
+  }
+
   /** Whom it follows, and for how long nobody has been heard to hear that one. */
   view(now: Millis): { readonly coordinator: PeerId | null; readonly term: Term; readonly silenceMs: Millis } {
     return { coordinator: this.coordinator, term: this.term, silenceMs: this.#election.silenceMs(now) };
@@ -206,6 +228,7 @@ export class Coordination {
       rank,
       lone: isLone,
       asks,
+      ...(this.#pace === 'resting' && { resting: true }),
       claims: this.#leases.claims(coordinator, term, now),
       renewals: this.#grants?.renewals(now) ?? [],
     };
@@ -221,11 +244,15 @@ export class Coordination {
   step(input: CoordinationInput): CoordinationEffect[] {
     const { now } = input;
     const slept = input.kind !== 'slept' && input.kind !== 'started' && this.#election.overslept(now);
+    const reason = slept ? 'sleep' : WAKING_INPUTS[input.kind];
+    // The timeouts that this input starts have to count from the waking.
+    const woken = reason ? this.#wake(reason, now) : [];
     // a lease that ran out while its timer was late is not held for the moment that the timer takes
     const ended = slept ? this.#slept(now) : this.#lease(this.#leases.check(this.coordinator, now), now);
     const effects = this.#take(input);
     if (this.#grants) effects.push(...this.#grant(this.#grants.hurry(now), now));
-    return [...ended, ...sendsFirst([...effects, ...this.#repace(now)])];
+    if (!reason && effects.some(({ kind }) => WAKING_EFFECTS.has(kind))) woken.push(...this.#wake('election', now));
+    return [...woken, ...ended, ...sendsFirst([...effects, ...this.#updateQuick(now)])];
   }
 
   #take(input: CoordinationInput): CoordinationEffect[] {
@@ -254,11 +281,32 @@ export class Coordination {
         return this.#lease(this.#leases.drop(input.role, 'failed', this.coordinator, now), now);
       case 'slept':
         return this.#slept(now);
+      case 'pace':
+        return this.#setPace(input.pace, now);
       case 'leaving':
         return this.#leave(now);
       case 'expired':
         return this.#expired(input.timer, now);
     }
+  }
+
+  #wake(reason: WakeReason, now: Millis): CoordinationEffect[] {
+    return [{ kind: 'wake', reason }, ...this.#setPace('active', now)];
+  }
+
+  #setPace(pace: Pace, now: Millis): CoordinationEffect[] {
+    if (pace === this.#pace) return [];
+    this.#pace = pace;
+    const effects = this.#elect({ kind: 'pace', pace, now }, now);
+    if (pace === 'resting') {
+      this.#leases.rest();
+      return effects;
+    }
+    this.#claims.woke(now);
+    this.#leases.wake(now);
+    // The coordinator's own leases run from its pulses. Other holders have to ask.
+    if (this.#grants) this.pulse(now);
+    return [...effects, ...this.#lease(this.#leases.check(this.coordinator, now), now)];
   }
 
   #pulse({ from, bootId, pulse, offer, now }: Extract<CoordinationInput, { kind: 'pulse' }>): CoordinationEffect[] {
@@ -445,10 +493,10 @@ export class Coordination {
     return to === this.self ? this.#message(this.self, message, now) : [{ kind: 'send', to, message }];
   }
 
-  #repace(now: Millis): CoordinationEffect[] {
+  #updateQuick(now: Millis): CoordinationEffect[] {
     const quick = (this.isCoordinator || this.#leases.held.size > 0) && !this.#isAlone(now);
     if (quick === this.#quick) return [];
     this.#quick = quick;
-    return [{ kind: 'pace', quick }];
+    return [{ kind: 'quick', quick }];
   }
 }

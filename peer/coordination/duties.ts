@@ -6,6 +6,7 @@ import { everySecond } from '../../lib/clocks/every-second.ts';
 import type { Pulse, ReleaseReason } from '../../lib/protocol/coordination-messages.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
+import type { Pace } from '../../lib/pace.ts';
 import type { Offer } from '../../lib/protocol/messages.ts';
 import type { Random } from '../../lib/random.ts';
 import { type Coordinatorship, type FencingToken, type Role, ROLES, tokenText } from '../../lib/protocol/roles.ts';
@@ -25,7 +26,7 @@ import { createLoadMeter } from './load.ts';
 import { type HolderHealth, RoleCalls } from './role-calls.ts';
 
 /** What the network side carries out: the rest is the driver's own. */
-export type DutyEffect = Extract<CoordinationEffect, { readonly kind: 'multicast' | 'send' | 'pulseTo' | 'speak' | 'pace' | 'doubt' | 'vouched' | 'slept' }>;
+export type DutyEffect = Extract<CoordinationEffect, { readonly kind: 'multicast' | 'send' | 'pulseTo' | 'speak' | 'quick' | 'wake' | 'doubt' | 'vouched' | 'slept' }>;
 
 export type RoleChange =
   | { readonly role: Role; readonly state: 'held'; readonly token: FencingToken }
@@ -80,6 +81,8 @@ export class Duties extends EventEmitter<DutiesEvents> {
   readonly #begins = new Map<Role, { readonly token: string; readonly at: Millis | undefined }>();
   readonly #saves = new SerialQueue();
   #stopLooking: (() => void) | undefined;
+  #pace: Pace = 'active';
+  #isQuick = false;
   #leaving = false;
   #stopped = false;
   #waiting: (() => void) | undefined;
@@ -112,6 +115,8 @@ export class Duties extends EventEmitter<DutiesEvents> {
       ask,
       holder: (role) => this.holder(role)?.peer,
       holds: (role) => this.holds(role),
+      keeps: (role) => this.keeps(role),
+      wake: () => options.carryOut({ kind: 'wake', reason: 'role-call' }),
       serve: (role, method, params) => this.#services.call(role, method, params),
       health: async (role) => ({ ...(await this.#services.health(role)), heldMs: this.holder(role)?.heldMs }),
     });
@@ -162,6 +167,18 @@ export class Duties extends EventEmitter<DutiesEvents> {
 
   feed(input: Untimed<CoordinationInput>): void {
     this.#driver.feed(input);
+    this.#calls.leasesMayHaveChanged();
+  }
+
+  setPace(pace: Pace): void {
+    this.#pace = pace;
+    this.feed({ kind: 'pace', pace });
+    this.#paceServices();
+  }
+
+  /** The only holder of roles that doesn't pulse while it is active is one that is alone. */
+  #paceServices(): void {
+    this.#services.setResting(this.#pace === 'resting' || !this.#isQuick);
   }
 
   /** The pulse to be sent now. */
@@ -230,10 +247,20 @@ export class Duties extends EventEmitter<DutiesEvents> {
     return this.#coordination.holds(role, this.#clock.now());
   }
 
+  /** Whether the role is this computer's, also while the house rests and no lease runs. */
+  keeps(role: Role): boolean {
+    return this.#coordination.keeps(role, this.#clock.now());
+  }
+
+  /** Wakes the house for work that needs a role of this computer's. @returns whether its lease is running now */
+  lease(role: Role): Promise<boolean> {
+    return this.#calls.lease(role);
+  }
+
   /** Who holds it, among those who live. */
   holder(role: Role): (HeardClaim & { readonly heldMs: Millis; readonly heardMs: Millis }) | undefined {
     const claim = this.#coordination.holder(role, this.#isAlive);
-    if (!claim || (claim.peer === this.#options.self && !this.holds(role))) return undefined;
+    if (!claim || (claim.peer === this.#options.self && !this.keeps(role))) return undefined;
     const now = this.#clock.now();
     const begin = this.#begins.get(role);
     const since = (claim.token && begin?.token === tokenText(claim.token) ? begin.at : undefined) ?? claim.since;
@@ -268,9 +295,9 @@ export class Duties extends EventEmitter<DutiesEvents> {
       case 'drop':
         this.#services.stop(effect.role).catch(this.#options.trouble(`cannot stop the ${effect.role} service`));
         return void this.emit('role', { role: effect.role, state: 'dropped', why: effect.why });
-      case 'pace':
-        // The only holder of roles that slows down is one that is alone.
-        this.#services.setAlone(!effect.quick);
+      case 'quick':
+        this.#isQuick = effect.quick;
+        this.#paceServices();
         return this.#options.carryOut(effect);
       case 'changed':
         this.#calls.changed();

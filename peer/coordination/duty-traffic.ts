@@ -51,8 +51,10 @@ export class DutyTraffic {
         return presence.send(effect.peer, { kind: 'pulse', pulse: duties.pulse(effect) });
       case 'speak':
         return presence.feed({ kind: 'speak' });
-      case 'pace':
-        return presence.feed({ kind: 'pace', quick: effect.quick });
+      case 'quick':
+        return presence.feed({ kind: 'quick', quick: effect.quick });
+      case 'wake':
+        return presence.feed({ kind: 'wake', reason: effect.reason });
       case 'doubt':
         presence.feed({ kind: 'doubted', peer: effect.peer });
         return void this.#knockAt(effect.peer);
@@ -134,7 +136,7 @@ export class DutyTraffic {
   /** What this machine does for others passes to them while it still answers. */
   async handOver(): Promise<void> {
     const { duties, neighbours: { names } } = this.#options;
-    const wasGateway = duties.holds('gateway');
+    const wasGateway = duties.keeps('gateway');
     await duties.handOver();
     // where nobody follows, nobody is waited for
     if (!wasGateway || duties.holder('gateway') === undefined) return;

@@ -13,11 +13,14 @@
 //
 // A pure machine, without clock, timers, disk, sockets and chance of its own.
 import type { CoordinatorMessage, ElectionMessage, ElectionTalk, Pulse, Rank } from '../../lib/protocol/coordination-messages.ts';
-import type { BootId, PeerId } from '../../lib/ids.ts';
+import type { PeerId } from '../../lib/ids.ts';
 import { TERM_LEAP_MAX, TERM_MAX } from '../../lib/limits.ts';
 import { type Random, integerBetween } from '../../lib/random.ts';
 import { compareClaims, type Coordinatorship, type Term } from '../../lib/protocol/roles.ts';
-import { type Millis, untilNextMultiple } from '../../lib/time.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { ElectionEffect, ElectionInput, ElectionReason, ElectionTimer } from './election-steps.ts';
+import { ALONE_AFTER_MS, Hearing } from './hearing.ts';
+import { type Rival, Rivals } from './rivals.ts';
 
 /** After its start a peer listens so long for a coordinator: as long as its beats at 0, 250, 600 and 1,100 ms need to be answered. */
 export const LISTEN_MS: Millis = 1_500;
@@ -39,90 +42,15 @@ const FRESH_MS: Millis = 1_200;
 const HEARSAY_MS: Millis = 2_000;
 /** How late word of a dead coordinator may be; what was heard later shows that it lives. */
 const LATE_MS: Millis = 300;
-/** Who hears nobody for so long, although others were here, asks some of them; who hears nobody then does not count as coordinator. */
-const LONE_MS: Millis = 3_000;
+/** A coordinator that hears nobody asks this many others. */
 const ASKED_MAX = 4;
-const ASKED_MS: Millis = 500;
 /** Up to so many others, every change of coordinator is said at once. */
 const SPEAKERS_MAX = 10;
-const TICK_MS: Millis = 300;
-/** While the coordinator is alone, its tick only serves to detect sleep. */
-const ALONE_TICK_MS: Millis = 1_000;
-/** Until then it keeps its quick pace, so that a short outage or a simultaneous start is resolved at full speed. */
-export const ALONE_AFTER_MS: Millis = 10_000;
-/** A tick later than this says that the process or the machine slept. */
-export const JUMP_MS: Millis = 1_000;
 /** For this long after it was connected to a LAN, a coordinator without followers gives way to any that it finds
  *  there. */
 const ARRIVAL_MS: Millis = 60_000;
 /** Between two to one peer. */
 const REPLY_EVERY_MS: Millis = 200;
-
-/** Why there was no coordinator, or why there is another: for people.
- *
- *  - `first`: none was heard of after a start
- *  - `died`: its machine refuses connections, or another process runs there
- *  - `silent`: it does not answer, which is no proof
- *  - `left`: it said goodbye
- *  - `deaf`: it says that it hears nobody
- *  - `stepped-down`: it follows another, or nobody
- *  - `greater`: one with a greater claim was met
- *  - `promised`: the same one claimed anew, above a greater term that somebody knew
- *  - `slept`: this process stood still */
-export type ElectionReason = 'first' | 'died' | 'silent' | 'left' | 'deaf' | 'stepped-down' | 'greater' | 'promised' | 'slept';
-
-export type ElectionTimer = 'election' | 'witness' | 'say' | 'tick';
-
-export type ElectionInput =
-  | { readonly kind: 'started'; readonly now: Millis }
-  | { readonly kind: 'pulse'; readonly from: PeerId; readonly bootId: BootId; readonly pulse: Pulse; readonly now: Millis }
-  | { readonly kind: 'message'; readonly from: PeerId; readonly message: ElectionTalk; readonly now: Millis }
-  /** A member answered a question. */
-  | { readonly kind: 'answered'; readonly peer: PeerId; readonly now: Millis }
-  /** A member came, or came back. */
-  | { readonly kind: 'alive'; readonly peer: PeerId; readonly now: Millis }
-  /** `died`: its process has ended; `left`: it said goodbye. Both are proven; `silent` is not. */
-  | { readonly kind: 'gone'; readonly peer: PeerId; readonly why: 'died' | 'left' | 'silent'; readonly now: Millis }
-  /** The claim is on the disk; or cannot be written. */
-  | { readonly kind: 'persisted'; readonly claim: Coordinatorship; readonly ok: boolean; readonly now: Millis }
-  /** Up for a minute, and has what the others have. */
-  | { readonly kind: 'ready'; readonly ready: boolean; readonly now: Millis }
-  /** The process or the machine slept for more than JUMP_MS. */
-  | { readonly kind: 'slept'; readonly now: Millis }
-  /** The machine has been connected to a LAN, which may have a coordinator already. */
-  | { readonly kind: 'arrived'; readonly now: Millis }
-  /** From now on this peer claims nothing. */
-  | { readonly kind: 'leaving'; readonly now: Millis }
-  | { readonly kind: 'expired'; readonly timer: ElectionTimer; readonly now: Millis };
-
-export type ElectionEffect =
-  | { readonly kind: 'arm'; readonly timer: ElectionTimer; readonly ms: Millis }
-  | { readonly kind: 'multicast'; readonly message: ElectionTalk }
-  | { readonly kind: 'send'; readonly to: PeerId; readonly message: ElectionTalk }
-  /** Send a pulse to this peer. */
-  | { readonly kind: 'pulseTo'; readonly peer: PeerId }
-  /** Send a pulse to all, soon. */
-  | { readonly kind: 'speak' }
-  /** Write the claim durably, and say `persisted`. */
-  | { readonly kind: 'persist'; readonly claim: Coordinatorship }
-  /** Somebody found this member dead: look whether it is. */
-  | { readonly kind: 'doubt'; readonly peer: PeerId }
-  /** Another coordinator, another term of it, or none. */
-  | { readonly kind: 'follows'; readonly coordinator: PeerId | null; readonly term: Term; readonly reason: ElectionReason }
-  /** A term that cannot be. */
-  | { readonly kind: 'insane'; readonly from: PeerId; readonly term: Term };
-
-interface Rival {
-  readonly peer: PeerId;
-  rank: Rank;
-  lone: boolean;
-  heardAt: Millis;
-  /** Its latest pulse, and of which process: older ones of the same come late. */
-  bootId: BootId | null;
-  number: number;
-  follows: PeerId | null;
-  repliedAt: Millis;
-}
 
 interface View {
   readonly coordinator: PeerId;
@@ -170,7 +98,8 @@ const NEVER = Number.NEGATIVE_INFINITY;
 export class Election {
   readonly self: PeerId;
   readonly #random: Random;
-  readonly #rivals = new Map<PeerId, Rival>();
+  readonly #rivals = new Rivals();
+  readonly #hearing = new Hearing();
   readonly #buried = new Map<PeerId, Buried>();
   /** Higher ones that answered in this vacancy, and did not claim. */
   readonly #idle = new Set<PeerId>();
@@ -190,18 +119,12 @@ export class Election {
   #claim: Term = 0;
   #said = 0;
   #saidFrom: Millis = NEVER;
-  #tickDueAt: Millis = Number.POSITIVE_INFINITY;
   #ready = false;
   #leaving = false;
   /** Can its disk keep a term? */
   #able = true;
-  /** Was anybody here since the start? */
-  #hadOthers = false;
-  #earAt: Millis = NEVER;
   #arrivedAt: Millis = NEVER;
   #lone = false;
-  /** When it asked whether anybody hears it; null while it hears somebody. */
-  #askedAt: Millis | null = null;
   #higherAnswered: PeerId | null = null;
   #witness: { readonly candidate: PeerId; readonly higher: PeerId } | null = null;
 
@@ -236,7 +159,7 @@ export class Election {
 
   /** Whether this peer is the coordinator of a network in which it hasn't heard anyone else for a while. */
   isAlone(now: Millis): boolean {
-    return this.isCoordinator && this.#rivals.size === 0 && now - this.#earAt >= ALONE_AFTER_MS;
+    return this.isCoordinator && this.#rivals.size === 0 && this.#hearing.silenceMs(now) >= ALONE_AFTER_MS;
   }
 
   get phase(): Phase {
@@ -273,7 +196,7 @@ export class Election {
         this.#hear(input.peer, input.now);
         return [];
       case 'alive':
-        this.#rivalOf(input.peer, input.now);
+        this.#rivals.meet(input.peer, input.now);
         return [];
       case 'gone':
         return this.#gone(input);
@@ -287,7 +210,11 @@ export class Election {
       case 'arrived':
         this.#arrivedAt = input.now;
         // Nobody follows a lone coordinator, however high its term has grown while it was away.
-        this.#lone ||= this.isCoordinator && (this.#rivals.size === 0 || input.now - this.#earAt > HEARSAY_MS);
+        this.#lone ||= this.isCoordinator && (this.#rivals.size === 0 || this.#hearing.silenceMs(input.now) > HEARSAY_MS);
+        return [];
+      case 'pace':
+        this.#hearing.setPace(input.pace, { hasOthers: this.#rivals.size > 0 }, input.now);
+        if (input.pace === 'active') this.#rivals.woke(input.now);
         return [];
       case 'leaving':
         this.#leaving = true;
@@ -299,21 +226,10 @@ export class Election {
 
   // --- hearing
 
-  #rivalOf(peer: PeerId, now: Millis): Rival {
-    let rival = this.#rivals.get(peer);
-    if (!rival) {
-      rival = { peer, rank: 0, lone: false, heardAt: now, bootId: null, number: 0, follows: null, repliedAt: NEVER };
-      this.#rivals.set(peer, rival);
-      this.#hadOthers = true;
-    }
-    return rival;
-  }
-
   #hear(peer: PeerId, now: Millis): Rival {
-    const rival = this.#rivalOf(peer, now);
+    const rival = this.#rivals.meet(peer, now);
     rival.heardAt = now;
-    this.#earAt = now;
-    this.#askedAt = null;
+    this.#hearing.heard(now);
     return rival;
   }
 
@@ -424,7 +340,7 @@ export class Election {
   }
 
   #reply(peer: PeerId, effect: ElectionEffect, now: Millis): ElectionEffect[] {
-    const rival = this.#rivalOf(peer, now);
+    const rival = this.#rivals.meet(peer, now);
     if (now - rival.repliedAt < REPLY_EVERY_MS) return [];
     rival.repliedAt = now;
     return [effect];
@@ -470,9 +386,8 @@ export class Election {
   }
 
   #gone({ peer, why, now }: Extract<ElectionInput, { kind: 'gone' }>): ElectionEffect[] {
-    this.#rivals.delete(peer);
+    this.#rivals.remove(peer, { isProven: why !== 'silent' });
     this.#insane.delete(peer);
-    if (this.#rivals.size === 0 && why !== 'silent') this.#hadOthers = false;
     if (this.#view?.coordinator === peer) {
       // whom it does not hear itself may be heard by others all the same; their word is as old as it says
       if (why !== 'silent') this.#buried.set(peer, { term: this.#view.term, at: now, deaf: false });
@@ -494,7 +409,7 @@ export class Election {
 
   #listen(now: Millis): ElectionEffect[] {
     this.#forgetVacancy();
-    this.#earAt = now;
+    this.#hearing.listen(now);
     return this.#enter('listening', LISTEN_MS, now);
   }
 
@@ -534,10 +449,8 @@ export class Election {
 
   /** Machines that may coordinate, the highest first. */
   #candidates(): PeerId[] {
-    const others = [...this.#rivals.values()].filter(({ peer, lone }) => !lone && !this.#idle.has(peer));
-    const all = others.map(({ peer, rank }) => ({ peer, rank }));
-    if (this.#able && !this.#leaving) all.push({ peer: this.self, rank: this.rank });
-    return all.sort((a, b) => -comparePriorities(a, b)).map(({ peer }) => peer);
+    const mayClaim = this.#able && !this.#leaving;
+    return this.#rivals.ranked(mayClaim ? { peer: this.self, rank: this.rank } : null, this.#idle);
   }
 
   #begin(now: Millis): ElectionEffect[] {
@@ -587,7 +500,7 @@ export class Election {
     // before, nobody has heard of it, and nothing was granted under it
     this.#raise(claim);
     const reason = reclaims ? 'promised' : this.#reason;
-    const deaf = !reclaims && this.#hadOthers && now - this.#earAt > FRESH_MS;
+    const deaf = !reclaims && this.#rivals.hadOthers && this.#hearing.silenceMs(now) > FRESH_MS;
     this.#view = { coordinator: this.self, term, since: now, heardAt: now, earAt: now };
     this.#phase = 'coordinating';
     this.#until = Number.POSITIVE_INFINITY;
@@ -627,7 +540,7 @@ export class Election {
   }
 
   #election(from: PeerId, { rank, term }: ElectionMessage, now: Millis): ElectionEffect[] {
-    const rival = this.#rivalOf(from, now);
+    const rival = this.#rivals.meet(from, now);
     rival.rank = rank;
     if (this.isSane(term)) this.#raise({ term, coordinator: null });
     // the candidate has not heard of the coordinator lately, and hears of it now
@@ -715,30 +628,25 @@ export class Election {
   }
 
   #tick(now: Millis): ElectionEffect {
-    const ms = this.isAlone(now) ? untilNextMultiple(now, ALONE_TICK_MS) : TICK_MS;
-    this.#tickDueAt = now + ms;
-    return { kind: 'arm', timer: 'tick', ms };
+    return { kind: 'arm', timer: 'tick', ms: this.#hearing.nextTickMs({ isAlone: this.isAlone(now) }, now) };
   }
 
   /** Did more time pass than a timer needs? */
   overslept(now: Millis): boolean {
-    return now > this.#tickDueAt + JUMP_MS;
+    return this.#hearing.overslept(now);
   }
 
   #look(now: Millis): ElectionEffect[] {
     const view = this.#view;
     if (view === null) return [];
     if (view.coordinator === this.self) {
-      if (this.#lone || !this.#hadOthers || now - this.#earAt <= LONE_MS) return [];
-      if (this.#askedAt === null) {
-        this.#askedAt = now;
-        return [...this.#rivals.keys()].slice(0, ASKED_MAX).map((peer) => ({ kind: 'doubt', peer }));
-      }
-      if (now - this.#askedAt < ASKED_MS) return [];
+      const action = this.#lone || !this.#rivals.hadOthers ? 'wait' : this.#hearing.check(now);
+      if (action === 'wait') return [];
+      if (action === 'ask') return this.#rivals.peers.slice(0, ASKED_MAX).map((peer) => ({ kind: 'doubt', peer }));
       this.#lone = true;
       return [{ kind: 'speak' }];
     }
-    if (now - view.heardAt <= HEARSAY_MS || this.#isHeard(view.coordinator)) return [];
+    if (this.#hearing.activeMsSince(view.heardAt, now) <= HEARSAY_MS || this.#isHeard(view.coordinator)) return [];
     return this.#vacate('silent', { proven: false }, now);
   }
 
@@ -747,6 +655,3 @@ export class Election {
     return (this.#rivals.get(peer)?.number ?? 0) > 0;
   }
 }
-
-const comparePriorities = (a: { readonly peer: PeerId; readonly rank: Rank }, b: { readonly peer: PeerId; readonly rank: Rank }): number =>
-  a.rank - b.rank || (a.peer < b.peer ? -1 : a.peer > b.peer ? 1 : 0);

@@ -119,7 +119,7 @@ export class Grants {
 
   /** What the coordinator before may have granted. */
   #inherited(role: Role, now: Millis): Vacancy {
-    const latest = Math.max(...this.#claims.of(role).map(({ heardAt }) => heardAt));
+    const latest = Math.max(...this.#claims.of(role).map(({ leaseFrom }) => leaseFrom));
     const freeAt = latest + LEASE_MS + CLOCKS_APART_MS;
     const former = this.#claims.former(role);
     // one that fell silent long ago is still among the claimants, for nobody knows that it ended; others have held the role since
@@ -147,7 +147,7 @@ export class Grants {
   renewals(now: Millis): Renewal[] {
     const renewals: Renewal[] = [];
     for (const { holder, number, bootId, claimed, confirmedAt } of this.#slots.values()) {
-      if (holder === this.self) continue;
+      if (holder === this.self || this.#isResting(holder)) continue;
       const heard = this.#pulses.get(holder);
       if (claimed && heard?.bootId === bootId && this.#follows(heard.pulse) && now - confirmedAt < LEASE_MS) renewals.push({ number, echo: heard.pulse.number });
     }
@@ -162,6 +162,11 @@ export class Grants {
 
   #follows({ coordinator, term }: Pulse): boolean {
     return coordinator === this.self && term === this.term;
+  }
+
+  #isResting(peer: PeerId): boolean {
+    const pulse = this.#pulses.get(peer)?.pulse;
+    return pulse?.resting === true && this.#follows(pulse);
   }
 
   #heardOf(role: Role, { from, bootId, pulse }: { readonly from: PeerId; readonly bootId: BootId; readonly pulse: Pulse }, now: Millis): GrantEffect[] {
@@ -204,7 +209,7 @@ export class Grants {
    *  known without. */
   #othersUntil(role: Role, but: PeerId | null): Millis {
     const others = this.#claims.of(role).filter(({ peer, token }) => peer !== but && !(token?.coordinator === this.self && token.term === this.term));
-    return Math.max(...others.map(({ heardAt }) => heardAt + LEASE_MS + CLOCKS_APART_MS));
+    return Math.max(...others.map(({ leaseFrom }) => leaseFrom + LEASE_MS + CLOCKS_APART_MS));
   }
 
   #revoke(role: Role, from: PeerId): GrantEffect {
@@ -252,6 +257,8 @@ export class Grants {
   expired(now: Millis): GrantEffect[] {
     const effects: GrantEffect[] = [];
     for (const [role, slot] of [...this.#slots]) {
+      // A resting holder needn't confirm its role. Membership notices if it has gone.
+      if (slot.claimed && this.#isResting(slot.holder)) slot.confirmedAt = now;
       if (now - slot.confirmedAt > UNCONFIRMED_MS) {
         // who does not confirm one role confirms no other
         for (const every of ROLES) this.#barred.set(`${every}/${slot.holder}`, { until: now + BARRED_MS, ofProcess: false });

@@ -2,6 +2,8 @@
 // way, the coordinator, which counts from when it heard that beat, never believes that a lease has ended before its holder does
 // (Gray and Cheriton, "Leases", SOSP 1989). Leases make it rare that two act at once; that it does no harm is the fencing tokens'.
 //
+// At rest a role is kept, but its lease runs out. On waking, the holder has the time of one lease to obtain another.
+//
 // Invariant: of the grants of one coordinator in one term, at most one per role is live at any moment, on all peers together.
 //
 // A pure machine. `now` is of a clock that counts while the machine sleeps (lib/awake.ts).
@@ -63,6 +65,8 @@ export class Leases {
   #releases: Release[] = [];
   #askedAt: Millis = Number.NEGATIVE_INFINITY;
   #armedFor: Millis = Number.POSITIVE_INFINITY;
+  /** Until then, roles are kept without a lease. */
+  #keptUntil: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(self: PeerId) {
     this.self = self;
@@ -77,18 +81,43 @@ export class Leases {
     return (this.#held.get(role)?.until ?? Number.NEGATIVE_INFINITY) > now;
   }
 
+  /** Whether the role is this peer's: its lease runs, or can be obtained again after a rest. */
+  keeps(role: Role, now: Millis): boolean {
+    return this.endOf(role) > now;
+  }
+
+  /** When the role is lost, unless it is renewed. */
+  endOf(role: Role): Millis {
+    const lease = this.#held.get(role);
+    return lease ? Math.max(lease.until, this.#keptUntil) : Number.NEGATIVE_INFINITY;
+  }
+
+  get #isResting(): boolean {
+    return this.#keptUntil === Number.POSITIVE_INFINITY;
+  }
+
+  rest(): void {
+    this.#keptUntil = Number.POSITIVE_INFINITY;
+  }
+
+  /** Call `check` afterwards, which asks for the leases. */
+  wake(now: Millis): void {
+    this.#keptUntil = now + LEASE_MS;
+  }
+
   /** As pulses say it. */
   claims(coordinator: PeerId | null, term: Term, now: Millis): Claim[] {
     return [...this.#held]
-      .filter(([role]) => this.holds(role, now))
+      .filter(([role]) => this.keeps(role, now))
       .map(([role, { token }]) => ({ role, number: token.coordinator === coordinator && token.term === term ? token.number : 0 }));
   }
 
-  /** Renews the leases that this peer has granted to itself in this term. One that has run out stays that way. */
+  /** Renews the leases that this peer has granted to itself in this term. A role that is lost stays that way. */
   renewOwn(term: Term, lengthMs: Millis, now: Millis): void {
+    if (this.#isResting) return;
     for (const [role, lease] of this.#held) {
       const isOwn = lease.token.coordinator === this.self && lease.token.term === term;
-      if (isOwn && lease.until > now) this.#held.set(role, { ...lease, until: now + lengthMs });
+      if (isOwn && this.keeps(role, now)) this.#held.set(role, { ...lease, until: now + lengthMs });
     }
   }
 
@@ -124,7 +153,7 @@ export class Leases {
       for (const [role, lease] of this.#held) {
         const { token, until } = lease;
         // one that has run out is not held any more, whether its timer has fired or not
-        if (token.coordinator !== from || token.term !== term || token.number !== number || until <= now) continue;
+        if (token.coordinator !== from || token.term !== term || token.number !== number || !this.keeps(role, now)) continue;
         this.#held.set(role, { ...lease, until: Math.max(until, sentAt + LEASE_MS) });
       }
     }
@@ -174,7 +203,8 @@ export class Leases {
 
   /** Lets go of what has run out, and asks for what soon will. */
   check(coordinator: PeerId | null, now: Millis): LeaseEffect[] {
-    const over = [...this.#held].filter(([, { until }]) => until <= now).flatMap(([role]) => this.drop(role, 'expired', coordinator, now));
+    if (this.#isResting) return [];
+    const over = [...this.#held.keys()].filter((role) => !this.keeps(role, now)).flatMap((role) => this.drop(role, 'expired', coordinator, now));
     const least = Math.min(...[...this.#held.values()].map(({ until }) => until));
     return [...over, ...(least - now < ASK_BELOW_MS ? this.#ask(coordinator, now) : []), ...this.#watch(now)];
   }
@@ -186,9 +216,10 @@ export class Leases {
   }
 
   #watch(now: Millis): LeaseEffect[] {
-    if (this.#held.size === 0) return [];
+    if (this.#held.size === 0 || this.#isResting) return [];
     const least = Math.min(...[...this.#held.values()].map(({ until }) => until));
-    const at = least - now >= ASK_BELOW_MS ? least - ASK_BELOW_MS + 1 : Math.min(least, Math.max(now, this.#askedAt) + ASK_EVERY_MS);
+    const end = Math.max(least, this.#keptUntil);
+    const at = least - now >= ASK_BELOW_MS ? least - ASK_BELOW_MS + 1 : Math.min(end, Math.max(now, this.#askedAt) + ASK_EVERY_MS);
     if (at === this.#armedFor) return [];
     this.#armedFor = at;
     return [{ kind: 'arm', timer: 'lease', ms: Math.max(0, at - now) }];

@@ -33,6 +33,9 @@ export interface RoleCallsOptions {
   readonly holder: (role: Role) => PeerId | undefined;
   /** Does a lease of the role run here? */
   readonly holds: (role: Role) => boolean;
+  /** Whether the role is this peer's, with or without a lease. */
+  readonly keeps: (role: Role) => boolean;
+  readonly wake: () => void;
   readonly serve: (role: Role, method: string, params: unknown) => Promise<RoleAnswer>;
   readonly health: (role: Role) => Promise<HolderHealth>;
   readonly ask: (peer: PeerId, method: string, params: unknown) => Promise<unknown>;
@@ -41,6 +44,9 @@ export interface RoleCallsOptions {
 /** What a holder says that it may stop saying in a moment: the role is on its way to another. */
 const PASSING: ReadonlySet<string | undefined> = new Set(['ROLE_UNAVAILABLE', 'CLOSED', 'CONNECTION_LOST', 'CONNECTION_REFUSED', 'TIMED_OUT', 'CANCELLED', 'NO_PEER']);
 
+/** `roles` asks where the gateway listens. That only reads, so it needs no lease and wakes nobody. */
+const onlyReads = (role: Role, method: string): boolean => role === 'gateway' && method === 'port';
+
 const check = checker('BAD_FRAME');
 
 export class RoleCalls {
@@ -48,6 +54,8 @@ export class RoleCalls {
   /** The greatest token of each role that an answer carried: one with a smaller token comes from a holder that has slept. */
   readonly #seen = new Map<Role, FencingToken>();
   readonly #waiting = new Set<() => void>();
+  /** The roles whose leases somebody is waiting for. */
+  readonly #awaited = new Set<Role>();
 
   constructor(options: RoleCallsOptions) {
     this.#options = options;
@@ -67,8 +75,29 @@ export class RoleCalls {
     for (const look of [...this.#waiting]) look();
   }
 
+  leasesMayHaveChanged(): void {
+    for (const role of this.#awaited) {
+      if (!this.#options.holds(role)) continue;
+      this.#awaited.delete(role);
+      this.changed();
+    }
+  }
+
+  /** Wakes the house and waits for the lease of a role that was kept at rest. @returns whether the lease is running */
+  async lease(role: Role): Promise<boolean> {
+    const { holds, keeps, wake } = this.#options;
+    const deadline = this.#options.clock.now() + DEADLINE_MS;
+    if (keeps(role)) wake();
+    while (keeps(role) && !holds(role) && this.#options.clock.now() < deadline) {
+      this.#awaited.add(role);
+      await this.#changedOrLater();
+    }
+    return holds(role);
+  }
+
   /** @throws PeerError what the service refuses with; ROLE_UNAVAILABLE when nobody could be found within DEADLINE_MS who serves it */
   async call(role: Role, method: string, params: unknown): Promise<unknown> {
+    if (!onlyReads(role, method)) this.#options.wake();
     return this.#untilServed(role, async (holder) => {
       const { value, token } = holder === this.#options.self ? await this.#serve(role, method, params) : answerOf(await this.#options.ask(holder, ROLE_METHOD, [role, method, params]));
       this.admit(role, token);
@@ -124,10 +153,11 @@ export class RoleCalls {
   }
 
   async #serve(role: Role, method: string, params: unknown): Promise<RoleAnswer> {
-    if (!this.#options.holds(role)) throw new PeerError('ROLE_UNAVAILABLE', `this computer does not hold the ${role} role`);
+    if (onlyReads(role, method) && this.#options.keeps(role)) return this.#options.serve(role, method, params);
+    if (!(await this.lease(role))) throw new PeerError('ROLE_UNAVAILABLE', `this computer does not hold the ${role} role`);
     const answer = await this.#options.serve(role, method, params);
     // it may have slept while it worked
-    if (!this.#options.holds(role)) throw new PeerError('ROLE_UNAVAILABLE', `this computer no longer holds the ${role} role`);
+    if (!(await this.lease(role))) throw new PeerError('ROLE_UNAVAILABLE', `this computer no longer holds the ${role} role`);
     return answer;
   }
 
@@ -135,7 +165,7 @@ export class RoleCalls {
     const [role, method, given] = check.list(params, 3);
     if (!isRole(role)) throw new PeerError('UNSUPPORTED', 'this version does not support that role');
     if (method === null) {
-      const health: HolderHealth = this.#options.holds(role) ? await this.#options.health(role) : { healthy: false, why: 'that computer no longer holds it' };
+      const health: HolderHealth = this.#options.keeps(role) ? await this.#options.health(role) : { healthy: false, why: 'that computer no longer holds it' };
       const details = health.heldMs === undefined ? [] : [Math.round(health.heldMs), health.running ?? null];
       return [health.healthy ? null : health.why, ...details];
     }

@@ -36,6 +36,8 @@ export interface PeerOptions extends StartRequest {
   readonly programs?: Programs | undefined;
   /** Time before the songs of a machine that went are copied elsewhere. Only tests set it. */
   readonly graceMs?: Millis | undefined;
+  /** Time from the last activity until the house rests. Only tests set it. */
+  readonly activeForMs?: Millis | undefined;
   /** Whether to look for network speakers, and to start this computer's speaker if it is on. Default: false. */
   readonly runsOutputs?: boolean;
   /** How to keep the computer awake. By default, it may sleep. */

@@ -4,6 +4,7 @@ import { withAudience } from '../transport/requests/declared.ts';
 import { EventEmitter } from 'node:events';
 import type { NetworkId, PeerId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
+import type { Pace, WakeReason } from '../../lib/pace.ts';
 import { type Feature, supports } from '../../lib/protocol/features.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Clock, Millis, WallClock } from '../../lib/time.ts';
@@ -38,6 +39,8 @@ export interface MembersEvents {
   links: [];
   /** The list of members has changed in any way. */
   change: [];
+  /** This computer has woken up or gone to rest. */
+  pace: [Pace];
 }
 
 export interface MembersOptions {
@@ -69,6 +72,7 @@ export class Members extends EventEmitter<MembersEvents> {
     shutdown.addFirst(() => this.distantLinks.stop());
     neighbours.on('message', (heard) => this.#heard(heard));
     neighbours.on('member', (change) => this.#stateChanged(change));
+    neighbours.on('pace', (pace) => this.emit('pace', pace));
     neighbours.on('reach', () => this.emit('links'));
     neighbours.on('moved', (peer) => {
       this.distantLinks.linked(peer);
@@ -82,7 +86,14 @@ export class Members extends EventEmitter<MembersEvents> {
     });
   }
 
-  /** Whether a peer is this computer, or an online member of this network. */
+  get pace(): Pace {
+    return this.#options.neighbours.pace;
+  }
+
+  /** Keeps this computer, and so its LAN, active for a minute from now. */
+  readonly wake = (reason: WakeReason): void => this.#options.neighbours.wake(reason);
+
+  /** Whether a peer is this computer, or an online member of this network. At rest, that may be 16 seconds old. */
   readonly isOnline = (peer: PeerId): boolean =>
     peer === this.#options.replica.self || this.#options.otherNetworks.lives(peer);
 

@@ -57,8 +57,8 @@ export class Holding {
     return { ...(await this.thread().health()), running: true };
   }
 
-  setAlone(isAlone: boolean): void {
-    this.#driver.feed({ kind: 'alone', isAlone });
+  setResting(isResting: boolean): void {
+    this.#driver.feed({ kind: 'resting', isResting });
   }
 
   /** An older token is late news. */

@@ -36,7 +36,7 @@ export class ServiceHost {
   readonly #holdings = new Map<Role, Held>();
   /** Stopped or given up, with the moment when their threads are gone. */
   readonly #leaving = new Map<Held, Promise<void>>();
-  #isAlone = false;
+  #isResting = false;
   #closed = false;
 
   constructor(options: ServiceHostOptions) {
@@ -77,14 +77,14 @@ export class ServiceHost {
       : service && new ProcessHolding({ ...options, service });
     if (holding === undefined) return;
     this.#holdings.set(role, holding);
-    if (holding instanceof Holding) holding.setAlone(this.#isAlone);
+    if (holding instanceof Holding) holding.setResting(this.#isResting);
     if (AT_GRANT.has(role) && holding instanceof Holding) holding.thread();
   }
 
-  /** While no other computer could take over a role, services that nobody calls are checked less often. */
-  setAlone(isAlone: boolean): void {
-    this.#isAlone = isAlone;
-    for (const holding of this.#holdings.values()) if (holding instanceof Holding) holding.setAlone(isAlone);
+  /** At rest, and while no other computer could take over a role, services that nobody calls are checked less often. */
+  setResting(isResting: boolean): void {
+    this.#isResting = isResting;
+    for (const holding of this.#holdings.values()) if (holding instanceof Holding) holding.setResting(isResting);
   }
 
   /** Nothing is served from this moment on; resolves when the thread is gone, within a second also when it hangs. */

@@ -4,6 +4,7 @@
 //
 // Restarts are those of Erlang/OTP's supervisors: at once, and no more than so many within a period, because most failures are
 // gone with the state that led to them, and one that is not is somebody else's to deal with.
+import { PACE_TIMES } from '../../lib/pace.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Health } from './service.ts';
 
@@ -18,20 +19,19 @@ export interface SupervisionTimes {
   readonly forgetMs: Millis;
 }
 
-export const SUPERVISION_TIMES: SupervisionTimes = { askEveryMs: 1_000, silentMs: 2_000, startMs: 5_000, forgetMs: 5 * 60_000 };
+export const SUPERVISION_TIMES: SupervisionTimes = { askEveryMs: PACE_TIMES.active.serviceCheckMs, silentMs: 2_000, startMs: 5_000, forgetMs: 5 * 60_000 };
 
 /** The first may be chance and the second its consequence. */
 export const FAILURES_MAX = 3;
 const TIMES_IN_WORDS = ['', '', ', twice', ', three times'];
 /** A timer as late as this says that our own event loop stood still, and with it the answers that lie in its queue. */
 const STALL_MS: Millis = 250;
-/** Between health checks of an unused, healthy service while no other computer could take over its role. */
-export const ALONE_ASK_EVERY_MS: Millis = 30_000;
 
 export type SupervisorInput =
   /** Somebody needs the service. */
   | { readonly kind: 'wanted'; readonly now: Millis }
-  | { readonly kind: 'alone'; readonly isAlone: boolean; readonly now: Millis }
+  /** The house is resting, or no other computer could take over the role. */
+  | { readonly kind: 'resting'; readonly isResting: boolean; readonly now: Millis }
   | { readonly kind: 'ready'; readonly thread: number; readonly now: Millis }
   | { readonly kind: 'answered'; readonly thread: number; readonly health: Health; readonly now: Millis }
   | { readonly kind: 'died'; readonly thread: number; readonly why: string; readonly now: Millis }
@@ -56,21 +56,21 @@ export interface Supervisor {
   /** When the timer is to expire. */
   lookAt: Millis;
   unwellSince: Millis | undefined;
-  isAlone: boolean;
+  isResting: boolean;
   /** Oldest first; fewer than FAILURES_MAX while the service runs. */
   readonly failures: { readonly at: Millis; readonly why: string }[];
 }
 
-export const createSupervisor = (times: SupervisionTimes = SUPERVISION_TIMES): Supervisor => ({ times, phase: 'idle', thread: 0, lookAt: 0, unwellSince: undefined, isAlone: false, failures: [] });
+export const createSupervisor = (times: SupervisionTimes = SUPERVISION_TIMES): Supervisor => ({ times, phase: 'idle', thread: 0, lookAt: 0, unwellSince: undefined, isResting: false, failures: [] });
 
 export function step(state: Supervisor, input: SupervisorInput): SupervisorEffect[] {
   const { now } = input;
   switch (input.kind) {
     case 'wanted':
       return state.phase === 'idle' ? spawn(state, now) : askSoon(state, now);
-    case 'alone':
-      state.isAlone = input.isAlone;
-      return input.isAlone ? [] : askSoon(state, now);
+    case 'resting':
+      state.isResting = input.isResting;
+      return input.isResting ? [] : askSoon(state, now);
     case 'ready':
       if (input.thread !== state.thread || state.phase !== 'starting') return [];
       state.phase = 'well';
@@ -111,7 +111,7 @@ function answered(state: Supervisor, health: Health, now: Millis): SupervisorEff
     if (now - state.unwellSince >= state.times.silentMs) return fail(state, health.why, now);
   }
   state.phase = 'well';
-  return [look(state, now, state.isAlone && health.healthy ? ALONE_ASK_EVERY_MS : state.times.askEveryMs)];
+  return [look(state, now, state.isResting && health.healthy ? PACE_TIMES.resting.serviceCheckMs : state.times.askEveryMs)];
 }
 
 function expired(state: Supervisor, now: Millis): SupervisorEffect[] {

@@ -5,10 +5,11 @@ import type { Candidate } from '../../discovery/instance.ts';
 import type { Elsewhere } from '../../lib/crypto/seal.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { PEERS_REMEMBERED_MAX } from '../../lib/limits.ts';
+import { PACE_TIMES } from '../../lib/pace.ts';
 import type { Millis } from '../../lib/time.ts';
 
-/** Several heartbeats. */
-const GONE_AFTER_MS: Millis = 10_000;
+/** The pace of another network can't be read without its key, so it may be resting. */
+const GONE_AFTER_MS: Millis = PACE_TIMES.resting.multicastSilenceMs;
 
 interface Sighting {
   readonly networkHash: string;

@@ -6,8 +6,10 @@ import type { AddressBook } from '../../discovery/address-book.ts';
 import { distantBeat } from '../../discovery/beats.ts';
 import type { PeerGroup } from '../../discovery/group.ts';
 import { distantMembers } from '../../discovery/members.ts';
+import { activeForMs } from '../../discovery/pace.ts';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
+import type { Pace, PaceChange } from '../../lib/pace.ts';
 import { type Beat, heardName, type Message } from '../../lib/protocol/messages.ts';
 import type { Random } from '../../lib/random.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
@@ -20,6 +22,7 @@ export interface Said {
   readonly hears: readonly PeerId[];
   readonly asks: boolean;
   readonly distant?: boolean;
+  readonly activeForMs?: Millis | undefined;
 }
 
 interface Datagram {
@@ -46,6 +49,9 @@ export interface PresenceOptions {
   readonly wasDistant: (peer: PeerId) => boolean;
   /** An online member has arrived on this LAN or left it. */
   readonly onMove: (peer: PeerId) => void;
+  readonly onPace: (change: PaceChange) => void;
+  /** How long a reason keeps this computer active. Only tests set it. */
+  readonly activeForMs?: Millis | undefined;
 }
 
 export class Presence {
@@ -59,9 +65,9 @@ export class Presence {
 
   constructor(options: PresenceOptions) {
     this.#options = options;
-    const { self, random, clock } = options;
+    const { clock } = options;
     this.#driver = new Driver(
-      { state: createMembership({ self, random }), step },
+      { state: createMembership(options), step },
       { clock, carryOut: (effect) => this.#carryOut(effect), expired: (timer) => ({ kind: 'expired', timer }) },
     );
   }
@@ -78,6 +84,7 @@ export class Presence {
       hears: beat.heard.includes(heardName(self)) ? [self] : [],
       asks: beat.asks,
       distant: beat.distant === true,
+      activeForMs: beat.activeForMs,
     };
     this.feed({
       kind: 'heard',
@@ -102,6 +109,10 @@ export class Presence {
 
   get mode(): Mode {
     return modeOf(this.#driver.state, this.#options.clock.now());
+  }
+
+  get pace(): Pace {
+    return this.#driver.state.pace.current;
   }
 
   *living(): Generator<PeerId> {
@@ -157,7 +168,8 @@ export class Presence {
   /** Sends a beat out of turn, because its contents have changed. */
   beatNow(): void {
     if (!this.#said) return;
-    this.toNearby('members', this.#options.beat({ ...this.#said, asks: false }));
+    const leftMs = activeForMs(this.#driver.state.pace, this.#options.clock.now());
+    this.toNearby('members', this.#options.beat({ ...this.#said, asks: false, activeForMs: leftMs }));
     for (const member of distantMembers(this.#driver.state)) this.#carryOut(distantBeat(member));
   }
 
@@ -176,7 +188,7 @@ export class Presence {
   }
 
   #carryOut(effect: Exclude<Effect, { kind: 'arm' }>): void {
-    const { datagrams, beat, pulse, onChange, onMove } = this.#options;
+    const { datagrams, beat, pulse, onChange, onMove, onPace } = this.#options;
     switch (effect.kind) {
       case 'beat':
         this.#said = effect;
@@ -194,6 +206,8 @@ export class Presence {
         return this.send(effect.via, { kind: 'relay', peer: effect.peer });
       case 'relayed':
         return this.send(effect.to, { kind: 'relayed', peer: effect.peer, boot: effect.bootId });
+      case 'pace':
+        return onPace(effect);
       case 'moved':
         return onMove(effect.peer);
       case 'changed':

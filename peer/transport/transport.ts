@@ -25,6 +25,7 @@ import type { Elsewhere } from '../../lib/crypto/seal.ts';
 import { type BootId, hex, type PeerId } from '../../lib/ids.ts';
 import { PEERS_REMEMBERED_MAX, TUNNELS_MAX } from '../../lib/limits.ts';
 import type { Log } from '../../lib/log.ts';
+import type { Pace, WakeReason } from '../../lib/pace.ts';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { Beat } from '../../lib/protocol/messages.ts';
 import type { Random } from '../../lib/random.ts';
@@ -72,6 +73,8 @@ export interface NeighbourhoodOptions {
   readonly mayBeApart: (peer: PeerId) => boolean;
   readonly beat: (said: Said) => Beat;
   readonly pulse: () => Pulse;
+  /** How long a reason keeps this computer active. Only tests set it. */
+  readonly activeForMs?: Millis | undefined;
   readonly random: Random;
   readonly clock: Clock;
   readonly log: Log;
@@ -105,6 +108,8 @@ export interface NeighbourhoodEvents {
   clone: [BootId];
   /** A computer with a different key has appeared or gone. */
   nearby: [];
+  /** This computer has woken up or gone to rest. */
+  pace: [Pace];
 }
 
 export interface Neighbour {
@@ -199,6 +204,11 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
       wasDistant: (peer) => options.known.wasDistant(peer),
       onChange: (change) => this.#memberChanged(change),
       onMove: (peer) => this.emit('moved', peer),
+      activeForMs: options.activeForMs,
+      onPace: ({ pace, reason }) => {
+        options.log('pace', { pace, ...(reason && { reason }) });
+        this.emit('pace', pace);
+      },
     });
     this.links = new Links({ self, streams: this.#streams, book: this.#book, clock, advertised: options.advertise, living: () => this.presence.living() });
     this.paths = new Paths({
@@ -341,7 +351,16 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     }, REMEMBER_AFTER_MS).unref();
   }
 
+  /** Keeps this computer, and so its LAN, active for a minute from now. */
+  wake(reason: WakeReason): void {
+    this.presence.feed({ kind: 'wake', reason });
+  }
+
   // --- what others see of it
+
+  get pace(): Pace {
+    return this.presence.pace;
+  }
 
   get members(): readonly Neighbour[] {
     const now = this.#options.clock.now();

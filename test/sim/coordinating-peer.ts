@@ -1,7 +1,8 @@
 // A simulated peer without music: the real machines of membership, boot verification and coordination, and the little that is
 // around them on a real machine: datagrams (letters.ts), streams (links.ts), and a term on a disk.
-import { createMembership, type Effect as MembershipEffect, isHere, type Input as MembershipInput, type Membership, step as stepMembership } from '../../discovery/membership.ts';
+import { type Beat as MembershipBeat, createMembership, type Effect as MembershipEffect, isHere, type Input as MembershipInput, type Membership, step as stepMembership } from '../../discovery/membership.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
+import type { Pace } from '../../lib/pace.ts';
 import { type Beat, heardName, type Message, type Offer } from '../../lib/protocol/messages.ts';
 import { type Coordinatorship, type FencingToken, ROLES, type Role } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -10,12 +11,17 @@ import { hexDigits } from './chance.ts';
 import { addressOf, type Letter, Letters } from './letters.ts';
 import { Links } from './links.ts';
 import type { Host, SimEnv, SimInput, SimPeer } from './peer.ts';
+import type { Paces } from './scenario.ts';
 
 /** What the invariants are told. */
 export type CoordinationFact =
   | { readonly kind: 'news'; readonly news: CoordinationNews }
   | { readonly kind: 'hold'; readonly role: Role; readonly token: FencingToken }
   | { readonly kind: 'drop'; readonly role: Role }
+  | { readonly kind: 'gone'; readonly peer: PeerId }
+  | { readonly kind: 'pace'; readonly pace: Pace }
+  /** Something that a person did has woken it. */
+  | { readonly kind: 'reason' }
   /** So many of ELECTION, ANSWER and COORDINATOR. */
   | { readonly kind: 'said'; readonly what: 'election' | 'answer' | 'coordinator' };
 
@@ -33,16 +39,20 @@ export class CoordinatingPeer implements SimPeer {
   readonly membership: Membership;
   readonly coordination: Coordination;
   readonly offer: Offer;
+  readonly canRest: boolean;
+  readonly #paces: Paces | undefined;
   readonly #env: SimEnv;
   readonly #letters: Letters;
   readonly #links: Links;
   readonly #hosts = new Map<PeerId, Host>();
   readonly #commits = new Map<number, Coordinatorship>();
   readonly #startedAt: Millis;
+  readonly #memberInputs: Untimed<MembershipInput>[] = [];
+  readonly #coordinationInputs: Untimed<CoordinationInput>[] = [];
   #tokens = 0;
 
   /** @param offered what its machine may hold; else drawn */
-  constructor(env: SimEnv, offered?: readonly Role[]) {
+  constructor(env: SimEnv, offered?: readonly Role[], paces?: Paces) {
     this.#env = env;
     const { random } = env;
     this.self = env.disk.identity;
@@ -51,7 +61,9 @@ export class CoordinatingPeer implements SimPeer {
     // some machines may hold only some roles
     const roles = offered ?? (random() < 0.3 ? ROLES.filter(() => random() < 0.5) : [...ROLES]);
     this.offer = { roles, load: 0, stability: 0, apps: true };
-    this.membership = createMembership({ self: this.self, random });
+    this.#paces = paces;
+    this.canRest = paces !== undefined && random() >= paces.cannotRest;
+    this.membership = createMembership({ self: this.self, random, activeForMs: paces?.activeForMs });
     this.coordination = new Coordination({ self: this.self, bootId: this.boot, random, stored: env.disk.claim });
     this.#letters = new Letters({
       env,
@@ -93,6 +105,7 @@ export class CoordinatingPeer implements SimPeer {
         this.#coordinate({ kind: 'started' });
         this.#member({ kind: 'started' });
         this.#links.start();
+        this.#awaitReason();
         return this.#env.arm('look', LOOK_EVERY_MS);
       case 'datagram':
         return this.#letters.receive(input.content as Letter, input.from, input.via);
@@ -119,7 +132,13 @@ export class CoordinatingPeer implements SimPeer {
 
   #expired(timer: string): void {
     if (timer === 'links') return this.#links.tick();
+    if (timer === 'reason') {
+      this.#tell({ kind: 'reason' });
+      this.#member({ kind: 'wake', reason: 'playing' });
+      return this.#awaitReason();
+    }
     if (timer === 'look') {
+      if (!this.canRest) this.#member({ kind: 'wake', reason: 'playing' });
       this.#coordinate({ kind: 'able', offer: this.offer, ready: this.isReady });
       return this.#env.arm('look', LOOK_EVERY_MS);
     }
@@ -131,6 +150,10 @@ export class CoordinatingPeer implements SimPeer {
     this.#coordinate({ kind: 'expired', timer: timer.slice('c/'.length) as CoordinationTimer });
   }
 
+  #awaitReason(): void {
+    if (this.#paces) this.#env.arm('reason', 2 * this.#env.random() * this.#paces.reasonEveryMs);
+  }
+
   // --- members
 
   #heard({ peer, boot: bootId, host, via }: { readonly peer: PeerId; readonly boot: BootId; readonly host: Host; readonly via: 'multicast' | 'unicast' }, message: Exclude<Message, { kind: 'challenge' | 'proof' }>): void {
@@ -138,7 +161,7 @@ export class CoordinatingPeer implements SimPeer {
     if (message.kind === 'goodbye') return this.#member({ kind: 'goodbye', peer, bootId });
     const beat = message.kind === 'beat' ? message : undefined;
     const heard = { kind: 'heard' as const, peer, bootId, via, address: addressOf(host) };
-    this.#member(beat ? { ...heard, beat: { everyMs: beat.periodMs, hears: beat.heard.includes(heardName(this.self)) ? [this.self] : [], asks: beat.asks } } : heard);
+    this.#member(beat ? { ...heard, beat: { everyMs: beat.periodMs, hears: beat.heard.includes(heardName(this.self)) ? [this.self] : [], asks: beat.asks, activeForMs: beat.activeForMs } } : heard);
     if (this.membership.members.get(peer)?.bootId !== bootId || !this.#isHere(peer)) return;
     switch (message.kind) {
       case 'beat':
@@ -180,8 +203,13 @@ export class CoordinatingPeer implements SimPeer {
   }
 
   #member(input: Untimed<MembershipInput>): void {
-    const effects = stepMembership(this.membership, { ...input, now: this.#env.now() } as MembershipInput);
-    for (const effect of effects) this.#carryOutMembership(effect);
+    // As in lib/driver.ts, an input that an effect leads to waits until the step has been carried out.
+    const inputs = this.#memberInputs;
+    if (inputs.push(input) > 1) return;
+    for (; inputs.length > 0; inputs.shift()) {
+      const effects = stepMembership(this.membership, { ...inputs[0], now: this.#env.now() } as MembershipInput);
+      for (const effect of effects) this.#carryOutMembership(effect);
+    }
   }
 
   #carryOutMembership(effect: MembershipEffect): void {
@@ -202,6 +230,9 @@ export class CoordinatingPeer implements SimPeer {
         return this.#unicast(effect.via, { kind: 'relay', peer: effect.peer });
       case 'relayed':
         return this.#unicast(effect.to, { kind: 'relayed', peer: effect.peer, boot: effect.bootId });
+      case 'pace':
+        this.#tell({ kind: 'pace', pace: effect.pace });
+        return this.#coordinate({ kind: 'pace', pace: effect.pace });
       case 'moved':
         return;
       case 'changed': {
@@ -213,6 +244,7 @@ export class CoordinatingPeer implements SimPeer {
           return this.#coordinate({ kind: 'alive', peer });
         }
         if (to === 'suspect') return;
+        this.#tell({ kind: 'gone', peer });
         this.#links.drop(peer);
         this.#coordinate({ kind: 'gone', peer, why: reason === 'refused' ? 'died' : reason === 'goodbye' ? 'left' : 'silent' });
       }
@@ -224,7 +256,7 @@ export class CoordinatingPeer implements SimPeer {
     if (host !== undefined) this.#letters.send(host, message);
   }
 
-  #beat({ everyMs, hears, asks }: { readonly everyMs: Millis; readonly hears: readonly PeerId[]; readonly asks: boolean }): Beat {
+  #beat({ everyMs, hears, asks, activeForMs }: MembershipBeat): Beat {
     return {
       kind: 'beat',
       port: 1,
@@ -238,6 +270,7 @@ export class CoordinatingPeer implements SimPeer {
       user: false,
       pulse: this.coordination.pulse(this.#env.awake()),
       offer: this.offer,
+      ...(this.canRest && { activeForMs }),
     };
   }
 
@@ -251,8 +284,12 @@ export class CoordinatingPeer implements SimPeer {
   // --- coordination
 
   #coordinate(input: Untimed<CoordinationInput>): void {
-    const effects = this.coordination.step({ ...input, now: this.#env.awake() } as CoordinationInput);
-    for (const effect of effects) this.#carryOut(effect);
+    const inputs = this.#coordinationInputs;
+    if (inputs.push(input) > 1) return;
+    for (; inputs.length > 0; inputs.shift()) {
+      const effects = this.coordination.step({ ...inputs[0], now: this.#env.awake() } as CoordinationInput);
+      for (const effect of effects) this.#carryOut(effect);
+    }
   }
 
   #carryOut(effect: CoordinationEffect): void {
@@ -270,8 +307,10 @@ export class CoordinatingPeer implements SimPeer {
         return this.#unicast(effect.peer, { kind: 'pulse', pulse: this.coordination.pulse(this.#env.awake(), { asks: effect.asks }) });
       case 'speak':
         return this.#member({ kind: 'speak' });
-      case 'pace':
-        return this.#member({ kind: 'pace', quick: effect.quick });
+      case 'quick':
+        return this.#member({ kind: 'quick', quick: effect.quick });
+      case 'wake':
+        return this.#member({ kind: 'wake', reason: effect.reason });
       case 'persist': {
         this.#tokens += 1;
         this.#commits.set(this.#tokens, effect.claim);
@@ -294,7 +333,7 @@ export class CoordinatingPeer implements SimPeer {
   }
 
   #tell(fact: CoordinationFact): void {
-    if (fact.kind !== 'said') this.#env.log(() => describe(fact));
+    if (fact.kind !== 'said' && fact.kind !== 'gone') this.#env.log(() => describe(fact));
     this.#env.tell(fact);
   }
 }
@@ -313,17 +352,23 @@ function describe(fact: CoordinationFact): string {
       return `holds ${fact.role} by ${fact.token.term}.${short(fact.token.coordinator)}.${fact.token.number}`;
     case 'drop':
       return `lets go of ${fact.role}`;
+    case 'pace':
+      return `is ${fact.pace}`;
+    case 'reason':
+      return 'has a reason to be active';
+    case 'gone':
+      return `misses ${short(fact.peer)}`;
     case 'said':
       return fact.what;
   }
 }
 
 export function showLetter({ message }: Letter): string {
-  const pulseText = ({ number, coordinator, term, ageMs, rank, lone, asks, claims, renewals }: Beat['pulse']): string =>
-    `#${number} follows ${short(coordinator)} ${term} age ${ageMs} rank ${rank}${lone ? ' lone' : ''}${asks ? ' asks' : ''}${claims.map(({ role, number: claimed }) => ` ${role}:${claimed}`).join('')}${renewals.map((renewal) => ` renews ${renewal.number}@${renewal.echo}`).join('')}`;
+  const pulseText = ({ number, coordinator, term, ageMs, rank, lone, asks, resting, claims, renewals }: Beat['pulse']): string =>
+    `#${number} follows ${short(coordinator)} ${term} age ${ageMs} rank ${rank}${lone ? ' lone' : ''}${asks ? ' asks' : ''}${resting ? ' resting' : ''}${claims.map(({ role, number: claimed }) => ` ${role}:${claimed}`).join('')}${renewals.map((renewal) => ` renews ${renewal.number}@${renewal.echo}`).join('')}`;
   switch (message.kind) {
     case 'beat':
-      return `beat every ${message.periodMs} ${pulseText(message.pulse)}`;
+      return `beat every ${message.periodMs} active ${Math.round(message.activeForMs ?? -1)} ${pulseText(message.pulse)}`;
     case 'pulse':
       return `pulse ${pulseText(message.pulse)}`;
     case 'election':

@@ -17,7 +17,7 @@ import {
 } from './families.ts';
 import type { NetworkModel } from './network-model.ts';
 import { CALM } from './network.ts';
-import type { Fault, Scenario } from './scenario.ts';
+import type { Fault, Paces, Scenario } from './scenario.ts';
 
 type Troubles = (draw: Draw) => readonly Fault[];
 
@@ -25,6 +25,26 @@ type Troubles = (draw: Draw) => readonly Fault[];
 const queueing = (random: Random): NetworkModel => ({ ...mild(random), late: 0.2 + 0.3 * random(), lateMs: pick(random, [300, 800, 1_200]) });
 const bursting = (random: Random): NetworkModel => ({ ...mild(random), bursts: { everyMs: 3_000, ms: 200, loss: 1 } });
 const losing = (random: Random): NetworkModel => ({ ...CALM, mostMs: integerBetween(random, 1, 10), loss: random() * 0.3 });
+
+/** Wi-Fi on a good day: little is lost, but multicast is often held back, so messages overtake each other. */
+const healthy = (random: Random): NetworkModel => ({
+  ...CALM,
+  mostMs: integerBetween(random, 1, 10),
+  loss: pick(random, [0, 0, 0.03]),
+  duplicates: 0.02,
+  late: 0.3 * random(),
+  lateMs: 300,
+});
+
+/** Reasons come about as often as the house goes to rest, so that some arrive just before or after it does. */
+function drawPaces(random: Random, peers: number): Paces {
+  const activeForMs = integerBetween(random, 6_000, 10_000);
+  return {
+    activeForMs,
+    reasonEveryMs: peers * activeForMs * pick(random, [1, 2, 4]),
+    cannotRest: pick(random, [0, 0, 0, 0.15]),
+  };
+}
 
 /** It is heard and hears nobody, or hears all and is heard by none; long enough to be noticed. */
 const deaf: Troubles = (draw) => {
@@ -79,6 +99,12 @@ export const COORDINATION_FAMILIES: { readonly [name: string]: Family } = {
   'elect-terms': family(mild, faults(4, 'insaneTerm', 'crash', 'partition', 'fullDisk')),
   'elect-firewalls': family(mild, firewalled),
   'elect-everything': family(lossy, faults(8, ...SOME)),
+  'pace-healthy': family(healthy, () => []),
+  'pace-loss': family(losing, faults(3, 'lossBurst', 'crash', 'stop', 'late')),
+  'pace-sleep': family(mild, faults(5, 'pause', 'suspend', 'crash')),
+  'pace-partitions': family(losing, joined(threeWays, faults(3, 'partition', 'oneWay', 'crash'))),
+  'pace-queues': family(queueing, faults(4, 'pause', 'crash', 'cutStreams', 'partition')),
+  'pace-everything': family(lossy, faults(8, ...SOME)),
 };
 
 const NAMES = Object.keys(COORDINATION_FAMILIES);
@@ -89,8 +115,9 @@ export function drawCoordination(seed: number, name: string = NAMES[seed % NAMES
   if (drawn === undefined) throw new RangeError(`no family ${name}: ${NAMES.join(', ')}`);
   const random = chance(seed, `scenario/${name}`);
   const peers = integerBetween(random, 2, 7);
-  const seconds = integerBetween(random, 12, 40);
+  const changesPace = name.startsWith('pace-');
+  const seconds = integerBetween(random, 12, 40) * (changesPace ? 3 : 1);
   const lengthMs: Millis = seconds * 1_000;
   const draw: Draw = { random: chance(seed, `scenario/${name}/faults`), peers, lengthMs, workload: [] };
-  return { name, peers, seconds, network: drawn.network(random), disk: quickDisk(random), faults: drawn.faults(draw), workload: [] };
+  return { name, peers, seconds, network: drawn.network(random), disk: quickDisk(random), faults: drawn.faults(draw), workload: [], ...(changesPace && { paces: drawPaces(random, peers) }) };
 }

@@ -8,6 +8,7 @@ import type { Machine } from './host.ts';
 import type { Letter } from './letters.ts';
 import type { Host } from './peer.ts';
 import type { HandOverReason } from '../../peer/coordination/grants.ts';
+import { keepsEverybody, restsWhenIdle } from './pace-invariants.ts';
 import { Stability } from './stability.ts';
 import type { Invariant, Subject, World } from './world.ts';
 
@@ -16,6 +17,8 @@ type Place = World<CoordinatingPeer>;
 
 /** After so long without a change a component has one coordinator, whatever was before. */
 const AGREED_MS: Millis = 10_000;
+/** A resting house takes this much longer to notice a change: four resting heartbeats, and one to find each other again. */
+const RESTING_MS: Millis = 20_000;
 /** A coordinator that nothing has happened to for so long is replaced by nobody. */
 const UNDISTURBED_MS: Millis = 10_000;
 const AT_ONCE_MS: Millis = 60;
@@ -94,7 +97,7 @@ const refusesCalls = ({ scenario: { faults } }: Place): boolean =>
 function cliquesOf(world: Place, stability: Stability<CoordinatingPeer>): Machine<CoordinatingPeer>[][] {
   const { now } = world.scheduler;
   const { length } = world.machines;
-  const since = now - AGREED_MS;
+  const since = now - AGREED_MS - (world.scenario.paces ? RESTING_MS : 0);
   const cliques: Machine<CoordinatingPeer>[][] = [];
   const seen = new Set<Host>();
   for (const machine of world.running) {
@@ -180,7 +183,7 @@ function sticks(): Check {
       const holder = world.running.find((one) => peerOf(one).self === from);
       if (!holder || holder === machine || from === to || WANTED.has(why) || holder.isStopping) return null;
       // a role that nobody could hold meanwhile is not his any more
-      const hasIt = peerOf(holder).coordination.holds(role, world.scheduler.now) || (letGoAt.get(`${holder.host}/${role}`) ?? Number.NEGATIVE_INFINITY) > world.scheduler.now - LATELY_MS;
+      const hasIt = peerOf(holder).coordination.keeps(role, world.scheduler.now) || (letGoAt.get(`${holder.host}/${role}`) ?? Number.NEGATIVE_INFINITY) > world.scheduler.now - LATELY_MS;
       if (!hasIt) return null;
       const calm = world.running.every((one) => {
         const way = stability.wayBetween(machine.host, one.host, world.machines.length);
@@ -238,7 +241,7 @@ function leases(): Check {
 
 function leaseWrong(machine: Machine<CoordinatingPeer>, { scheduler: { now }, machines }: Place, awake: boolean): string | null {
     for (const [role, { token, until }] of peerOf(machine).coordination.held) {
-      if (until <= now - TIMER_MS && awake) return `${machine.name} holds ${role}, whose lease ended ${Math.round(now - until)} ms ago`;
+      if (!peerOf(machine).coordination.keeps(role, now - TIMER_MS) && awake) return `${machine.name} holds ${role}, whose lease ended ${Math.round(now - until)} ms ago`;
       if (until <= now) continue;
       for (const other of machines) {
         if (other === machine || other.peer === null) continue;
@@ -264,7 +267,7 @@ const roles = (): Check => ({
 
 function roleWrong(role: Role, { running, scheduler: { now } }: Place): string | null {
   const able = running.filter((machine) => peerOf(machine).offer.roles.includes(role));
-  const holders = running.filter((machine) => peerOf(machine).coordination.holds(role, now));
+  const holders = running.filter((machine) => peerOf(machine).coordination.keeps(role, now));
   if (holders.length > 1) return `${holders.map(({ name }) => name).join(' and ')} hold ${role}`;
   const [holder] = holders;
   if (!holder) return able.length > 0 ? `nobody holds ${role}, and ${able.map(({ name }) => name).join(', ')} may` : null;
@@ -277,8 +280,8 @@ function roleWrong(role: Role, { running, scheduler: { now } }: Place): string |
 }
 
 export const coordinationSubject = (): Subject<CoordinatingPeer> => ({
-  make: (env) => new CoordinatingPeer(env),
-  invariants: () => [agrees(), components(), terms(), stays(), highest(), sticks(), leases(), roles()],
+  make: (env, { paces }) => new CoordinatingPeer(env, undefined, paces),
+  invariants: () => [agrees(), components(), terms(), stays(), highest(), sticks(), leases(), roles(), keepsEverybody(), restsWhenIdle()],
   // who was barred from a role for half a minute may be the only one who may hold it
   healMs: 45_000,
   // a coordinator that could not hear until everything healed takes itself for deaf as late as this

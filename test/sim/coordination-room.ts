@@ -30,6 +30,7 @@ type Letter =
       readonly hears: readonly PeerId[];
       readonly asks: boolean;
       readonly distant: boolean;
+      readonly activeForMs: Millis | undefined;
       readonly pulse: Pulse;
       readonly offer: Offer;
     }
@@ -60,6 +61,8 @@ interface Machine {
   load: number;
   /** Can music apps log in there? */
   apps: boolean;
+  /** Whether it has a reason to be active. Most cases are about the active pace. */
+  isBusy: boolean;
   /** Streams that live, where it is not as many as the room finds. */
   links: number | null;
   boots: number;
@@ -121,6 +124,7 @@ export class Room {
         roles: ROLES,
         load: 0,
         apps: true,
+        isBusy: true,
         links: null,
         boots: 0,
         process: null,
@@ -250,6 +254,15 @@ export class Room {
     for (const [timer, at] of process.timers) if (at < process.asleepUntil) this.#arm(process, timer, ms);
   }
 
+  /** Nobody has a reason to be active any more, so the house rests in a minute. */
+  leaveIdle(): void {
+    for (const machine of this.machines.values()) machine.isBusy = false;
+  }
+
+  wake(name: string): void {
+    this.#member(this.#processOf(name), { kind: 'wake', reason: 'playing' });
+  }
+
   fail(name: string, role: Role): void {
     this.#coordinate(this.#processOf(name), { kind: 'failed', role });
   }
@@ -333,6 +346,7 @@ export class Room {
             hears: letter.hears.includes(self) ? [self] : [],
             asks: letter.asks,
             distant: letter.distant,
+            activeForMs: letter.activeForMs,
           }
         : undefined;
     this.#member(process, {
@@ -416,6 +430,7 @@ export class Room {
         isHere(member) && !member.distant && this.machine(member.peer).process && this.#isLinked(name, member.peer),
     );
     this.#coordinate(process, { kind: 'linked', links: process.machine.links ?? linked.length });
+    if (process.machine.isBusy) this.wake(name);
     if (this.#hasSites) this.#dial(process);
     this.#arm(process, 'look', LOOK_EVERY_MS);
   }
@@ -445,7 +460,7 @@ export class Room {
         return this.#arm(process, effect.timer.kind === 'beat' ? 'm:beat' : `m:watch:${effect.timer.peer}`, effect.ms);
       case 'beat':
       case 'beatTo': {
-        const { everyMs, hears, asks, distant = false } = effect;
+        const { everyMs, hears, asks, distant = false, activeForMs } = effect;
         const pulse = this.#pulse(process, effect.kind === 'beat' ? null : effect.peer);
         this.#send(process, effect.kind === 'beat' ? null : effect.peer, {
           kind: 'beat',
@@ -453,6 +468,7 @@ export class Room {
           hears,
           asks,
           distant,
+          activeForMs,
           pulse,
           offer: this.#offer(process),
         });
@@ -473,6 +489,8 @@ export class Room {
       case 'relayed':
         this.#send(process, effect.to, { kind: 'relayed', peer: effect.peer });
         return;
+      case 'pace':
+        return this.#coordinate(process, { kind: 'pace', pace: effect.pace });
       case 'moved':
         return this.#coordinate(
           process,
@@ -540,8 +558,10 @@ export class Room {
         return;
       case 'speak':
         return this.#member(process, { kind: 'speak' });
-      case 'pace':
-        return this.#member(process, { kind: 'pace', quick: effect.quick });
+      case 'quick':
+        return this.#member(process, { kind: 'quick', quick: effect.quick });
+      case 'wake':
+        return this.#member(process, { kind: 'wake', reason: effect.reason });
       case 'persist':
         return this.#at(this.now + DISK_MS, () => {
           const ok = !process.machine.diskFails;

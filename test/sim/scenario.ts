@@ -59,6 +59,16 @@ export type Step = { readonly at: Millis; readonly host: Host } & (
   | { readonly kind: 'leap'; readonly by: number }
 );
 
+/** How the peers of a scenario change pace. */
+export interface Paces {
+  /** Shorter than the real minute, so that a run sees many changes. */
+  readonly activeForMs: Millis;
+  /** The average time between one peer's reasons to wake up. */
+  readonly reasonEveryMs: Millis;
+  /** The chance that a process can't rest, like those of earlier releases. */
+  readonly cannotRest: number;
+}
+
 export interface Scenario {
   readonly name: string;
   /** Hosts 0, 1, … at the start; clones come after them, in order of their faults. */
@@ -68,6 +78,8 @@ export interface Scenario {
   readonly disk: DiskModel;
   readonly faults: readonly Fault[];
   readonly workload: readonly Step[];
+  /** Without it, every peer stays active. */
+  readonly paces?: Paces;
 }
 
 export const clonesIn = ({ faults }: Scenario): number => faults.filter(({ kind }) => kind === 'clone').length;

@@ -28,7 +28,7 @@ export interface Invariant<P extends SimPeer> {
 
 /** What is simulated. */
 export interface Subject<P extends SimPeer> {
-  make(env: SimEnv): P;
+  make(env: SimEnv, scenario: Scenario): P;
   invariants(): readonly Invariant<P>[];
   readonly healMs: Millis;
   /** So long it has to hold before it counts. */
@@ -99,7 +99,7 @@ export class World<P extends SimPeer> implements Faultable<P> {
       network: this.network,
       seed,
       trace: this.trace,
-      make: (env) => subject.make(env),
+      make: (env) => subject.make(env, scenario),
       stepped: (machine) => {
         for (const invariant of stepping) this.#judge(invariant, invariant.stepped?.(machine, this) ?? null);
       },

@@ -38,7 +38,7 @@ export function openMembers(
   const neighbours: Neighbourhood = new Neighbourhood({
     ...context,
     networkName: network.name,
-    beat: ({ everyMs, hears, asks, distant = false }) => ({
+    beat: ({ everyMs, hears, asks, distant = false, activeForMs }) => ({
       kind: 'beat',
       port,
       periodMs: everyMs,
@@ -49,6 +49,7 @@ export function openMembers(
       network: replica.network,
       asks,
       distant,
+      activeForMs,
       user: replica.user,
       pulse: later().roles.pulse(),
       offer: later().roles.offer,

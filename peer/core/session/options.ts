@@ -9,7 +9,7 @@ import type { NetworkId, PeerId } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
 import type { Role } from '../../../lib/protocol/roles.ts';
 import type { StayAwake } from '../../../lib/system/stay-awake.ts';
-import type { Clock } from '../../../lib/time.ts';
+import type { Clock, Millis } from '../../../lib/time.ts';
 import type { NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
 import type { Database } from '../../../storage/database.ts';
 import type { DiskOf } from '../../../storage/disks/disk.ts';
@@ -87,6 +87,8 @@ export interface SessionOptions {
   readonly allowedRoles: readonly Role[];
   readonly programs?: Programs | undefined;
   readonly loudnessTuning?: LoudnessTuning | undefined;
+  /** Only tests set it. */
+  readonly activeForMs?: Millis | undefined;
   /** Whether all these computers were in that network under another key. */
   readonly wereIn: (network: NetworkId, machines: Iterable<PeerId>) => Promise<boolean>;
   /** Called when another computer has the same identity, so that this one needs a new one. */

@@ -59,6 +59,7 @@ export function openRoles(
   const traffic: DutyTraffic = new DutyTraffic({ ...context, duties: roles, mayVote });
   members.on('state', (change) => traffic.memberChanged(change));
   members.on('moved', (peer) => traffic.reviewVoter(peer));
+  members.on('pace', (pace) => roles.setPace(pace));
   neighbours.on('arrived', () => roles.feed({ kind: 'arrived' }));
   neighbours.on('message', ({ peer, bootId, message }) => {
     if (message.kind === 'beat') {

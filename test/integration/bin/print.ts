@@ -34,7 +34,7 @@ import type { Pulse } from '../../../lib/protocol/coordination-messages.ts';
 import type { Message } from '../../../lib/protocol/messages.ts';
 import { ROLES } from '../../../lib/protocol/roles.ts';
 import { systemClock } from '../../../lib/time.ts';
-import type { ElectionReason } from '../../../peer/coordination/election.ts';
+import type { ElectionReason } from '../../../peer/coordination/election-steps.ts';
 import type { HandOverReason } from '../../../peer/coordination/grants.ts';
 import { firewallAdvice } from '../../../peer/doctor/firewall.ts';
 import { encodePassword } from '../../../peer/user-data/accounts/account-records.ts';

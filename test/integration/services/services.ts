@@ -7,11 +7,12 @@ import t, { type Test } from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { SERVICE_CALLS_MAX, SERVICE_MESSAGE_BYTES_MAX } from '../../../lib/limits.ts';
+import { PACE_TIMES } from '../../../lib/pace.ts';
 import { type FencingToken, type Role, ROLES } from '../../../lib/protocol/roles.ts';
 import { ServiceHost, type ServiceHostOptions } from '../../../peer/services/host.ts';
 import { type Programs, PROGRAMS } from '../../../peer/services/programs.ts';
 import type { Health } from '../../../peer/services/service.ts';
-import { ALONE_ASK_EVERY_MS, createSupervisor, step, SUPERVISION_TIMES, type SupervisorEffect, type SupervisorInput } from '../../../peer/services/supervisor.ts';
+import { createSupervisor, step, SUPERVISION_TIMES, type SupervisorEffect, type SupervisorInput } from '../../../peer/services/supervisor.ts';
 
 // --- the supervisor
 
@@ -84,7 +85,7 @@ t.test('a service that nobody needs has no thread, and one that answers keeps it
 function unusedAndAlone() {
   const reply: { health: Health | undefined } = { health: HEALTHY };
   const world = new World((effect, world) => answering(reply.health)(effect, world));
-  world.feed({ kind: 'alone', isAlone: true });
+  world.feed({ kind: 'resting', isResting: true });
   world.feed({ kind: 'wanted' });
   world.run(3_602_000);
   return { world, reply };
@@ -94,13 +95,13 @@ t.test('an unused service on a lone computer is checked twice a minute, and give
   const { world, reply } = unusedAndAlone();
   t.equal(world.count('ask'), 121);
   reply.health = UNWELL;
-  world.run(world.now + ALONE_ASK_EVERY_MS + 10_000);
+  world.run(world.now + PACE_TIMES.resting.serviceCheckMs + 10_000);
   t.equal(world.count('gave-up'), 1);
 });
 
 for (const [when, input] of [
   ['it is called', { kind: 'wanted' }],
-  ['another computer arrives', { kind: 'alone', isAlone: false }],
+  ['another computer arrives', { kind: 'resting', isResting: false }],
 ] as const) {
   t.test(`a service that hung on a lone computer is restarted as quickly as ever once ${when}`, async (t) => {
     const { world, reply } = unusedAndAlone();

@@ -25,8 +25,8 @@ const MUTATIONS: readonly Hunt[] = [
     name: 'lease-outlived',
     why: 'A holder that was paused goes on to hold what ran out meanwhile.',
     patches: [
-      { file: LEASES, find: 'filter(([, { until }]) => until <= now).flatMap(', replace: 'filter(() => false).flatMap(' },
-      { file: LEASES, find: 'if (this.#held.size === 0)', replace: 'if (this.#held.size === 0 || [...this.#held.values()].some(({ until }) => until <= now))' },
+      { file: LEASES, find: 'filter((role) => !this.keeps(role, now)).flatMap(', replace: 'filter(() => false).flatMap(' },
+      { file: LEASES, find: 'if (this.#held.size === 0 ||', replace: 'if ([...this.#held.keys()].some((role) => !this.keeps(role, now)) || this.#held.size === 0 ||' },
       { file: COORDINATION, find: 'const ended = slept ? this.#slept(now) :', replace: 'const ended = slept ? [] :' },
     ],
     family: 'elect-pauses',
@@ -66,7 +66,7 @@ const MUTATIONS: readonly Hunt[] = [
         file: ELECTION,
         find: "return [{ kind: 'persist', claim: { term, coordinator: this.self } }];",
         replace: `const claim = { term, coordinator: this.self };
-        return [{ kind: 'persist', claim }, ...this.#persisted({ claim, ok: true, now: this.#tickDueAt })];`,
+        return [{ kind: 'persist', claim }, ...this.#persisted({ claim, ok: true, now: this.#saidFrom })];`,
       },
     ],
     scenario: CLAIM_CUT_SHORT,

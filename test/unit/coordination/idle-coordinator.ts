@@ -2,7 +2,7 @@
 import t from 'tap';
 import { ROLES, type Role } from '../../../lib/protocol/roles.ts';
 import type { Millis } from '../../../lib/time.ts';
-import { ALONE_AFTER_MS } from '../../../peer/coordination/election.ts';
+import { ALONE_AFTER_MS } from '../../../peer/coordination/hearing.ts';
 import { Room, type RoomEvent } from '../../sim/coordination-room.ts';
 
 const MINUTE_MS: Millis = 60_000;

@@ -13,7 +13,7 @@ function callsWith(options: Partial<RoleCallsOptions>): RoleCalls {
   const never = (): never => {
     throw new Error('nobody asks for this');
   };
-  return new RoleCalls({ self: SELF, clock: { ...systemClock, now: () => 0, wall: never }, holder: never, holds: never, serve: never, health: never, ask: never, ...options });
+  return new RoleCalls({ self: SELF, clock: { ...systemClock, now: () => 0, wall: never }, holder: never, holds: never, keeps: options.holds ?? never, wake: () => {}, serve: never, health: never, ask: never, ...options });
 }
 
 t.test('an answer with a smaller token than one before is refused, and the call goes to whoever holds the role next', async (t) => {

@@ -99,6 +99,8 @@ function show(effect: Effect): string {
       return `tell ${effect.to} at ${effect.address?.host ?? '?'} that ${effect.peer} lives`;
     case 'probe':
       return `probe ${effect.peer} at ${effect.address?.host ?? '?'}, attempt ${effect.attempt}`;
+    case 'pace':
+      return `is ${effect.pace}`;
     case 'moved':
       return `${effect.peer} is ${effect.distant ? 'distant' : 'nearby'}`;
     case 'changed':
@@ -143,7 +145,7 @@ function parseInput(kind: string, words: readonly string[], now: number): Input 
     case 'asked':
       return { kind, by: peer, about: peerId(words[1] as string), now };
     case 'pace':
-      return { kind, quick: who === 'quick', now };
+      return { kind: 'quick', quick: who === 'quick', now };
     case 'started':
     case 'speak':
     case 'interfaces':
@@ -395,7 +397,7 @@ t.test('a silent holder is dead 1.2 s and a verdict after it was heard, 400 ms w
   for (const [count, verdictMs] of [[5, 400], [4, 900]] as const) {
     const lan = world({ count, seed: 8 });
     lan.run(3_000);
-    lan.feed(0, { kind: 'pace', quick: true, now: 3_000 });
+    lan.feed(0, { kind: 'quick', quick: true, now: 3_000 });
     lan.run(10_000);
     lan.kill(0);
     const { lastHeardAt } = lan.machines[1]!.state.members.get(peerId('0')) as { readonly lastHeardAt: number };
@@ -411,12 +413,12 @@ t.test('who is quick is heard every 300 ms, and who becomes slow is taken for de
   for (let seed = 1; seed <= effort({ short: 1, long: 10 }); seed++) {
     const lan = world({ count: 20, seed, loss: 0.2 });
     lan.run(5_000);
-    lan.feed(0, { kind: 'pace', quick: true, now: 5_000 });
+    lan.feed(0, { kind: 'quick', quick: true, now: 5_000 });
     lan.run(15_000);
     const said = lan.effects.filter(({ at, by, effect }) => by === '0' && at >= 5_000 && (effect.kind === 'beat' || effect.kind === 'pulse')).map(({ at }) => at);
     const gaps = said.slice(1).map((at, i) => at - (said[i] as number));
     t.ok(Math.max(...gaps) <= 330 && gaps.length < 10_000 / 250, `${Math.max(...gaps)} ms, ${gaps.length} times`);
-    lan.feed(0, { kind: 'pace', quick: false, now: 15_001 });
+    lan.feed(0, { kind: 'quick', quick: false, now: 15_001 });
     lan.run(30_000);
     t.same(changes(lan, 'dead'), [], `seed ${seed}`);
   }
@@ -432,7 +434,7 @@ t.test('property: whatever asks to speak is said within 20 ms, and never sooner 
         for (const { kind } of effects) if (kind === 'pulse' || kind === 'beat') said.push({ at: driven.now, kind });
       };
       driven.input({ kind: 'started', now: 0 });
-      driven.input({ kind: 'pace', quick, now: 0 });
+      driven.input({ kind: 'quick', quick, now: 0 });
       driven.run(2_000);
       const asked = gaps.map((_, i) => 2_000 + gaps.slice(0, i + 1).reduce((sum, gap) => sum + gap, 0));
       for (const at of [...asked, (asked.at(-1) ?? 0) + 20]) {
@@ -450,7 +452,7 @@ t.test('what relays heard just before a process died refutes nothing: whenever i
   for (let diesAt = 10_000; diesAt < 10_300; diesAt += 7) {
     const lan = world({ count: 5, seed: diesAt });
     lan.run(3_000);
-    lan.feed(1, { kind: 'pace', quick: true, now: 3_000 });
+    lan.feed(1, { kind: 'quick', quick: true, now: 3_000 });
     lan.run(diesAt);
     lan.kill(1);
     lan.feed(0, { kind: 'closed', peer: peerId('1'), bootId: bootId('1/1'), refused: false, now: diesAt });
@@ -496,7 +498,7 @@ t.test('one that hears nobody by multicast is not suspected for naming nobody, a
 t.test('at 20% loss twenty peers with a coordinator and four holders take nobody for dead in two minutes', async (t) => {
   const lan = world({ count: 20, seed: 12, loss: 0.2 });
   lan.run(2_000);
-  for (let i = 0; i < 5; i++) lan.feed(i, { kind: 'pace', quick: true, now: 2_000 });
+  for (let i = 0; i < 5; i++) lan.feed(i, { kind: 'quick', quick: true, now: 2_000 });
   lan.run(120_000);
   t.same(changes(lan, 'dead'), []);
 });
@@ -521,7 +523,7 @@ const pulseOf = (part: Partial<Pulse>): Pulse => ({ number: 5_000, coordinator: 
 function idleBytes({ count, quick, part }: { readonly count: number; readonly quick: boolean; readonly part: Partial<Pulse> }): number {
   const lan = world({ count, seed: 13 });
   lan.run(10_000);
-  if (quick) lan.feed(0, { kind: 'pace', quick, now: 10_000 });
+  if (quick) lan.feed(0, { kind: 'quick', quick, now: 10_000 });
   const seconds = effort({ short: 20, long: 110 });
   lan.run(20_000 + 1_000 * seconds);
   const pulse = pulseOf(part);
@@ -734,7 +736,7 @@ t.test('property: nobody is silent for longer than the period that he last said 
         driven.now = until;
         if (kind === 'join') join(who);
         else if (kind === 'leave') note(driven.input({ kind: 'closed', peer: peerId(`p${who}`), bootId: bootId(`p${who}`), refused: true, now: until }));
-        else if (kind === 'quick' || kind === 'slow') note(driven.input({ kind: 'pace', quick: kind === 'quick', now: until }));
+        else if (kind === 'quick' || kind === 'slow') note(driven.input({ kind: 'quick', quick: kind === 'quick', now: until }));
         else note(driven.input({ kind, now: until }));
       }
       const end = driven.now + 5_000;
@@ -777,7 +779,7 @@ t.test('property: no order of inputs throws, revives by hearsay who left or is g
     fc.record({ kind: fc.constant('vouched' as const), who, ago: fc.integer({ min: -100, max: 5_000 }) }),
     fc.record({ kind: fc.constant('doubted' as const), who }),
     fc.record({ kind: fc.constant('asked' as const), who, about: who }),
-    fc.record({ kind: fc.constant('pace' as const), quick: fc.boolean() }),
+    fc.record({ kind: fc.constant('quick' as const), quick: fc.boolean() }),
     fc.record({ kind: fc.constantFrom('speak' as const, 'interfaces' as const, 'stalled' as const) }),
     fc.record({ kind: fc.constant('wait' as const), ms: fc.nat(6_000), asleep: fc.boolean() }),
   );
@@ -796,8 +798,8 @@ t.test('property: no order of inputs throws, revives by hearsay who left or is g
         return { kind: 'doubted', peer: peerId(one.who), now };
       case 'asked':
         return { kind: 'asked', by: peerId(one.who), about: peerId(one.about), now };
-      case 'pace':
-        return { kind: 'pace', quick: one.quick, now };
+      case 'quick':
+        return { kind: 'quick', quick: one.quick, now };
       default:
         return { kind: one.kind, now };
     }

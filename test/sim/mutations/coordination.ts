@@ -129,6 +129,24 @@ const MUTATIONS: readonly Hunt[] = [
     family: 'elect-queues',
   },
   {
+    name: 'waking-drops-roles',
+    why: 'A holder that wakes up gets no time to obtain its lease again, so every waking costs it its roles.',
+    patches: [{ file: LEASES, find: 'this.#keptUntil = now + LEASE_MS;', replace: 'this.#keptUntil = now;' }],
+    family: 'pace-healthy',
+  },
+  {
+    name: 'resting-holder-unheard',
+    why: 'The coordinator expects a resting holder to confirm its roles as often as an active one, and takes them away.',
+    patches: [{ file: GRANTS, find: 'if (slot.claimed && this.#isResting(slot.holder))', replace: 'if (slot.holder === undefined)' }],
+    family: 'pace-healthy',
+  },
+  {
+    name: 'minute-restarted',
+    why: 'Hearing that another computer is active restarts the minute, so two computers keep each other awake for ever.',
+    patches: [{ file: 'discovery/pace.js', find: 'now + leftMs', replace: 'now + (leftMs > 0 ? state.activeForMs : 0)' }],
+    family: 'pace-healthy',
+  },
+  {
     name: 'takeover-adopts-nobody',
     seeds: 60,
     why: 'A new coordinator has the holders let go, and grants anew: a takeover moves the music.',

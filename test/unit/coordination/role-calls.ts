@@ -121,3 +121,39 @@ t.test('a holder says whether its service is running, unless it runs an older re
   }
   t.strictSame(await read([null, 5]), { healthy: true, heldMs: 5 });
 });
+
+/** This computer has kept the role through a rest. Its lease runs again once `renew` has been called. */
+function restingHolder() {
+  const seen: string[] = [];
+  let hasLease = false;
+  const calls = callsWith({
+    holder: () => SELF,
+    keeps: () => true,
+    holds: () => hasLease,
+    wake: () => seen.push('wake'),
+    serve: async (_role, method) => {
+      seen.push(method);
+      return { value: method, token: token(1) };
+    },
+  });
+  const renew = (): void => {
+    hasLease = true;
+    calls.leasesMayHaveChanged();
+  };
+  return { calls, seen, renew };
+}
+
+t.test('a call to a resting holder wakes the house, and is only served once the lease runs', async (t) => {
+  const { calls, seen, renew } = restingHolder();
+  const answer = calls.call('users', 'take-name', null);
+  await new Promise(setImmediate);
+  t.same([...new Set(seen)], ['wake']);
+  renew();
+  t.equal(await answer, 'take-name');
+});
+
+t.test("asking for the gateway's port wakes nobody", async (t) => {
+  const { calls, seen } = restingHolder();
+  await calls.call('gateway', 'port', null);
+  t.same(seen, ['port']);
+});

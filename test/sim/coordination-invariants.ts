@@ -155,7 +155,7 @@ function stays(): Check {
       const since = world.scheduler.now - UNDISTURBED_MS;
       const { length } = world.machines;
       for (const other of world.running) {
-        if (other === machine || !peerOf(other).coordination.isCoordinator || peerOf(other).coordination.isLone || other.isStopping || now - (claimedAt.get(other.host) ?? 0) < AT_ONCE_MS) continue;
+        if (other === machine || !peerOf(other).coordination.isCoordinator || peerOf(other).coordination.isLone || other.isStopping || other.isPaused || now - (claimedAt.get(other.host) ?? 0) < AT_ONCE_MS) continue;
         const way = stability.wayBetween(machine.host, other.host, length);
         const calm = way.open && Math.max(way.since, stability.machineSince(other.host, world)) <= since && stability.machineSince(machine.host, world) <= world.scheduler.now - INTRODUCED_MS;
         if (calm) return `${machine.name} claims to coordinate (${fact.news.reason}), although ${other.name} does and nothing has happened to the two for ${UNDISTURBED_MS} ms`;
@@ -181,7 +181,7 @@ function sticks(): Check {
       if (fact.kind !== 'news' || fact.news.kind !== 'handOver' || world.phase !== 'eventful' || isTooLossy(world) || refusesCalls(world) || hearsLittle(machine, world)) return null;
       const { role, from, to, why } = fact.news;
       const holder = world.running.find((one) => peerOf(one).self === from);
-      if (!holder || holder === machine || from === to || WANTED.has(why) || holder.isStopping) return null;
+      if (!holder || holder === machine || from === to || WANTED.has(why) || holder.isStopping || holder.isPaused) return null;
       // a role that nobody could hold meanwhile is not his any more
       const hasIt = peerOf(holder).coordination.keeps(role, world.scheduler.now) || (letGoAt.get(`${holder.host}/${role}`) ?? Number.NEGATIVE_INFINITY) > world.scheduler.now - LATELY_MS;
       if (!hasIt) return null;

@@ -57,12 +57,16 @@ export const apiOf = async (peer: Peer): Promise<Api> =>
 
 export const status = async (peer: Peer): Promise<StatusJson> => (await apiOf(peer)).status();
 
-/** Why the peer has declared a member dead or gone. */
-export const departuresSeenBy = (peer: Peer, member: Peer): string[] =>
+/** The events of one kind in a peer's log, oldest first. */
+export const eventsOf = <Facts>(peer: Peer, event: string): Facts[] =>
   peer.process
     .lines()
-    .filter((line) => line.startsWith('{"event":"member"'))
-    .map((line) => JSON.parse(line) as { readonly peer: string; readonly state: string; readonly reason: string })
+    .filter((line) => line.startsWith(`{"event":"${event}"`))
+    .map((line) => JSON.parse(line) as Facts);
+
+/** Why the peer has declared a member dead or gone. */
+export const departuresSeenBy = (peer: Peer, member: Peer): string[] =>
+  eventsOf<{ readonly peer: string; readonly state: string; readonly reason: string }>(peer, 'member')
     .filter(({ peer: id, state }) => id === member.id && (state === 'dead' || state === 'left'))
     .map(({ reason }) => reason);
 

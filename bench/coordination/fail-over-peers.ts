@@ -98,7 +98,7 @@ export class FiveOfUs {
   }
 }
 
-function viewAmong(ids: readonly string[], status: StatusJson | undefined): View | undefined {
+export function viewAmong(ids: readonly string[], status: StatusJson | undefined): View | undefined {
   if (!status?.coordinator) return undefined;
   const view: View = { coordinator: status.coordinator.id, roles: status.roles as View['roles'] };
   return [view.coordinator, ...ROLES.map((role) => view.roles[role])].every((id) => id !== null && ids.includes(id)) ? view : undefined;

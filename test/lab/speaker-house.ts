@@ -22,6 +22,8 @@ interface HouseOptions {
   readonly name: string;
   readonly kinds: readonly RendererKind[];
   readonly songs: readonly CodedSong[];
+  /** A released program to run instead of this checkout's. */
+  readonly program?: string;
 }
 
 export class SpeakerHouse {
@@ -36,7 +38,7 @@ export class SpeakerHouse {
     this.lab = lab;
   }
 
-  static async open({ name, kinds, songs }: HouseOptions): Promise<SpeakerHouse> {
+  static async open({ name, kinds, songs, ...start }: HouseOptions): Promise<SpeakerHouse> {
     const house = new SpeakerHouse(await Lab.create({ name, hosts: COMPUTERS + kinds.length + 1 }));
     const computers = house.lab.hosts.slice(0, COMPUTERS);
     const [first, ...others] = computers.map((host) => musicFolder(host)) as [string, ...string[]];
@@ -49,7 +51,7 @@ export class SpeakerHouse {
       }),
     );
     try {
-      house.peers = await Promise.all(computers.map((host) => startComputer(host)));
+      house.peers = await Promise.all(computers.map((host) => startComputer(host, start)));
       await meet(house.peers, PATIENCE_MS);
       const found = (await agree(house.peers, songs.length, PATIENCE_MS)).songs;
       house.songIds = songs.map(

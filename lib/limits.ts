@@ -55,9 +55,7 @@ export const HANDSHAKES_PER_HOST_MAX = 32;
 export const LANS_REMEMBERED_MAX = 256;
 /** Bytes of one streamed reply on the way to its reader: fills 1 Gbit/s at 8 ms round trip. */
 export const STREAM_CREDIT_BYTES = 1 * MiB;
-/** A connection silent for so long is asked for a sign of life, and given as long again to answer. */
-export const KEEPALIVE_MS = 10_000;
-/** The same for a connection that leaves the LAN, where every packet may cost mobile data. */
+/** Replaces the pace's `keepAliveMs` for a connection that leaves the LAN, where every packet may cost mobile data. */
 export const DISTANT_KEEPALIVE_MS = 30_000;
 
 // --- songs

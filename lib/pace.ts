@@ -43,6 +43,10 @@ export interface PaceTimes {
   readonly multicastSilenceMs: Millis;
   /** Between health checks of a healthy service that nobody calls. A lone computer uses the resting time. */
   readonly serviceCheckMs: Millis;
+  /** A connection that is silent for this long is sent a ping, and has as long again to answer. */
+  readonly keepAliveMs: Millis;
+  /** The shortest pause between comparisons of the house's clock. An active one grows to 10 s as the clocks settle. */
+  readonly clockPauseMs: Millis;
 }
 
 export const PACE_TIMES: Readonly<Record<Pace, PaceTimes>> = {
@@ -52,6 +56,8 @@ export const PACE_TIMES: Readonly<Record<Pace, PaceTimes>> = {
     electionTickMs: 300,
     multicastSilenceMs: 10_000,
     serviceCheckMs: 1_000,
+    keepAliveMs: 10_000,
+    clockPauseMs: 1_000,
   },
   resting: {
     heartbeatMs: 4_000,
@@ -59,5 +65,7 @@ export const PACE_TIMES: Readonly<Record<Pace, PaceTimes>> = {
     electionTickMs: 1_000,
     multicastSilenceMs: 20_000,
     serviceCheckMs: 30_000,
+    keepAliveMs: 180_000,
+    clockPauseMs: 300_000,
   },
 };

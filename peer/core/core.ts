@@ -424,6 +424,7 @@ export class Core {
   /** Connects the parts that outlive sessions to a new one. */
   subscribeTo(session: Session): void {
     this.userDataOnDisks.subscribeTo(session);
+    this.house.time.subscribeTo(session.members);
     session.neighbours.serve(this.house.handlers());
     session.neighbours.serve(this.uploads.handlers());
     session.neighbours.serve(this.followedFiles.handlers());

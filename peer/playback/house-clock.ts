@@ -1,6 +1,7 @@
 // The clock of the house: the same time on every machine, so that several rooms can play in step. No machine is the
 // master. Each one compares its clock with those of some others and moves towards their mean. If clocks are far apart,
 // the latest one counts, so that two houses that meet agree at once, and a machine that slept catches up.
+// At rest nothing plays, so clocks are compared rarely and roughly, and are set exactly as soon as the house wakes.
 import * as codec from '../transport/requests/codecs.ts';
 import { callsTo, type Methods, type RequestTable, serverOf } from '../transport/requests/declared.ts';
 import { LRUCache } from 'lru-cache';
@@ -8,22 +9,16 @@ import { checker } from '../../lib/check.ts';
 import { compare, FollowingClock, type ClockOffset, midpoint, NEAR_MS } from '../../lib/clocks/following-clock.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { MEMBERS_MAX } from '../../lib/limits.ts';
-import { type Clock, type Millis, untilNextMultiple } from '../../lib/time.ts';
+import { type Pace, PACE_TIMES } from '../../lib/pace.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 import { UnsupportedBackoff } from './compat/unsupported-backoff.ts';
 
 /** Machines that are compared at a time. */
 const COMPARED = 3;
 /** A machine that met nobody for so long is a house by itself. */
 const ALONE_MS: Millis = 30_000;
-/** Between looks for other machines while there are none. They share the process's one wake-up per second. */
-const ALONE_PAUSE_MS: Millis = 1_000;
 /** A comparison ends once the gap between its bounds is within this of the shortest round trip to that machine. */
 const EXACT_MS: Millis = 0.5;
-/** A clock that has not been read for this long is idle, because nothing is playing. */
-const IDLE_MS: Millis = 60_000;
-/** The rounds of one question each that an idle clock makes between two exact ones, as long as it agrees with the
- *  others. They are not skipped altogether, because a machine that has slept must catch up quickly. */
-const ROUGH_ROUNDS = 2;
 /** Any bounds are this close, so a comparison ends after its first question. */
 const ONE_QUESTION_MS: Millis = Number.MAX_VALUE;
 /** Times from here on, in the year 2248, would lose their microseconds. */
@@ -51,6 +46,12 @@ export interface Others {
   ask(peer: PeerId, method: string, params: unknown, timeoutMs: Millis): Promise<unknown>;
 }
 
+/** The events of a session's members that call for a comparison. */
+export interface MemberEvents {
+  on(event: 'pace', listener: (pace: Pace) => void): unknown;
+  on(event: 'links' | 'online', listener: () => void): unknown;
+}
+
 export interface HouseClockOptions {
   readonly session: () => Promise<{ readonly members: Others }>;
   readonly clock: Clock;
@@ -69,10 +70,13 @@ export class HouseClock {
   readonly #backoff = new UnsupportedBackoff();
   /** The shortest round trip to each machine. No number of questions brings the bounds closer than that. */
   readonly #roundTrips = new LRUCache<PeerId, Millis>({ max: MEMBERS_MAX });
-  #readAt: Millis = -Infinity;
-  #roughRoundsLeft = 0;
   #turn = 0;
-  #isAlone = false;
+  #pace: Pace = 'active';
+  /** Whether the house has woken since the last comparison began. */
+  #hasWoken = false;
+  #isComparing = false;
+  /** Whether another comparison has to follow the present one at once. */
+  #isDue = false;
   #stop: (() => void) | undefined;
 
   constructor(options: HouseClockOptions) {
@@ -83,7 +87,6 @@ export class HouseClock {
 
   /** Time of the house with fractions of a millisecond. It begins as the time of day, and is not corrected by it. */
   now(): Millis {
-    this.#readAt = this.#options.clock.now();
     return this.#clock.now();
   }
 
@@ -92,8 +95,22 @@ export class HouseClock {
     return serverOf(REQUESTS, { time: () => ({ time: this.#clock.now(), isSettled: this.#isSettled }) });
   }
 
+  /** Follows a new session, which always starts active. */
+  subscribeTo(members: MemberEvents): void {
+    this.#pace = 'active';
+    this.#compareNow();
+    members.on('pace', (pace) => {
+      this.#pace = pace;
+      this.#hasWoken = pace === 'active';
+      if (this.#hasWoken) this.#compareNow();
+    });
+    // A machine that slept while it was active has no change of pace, but has to connect again.
+    members.on('links', () => this.#compareNow());
+    members.on('online', () => this.#compareNow());
+  }
+
   start(): void {
-    this.#stop = this.#options.clock.after(0, () => void this.#keep());
+    this.#compareAfter(0);
   }
 
   stop(): void {
@@ -101,44 +118,53 @@ export class HouseClock {
     this.#stop = undefined;
   }
 
+  #compareAfter(ms: Millis): void {
+    this.#stop?.();
+    this.#stop = this.#options.clock.after(ms, () => void this.#keep());
+  }
+
+  #compareNow(): void {
+    if (this.#isComparing) this.#isDue = true;
+    else if (this.#stop) this.#compareAfter(0);
+  }
+
   async #keep(): Promise<void> {
+    this.#isComparing = true;
+    this.#isDue = false;
     // A session that ends has no answer. The next one is asked in a moment.
     await this.#agree().catch(() => undefined);
+    this.#isComparing = false;
     if (this.#stop === undefined) return;
-    const { clock } = this.#options;
-    const pauseMs = this.#isAlone ? Math.ceil(untilNextMultiple(clock.now(), ALONE_PAUSE_MS)) : this.#clock.pauseMs;
-    this.#stop = clock.after(pauseMs, () => void this.#keep());
+    this.#compareAfter(this.#isDue ? 0 : Math.max(this.#clock.pauseMs, PACE_TIMES[this.#pace].clockPauseMs));
   }
 
   /** Compares this clock with some others. Machines that only started count for each other, and not for a house. */
   async #agree(): Promise<void> {
     const { members } = await this.#options.session();
-    const isRough = this.#roughRoundsLeft > 0 && this.#options.clock.now() - this.#readAt > IDLE_MS;
+    const isRough = this.#pace === 'resting';
+    const mayJump = isRough || this.#hasWoken;
+    this.#hasWoken = false;
     const all = await Promise.all(this.#chosen(members).map((peer) => this.#compare(members, peer, isRough)));
-    this.#isAlone = all.length === 0;
     const others = all.filter((one) => one !== undefined);
     const settled = others.filter(({ isSettled }) => isSettled);
     const isNewcomer = !this.#isSettled && settled.length > 0;
     const counted = this.#isSettled || isNewcomer ? settled : others;
-    const agrees = counted.length > 0 && Math.abs(this.#move(counted, isNewcomer)) < EXACT_MS;
-    if (!agrees) this.#roughRoundsLeft = 0;
-    else this.#roughRoundsLeft = isRough ? this.#roughRoundsLeft - 1 : ROUGH_ROUNDS;
+    if (counted.length > 0) this.#move(counted, { isNewcomer, mayJump });
     this.#isSettled ||= counted.length > 0 || this.#options.clock.now() - this.#startedAt > ALONE_MS;
   }
 
   /** Moves towards the mean of the clocks that are near the latest one.
-   *  @param isNewcomer its own time does not count
-   *  @returns how far this clock was behind */
-  #move(others: readonly ClockOffset[], isNewcomer: boolean): Millis {
+   *  @param options.isNewcomer its own time does not count
+   *  @param options.mayJump nothing has been playing, so the clock may jump, which is quicker */
+  #move(others: readonly ClockOffset[], { isNewcomer = false, mayJump = false }): void {
     const own: ClockOffset = { least: 0, most: 0 };
     const clocks = isNewcomer ? others : [own, ...others];
     const latest = clocks.reduce((one, other) => (other.least > one.least ? other : one));
     const near = clocks.filter(({ most }) => most > latest.least - NEAR_MS);
     const isNear = near.includes(own);
     const behindMs = isNear ? near.reduce((sum, one) => sum + midpoint(one), 0) / near.length : midpoint(latest);
-    if (isNear) this.#clock.follow(behindMs);
+    if (isNear && !mayJump) this.#clock.follow(behindMs);
     else this.#clock.jump(behindMs);
-    return behindMs;
   }
 
   /** Takes other machines in turn. */

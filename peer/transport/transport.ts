@@ -207,6 +207,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
       activeForMs: options.activeForMs,
       onPace: ({ pace, reason }) => {
         options.log('pace', { pace, ...(reason && { reason }) });
+        this.#streams.setPace(pace);
         this.emit('pace', pace);
       },
     });

@@ -27,7 +27,7 @@ export const WIRED: NetworkModel = {
   wire: { bitsPerMs: 1_000_000, bufferDatagrams: 910, costMs: 0.05 },
 };
 
-/** A connection whose other side says nothing is given up after twice KEEPALIVE_MS. */
+/** A connection whose other side says nothing is given up after twice `keepAliveMs`. */
 const SILENT_MS: Millis = 20_000;
 
 export class Network {

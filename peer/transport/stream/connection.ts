@@ -4,7 +4,8 @@ import { leavesLan } from '../../../discovery/tunnels.ts';
 import { encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
-import { DISTANT_KEEPALIVE_MS, FRAME_BYTES_MAX, KEEPALIVE_MS } from '../../../lib/limits.ts';
+import { DISTANT_KEEPALIVE_MS, FRAME_BYTES_MAX } from '../../../lib/limits.ts';
+import { type Pace, PACE_TIMES } from '../../../lib/pace.ts';
 import { type Channel, decodeFailure, type Endpoints, type RemoteAddress } from './channel.ts';
 import { FRAME, type Frame } from './frame.ts';
 import type { Hello, Purpose } from './hello.ts';
@@ -27,6 +28,7 @@ export interface ConnectionOptions {
   readonly hello: Hello;
   readonly purpose: Purpose;
   readonly dialled: boolean;
+  readonly pace: Pace;
   readonly handlers: ReadonlyMap<string, Handler>;
   readonly report: (error: unknown) => void;
 }
@@ -47,13 +49,13 @@ export class Connection {
   readonly #channel: Channel;
   readonly #requester: Requester;
   readonly #responder: Responder;
-  readonly #keepalive: NodeJS.Timeout;
+  #keepalive: NodeJS.Timeout;
   /** Has a ping gone out whose answer is not here? */
   #pinging = false;
   #bytesInAtTick = 0;
   #alive = true;
 
-  constructor(channel: Channel, { hello, purpose, dialled, handlers, report }: ConnectionOptions) {
+  constructor(channel: Channel, { hello, purpose, dialled, pace, handlers, report }: ConnectionOptions) {
     this.hello = hello;
     this.purpose = purpose;
     this.dialled = dialled;
@@ -81,7 +83,19 @@ export class Connection {
       return error;
     });
     channel.listen((frame) => this.#receive(frame), FRAME_BYTES_MAX);
-    this.#keepalive = setInterval(() => this.#tick(), this.distant ? DISTANT_KEEPALIVE_MS : KEEPALIVE_MS).unref();
+    this.#keepalive = this.#startKeepalive(pace);
+  }
+
+  /** The new period starts now, so a ping that is under way gets all of it for its answer. The other end needn't agree:
+   *  it sends its own pings, which are always answered. */
+  setPace(pace: Pace): void {
+    if (!this.#alive) return;
+    clearInterval(this.#keepalive);
+    this.#keepalive = this.#startKeepalive(pace);
+  }
+
+  #startKeepalive(pace: Pace): NodeJS.Timeout {
+    return setInterval(() => this.#tick(), this.distant ? DISTANT_KEEPALIVE_MS : PACE_TIMES[pace].keepAliveMs).unref();
   }
 
   get alive(): boolean {

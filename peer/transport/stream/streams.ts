@@ -5,6 +5,7 @@ import { codeOf, PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Keyring } from '../../../lib/crypto/keyring.ts';
 import { CONNECTIONS_MAX, HANDSHAKE_TIMEOUT_MS, HANDSHAKES_PER_HOST_MAX } from '../../../lib/limits.ts';
+import type { Pace } from '../../../lib/pace.ts';
 import { Channel, type Endpoints, type RemoteAddress } from './channel.ts';
 import { Connection, type Handler } from './connection.ts';
 import { notAdmitted, type Self, shakeHands } from './handshake.ts';
@@ -52,6 +53,7 @@ export class Streams extends EventEmitter<StreamsEvents> {
   readonly #shaking = new Set<Channel>();
   readonly #callsByHost = new Map<string, number>();
   #server: Server | undefined;
+  #pace: Pace = 'active';
   #closed = false;
 
   constructor(options: StreamsOptions) {
@@ -83,6 +85,11 @@ export class Streams extends EventEmitter<StreamsEvents> {
 
   get connections(): ReadonlySet<Connection> {
     return this.#connections;
+  }
+
+  setPace(pace: Pace): void {
+    this.#pace = pace;
+    for (const connection of this.#connections) connection.setPace(pace);
   }
 
   /** The newest that lives, whoever dialled it. */
@@ -162,7 +169,7 @@ export class Streams extends EventEmitter<StreamsEvents> {
   #open(channel: Channel, hello: Hello, purpose: Purpose, dialled: boolean): Connection {
     const { handlers, report } = this.#options;
     this.#shaking.delete(channel);
-    const connection = new Connection(channel, { hello, purpose, dialled, handlers, report });
+    const connection = new Connection(channel, { hello, purpose, dialled, pace: this.#pace, handlers, report });
     this.#connections.add(connection);
     connection.closed.then((error) => {
       this.#connections.delete(connection);

@@ -12,7 +12,8 @@ import { PeerError } from '../../../lib/errors.ts';
 import { generateIdentity, type Identity } from '../../../lib/crypto/identity.ts';
 import { type BootId, type PeerId, randomId } from '../../../lib/ids.ts';
 import { Keyring, ROTATION_MS } from '../../../lib/crypto/keyring.ts';
-import { CHUNK_BYTES, FRAME_BYTES_MAX, HANDSHAKES_PER_HOST_MAX, HELLO_BYTES_MAX, KEEPALIVE_MS, REQUESTS_IN_FLIGHT_MAX, STREAM_CREDIT_BYTES } from '../../../lib/limits.ts';
+import { CHUNK_BYTES, FRAME_BYTES_MAX, HANDSHAKES_PER_HOST_MAX, HELLO_BYTES_MAX, REQUESTS_IN_FLIGHT_MAX, STREAM_CREDIT_BYTES } from '../../../lib/limits.ts';
+import { PACE_TIMES } from '../../../lib/pace.ts';
 import { closeNetwork, type Network, openNetwork } from '../../../lib/crypto/network-key.ts';
 import { Channel, type RemoteAddress } from '../../../peer/transport/stream/channel.ts';
 import type { Connection, Handler } from '../../../peer/transport/stream/connection.ts';
@@ -623,10 +624,50 @@ t.test('a peer that is stopped or unplugged is noticed by its silence', async (t
     }),
   );
   const connection = await ann.streams.dial(mute, { purpose: 'control' });
-  mock.timers.tick(KEEPALIVE_MS);
-  mock.timers.tick(KEEPALIVE_MS);
-  mock.timers.tick(KEEPALIVE_MS);
+  ann.streams.setPace('resting');
+  ann.streams.setPace('active');
+  for (let ticks = 0; ticks < 3; ticks++) mock.timers.tick(PACE_TIMES.active.keepAliveMs);
   t.match(await connection.closed, { code: 'TIMED_OUT' });
+});
+
+t.test('resting connections rarely ping, and waking during a ping closes none', async (t) => {
+  mock.timers.enable({ apis: ['setInterval'] });
+  t.teardown(() => mock.timers.reset());
+  const ann = await startPeer(t);
+  const ben = await startPeer(t);
+  const older = await ann.streams.dial(ben.address, { purpose: 'control' });
+  ann.streams.setPace('resting');
+  const newer = await ann.streams.dial(ben.address, { purpose: 'bulk' });
+  const echoes = (): Promise<unknown> => Promise.all([older, newer].map((one) => one.request('echo', 1)));
+  const probes = [older, newer].map((one) => mock.method(one, 'probe').mock);
+  const pings = (): number[] => probes.map((probe) => probe.callCount());
+  await echoes();
+  ben.streams.setPace('resting');
+  mock.timers.tick(PACE_TIMES.resting.keepAliveMs);
+  t.strictSame(pings(), [0, 0]);
+  mock.timers.tick(PACE_TIMES.resting.keepAliveMs);
+  t.strictSame(pings(), [1, 1]);
+
+  ann.streams.setPace('active');
+  mock.timers.tick(PACE_TIMES.active.keepAliveMs - 1);
+  await t.resolves(echoes());
+});
+
+t.test('a resting peer answers the pings of one that is active or cannot rest', async (t) => {
+  mock.timers.enable({ apis: ['setInterval'] });
+  t.teardown(() => mock.timers.reset());
+  const ann = await startPeer(t);
+  const ben = await startPeer(t);
+  ben.streams.setPace('resting');
+  const connection = await ann.streams.dial(ben.address, { purpose: 'control' });
+  const pongs = async (): Promise<void> => {
+    const { bytesIn } = connection;
+    mock.timers.tick(2 * PACE_TIMES.active.keepAliveMs);
+    while (connection.alive && connection.bytesIn === bytesIn) await new Promise(setImmediate);
+  };
+  await connection.request('echo', 1);
+  for (let rounds = 0; rounds < 9; rounds++) await pongs();
+  await t.resolves(connection.request('echo', 1));
 });
 
 async function spawnPeer(t: Test): Promise<{ readonly address: RemoteAddress; readonly kill: () => void }> {

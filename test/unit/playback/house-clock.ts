@@ -1,9 +1,11 @@
 // The clock that machines share, in virtual time: they agree without a master, whatever network and machines do.
+import { EventEmitter } from 'node:events';
 import { setImmediate as settled } from 'node:timers/promises';
 import t from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
 import { FollowingClock } from '../../../lib/clocks/following-clock.ts';
 import { type PeerId, randomId } from '../../../lib/ids.ts';
+import type { Pace } from '../../../lib/pace.ts';
 import { type Random, seededRandom } from '../../../lib/random.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { House } from '../../../peer/playback/house.ts';
@@ -37,6 +39,7 @@ class Machine {
   readonly isOld: boolean;
   readonly isAbroad: boolean;
   readonly house: HouseClock;
+  readonly members = new EventEmitter();
   place: string;
   /** Time that its monotonic clock missed. */
   sleptMs = 0;
@@ -64,6 +67,7 @@ class Machine {
         after: (ms, ring) => world.after(ms, ring),
       },
     });
+    this.house.subscribeTo(this.members);
     this.house.start();
   }
 }
@@ -84,6 +88,10 @@ class World {
     const machine = new Machine(this, options);
     this.machines.push(machine);
     return machine;
+  }
+
+  setPace(pace: Pace): void {
+    for (const { members } of this.machines) members.emit('pace', pace);
   }
 
   after(ms: number, run: () => void): () => void {
@@ -244,27 +252,50 @@ t.test('a steady network takes few questions, and no accuracy is lost once it ge
   t.ok((await questionsPerComparison()) > 18);
 });
 
-t.test('idle clocks ask less than half as often, stay close, and still catch up after sleep', async (t) => {
+t.test('resting clocks rarely ask each other, and are in step a second after waking', async (t) => {
   const world = new World(9);
   const machines = [0, 40, -70].map((aheadMs) => world.add({ aheadMs }));
   const [first] = machines as [Machine];
-  await world.pass(5 * MINUTE);
-  first.asked = 0;
-  await world.spreads(3 * MINUTE);
-  const askedInUse = first.asked;
   await world.pass(MINUTE);
-  first.asked = 0;
-  await world.pass(3 * MINUTE);
-  t.ok(first.asked < askedInUse / 2, `${first.asked} questions instead of ${askedInUse}`);
-  // Reading the clocks ends their idleness, so the readings are far apart.
-  for (let i = 0; i < 6; i += 1) {
-    await world.pass(5 * MINUTE + 10 * SECOND);
-    t.ok(world.spread() < 2, `${world.spread()} ms apart`);
+  for (const minutes of [5, 10, 30, 120]) {
+    world.setPace('resting');
+    await world.pass(10 * SECOND);
+    first.asked = 0;
+    await world.pass(minutes * MINUTE);
+    t.ok(first.asked <= minutes, `${first.asked} questions in ${minutes} minutes`);
+    world.setPace('active');
+    await world.pass(SECOND);
+    t.ok(world.spread() < 2, `${world.spread()} ms apart on waking`);
+    const spreads = await world.spreads(MINUTE);
+    t.ok(part(spreads, 0.95) < 2, `${part(spreads, 0.95)} ms apart in the minute after`);
   }
-  await world.pass(2 * MINUTE);
-  first.sleptMs = MINUTE;
-  await world.pass(15 * SECOND);
-  t.ok(world.spread() < 3, `${world.spread()} ms apart after sleep`);
+});
+
+t.test('a machine that slept catches up at once, when it wakes the house or its connections return', async (t) => {
+  const world = new World(10);
+  const [first] = await houseOf(world);
+  const { members } = first as Machine;
+  const catchesUp = async (event: () => void): Promise<void> => {
+    (first as Machine).sleptMs += MINUTE;
+    event();
+    await world.pass(1.5 * SECOND);
+    t.ok(world.spread() < 5, `${world.spread()} ms apart`);
+  };
+  await world.pass(5 * MINUTE);
+  await catchesUp(() => members.emit('links'));
+  await world.pass(5 * MINUTE);
+  await catchesUp(() => members.emit('online'));
+
+  world.setPace('resting');
+  await world.pass(5 * MINUTE);
+  await catchesUp(() => world.setPace('active'));
+
+  world.setPace('resting');
+  await world.pass(5 * MINUTE);
+  members.emit('links');
+  await world.pass(0);
+  t.comment('the house wakes during a comparison');
+  await catchesUp(() => world.setPace('active'));
 });
 
 t.test('a system clock that jumps moves nothing', async (t) => {

@@ -37,6 +37,9 @@ import { UserDataStates } from './user-data-states.ts';
 
 /** Nothing announces that a disk was plugged in, pulled or swapped. */
 const LOOK_MS: Millis = 5_000;
+/** Applies while every known disk is plugged in here, because each look reads three of its files. Shares keep the
+ *  shorter time, as one that hangs takes another 20 seconds to count as gone. */
+const PLUGGED_IN_LOOK_MS: Millis = 15_000;
 /** When a disk was last seen is also saved when it leaves and at a stop, so this only matters after a crash. */
 const SAVE_MS: Millis = 3_600_000;
 /** Nothing announces that a disk has become writable, or that its id was damaged. */
@@ -374,8 +377,10 @@ export class BackupDisks extends EventEmitter<Events> {
     if (!isDeepStrictEqual(unusable, this.#unusable)) this.#changed();
     this.#unusable.clear();
     for (const [id, report] of unusable) this.#unusable.set(id, report);
-    if ([...this.known.stored, ...this.known.all].some(({ isForgotten }) => !isForgotten))
-      this.#looking.runWithin(LOOK_MS);
+    const wanted = [...this.known.stored, ...this.known.all].filter(({ isForgotten }) => !isForgotten);
+    const isPluggedIn = ({ id }: { readonly id: string }): boolean =>
+      this.#connected.get(id)?.connection.drive.isShare === false;
+    if (wanted.length > 0) this.#looking.runWithin(wanted.every(isPluggedIn) ? PLUGGED_IN_LOOK_MS : LOOK_MS);
   }
 
   async #lookAt(root: string, unusable: Map<string, Partial<DiskReport>>): Promise<void> {
@@ -401,8 +406,7 @@ export class BackupDisks extends EventEmitter<Events> {
   async #dropMissing(): Promise<void> {
     for (const disk of this.connected) {
       const needsClaim = disk.connection.wasShared && disk.sharers.length === 0;
-      if (!this.known.get(disk.id)?.isForgotten && !needsClaim && (await disk.isStillThere()))
-        await this.#identify(disk);
+      if (!this.known.get(disk.id)?.isForgotten && !needsClaim && (await disk.isThere())) await this.#identify(disk);
       else await this.#disconnect(disk);
     }
   }

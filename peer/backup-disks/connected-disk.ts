@@ -15,7 +15,6 @@ import {
   type DiskWriter,
   readIdentity,
   readWriter,
-  stampOf,
 } from '../../storage/backup-disk/layout.ts';
 import { BackupReader } from '../../storage/backup-disk/reader.ts';
 import { BackupWriter } from '../../storage/backup-disk/writer.ts';
@@ -69,9 +68,6 @@ export interface Connection extends DiskIdentity {
   readonly wasShared: boolean;
 }
 
-/** A dead mount may still give the attributes that it has cached, so only reading shows that it has gone. */
-const READ_AGAIN_MS: Millis = 15_000;
-
 export class ConnectedDisk {
   readonly id: string;
   readonly library: string;
@@ -94,8 +90,6 @@ export class ConnectedDisk {
   #inspection: Promise<void> | undefined;
   #inspectedAt: Millis = -Infinity;
   #recheckedAt: Millis = 0;
-  /** The disk's stamp when `isStillThere` last read it and found it there. */
-  #lastRead: { readonly stamp: string; readonly at: Millis } | undefined;
   #isAllChanged = true;
   #isConverted = false;
   #isPrepared = false;
@@ -169,19 +163,6 @@ export class ConnectedDisk {
     } catch {
       return false;
     }
-  }
-
-  /** For the regular looks. It rarely opens a file while nothing has changed, except on a share, which may cache attributes. */
-  async isStillThere(): Promise<boolean> {
-    if (this.connection.drive.isShare) return this.isThere();
-    const stamp = await probe(this.root)
-      .then(() => stampOf(this.root))
-      .catch(() => undefined);
-    if (stamp === undefined) return false;
-    const now = this.#options.clock.now();
-    if (stamp === this.#lastRead?.stamp && now - this.#lastRead.at < READ_AGAIN_MS) return true;
-    this.#lastRead = (await this.isThere()) ? { stamp, at: now } : undefined;
-    return this.#lastRead !== undefined;
   }
 
   /** Call this before writing. @throws DiskAway, or the reason why the disk can't be written to */

@@ -152,16 +152,6 @@ export async function readWriter(root: string): Promise<DiskWriter | undefined> 
   return { computer, name: typeof name === 'string' ? name : '', turn: Number(turn), atMs: Number(atMs) || 0 };
 }
 
-/** Changes when the disk's id or writer may have changed. It opens no file. */
-export async function stampOf(root: string): Promise<string> {
-  const stamps: string[] = [];
-  for (const name of [IDENTITY, SPARE_IDENTITY, WRITER]) {
-    const stats = await lstat(join(root, name)).catch(ignoreMissing);
-    stamps.push([stats?.dev, stats?.ino, stats?.size, stats?.mtimeMs, stats?.ctimeMs].join());
-  }
-  return stamps.join(' ');
-}
-
 export async function writeWriter(root: string, writer: DiskWriter): Promise<void> {
   const bytes = Buffer.alloc(WRITER_BYTES, ' ');
   bytes.write(JSON.stringify(writer));

@@ -8,6 +8,7 @@ import { eventually } from '../../fixtures/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
 
 const LOOK_MS = 5_000;
+const UNPLUGGED_WITHIN_MS = 30_000;
 
 /** @returns the paths of the files in this folder that are opened from now on */
 function watchOpens(t: Test, folder: string): string[] {
@@ -32,7 +33,7 @@ t.test('an idle disk has at most 20 files opened a minute, and is seen to be pul
   t.ok(opened.length > 0 && opened.length <= 20, `${opened.length} were opened`);
 
   await rename(disk, drawer);
-  await clock.skip(LOOK_MS);
+  await clock.skip(UNPLUGGED_WITHIN_MS);
   const { backupDisks } = await laptop.peer.core.session();
   t.equal(...(await eventually(async () => backupDisks.connected.length, 0)));
 });

@@ -1,131 +1,192 @@
-// Measures the cost of an idle peer, for this build and for release 0.4 side by side: alone, and in a house of three.
-// Each house runs in a network namespace with a LAN of its own, so this needs Linux, `unshare` and `ip`.
-//   node build/bench/idle.js [seconds]
-import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+// What a resting house of three computers costs, beside three Syncthings that run at the same time on a LAN of their own.
+//   node build/bench/idle.js [--seconds 120]
+import { installed, skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
-import { promisify } from 'node:util';
-import { fileURLToPath } from 'node:url';
-import { FOURTH, releasedProgram } from '../test/fixtures/released.ts';
+import { parseArgs } from 'node:util';
+import type { Millis } from '../lib/time.ts';
+import { Lab } from '../test/lab/lab.ts';
+import { PATIENCE_MS } from '../test/lab/patience.ts';
+import { command, type Peer, search, startPeer } from '../test/lab/peers.ts';
+import type { Running } from '../test/lab/running.ts';
+import { until } from '../test/lab/until.ts';
+import { startSyncthings } from './copying/syncthing.ts';
+import { privateMiB, processTree } from './scale/usage.ts';
 import { writeSongs } from './songs.ts';
 
-const PROGRAM = fileURLToPath(new URL('../program/spotify-peer.js', import.meta.url));
-// Keeps the program away from this computer's system bus.
-process.env['SPOTIFY_PEER_ALLOW_SLEEP'] = '1';
+const COMPUTERS = 3;
 /** On a busy machine, audio analysis pauses after its first songs and would resume during the measurement. */
-const OWN_SONGS = 2;
-const IN_NAMESPACE = '--in-namespace';
+const SONGS = 2;
 /** Audio analysis begins a minute after the scan, and has to be over before anything is measured. */
-const SETTLE_MS = 80_000;
-/** In a house of three. They are fixed, because a peer that holds a role costs more than one that doesn't. */
-const ROLES = ['gateway', 'music,users', 'recommendations'];
-const LAN = [
-  'link set lo up',
-  'link add eth0 type veth peer name switch0',
-  'address add 192.168.77.2/24 dev eth0',
-  'link set eth0 up',
-  'link set switch0 up',
-];
+const SETTLE_MS: Millis = 80_000;
+const REST_TIMEOUT_MS: Millis = 70_000;
+const GOALS = { cpuMs: 10, packets: 3, wakeUps: 0.7, loopbackPacketsPerSecond: 1, opensPerMinute: 20 };
 
-interface House {
-  readonly program: string;
-  readonly size: number;
-  readonly music: string;
-  readonly seconds: number;
-}
+/** Prints a line whenever a file below a folder is opened. Node's own watcher can't report that. */
+const WATCH_OPENS = `
+import ctypes, os, struct, sys
+IN_CLOSE_NOWRITE, IN_OPEN, IN_ISDIR = 0x10, 0x20, 0x40000000
+libc = ctypes.CDLL(None)
+watcher = libc.inotify_init()
+for folder, _, _ in os.walk(sys.argv[1]):
+    # Watching closes too keeps the system from merging two opens of one file.
+    assert libc.inotify_add_watch(watcher, folder.encode(), IN_OPEN | IN_CLOSE_NOWRITE) >= 0
+print('ready', flush=True)
+events = os.fdopen(watcher, 'rb')
+while True:
+    _, mask, _, length = struct.unpack('iIII', events.read(16))
+    name = events.read(length).rstrip(b'\\0')
+    if mask & IN_OPEN and not mask & IN_ISDIR:
+        print('opened', name, flush=True)
+`;
 
-/** The total for all peers of a house. */
 interface Cost {
   readonly cpuMs: number;
   readonly wakeUps: number;
+  /** Those that the computer sent to the LAN, including the system's own. */
   readonly packets: number;
+  readonly loopbackPackets: number;
 }
 
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+const { values } = parseArgs({ options: { seconds: { type: 'string', default: '120' } } });
+const seconds = Number(values.seconds);
+
+if (!(seconds > 0)) throw new Error('--seconds needs a positive number');
+if (skip) throw new Error(`this benchmark needs network namespaces: ${skip}`);
+for (const program of ['syncthing', 'python3'])
+  if (!installed(program)) throw new Error(`this benchmark needs ${program} (Debian: apt-get install ${program})`);
+const root = mkdtempSync(join(tmpdir(), 'idle-'));
+const music = join(root, 'music');
+const backupDisk = join(root, 'backup');
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
+const numberIn = (path: string, pattern: RegExp): number => Number(pattern.exec(readFileSync(path, 'utf8'))?.[1]);
 
 /** Counts since the start. `schedstat` has nanoseconds, whereas `stat` has ticks that are too coarse for this. */
-function costOf(peers: readonly ChildProcess[]): Cost {
-  const threads = peers.flatMap(({ pid }) => readdirSync(`/proc/${pid}/task`).map((id) => `/proc/${pid}/task/${id}`));
-  const numberIn = (path: string, pattern: RegExp): number => Number(pattern.exec(readFileSync(path, 'utf8'))?.[1]);
-  const packetsOf = (device: string): number =>
-    numberIn('/proc/net/dev', new RegExp(`${device}:(?:\\s*\\d+){9}\\s+(\\d+)`));
+function costOf(running: Running): Cost {
+  const threads = processTree(running).flatMap((pid) =>
+    readdirSync(`/proc/${pid}/task`).map((id) => `/proc/${pid}/task/${id}`),
+  );
+  const sentOn = (device: string): number =>
+    numberIn(`/proc/${running.pid}/net/dev`, new RegExp(`${device}:(?:\\s*\\d+){9}\\s+(\\d+)`));
   return {
     cpuMs: sum(threads.map((thread) => numberIn(`${thread}/schedstat`, /^(\d+)/))) / 1e6,
     wakeUps: sum(threads.map((thread) => numberIn(`${thread}/status`, /^voluntary_ctxt_switches:\s+(\d+)/m))),
-    packets: packetsOf('lo') + packetsOf('eth0'),
+    packets: sentOn('eth0'),
+    loopbackPackets: sentOn('lo'),
   };
 }
 
-async function scanned(peer: ChildProcess): Promise<void> {
-  for await (const line of createInterface({ input: peer.stdout as NodeJS.ReadableStream })) {
-    if ((JSON.parse(line) as { readonly event: string }).event === 'scanned') return void peer.stdout?.resume();
-  }
-  throw new Error('a peer exited before it had scanned its music');
+/** @returns the cost per second */
+async function measure(running: Running): Promise<Cost> {
+  const before = costOf(running);
+  await pause(seconds * 1_000);
+  const after = costOf(running);
+  const perSecond = (figure: keyof Cost): number => (after[figure] - before[figure]) / seconds;
+  return {
+    cpuMs: perSecond('cpuMs'),
+    wakeUps: perSecond('wakeUps'),
+    packets: perSecond('packets'),
+    loopbackPackets: perSecond('loopbackPackets'),
+  };
 }
 
-/** @returns the cost per minute */
-async function measureHouse({ program, size, music, seconds }: House): Promise<Cost> {
-  for (const command of LAN) execFileSync('ip', command.split(' '));
-  const data = mkdtempSync(join(tmpdir(), 'bench-idle-'));
-  const peers = Array.from({ length: size }, (_, i) => {
-    const ports = i === 0 ? [] : ['--port', '0', '--http', '127.0.0.1:0'];
-    const roles = size === 1 ? [] : ['--roles', ROLES[i] as string];
-    const args = [program, 'start', music, '--data', join(data, String(i)), ...ports, ...roles, '--json'];
-    return spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+/** The first computer has the songs and the backup disk, and the others fetch copies. */
+async function startHouse(): Promise<Peer[]> {
+  const lab = await Lab.create({ name: 'spotify-peer', hosts: COMPUTERS });
+  const peers = await Promise.all(
+    lab.hosts.map((host, i) => startPeer(host, { folders: i === 0 ? [music] : [], data: join(root, host.name) })),
+  );
+  for (const peer of peers)
+    await until(
+      'the songs are known',
+      PATIENCE_MS,
+      () => search(peer),
+      (songs) => songs.length === SONGS,
+    );
+  mkdirSync(backupDisk);
+  const { code, stderr } = await command(peers[0]!, ['storage', '--full-copy', '--folder', backupDisk]);
+  if (code !== 0) throw new Error(`cannot add the backup disk: ${stderr}`);
+  return peers;
+}
+
+async function startBaseline(): Promise<Running[]> {
+  const lab = await Lab.create({ name: 'Syncthing', hosts: COMPUTERS });
+  const setups = lab.hosts.map((host) => {
+    const home = join(root, `syncthing-${host.name}`);
+    return { host, home, folder: `${home}-music` };
   });
-  const exits = peers.map((peer) => once(peer, 'exit'));
-  try {
-    await Promise.all(peers.map(scanned));
-    await pause(SETTLE_MS);
-    const before = costOf(peers);
-    await pause(seconds * 1_000);
-    const after = costOf(peers);
-    const perMinute = (figure: keyof Cost): number => ((after[figure] - before[figure]) * 60) / seconds;
-    return { cpuMs: perMinute('cpuMs'), wakeUps: perMinute('wakeUps'), packets: perMinute('packets') };
-  } finally {
-    for (const peer of peers) peer.kill('SIGTERM');
-    await Promise.all(exits);
-    rmSync(data, { recursive: true, force: true });
+  writeSongs(setups[0]!.folder, SONGS, () => ({ soundBytes: 2_000 }));
+  const syncthings = await startSyncthings(setups);
+  const connectionsOf = (running: Running): number =>
+    running.lines().filter((line) => line.includes('Established secure connection')).length;
+  for (const running of syncthings)
+    await until(
+      'Syncthing connects',
+      PATIENCE_MS,
+      () => connectionsOf(running),
+      (count) => count >= COMPUTERS - 1,
+    );
+  return syncthings;
+}
+
+const paceChangesOf = (peer: Peer): string[] =>
+  peer.process.lines().filter((line) => line.startsWith('{"event":"pace"'));
+
+function untilResting(peers: readonly Peer[]): Promise<unknown> {
+  const latest = (): string[] => peers.map((peer) => paceChangesOf(peer).at(-1) ?? '');
+  return until('the house rests', REST_TIMEOUT_MS, latest, (lines) => lines.every((line) => line.includes('resting')));
+}
+
+function judged(figure: number, goal: number, unit = ''): string {
+  if (figure > goal) process.exitCode = 1;
+  return `${figure.toFixed(2)}${unit}, goal ${goal}${unit}${figure > goal ? ' MISSED' : ''}`;
+}
+
+function report(name: string, cost: Cost, baselines: readonly Cost[]): void {
+  const labels = { cpuMs: 'CPU ms', packets: 'packets', wakeUps: 'wake-ups' };
+  for (const figure of ['cpuMs', 'packets', 'wakeUps'] as const) {
+    const baseline = sum(baselines.map((one) => one[figure])) / baselines.length;
+    const ratio = judged(cost[figure] / baseline, GOALS[figure], '×');
+    console.log(
+      `${name}, ${labels[figure]} a second: ${cost[figure].toFixed(2)} against ${baseline.toFixed(2)}; ${ratio}`,
+    );
   }
 }
 
-async function measureInNamespace(house: House): Promise<Cost> {
-  const script = [process.execPath, import.meta.filename, IN_NAMESPACE, JSON.stringify(house)];
-  const { stdout } = await promisify(execFile)('unshare', ['--map-root-user', '--net', ...script]);
-  return JSON.parse(stdout) as Cost;
+async function compare(): Promise<void> {
+  writeSongs(music, SONGS, () => ({ soundBytes: 2_000 }));
+  const [peers, syncthings] = await Promise.all([startHouse(), startBaseline()]);
+  await pause(SETTLE_MS);
+  await untilResting(peers);
+  const watcher = peers[0]!.host.spawn('python3', ['-c', WATCH_OPENS, backupDisk], { name: 'opens' });
+  await watcher.line((line) => line === 'ready', { what: 'watch', timeoutMs: PATIENCE_MS });
+
+  const changeCount = peers.flatMap(paceChangesOf).length;
+  const processes = peers.map((peer) => peer.process);
+  const [costs, baselines] = await Promise.all([
+    Promise.all(processes.map(measure)),
+    Promise.all(syncthings.map(measure)),
+  ]);
+  const opens = watcher.lines().filter((line) => line.startsWith('opened')).length;
+
+  console.log(`${seconds} s at rest, against the mean of ${COMPUTERS} Syncthings; h1 has the songs and a backup disk`);
+  for (const [i, { name }] of peers.entries()) report(name, costs[i]!, baselines);
+  const loopback = sum(costs.map(({ loopbackPackets }) => loopbackPackets));
+  console.log(`the house's loopback packets a second: ${judged(loopback, GOALS.loopbackPacketsPerSecond)}`);
+  console.log(`backup files opened a minute: ${judged((opens * 60) / seconds, GOALS.opensPerMinute)}`);
+  const memoryOf = (all: readonly Running[]): string => all.map((one) => privateMiB(one).toFixed(0)).join(', ');
+  console.log(`private memory, MiB: ${memoryOf(processes)} against ${memoryOf(syncthings)}`);
+  const changes = peers.flatMap(paceChangesOf);
+  if (changes.length > changeCount) throw new Error(`the house woke up meanwhile:\n${changes.join('\n')}`);
 }
 
-function report(title: string, cost: Cost, baseline: Cost): void {
-  const figure = (name: keyof Cost): string =>
-    `${cost[name].toFixed(0)} against ${baseline[name].toFixed(0)} (${(cost[name] / baseline[name]).toFixed(2)})`;
-  console.log(`${title}: CPU ms ${figure('cpuMs')}, wake-ups ${figure('wakeUps')}, packets ${figure('packets')}`);
+try {
+  await compare();
+} finally {
+  rmSync(root, { recursive: true, force: true });
 }
-
-async function compare(seconds: number): Promise<void> {
-  const music = mkdtempSync(join(tmpdir(), 'bench-idle-music-'));
-  const measure = (house: Partial<House>): Promise<Cost> =>
-    measureInNamespace({ program: PROGRAM, size: 1, music, seconds, ...house });
-  try {
-    writeSongs(music, OWN_SONGS, () => ({ soundBytes: 2_000 }));
-    const program = releasedProgram(FOURTH);
-    const [alone, aloneBefore, three, threeBefore] = await Promise.all([
-      measure({}),
-      measure({ program }),
-      measure({ size: 3 }),
-      measure({ size: 3, program }),
-    ]);
-    console.log(`idle with ${OWN_SONGS} songs, per minute`);
-    report(`alone, against ${FOURTH}`, alone, aloneBefore);
-    report(`three peers together, against ${FOURTH}`, three, threeBefore);
-  } finally {
-    rmSync(music, { recursive: true, force: true });
-  }
-}
-
-const [first, second] = process.argv.slice(2);
-if (first === IN_NAMESPACE) console.log(JSON.stringify(await measureHouse(JSON.parse(second as string) as House)));
-else await compare(Number(first ?? 45));
+// Everything in the labs ends with this process.
+process.exit();

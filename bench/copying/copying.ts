@@ -1,5 +1,5 @@
 // The CPU time of copying albums to a second computer, beside Syncthing, and a song's first byte, beside release 0.6.
-//   node build/bench/copying/copying.js [--albums 5] [--only cpu|first-byte]
+//   node build/bench/copying/copying.js [--albums 5] [--runs 5] [--only cpu|first-byte]
 import { installed, skip } from '../../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -23,7 +23,7 @@ const TRACKS = 10;
 const SONG_BYTES = 8_000_000;
 const COVER_BYTES = 500_000;
 const JPEG_START = Buffer.of(0xff, 0xd8, 0xff, 0xe0);
-const CPU_RATIO_GOAL = 1.5;
+const CPU_RATIO_GOAL = 1.2;
 /** The releases take turns, so that other load on the machine affects both alike. */
 const TURNS = 6;
 const SONGS_PER_TURN = 25;
@@ -33,7 +33,13 @@ const WARM_UP_MS: Millis = 12_000;
 /** Includes the work that follows the last copy, such as writing labels. */
 const SETTLE_MS: Millis = 4_000;
 
-const { values } = parseArgs({ options: { albums: { type: 'string', default: '5' }, only: { type: 'string' } } });
+const { values } = parseArgs({
+  options: {
+    albums: { type: 'string', default: '5' },
+    runs: { type: 'string', default: '5' },
+    only: { type: 'string' },
+  },
+});
 const songCount = Number(values.albums) * TRACKS;
 
 if (skip) throw new Error(`this benchmark needs network namespaces: ${skip}`);
@@ -95,7 +101,8 @@ const OURS: Contender = {
 async function measureCopying(contender: Contender): Promise<Millis> {
   const { name, suffix } = contender;
   const lab = await Lab.create({ name, hosts: 2 });
-  const target = join(root, name);
+  const folder = mkdtempSync(join(root, 'run-'));
+  const target = join(folder, name);
   await lab.partition([lab.host(1)], [lab.host(2)]);
   const processes = await contender.start(lab, target);
   await pause(WARM_UP_MS);
@@ -107,15 +114,20 @@ async function measureCopying(contender: Contender): Promise<Millis> {
   await pause(SETTLE_MS);
   const [owner = 0, copier = 0] = processes.map((running, i) => cpuMs(running) - before[i]!);
   await lab.close();
+  rmSync(folder, { recursive: true });
   console.log(`${name}, CPU ms: owner ${owner}, copier ${copier}, together ${owner + copier}`);
   return owner + copier;
 }
 
 async function compareCopying(): Promise<void> {
   writeAlbums();
-  const ratio = (await measureCopying(OURS)) / (await measureCopying(SYNCTHING));
+  const ratios: number[] = [];
+  for (let run = 0; run < Number(values.runs); run++)
+    ratios.push((await measureCopying(OURS)) / (await measureCopying(SYNCTHING)));
+  const ratio = quantile(ratios, 0.5);
   const isMissed = ratio > CPU_RATIO_GOAL;
-  console.log(`CPU time beside Syncthing: ${ratio.toFixed(2)}×; goal ${CPU_RATIO_GOAL}×${isMissed ? ' MISSED' : ''}`);
+  console.log(`CPU time beside Syncthing: ${ratios.map((one) => `${one.toFixed(2)}×`).join(', ')}`);
+  console.log(`median: ${ratio.toFixed(2)}×; goal ${CPU_RATIO_GOAL}×${isMissed ? ' MISSED' : ''}`);
   if (isMissed) process.exitCode = 1;
 }
 

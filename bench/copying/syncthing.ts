@@ -1,4 +1,4 @@
-// Two Syncthings that share a folder in a lab. They have fixed addresses, and contact nothing but each other.
+// Syncthings that share a folder in a lab. They have fixed addresses, and contact nothing but each other.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from '../../test/lab/lab.ts';

@@ -181,7 +181,9 @@ function sticks(): Check {
       if (fact.kind !== 'news' || fact.news.kind !== 'handOver' || world.phase !== 'eventful' || isTooLossy(world) || refusesCalls(world) || hearsLittle(machine, world)) return null;
       const { role, from, to, why } = fact.news;
       const holder = world.running.find((one) => peerOf(one).self === from);
-      if (!holder || holder === machine || from === to || WANTED.has(why) || holder.isStopping || holder.isPaused) return null;
+      if (!holder || holder === machine || from === to || WANTED.has(why) || holder.isStopping) return null;
+      // At rest, a holder keeps its role for a while although it sleeps or hears nothing.
+      if (holder.isPaused || hearsLittle(holder, world)) return null;
       // a role that nobody could hold meanwhile is not his any more
       const hasIt = peerOf(holder).coordination.keeps(role, world.scheduler.now) || (letGoAt.get(`${holder.host}/${role}`) ?? Number.NEGATIVE_INFINITY) > world.scheduler.now - LATELY_MS;
       if (!hasIt) return null;

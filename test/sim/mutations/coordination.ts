@@ -66,8 +66,9 @@ const MUTATIONS: readonly Hunt[] = [
         file: ELECTION,
         find: "return [{ kind: 'persist', claim: { term, coordinator: this.self } }];",
         replace: `const claim = { term, coordinator: this.self };
-        return [{ kind: 'persist', claim }, ...this.#persisted({ claim, ok: true, now: this.#saidFrom })];`,
+        return [{ kind: 'persist', claim }, ...this.#persisted({ claim, ok: true, now: this.now })];`,
       },
+      { file: ELECTION, find: 'step(input) {', replace: 'step(input) { this.now = input.now;' },
     ],
     scenario: CLAIM_CUT_SHORT,
   },

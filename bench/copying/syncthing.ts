@@ -1,4 +1,5 @@
-// Syncthings that share a folder in a lab. They have fixed addresses, and contact nothing but each other.
+// Syncthings that share a folder in a lab. They announce themselves on its LAN, as they do by default, and contact
+// nothing but each other.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from '../../test/lab/lab.ts';
@@ -28,7 +29,7 @@ const configOf = (self: Device, devices: readonly Device[]): string => `<configu
     <reconnectionIntervalS>5</reconnectionIntervalS>
     <setLowPriority>false</setLowPriority>
     <globalAnnounceEnabled>false</globalAnnounceEnabled>
-    <localAnnounceEnabled>false</localAnnounceEnabled>
+    <localAnnounceEnabled>true</localAnnounceEnabled>
     <relaysEnabled>false</relaysEnabled>
     <natEnabled>false</natEnabled>
     <stunKeepaliveStartS>0</stunKeepaliveStartS>

@@ -6,6 +6,7 @@ import type { Clock, Millis } from '../../lib/time.ts';
 import { isDiskAway } from '../../storage/files/first-to-read.ts';
 import type { ChunkLink } from '../transport/paths.ts';
 import { DISTANT_PATIENCE, NEARBY_SILENT_MS, SILENT_MS } from './provider.ts';
+import { NOT_OVERDUE } from './reach.ts';
 import { isFinal } from './requests.ts';
 import { unavailable } from './waiting.ts';
 
@@ -86,7 +87,8 @@ export function askInTurn<T>({ links, ask, clock, patienceMs = PROVIDERS_WAIT_MS
       const isTime = running === 0 || now - heardAt >= silentMs * 3 ** (running - 1);
       const ready = isTime ? links().filter(({ peer }) => (restsUntil.get(peer) ?? 0) <= now) : [];
       const mayLeaveLan = runningNearby === 0 || now - heardAt >= NEARBY_SILENT_MS;
-      const next = ready.find(({ distant }) => !distant) ?? (mayLeaveLan ? ready[0] : undefined);
+      const inOrder = [...NOT_OVERDUE.links(ready), ...ready];
+      const next = inOrder.find(({ distant }) => !distant) ?? (mayLeaveLan ? inOrder[0] : undefined);
       callOff = clock.after(LOOK_MS, look);
       if (next !== undefined) void begin(next);
     };

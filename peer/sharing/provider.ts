@@ -64,9 +64,9 @@ export class Provider {
     return Math.min(BATCH_CHUNKS_MAX, Math.max(1, Math.floor((this.#rate * BATCH_MS) / CHUNK_BYTES)));
   }
 
-  /** The estimated time to deliver one more chunk. Unresponsive providers rank after all others. */
-  rankAt(now: Millis): number {
-    const penalty = (now < this.#doubtedUntil ? 1e6 : 0) + (this.isSilent(now) ? 1e7 : 0);
+  /** The estimated time to deliver one more chunk. Overdue providers rank after others, and unresponsive ones last. */
+  rankAt(now: Millis, isOverdue = false): number {
+    const penalty = (isOverdue ? 1e5 : 0) + (now < this.#doubtedUntil ? 1e6 : 0) + (this.isSilent(now) ? 1e7 : 0);
     return ((this.#inFlight + 1) * CHUNK_BYTES) / this.#rate + penalty;
   }
 

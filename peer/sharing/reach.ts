@@ -13,6 +13,7 @@ export interface Reach {
 
 export const ANYWHERE: Reach = { links: (all) => all };
 export const NEARBY: Reach = { links: (all) => all.filter(({ distant }) => !distant) };
+export const NOT_OVERDUE: Reach = { links: (all) => all.filter(({ isOverdue }) => !isOverdue?.()) };
 
 /** A pause checks this often whether the limit has changed. */
 const RECHECK_MS: Millis = 1_000;

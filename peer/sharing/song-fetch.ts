@@ -409,7 +409,7 @@ export class SongFetch {
       if ((link.distant && staysNearby) || [...requests].some(({ peer }) => peer === link.peer)) continue;
       const isStuck = this.#stuck.has(link.peer);
       if (isStuck && mustHaveRoom && this.#isWaitingFor(link.peer)) continue;
-      const rank = isStuck ? Number.MAX_VALUE : providerOf(link.peer).rankAt(now);
+      const rank = isStuck ? Number.MAX_VALUE : providerOf(link.peer).rankAt(now, link.isOverdue?.());
       if (rank >= bestRank) continue;
       best = link;
       bestRank = rank;

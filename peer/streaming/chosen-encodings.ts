@@ -26,6 +26,8 @@ export interface StreamRequest {
 export interface ChosenEncodingsOptions {
   /** Whether it would have to come from another LAN. A worse format on this LAN is preferred to it. */
   readonly isDistant?: (song: Song) => boolean;
+  /** Whether it would have to come from computers whose heartbeats are all overdue. */
+  readonly isOverdue?: (song: Song) => boolean;
   /** In order of preference. */
   readonly encodingsOf: (song: Song) => Promise<readonly Song[]>;
   /** Whether it is on this computer or a connected one, and can be decoded here. */
@@ -36,6 +38,8 @@ export interface ChosenEncodingsOptions {
 
 /** How long an encoding may take to answer while another could be played. The web app waits 2.5 s for a response. */
 const PATIENCE_MS: Millis = 1_500;
+/** An overdue computer is probably gone, but a heartbeat that was merely lost shouldn't cost the better format. */
+const OVERDUE_PATIENCE_MS: Millis = 100;
 /** How long an encoding that failed comes last, so that a player that starts again does not get it again. */
 const AVOIDED_MS: Millis = 30_000;
 
@@ -146,7 +150,8 @@ export class ChosenEncodings {
     const playable = await this.playable(song);
     for (const encoding of playable.length > 1 ? playable : []) {
       const late = new AbortController();
-      const timer = setTimeout(() => late.abort(), PATIENCE_MS);
+      const patienceMs = this.#options.isOverdue?.(encoding) ? OVERDUE_PATIENCE_MS : PATIENCE_MS;
+      const timer = setTimeout(() => late.abort(), patienceMs);
       try {
         await this.#options.probe(encoding, signal ? AbortSignal.any([signal, late.signal]) : late.signal);
         return encoding;

@@ -11,7 +11,7 @@ import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import { playableFiles } from '../../storage/library/earlier-files.ts';
 import { machinesOf, type Song, type SongFile } from '../../storage/library/song-view.ts';
 import type { FileReader } from '../sharing/file-reader.ts';
-import { NEARBY, type Reach } from '../sharing/reach.ts';
+import { NEARBY, NOT_OVERDUE, type Reach } from '../sharing/reach.ts';
 import type { Sources } from '../sharing/sources.ts';
 
 export interface Wish {
@@ -84,7 +84,10 @@ export class ChosenFiles {
     if (wish.file !== undefined || wish.original || wish.from) return first;
     const others = [...song.files, ...this.#earlierInReach(song)].filter(({ description, providers }) => description.file !== first.file && providers.some((peer) => this.#options.sources.reaches(peer)));
     if (others.length === 0) return first;
-    const soonest = await this.#soonest([first, ...others.map(({ description }) => description)].slice(0, TRIED_MAX), wish.signal);
+    const isOverdue = ({ file }: FileDescription): boolean =>
+      !playableFiles(song).some(({ description, providers }) => description.file === file && providers.some((peer) => this.#options.sources.reaches(peer, NOT_OVERDUE)));
+    const files = [first, ...others.map(({ description }) => description)].sort((a, b) => Number(isOverdue(a)) - Number(isOverdue(b)));
+    const soonest = await this.#soonest(files.slice(0, TRIED_MAX), wish.signal);
     if (soonest === undefined) return first;
     this.#chosen.set(keyOf(song.id, wish.original), soonest);
     return soonest;

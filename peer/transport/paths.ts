@@ -14,6 +14,8 @@ export interface ChunkLink {
   readonly peer: PeerId;
   /** Whether the connection leaves this LAN. */
   readonly distant?: boolean;
+  /** Whether the provider's heartbeat is overdue, so that it may have been unplugged. */
+  readonly isOverdue?: () => boolean;
   requestBytes(method: string, params: unknown, options?: { readonly signal?: AbortSignal; readonly timeoutMs?: number }): Promise<Uint8Array>;
 }
 

@@ -14,6 +14,7 @@ import { FOUND_COVER_METHOD, type FoundPictures } from '../../lookup/covers/foun
 import { CompanionReader } from '../../sharing/companion-reader.ts';
 import { EdgeReader } from '../../sharing/edge-reader.ts';
 import { FileReader } from '../../sharing/file-reader.ts';
+import { OverdueBeats } from '../../sharing/overdue.ts';
 import { PayloadReader } from '../../sharing/payload-reader.ts';
 import { COMPANION_METHOD } from '../../sharing/requests.ts';
 import { chunkHandlers } from '../../sharing/server.ts';
@@ -49,7 +50,12 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
   const { guard, stats, sent } = machine;
   const local = new StoredSongs(machine.local);
   const besideOriginals = new CompanionFiles(machine.files);
-  const linkTo = (peer: PeerId): ChunkLink | undefined => neighbours.paths.chunkLink(peer);
+  const beats = new OverdueBeats(clock);
+  members.on('beat', (peer, { periodMs }) => beats.heard(peer, periodMs));
+  const linkTo = (peer: PeerId): ChunkLink | undefined => {
+    const link = neighbours.paths.chunkLink(peer);
+    return link && beats.watch(link);
+  };
   const sources = new Sources({ self, linkTo, songOf: (id) => catalog.song(id) });
   members.on('links', () => sources.changed());
   const onError = trouble('cannot look up which computers have the song being played');

@@ -14,7 +14,7 @@ import type { Copies } from '../../copies/copies.ts';
 import type { ExchangeStats } from '../../sharing/exchange-stats.ts';
 import type { FileReader } from '../../sharing/file-reader.ts';
 import type { PayloadReader } from '../../sharing/payload-reader.ts';
-import { NEARBY } from '../../sharing/reach.ts';
+import { NEARBY, NOT_OVERDUE, type Reach } from '../../sharing/reach.ts';
 import type { Sources } from '../../sharing/sources.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { AudioSource } from '../../streaming/audio-source.ts';
@@ -59,15 +59,17 @@ export class Streaming {
     this.transcoder = new Transcoder(cache.transcoded, options.ffmpeg);
     this.#chosen = new ChosenFiles({ sources, files });
     this.#cueTracks = new CueTracks(files);
+    const isWithin = (song: Song, reach: Reach): boolean =>
+      song.files.some(({ description }) => chunks.complete(description.payload)) ||
+      [...machinesOf(song)].some((peer) => sources.reaches(peer, reach));
     this.#encodings = new ChosenEncodings({
       encodingsOf: async (song) => {
         const ids = catalog.recordings.encodingsOf(song.id);
         if (ids.every((id) => id === song.id)) return [song];
         return (await catalog.songs(ids)).filter((encoding) => encoding !== undefined);
       },
-      isDistant: (song) =>
-        !song.files.some(({ description }) => chunks.complete(description.payload)) &&
-        ![...machinesOf(song)].some((peer) => sources.reaches(peer, NEARBY)),
+      isDistant: (song) => !isWithin(song, NEARBY),
+      isOverdue: (song) => !isWithin(song, NOT_OVERDUE),
       isPlayable: async (song) => this.#chosen.canPlay(song) && this.#cueTracks.canDecode(song.shown.description),
       probe: (song, signal) => probeSong(song, signal, this.#prepare(song)),
     });

@@ -20,6 +20,7 @@ import { PROVIDERS_WAIT_MS } from '../../../peer/sharing/ask-in-turn.ts';
 import { EdgeReader } from '../../../peer/sharing/edge-reader.ts';
 import { ExchangeStats } from '../../../peer/sharing/exchange-stats.ts';
 import { FileReader, playbackRange } from '../../../peer/sharing/file-reader.ts';
+import { OverdueBeats } from '../../../peer/sharing/overdue.ts';
 import { PayloadReader } from '../../../peer/sharing/payload-reader.ts';
 import { NEARBY_SILENT_MS } from '../../../peer/sharing/provider.ts';
 import { NEARBY, RateLimit } from '../../../peer/sharing/reach.ts';
@@ -216,6 +217,27 @@ async function pair(t: Test, song: Song, options: { readonly clock?: Clock } = {
   await holder.share(song);
   return { listener, holder, root };
 }
+
+t.test('a song starts without asking a provider whose heartbeat is overdue, unless it has no other', async (t) => {
+  const song = makeSong(CHUNK_BYTES);
+  // The clock stands still, so no request is repeated for being late.
+  const clock = new ManualClock();
+  const { listener, holder, root } = await pair(t, song, { clock });
+  const file = await holder.share(song, randomBytes(100));
+  const beats = new OverdueBeats(clock);
+  const overdue = link(1, holder);
+  beats.heard(peerId(1), 4_000);
+  await clock.advance(6_000);
+  beats.heard(peerId(2), 4_000);
+  listener.crowd.links = [beats.watch(overdue), beats.watch(link(2, holder))];
+  const whole = { file, start: 0, end: sizeOf(file) };
+  t.equal((await collect(listener.reader.open(whole))).byteLength, whole.end);
+  t.same(overdue.asked, []);
+
+  const other = await Machine.make(t, join(root, 'c'), { clock });
+  other.crowd.links = [beats.watch(overdue)];
+  t.equal((await collect(other.reader.open(whole))).byteLength, whole.end, 'its heartbeat was only lost');
+});
 
 t.test('every range comes out exact, from the network, from the cache and from the own disk', async (t) => {
   const song = makeSong(3 * CHUNK_BYTES + 100);

@@ -1,5 +1,7 @@
 // Which encoding a request gets, as computers come and go.
 import { once } from 'node:events';
+import { mock } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import t from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
 import type { AudioSource } from '../../../peer/streaming/audio-source.ts';
@@ -23,7 +25,9 @@ function house() {
   const [flac, mp3] = [encoding(), encoding()];
   const [listed, online, frozen] = [new Set([flac, mp3]), new Set([flac, mp3]), new Set<Song>()];
   const distant = new Set<Song>();
+  const overdue = new Set<Song>();
   const chosen = new ChosenEncodings({
+    isOverdue: (song) => overdue.has(song),
     isDistant: (song) => distant.has(song),
     encodingsOf: async () => [...listed],
     isPlayable: async (song) => online.has(song),
@@ -34,7 +38,7 @@ function house() {
     const source = { bytes: 1, contentType: '', etag: '', fileName: '', read: parts };
     return bytesOf(chosen.watch(source, { song: flac, encoding: flac }));
   };
-  return { flac, mp3, listed, online, frozen, distant, chosen, choose, read };
+  return { flac, mp3, listed, online, frozen, distant, overdue, chosen, choose, read };
 }
 
 t.test('a new stream gets the best encoding that is online', async (t) => {
@@ -63,6 +67,19 @@ t.test('a new stream moves on from an encoding that does not answer', async (t) 
   const { flac, mp3, frozen, choose } = house();
   frozen.add(flac);
   t.equal(await choose(), mp3);
+});
+
+t.test('an encoding on a computer whose heartbeat is overdue gets only a moment to answer', async (t) => {
+  const { flac, mp3, frozen, overdue, choose } = house();
+  overdue.add(flac);
+  t.equal(await choose(), flac, 'a lost heartbeat does not cost the better format');
+  frozen.add(flac);
+  mock.timers.enable({ apis: ['setTimeout'] });
+  t.teardown(() => mock.timers.reset());
+  const choice = choose();
+  await setImmediate();
+  mock.timers.tick(200);
+  t.equal(await Promise.race([choice, setImmediate('still waiting')]), mp3);
 });
 
 t.test('a stream continues with the encoding that it began with', async (t) => {

@@ -5,6 +5,7 @@ import { contentId, type FileId, type PayloadId, type PeerId, type SongId } from
 import { CHOSEN_FILES_MAX } from '../../../lib/limits.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { systemClock } from '../../../lib/time.ts';
+import { ANYWHERE } from '../../../peer/sharing/reach.ts';
 import { ChosenFiles } from '../../../peer/streaming/chosen-files.ts';
 import type { Copy, Song } from '../../../storage/library/song-view.ts';
 
@@ -37,10 +38,13 @@ function room() {
   };
   let ring = (): void => {};
   const clock = { ...systemClock, now: () => 0, after: (_ms: number, rings: () => void) => ((ring = rings), () => (ring = () => {})) };
-  const chosen = new ChosenFiles({ sources: { reaches: (peer) => present.has(peer) }, files: { holdsEdges: ({ file }) => edgesHere.has(file), bringStart }, clock });
+  const overdue = new Set<PeerId>();
+  const reaches = (peer: PeerId, reach = ANYWHERE): boolean =>
+    present.has(peer) && reach.links([{ peer, isOverdue: () => overdue.has(peer), requestBytes: async () => new Uint8Array() }]).length > 0;
+  const chosen = new ChosenFiles({ sources: { reaches }, files: { holdsEdges: ({ file }) => edgesHere.has(file), bringStart }, clock });
   const plays = (song = both, from = 0): string => chosen.of(song, { original: false, from }).tags.title;
   const begins = (song = both, signal?: AbortSignal): Promise<string> => chosen.begin(song, { original: false, signal }).then(({ tags: { title } }) => title);
-  return { present, edgesHere, chosen, plays, begins, brought, calledOff, ring: () => ring(), goesOn: (song = both, from = 1_000): string => plays(song, from) };
+  return { present, overdue, edgesHere, chosen, plays, begins, brought, calledOff, ring: () => ring(), goesOn: (song = both, from = 1_000): string => plays(song, from) };
 }
 
 t.test('who goes on gets the file that it began with, whoever is gone; who begins gets one that can be had', async (t) => {
@@ -54,6 +58,15 @@ t.test('who goes on gets the file that it began with, whoever is gone; who begin
   t.equal(goesOn(), 'his');
   t.equal(plays(), 'hers');
   t.equal(goesOn(), 'hers', 'and that is the one to go on with from then on');
+});
+
+t.test("a file is tried last if its computer's heartbeat is overdue", async (t) => {
+  const { overdue, begins, brought } = room();
+  overdue.add(ann);
+  const begun = begins();
+  t.same([...brought.keys()], ['his']);
+  for (const bring of brought.values()) bring(true);
+  t.equal(await begun, 'his');
 });
 
 t.test('two players in two files of one song each go on in their own', async (t) => {

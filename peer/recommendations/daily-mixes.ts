@@ -28,8 +28,8 @@ export interface DailyMixesOptions {
   /** Whether enough is known of the music for mixes that may stay all day. */
   readonly isReady: () => boolean;
   readonly wall: () => WallClock;
-  /** Whether this machine makes them for everybody. */
-  readonly holdsRole: () => boolean;
+  /** Whether this machine makes them for everybody. That needs no lease, because any computer may make them. */
+  readonly keepsRole: () => boolean;
   readonly onError: (error: unknown) => void;
 }
 
@@ -77,8 +77,8 @@ export class DailyMixes {
 
   /** Makes what is missing, if that is this machine's job. */
   async look(signal?: AbortSignal): Promise<void> {
-    const { people, holdsRole, onError } = this.#options;
-    if (!holdsRole()) return;
+    const { people, keepsRole, onError } = this.#options;
+    if (!keepsRole()) return;
     await people.settled();
     for (const { profile } of people.profiles.all()) if (!signal?.aborted) await this.of(profile).catch(onError);
   }

@@ -54,7 +54,7 @@ export function recommendationsService({ mixes, archive, builder }: ServiceOptio
   };
 }
 
-export type RoleDuties = Pick<Duties, 'call' | 'holder' | 'holds'>;
+export type RoleDuties = Pick<Duties, 'call' | 'holder' | 'keeps'>;
 
 /** Asks another computer that holds the role. Every method resolves with undefined instead of failing. */
 export class RoleClient {
@@ -98,7 +98,7 @@ export class RoleClient {
   }
 
   async #attempt<T>(ask: () => Promise<T>): Promise<T | undefined> {
-    if (this.#duties.holds(ROLE) || this.#duties.holder(ROLE) === undefined) return undefined;
+    if (this.#duties.keeps(ROLE) || this.#duties.holder(ROLE) === undefined) return undefined;
     return ask().catch(() => undefined);
   }
 }

@@ -51,7 +51,7 @@ function houseOf() {
       circumstances: async () => world.circumstances,
       isReady: () => world.isReady,
       wall: () => world.now,
-      holdsRole: () => holdsRole,
+      keepsRole: () => holdsRole,
       onError: (error) => t.fail('an error', { error }),
     };
     return new DailyMixes(options);

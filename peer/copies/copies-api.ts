@@ -4,14 +4,16 @@ import type { LeavingJson, PinJson, PinnedJson, SafeJson, SettingJson, Shortfall
 import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
+import type { Clock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { playersOf } from '../../storage/library/earlier-files.ts';
 import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
 import type { Members } from '../members/members.ts';
 import type { DepartureCheck } from '../verification/departure-check.ts';
-import type { Copies } from './copies.ts';
+import type { Copies, Doubts } from './copies.ts';
+import { silentAmong } from './holders/roll-call.ts';
 import type { OtherStores } from './protection/other-stores.ts';
-import { offlineAmong, onlyUnsafeCounts, protectionReport, type ReportOptions, withDates } from './protection/report.ts';
+import { offlineAmong, onlyUnsafeCounts, protectionReport, type ReportOptions, withDates, withOffline } from './protection/report.ts';
 import { isProtected, withoutMountsOf } from './protection/rule.ts';
 import type { Counted } from './survey.ts';
 import { unreadableOf } from './holders/unreadable-json.ts';
@@ -20,11 +22,12 @@ import { unreadableOf } from './holders/unreadable-json.ts';
 const SPACE_WAIT_MS = 300;
 
 export interface CopiesApiOptions extends ReportOptions {
+  readonly clock: Pick<Clock, 'wall'>;
   readonly otherStores: OtherStores;
   readonly copies: Copies;
   readonly departureCheck: DepartureCheck;
   readonly catalog: Pick<Catalog, 'settled' | 'current' | 'encoding' | 'holderCounts' | 'isForgotten' | 'leaves' | 'library' | 'recordings'>;
-  readonly members: Pick<Members, 'isOnline' | 'knows' | 'nameOf' | 'online'>;
+  readonly members: Pick<Members, 'ask' | 'isOnline' | 'knows' | 'nameOf' | 'online'>;
   /** Are the music folders of this machine still being read? Until then not all that it has is known. */
   readonly scanning: () => boolean;
   readonly onChange: () => void;
@@ -55,23 +58,27 @@ export class CopiesApi {
   async safe(peer?: PeerId): Promise<SafeJson> {
     const { copies, members } = this.#options;
     if (peer !== undefined && !members.knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
-    const missing = await copies.foldersMissing();
+    // The answer may be that a computer can be switched off, so the others have to show that they are running.
+    const others = peer === undefined ? [] : [...members.online()].filter((other) => other !== peer);
+    const [missing, silent] = await Promise.all([copies.foldersMissing(), silentAmong(others, members)]);
     await this.#options.otherStores.count();
     const counted = { ...this.#toJson(await copies.countedNow()), shortfall: await this.shortfall(), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
     const unreadable = this.#unreadable;
     if (peer === undefined) return { ...counted, unreadable, elsewhere: this.#elsewhere, vanishing: null };
     // Older releases don't say which files are affected, so none of their originals is relied on.
     const unknown = missing.filter((other) => !unreadable.some(({ id, folders }) => id === other && folders > 0));
-    const { total, bytes, songs } = await copies.vanishingWith(peer, new Set(unknown));
-    const loss = await this.#lossOf(peer, new Set(unknown));
+    const doubts = { missing: new Set(unknown), silent };
+    const { total, bytes, songs } = await copies.vanishingWith(peer, doubts);
+    const loss = await this.#lossOf(peer, doubts);
     return { ...counted, unreadable, elsewhere: this.#elsewhere, vanishing: { total, bytes, songs: [...songs], ...loss, scanning: (await copies.isScanning(peer)) ?? null } };
   }
 
   /** Of the songs that would be unavailable without a computer, those that no offline computer has either. */
-  async #lossOf(peer: PeerId, missing: ReadonlySet<PeerId>): Promise<Pick<NonNullable<SafeJson['vanishing']>, 'alsoOn' | 'lost'>> {
+  async #lossOf(peer: PeerId, doubts: Required<Doubts>): Promise<Pick<NonNullable<SafeJson['vanishing']>, 'alsoOn' | 'lost'>> {
     const { copies, catalog, places, otherStores } = this.#options;
-    const vanishes = (holders: Holders): boolean => isStoredOn(holders, peer) && !copies.isAvailableWithout(peer, holders, missing);
-    const keepersOf = (holders: Holders): PeerId[] => offlineAmong(playersOf(withoutMountsOf(peer, holders, places.recent)), this.#options).filter((other) => other !== peer);
+    const report = withOffline(doubts.silent, this.#options, this.#options.clock.wall());
+    const vanishes = (holders: Holders): boolean => isStoredOn(holders, peer) && !copies.isAvailableWithout(peer, holders, doubts);
+    const keepersOf = (holders: Holders): PeerId[] => offlineAmong(playersOf(withoutMountsOf(peer, holders, places.recent)), report).filter((other) => other !== peer);
     const isLost = (holders: Holders): boolean => vanishes(holders) && keepersOf(holders).length === 0;
     const { total, bytes, songs } = await copies.survey.only(peer, (holders) => !isLost(holders));
     const alone = { ...places.recent, includes: (other: PeerId) => other === peer };
@@ -81,7 +88,7 @@ export class CopiesApi {
       .reduce((sum, [holders, count]) => sum + Math.min(count, otherStores.protectedAmong(holders)), onSecondDisk);
     const keepers = [...(catalog.holderCounts ?? [])].flatMap(([holders]) => (vanishes(holders) ? keepersOf(holders) : []));
     const lost = { total, bytes, songs: [...songs], onSecondDisk, backedUp };
-    return { lost, alsoOn: withDates(keepers, this.#options) };
+    return { lost, alsoOn: withDates(keepers, report) };
   }
 
   #toJson(counted: Counted): NonNullable<StatusJson['copies']> {

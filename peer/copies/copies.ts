@@ -42,6 +42,14 @@ import { Space } from './space.ts';
 /** A computer that answers later than this makes its songs' copies stay for good, so it gets more time than usual. */
 const CONFIRM_MS: Millis = 5_000;
 
+/** Online computers that can't be relied on. */
+export interface Doubts {
+  /** One of their music folders is missing, so only their copies count. */
+  readonly missing?: ReadonlySet<PeerId>;
+  /** They didn't answer just now. */
+  readonly silent?: ReadonlySet<PeerId>;
+}
+
 export class Copies {
   readonly machines: Machines;
   readonly keeping: Keeping;
@@ -158,6 +166,8 @@ export class Copies {
       copy: (request) => this.#requests.take(request, self),
       ask,
       place: (params) => roles.call('music', 'place', params),
+      keepsRole: () => roles.keeps('music'),
+      lease: () => roles.lease('music'),
       token: () => (roles.holds('music') ? this.#token : undefined),
       trouble: trouble('cannot update copies'),
     });
@@ -260,6 +270,7 @@ export class Copies {
         ...this.#options,
         keeping: this.keeping,
         judge: this.eviction.judge,
+        gate: this.eviction.gate,
         scanned: () => machine.firstScan.then(() => trash.settled()),
         isStopped: () => this.#stopped,
         onMoreRoom: () => this.resized(),
@@ -515,13 +526,14 @@ export class Copies {
     return this.survey.fresh();
   }
 
-  /** Songs that no other machine holds whole that is here and stays. @param missing machines of which a music folder is missing: what they own is not relied on */
-  vanishingWith(peer: PeerId, missing: ReadonlySet<PeerId> = new Set()): Promise<Vanishing> {
-    return this.survey.only(peer, (song) => this.isAvailableWithout(peer, song, missing));
+  /** Songs that no other machine holds whole that is here and stays. */
+  vanishingWith(peer: PeerId, doubts: Doubts = {}): Promise<Vanishing> {
+    return this.survey.only(peer, (song) => this.isAvailableWithout(peer, song, doubts));
   }
 
-  isAvailableWithout(peer: PeerId, song: Holders, missing: ReadonlySet<PeerId>): boolean {
-    const has = (other: PeerId): boolean => other !== peer && this.machines.stays(other) && !(missing.has(other) && song.owners.includes(other));
+  isAvailableWithout(peer: PeerId, song: Holders, { missing, silent }: Doubts): boolean {
+    const has = (other: PeerId): boolean =>
+      other !== peer && this.machines.stays(other) && !silent?.has(other) && !(missing?.has(other) && song.owners.includes(other));
     return playersOf(withoutMountsOf(peer, song, this.#options.places.present)).some(has);
   }
 

@@ -56,7 +56,11 @@ export interface DirectorOptions {
   readonly ask: (peer: PeerId, method: string, params: unknown) => Promise<unknown>;
   /** A call to the service of the role. */
   readonly place: (params: unknown) => Promise<unknown>;
-  /** By what the role is held now; undefined when it is not. */
+  /** Whether the role is this computer's, even if the house rests. That is enough to look for songs that lack copies. */
+  readonly keepsRole: () => boolean;
+  /** Wakes the house, and resolves with whether the role's lease runs. Only then may songs be handed out. */
+  readonly lease: () => Promise<boolean>;
+  /** The token of the running lease, if there is one. */
   readonly token: () => FencingToken | undefined;
   readonly trouble: (error: unknown) => void;
 }
@@ -114,7 +118,7 @@ export class Director {
   }
 
   get plans(): boolean {
-    return this.#options.token() !== undefined && !this.#defers;
+    return this.#options.keepsRole() && !this.#defers;
   }
 
   /** Whether a round is under way, or will soon follow a change. */
@@ -165,7 +169,7 @@ export class Director {
       ({ left, walkedMs } = await this.#options.background.run('copy-planning', () => this.#look()));
     } catch (error) {
       // the role may have passed on in the middle
-      if (this.#options.token() && !this.#stop.signal.aborted) this.#options.trouble(error);
+      if (this.#options.keepsRole() && !this.#stop.signal.aborted) this.#options.trouble(error);
     }
     this.#driver.feed({ kind: 'looked', tookMs: walkedMs, left });
   }
@@ -173,7 +177,7 @@ export class Director {
   async #look(): Promise<{ readonly left: Left; readonly walkedMs: Millis }> {
     const { clock } = this.#options;
     const idle = { left: 'nothing', walkedMs: 0 } as const;
-    if (!this.#options.token() || this.#options.living()[Symbol.iterator]().next().done) return idle;
+    if (!this.#options.keepsRole() || this.#options.living()[Symbol.iterator]().next().done) return idle;
     const { targets, silent } = await this.#rooms();
     const { self, isOnOtherSubnet, isOlder } = this.#options;
     this.#defers =
@@ -337,7 +341,8 @@ export class Director {
 
   /** @returns whether any was taken, or may be the next time */
   async #give(all: readonly Candidate[], targets: readonly Asked[]): Promise<boolean> {
-    const { wanted, place } = this.#options;
+    const { wanted, lease, place } = this.#options;
+    if (!(await lease())) return true;
     // Favourites that fit nowhere else get a round of their own, in which they may replace ordinary copies.
     const displacing = all.filter(({ bytes, except }) => targets.every(({ roomBytes }, i) => except.includes(i) || roomBytes < bytes));
     const candidates = displacing.length > 0 ? displacing : all;

@@ -45,7 +45,9 @@ export interface CopiesMachine extends Pick<OfflineOptions, 'fullCopy' | 'offsit
 /** The part of `Duties` that is needed here. Its folder is above this one. */
 export interface CopiesRoles {
   on(event: 'role', listener: (change: { readonly role: Role; readonly token?: FencingToken }) => void): unknown;
+  keeps(role: 'music'): boolean;
   holds(role: 'music'): boolean;
+  lease(role: 'music'): Promise<boolean>;
   holder(role: 'music'): { readonly peer: PeerId } | undefined;
   call(role: 'music', method: string, params: unknown): Promise<unknown>;
   /** @throws PeerError ROLE_UNAVAILABLE for a token that is smaller than one that was seen */

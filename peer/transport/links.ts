@@ -34,7 +34,7 @@ const IDLE_TICK_MS: Millis = 10_000;
 const RECONNECT_AFTER_MS: readonly Millis[] = [0, 100, 200, 400];
 /** Who has dialled us is called back; see stream/refusals.ts. Of many that come at once each later one waits longer. */
 const CALL_BACK_SPACING_MS: Millis = 5;
-const ADDRESSES_METHOD = 'addresses';
+export const ADDRESSES_METHOD = 'addresses';
 /** A peer that calls from outside has this long to answer on its LAN connection, or it counts as having left the
  *  LAN. */
 const STILL_NEARBY_MS: Millis = 1_000;

@@ -20,7 +20,7 @@ import { type Edges, edgesDiskBytes, edgesHeader } from './edges.ts';
 import { CacheEntry, type Evictable } from './entry.ts';
 import { CacheFiles } from './files.ts';
 import { type CacheFileSystem, chunksName, edgesName, labelName, loadFolder } from './folder.ts';
-import { CachedSongs, type Extras, type EvictionClassifier } from './songs.ts';
+import { CachedSongs, type EvictionCheck, type EvictionClassifier, type EvictionGate, type Extras } from './songs.ts';
 import { type CopyVerdict, verifyCopy } from './verify-copy.ts';
 
 export interface CacheOptions {
@@ -65,6 +65,9 @@ export class ChunkCache {
   readonly #removals = new Set<Promise<void>>();
   /** Chunks on their way to the disk. */
   readonly #writes = new Set<Promise<boolean>>();
+  #gate: EvictionGate | undefined;
+  /** Evictions that have entered the gate and not left it. */
+  #evictions = 0;
   #closed = false;
   /** The latest failure of the whole disk during a read. */
   #outage: DiskAway | undefined;
@@ -118,7 +121,7 @@ export class ChunkCache {
 
   /** Whether files are being written or removed. */
   get isChanging(): boolean {
-    return this.#writes.size + this.#removals.size > 0;
+    return this.#writes.size + this.#removals.size + this.#evictions > 0;
   }
 
   get songs(): number {
@@ -183,10 +186,12 @@ export class ChunkCache {
     return Math.max(0, this.#disk.leftBytes);
   }
 
-  /** Says from now on which songs may go. Held songs stay whatever it says. */
-  judgeWith(judge: EvictionClassifier): void {
+  /** Says from now on which songs may go. Held songs stay whatever it says.
+   *  @param gate has the last word on each eviction @returns resolves when the songs over the limit have gone */
+  judgeWith(judge: EvictionClassifier, gate?: EvictionGate): Promise<void> {
     this.#songs.judge = judge;
-    void this.#removeExcess();
+    this.#gate = gate;
+    return this.#removeExcess();
   }
 
   /** Keeps a song from going while somebody reads or fills it. */
@@ -224,9 +229,19 @@ export class ChunkCache {
     return false;
   }
 
+  /** Runs an attempt that may evict songs. The gate may delay and repeat it, so it has to check all its conditions. */
+  async #evicting<T>(attempt: (check: EvictionCheck) => T | Promise<T>): Promise<T> {
+    this.#evictions += 1;
+    try {
+      return await (this.#gate ? this.#gate(attempt) : attempt({ judge: this.#songs.judge, allows: () => true }));
+    } finally {
+      this.#evictions -= 1;
+    }
+  }
+
   /** Songs go until there is room for `song`. @returns what to wait for before the bytes are written; null where too few may go */
-  #reserve(song: CacheEntry, bytes: number, evict = song.evict): Promise<unknown> | null {
-    const victims = this.#songs.victimsFor(song, bytes, evict);
+  #reserve(song: CacheEntry, bytes: number, check: EvictionCheck, evict = song.evict): Promise<unknown> | null {
+    const victims = this.#songs.victimsFor(song, bytes, evict, check);
     if (victims === null) return null;
     for (const victim of victims) void this.#remove(victim);
     void this.#dropExtras(bytes);
@@ -235,7 +250,10 @@ export class ChunkCache {
   }
 
   async #removeExcess(): Promise<void> {
-    await Promise.all([...this.#songs.excess.map((song) => this.#remove(song)), this.#dropExtras(0)]);
+    await this.#evicting((check) => {
+      const excess = this.#closed ? [] : this.#songs.excess(check);
+      return Promise.all([...excess.map((song) => this.#remove(song)), this.#dropExtras(0)]);
+    });
   }
 
   /** Extras go until there is room for so many bytes. */
@@ -257,18 +275,20 @@ export class ChunkCache {
   async begin(payload: PayloadId, payloadBytes: number, manifest: Uint8Array, { evict = 'wanted' }: { readonly evict?: Evictable } = {}): Promise<boolean> {
     // a song whose own manifest is damaged goes here, and begins anew
     await Promise.all([this.manifestOf(payload), this.#disk.refresh()]);
-    const known = this.#songs.all.get(payload);
-    const song = known ?? new CacheEntry(payload, payloadBytes, this.#clock.wall());
-    if (this.#closed || !this.takes || song.chunks === 0 || song.payloadBytes !== payloadBytes) return false;
-    song.evict = evict;
-    const removed = this.#reserve(song, known ? 0 : song.bytes);
-    if (removed === null) return false;
-    this.#touch(song);
-    if (known === undefined) {
-      this.#manifests.set(song, manifest);
-      song.inTurn(() => removed.then(() => this.#files.create(song, manifest))).catch((error: unknown) => this.#notCreated(song, error));
-    }
-    return song.inTurn(async () => this.#songs.holds(song));
+    return this.#evicting((check) => {
+      const known = this.#songs.all.get(payload);
+      const song = known ?? new CacheEntry(payload, payloadBytes, this.#clock.wall());
+      if (this.#closed || !this.takes || song.chunks === 0 || song.payloadBytes !== payloadBytes) return false;
+      song.evict = evict;
+      const removed = this.#reserve(song, known ? 0 : song.bytes, check);
+      if (removed === null) return false;
+      this.#touch(song);
+      if (known === undefined) {
+        this.#manifests.set(song, manifest);
+        song.inTurn(() => removed.then(() => this.#files.create(song, manifest))).catch((error: unknown) => this.#notCreated(song, error));
+      }
+      return song.inTurn(async () => this.#songs.holds(song));
+    });
   }
 
   #notCreated(song: CacheEntry, error: unknown): void {
@@ -392,13 +412,17 @@ export class ChunkCache {
    * @returns whether they are here now; false also for edges that are not that file's
    */
   async keepEdges(payload: PayloadId, file: FileId, edges: Edges): Promise<boolean> {
-    const header = edgesHeader(payload, file, edges);
     await this.#disk.refresh();
+    return this.#evicting((check) => this.#keepEdges(payload, file, edges, check));
+  }
+
+  async #keepEdges(payload: PayloadId, file: FileId, edges: Edges, check: EvictionCheck): Promise<boolean> {
+    const header = edgesHeader(payload, file, edges);
     const song = this.#songs.all.get(payload);
     if (song === undefined || header === null || this.#closed || !this.takes) return false;
     if (song.edges.has(file)) return true;
     const bytes = edgesDiskBytes(header);
-    const removed = this.#reserve(song, bytes);
+    const removed = this.#reserve(song, bytes, check);
     if (removed === null) return false;
     this.#songs.edgesBytes += bytes;
     const keep = async (): Promise<boolean> => {
@@ -458,13 +482,16 @@ export class ChunkCache {
    */
   async takeRoom(payload: PayloadId, bytes: number, { spareBytes }: { readonly spareBytes: number }): Promise<boolean> {
     await this.#disk.refresh();
-    const song = this.#songs.all.get(payload);
-    const removed = song === undefined || this.#closed || !this.takes ? null : this.#reserve(song, bytes + spareBytes, 'trash');
-    if (removed === null) return false;
-    this.#disk.leftBytes += spareBytes;
-    this.#songs.companionBytes += bytes;
-    await removed;
-    return true;
+    return this.#evicting(async (check) => {
+      const song = this.#songs.all.get(payload);
+      if (song === undefined || this.#closed || !this.takes) return false;
+      const removed = this.#reserve(song, bytes + spareBytes, check, 'trash');
+      if (removed === null) return false;
+      this.#disk.leftBytes += spareBytes;
+      this.#songs.companionBytes += bytes;
+      await removed;
+      return true;
+    });
   }
 
   /** So much of it was found at a start, or less than 0 has gone. */

@@ -9,6 +9,16 @@ import { type CacheEntry, type Evictable, EVICTION_ORDER } from './entry.ts';
 /** The eviction class of a cached song, or `last` if it must stay. @param incoming the song that needs the space */
 export type EvictionClassifier = (payload: PayloadId, incoming?: PayloadId) => Evictable | 'last';
 
+/** One attempt to evict songs. */
+export interface EvictionCheck {
+  readonly judge: EvictionClassifier;
+  /** Whether these songs may go right now. If not, the attempt must change nothing, and is repeated later. */
+  readonly allows: (payloads: readonly PayloadId[]) => boolean;
+}
+
+/** Repeats an attempt until the facts that its victims rely on are confirmed. @returns the last attempt's result */
+export type EvictionGate = <T>(attempt: (check: EvictionCheck) => T | Promise<T>) => Promise<T>;
+
 /** Other files in the cache, which are evicted before any song. */
 export interface Extras {
   /** The size of the extras that can be evicted now. */
@@ -25,6 +35,9 @@ const MEASURED_MS_PER_SONG: Millis = 0.2;
 type BytesByClass = ReadonlyMap<ReturnType<EvictionClassifier>, number>;
 
 const classesUpTo = (evict: Evictable): Evictable[] => EVICTION_ORDER.slice(0, EVICTION_ORDER.indexOf(evict) + 1);
+
+const ifAllowed = (victims: CacheEntry[], { allows }: EvictionCheck): CacheEntry[] | null =>
+  allows(victims.map(({ payload }) => payload)) ? victims : null;
 
 export class CachedSongs {
   /** Least recently used first. */
@@ -110,7 +123,7 @@ export class CachedSongs {
   /** The space that would be available after evicting songs up to this class. Counting stops at `enoughBytes`. */
   roomBytes(evict: Evictable, incoming?: PayloadId, enoughBytes = Infinity): number {
     let bytes = this.leftBytes;
-    for (const song of bytes < enoughBytes ? this.#candidates(evict, incoming) : []) {
+    for (const song of bytes < enoughBytes ? this.#candidates(this.judge, evict, incoming) : []) {
       bytes += song.bytes;
       if (bytes >= enoughBytes) break;
     }
@@ -154,26 +167,27 @@ export class CachedSongs {
     if (missing > 0) await this.extras.drop(missing);
   }
 
-  /** @returns the songs to evict before `bytes` can be written for `song`; null if eviction can't free enough */
-  victimsFor(song: CacheEntry, bytes: number, evict: Evictable): CacheEntry[] | null {
-    const { victims, missing } = this.#choose(bytes - this.leftBytes, evict, song);
-    if (missing <= 0) return victims;
+  /** @returns the songs to evict before `bytes` can be written for `song`; null if too few may go now */
+  victimsFor(song: CacheEntry, bytes: number, evict: Evictable, check: EvictionCheck): CacheEntry[] | null {
+    const { victims, missing } = this.#choose(check.judge, bytes - this.leftBytes, evict, song);
+    if (missing <= 0) return ifAllowed(victims, check);
     if (evict === 'wanted' && this.bytes + bytes - this.extras.freeBytes <= this.bytesMax) this.#disk.reportFull();
     return null;
   }
 
-  /** The songs to evict to get back under the limit, as far as any can be evicted. */
-  get excess(): CacheEntry[] {
-    return this.#choose(-this.leftBytes, 'wanted').victims;
+  /** The songs to evict to get back under the limit, as far as any may go now. */
+  excess(check: EvictionCheck): CacheEntry[] {
+    return ifAllowed(this.#choose(check.judge, -this.leftBytes, 'wanted').victims, check) ?? [];
   }
 
   #choose(
+    judge: EvictionClassifier,
     missing: number,
     evict: Evictable,
     except?: CacheEntry,
   ): { readonly victims: CacheEntry[]; readonly missing: number } {
     const victims: CacheEntry[] = [];
-    for (const candidate of missing > 0 ? this.#candidates(evict, except?.payload) : []) {
+    for (const candidate of missing > 0 ? this.#candidates(judge, evict, except?.payload) : []) {
       if (candidate === except) continue;
       victims.push(candidate);
       missing -= candidate.bytes;
@@ -183,13 +197,13 @@ export class CachedSongs {
   }
 
   /** The evictable songs, in eviction order. */
-  *#candidates(evict: Evictable, incoming?: PayloadId): Generator<CacheEntry> {
+  *#candidates(judge: EvictionClassifier, evict: Evictable, incoming?: PayloadId): Generator<CacheEntry> {
     const held = new Set(this.#held.values());
     const classes = classesUpTo(evict);
     const songs = new Map<ReturnType<EvictionClassifier>, CacheEntry[]>(classes.map((name) => [name, []]));
     for (const song of this.all.values()) {
       if (held.has(song.payload)) continue;
-      const worth = this.judge(song.payload, incoming);
+      const worth = judge(song.payload, incoming);
       if (worth === EVICTION_ORDER[0]) yield song;
       else songs.get(worth)?.push(song);
     }

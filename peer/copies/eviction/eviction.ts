@@ -1,11 +1,14 @@
-// Gathers the facts about a cached copy for verdict.ts, and deletes a copy on request if the verdict allows it.
+// Gathers the facts about a cached copy for verdict.ts, and has the other holders confirm that they are running before
+// the copy is deleted.
 import type { PayloadId, PeerId, SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
-import type { EvictionClassifier } from '../../../storage/cache/songs.ts';
+import type { EvictionCheck, EvictionClassifier, EvictionGate } from '../../../storage/cache/songs.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
+import type { Members } from '../../members/members.ts';
 import { isForeign, type Lan } from '../holders/lans.ts';
+import { silentAmong } from '../holders/roll-call.ts';
 import type { Favourites } from '../planning/favourites.ts';
 import type { Trash } from '../trash/trash.ts';
 import { holdersAhead, type House, type Standing, standingAmong } from './standing.ts';
@@ -22,6 +25,7 @@ export interface CachedSong {
 
 export interface EvictionOptions {
   readonly house: House & { readonly wanted: () => number; readonly isExpected: (peer: PeerId) => boolean };
+  readonly members: Pick<Members, 'ask' | 'wake'>;
   readonly catalog: Pick<Catalog, 'current'>;
   readonly cache: Pick<ChunkCache, 'complete' | 'delete' | 'filesOf'>;
   readonly keeping: { lookUp(payload: PayloadId): CachedSong };
@@ -45,6 +49,45 @@ export class Eviction {
 
   readonly judge: EvictionClassifier = (payload, incoming) =>
     this.#isStopped ? 'last' : this.verdictOn(payload, incoming).worth;
+
+  /**
+   * The way to every deletion that relies on other computers. It wakes the house and asks the victims' other holders,
+   * then repeats the attempt as if those that didn't answer were offline. That may choose other victims, whose holders
+   * are asked in turn.
+   */
+  readonly gate: EvictionGate = async (attempt) => {
+    const { house, members } = this.#options;
+    const asked = new Set<PeerId>();
+    const silent = new Set<PeerId>();
+    for (;;) {
+      const unasked = new Set<PeerId>();
+      const allows: EvictionCheck['allows'] = (payloads) => {
+        for (const peer of payloads.flatMap((payload) => this.#holdersOf(payload)))
+          if (peer !== house.self && house.present.includes(peer) && !asked.has(peer)) unasked.add(peer);
+        return unasked.size === 0;
+      };
+      const result = await attempt({ judge: this.#judgeWithout(silent), allows });
+      if (unasked.size === 0) return result;
+      members.wake('check');
+      for (const peer of await silentAmong(unasked, members)) silent.add(peer);
+      for (const peer of unasked) asked.add(peer);
+    }
+  };
+
+  #judgeWithout(silent: ReadonlySet<PeerId>): EvictionClassifier {
+    if (silent.size === 0) return this.judge;
+    const { house } = this.#options;
+    const present = { ...house.present, includes: (peer: PeerId) => !silent.has(peer) && house.present.includes(peer) };
+    const { judge } = new Eviction({ ...this.#options, house: { ...house, present } });
+    return (payload, incoming) => (this.#isStopped ? 'last' : judge(payload, incoming));
+  }
+
+  /** The computers that a verdict on this copy may rely on. A deleted song has only copiers. */
+  #holdersOf(payload: PayloadId): PeerId[] {
+    const { catalog, keeping } = this.#options;
+    const copies = catalog.current?.holders.copiesOf(payload) ?? [];
+    return [...machinesOf(keeping.lookUp(payload).holders ?? NOBODY), ...copies.map(({ peer }) => peer)];
+  }
 
   /** Keeps every copy from now on. */
   stop(): void {
@@ -85,7 +128,9 @@ export class Eviction {
 
   /** Deletes a spare that another computer's copy has replaced, unless it is kept for any other reason. */
   async giveUp(payload: PayloadId): Promise<void> {
-    if (['free', 'spare'].includes(this.judge(payload))) await this.#options.cache.delete(payload);
+    await this.gate(async ({ judge, allows }) => {
+      if (['free', 'spare'].includes(judge(payload)) && allows([payload])) await this.#options.cache.delete(payload);
+    });
   }
 
   #standingAmong(holders: Holders): Standing {

@@ -2,7 +2,7 @@
 // expendable, but its file may have been deleted, or its disk unplugged, while the program was stopped.
 import type { PayloadId, PeerId } from '../../../lib/ids.ts';
 import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
-import type { EvictionClassifier } from '../../../storage/cache/songs.ts';
+import type { EvictionClassifier, EvictionGate } from '../../../storage/cache/songs.ts';
 import type { CachedSong } from './eviction.ts';
 
 export interface StartEvictingOptions {
@@ -10,6 +10,7 @@ export interface StartEvictingOptions {
   readonly cache: Pick<ChunkCache, 'hold' | 'judgeWith' | 'payloads' | 'unusedBytes'>;
   readonly keeping: { lookUp(payload: PayloadId): CachedSong; settled(): Promise<void> };
   readonly judge: EvictionClassifier;
+  readonly gate: EvictionGate;
   /** Resolves when the library and the trash reflect the first scan of the music folders. */
   readonly scanned: () => Promise<void>;
   readonly isStopped: () => boolean;
@@ -18,12 +19,12 @@ export interface StartEvictingOptions {
 }
 
 export async function startEvicting(options: StartEvictingOptions): Promise<void> {
-  const { self, cache, keeping, judge, scanned, isStopped, onMoreRoom } = options;
+  const { self, cache, keeping, judge, gate, scanned, isStopped, onMoreRoom } = options;
   if (isStopped()) return;
   const isOwn = (payload: PayloadId): boolean => keeping.lookUp(payload).holders?.owners.includes(self) ?? false;
   const own = cache.payloads().filter(isOwn);
   if (own.length === 0) {
-    cache.judgeWith(judge);
+    void cache.judgeWith(judge, gate);
     if (cache.payloads().length > 0) onMoreRoom();
     return;
   }
@@ -34,7 +35,7 @@ export async function startEvicting(options: StartEvictingOptions): Promise<void
   if (isStopped()) return;
   // Computers that have come online meanwhile may not have scanned yet, so these copies don't go on their word.
   const releases = [...last, ...own.filter((payload) => !isOwn(payload))].map((payload) => cache.hold(payload));
-  cache.judgeWith(judge);
+  await cache.judgeWith(judge, gate);
   for (const release of releases) release();
-  onMoreRoom();
+  if (!isStopped()) onMoreRoom();
 }

@@ -1,6 +1,7 @@
 // Applies the rule to the whole library, for `status`, `safe`, the metrics and the web app.
 import type { ProtectionJson } from '../../../lib/api/protection.ts';
 import type { PeerId } from '../../../lib/ids.ts';
+import type { WallClock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import { playersOf } from '../../../storage/library/earlier-files.ts';
 import { machinesOf } from '../../../storage/library/song-view.ts';
@@ -15,6 +16,20 @@ export interface ReportOptions {
   readonly members: Pick<Members, 'isOnline' | 'nameOf' | 'online'>;
   readonly places: Pick<Places, 'recent' | 'seenAt'>;
   readonly otherStores: Pick<OtherStores, 'json' | 'protectedAmong'>;
+}
+
+/** The same house, but with these computers gone offline a moment ago. */
+export function withOffline(gone: ReadonlySet<PeerId>, options: ReportOptions, nowMs: WallClock): ReportOptions {
+  const { members, places } = options;
+  return {
+    ...options,
+    members: {
+      nameOf: members.nameOf,
+      isOnline: (peer) => members.isOnline(peer) && !gone.has(peer),
+      online: () => [...members.online()].filter((peer) => !gone.has(peer)),
+    },
+    places: { recent: places.recent, seenAt: (peer) => (gone.has(peer) ? Math.round(nowMs) : places.seenAt(peer)) },
+  };
 }
 
 /** The holders that are switched off, and still count in reports. */

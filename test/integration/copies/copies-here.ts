@@ -21,6 +21,7 @@ import { UNKNOWN_MS } from '../../../peer/copies/eviction/verdict.ts';
 import { QUIET_MS, REST_MS_MIN } from '../../../peer/copies/rounds.ts';
 import { OwnRegisters } from '../../../peer/replication/own-registers.ts';
 import { Sources } from '../../../peer/sharing/sources.ts';
+import { ADDRESSES_METHOD } from '../../../peer/transport/links.ts';
 import { Catalog } from '../../../storage/library/catalog.ts';
 import { chunksName } from '../../../storage/cache/folder.ts';
 import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
@@ -172,9 +173,11 @@ async function machine(
       isOnline: (peer: PeerId) => peer === self || here.has(peer),
       isDistant: () => false,
       supports: () => true,
+      wake: () => undefined,
       distantLinks: { isFast: () => false, obstacleTo: () => undefined },
       ask: async (peer: PeerId, method: string) => {
         events.emit(method, peer);
+        if (method === ADDRESSES_METHOD) return [];
         const room = await it.rooms.get(peer)?.();
         if (!room) throw new PeerError('UNSUPPORTED', 'there is no method room');
         return encodeRoom({ roomBytes: 0, uptimeMs: 1, payloads: [], busy: false, slots: 1, scanning: undefined, log: undefined, missing: undefined, ...room });
@@ -209,7 +212,9 @@ async function machine(
         it.placed += 1;
         return [];
       },
+      keeps: () => it.holds,
       holds: () => it.holds,
+      lease: async () => it.holds,
       holder: () => ({ peer: ANN }),
       admit: (_role, token) => {
         if (compareTokens(token, greatest) < 0) throw new PeerError('ROLE_UNAVAILABLE', 'the music role has moved to another computer');
@@ -848,7 +853,7 @@ t.test('what a machine owns in a folder that is missing is not relied on, by who
   await it.copies.setLeaving(true);
   const facts = async (): Promise<unknown> => {
     const missing = await it.copies.foldersMissing();
-    const [{ unconfirmed, foldersMissing }, { total }] = [await it.copies.leaving(), await it.copies.vanishingWith(it.self, new Set(missing))];
+    const [{ unconfirmed, foldersMissing }, { total }] = [await it.copies.leaving(), await it.copies.vanishingWith(it.self, { missing: new Set(missing) })];
     return [missing, total, unconfirmed, foldersMissing];
   };
   it.rooms.set(ANN, () => ({ log: it.replica.hashes.get(ANN) as Uint8Array, missing: false }));

@@ -8,6 +8,7 @@ import { computer } from '../../fixtures/computer.ts';
 import { Computer } from '../../fixtures/computers.ts';
 import { damage } from '../../fixtures/damage.ts';
 import { releasedMissing, releasedProgram, THIRD } from '../../fixtures/released.ts';
+import { unplug } from '../../fixtures/unplug.ts';
 import { uploadTo } from '../../fixtures/uploading.ts';
 import { networkOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -45,4 +46,16 @@ t.test('a cached song does not count once the network stops keeping copies', asy
   await nas.api.post('network/set', { copies: 1 });
   const { mayDelete, holders } = await report();
   t.strictSame([mayDelete, holders.map(({ name }) => name)], ['nothing', ['nas']]);
+});
+
+t.test('a verified copy does not count once its computer is unplugged, even before it looks offline', async (t) => {
+  const nas = await computer(t, 'nas');
+  await computer(t, 'hall');
+  await nas.run('folders', 'inbox', nas.music);
+  const { id } = await uploadTo(nas.peer.httpUrl, { 'a.flac': flac({ seconds: 1, tags: tags('Gust') }) });
+  const report = (): Promise<UploadJson> => nas.api.get(`uploads/${id}`);
+  await until('the song is safe', 2 * SOON_MS, report, ({ mayDelete }) => mayDelete === 'everything');
+
+  unplug(t);
+  t.equal((await report()).mayDelete, 'nothing');
 });

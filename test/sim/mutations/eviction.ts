@@ -3,6 +3,7 @@ import type { Mutation } from '../mutation.ts';
 
 const VERDICT = 'peer/copies/eviction/verdict.js';
 const STANDING = 'peer/copies/eviction/standing.js';
+const GATE = 'peer/copies/eviction/eviction.js';
 
 export const EVICTION: readonly Mutation[] = [
   {
@@ -22,6 +23,12 @@ export const EVICTION: readonly Mutation[] = [
     why: 'A copy goes although the only other holder is switched off.',
     patches: [{ file: STANDING, find: ' || !present.includes(peer)', replace: '' }],
     trace: { file: 'copies/eviction', claim: 'a copy relies only on the holders' },
+  },
+  {
+    name: 'old-heartbeat-trusted',
+    why: 'A copy goes although its only other holder was unplugged while the house rested.',
+    patches: [{ file: GATE, find: 'return unasked.size === 0', replace: 'return true' }],
+    trace: { file: 'copies/unplugged-at-rest', claim: 'a full cache keeps the copy' },
   },
   {
     name: 'liked-song-leaves-trash-early',

@@ -45,6 +45,8 @@ interface World {
   /** Gone for less than the grace. */
   readonly away: Set<PeerId>;
   token: FencingToken | undefined;
+  /** At rest the role is kept, but has no lease. */
+  isResting: boolean;
   wanted: number;
   rounds: number;
   /** The number of songs that were read from the library. */
@@ -121,7 +123,12 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
       return encodeRefused(take(peer, parseCopyParams(params)));
     },
     place: async (params) => service.handle('place', params),
-    token: () => it.token,
+    keepsRole: () => it.token !== undefined,
+    lease: async () => {
+      it.isResting = false;
+      return it.token !== undefined;
+    },
+    token: () => (it.isResting ? undefined : it.token),
     trouble: (error) => t.fail(String(error)),
   });
   const it: World = {
@@ -135,6 +142,7 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
     plays: new Map(),
     away: new Set(),
     token: { term: 3, coordinator: ANN, number: 7 },
+    isResting: false,
     wanted: 2,
     rounds: 0,
     read: 0,
@@ -161,6 +169,19 @@ const look = async (it: World): Promise<void> => {
 };
 
 const allGiven = (it: World): SongId[] => [...it.machines.keys()].flatMap((peer) => it.given(peer));
+
+t.test('a resting house is only woken when a song has to be copied', async (t) => {
+  const it = world(t);
+  it.isResting = true;
+  it.song(BEN, CAT);
+  await look(it);
+  t.ok(it.isResting);
+  t.ok(it.director.plans, "other subnets' holders still defer to this one");
+  const lone = it.song(ANN);
+  await look(it);
+  t.notOk(it.isResting);
+  t.same(allGiven(it), [lone.id]);
+});
 
 t.test('what one machine has is given to one other, by the token of the role, and what two have to nobody', async (t) => {
   const it = world(t);

@@ -49,11 +49,11 @@ const WEB_ASSETS = ['public', 'style'];
 
 /** Protocols that read no clock, draw no random numbers and do no IO, so that the simulator can run the same code. */
 const PURE = Object.entries({
-  discovery: ['membership', 'members', 'beats', 'awareness', 'relays', 'address-book', 'address', 'lan-name'],
+  discovery: ['membership', 'pace', 'members', 'beats', 'awareness', 'relays', 'address-book', 'address', 'lan-name'],
   'lib/playback': ['follower'],
   'peer/transport': ['boot-verifier'],
   'peer/streaming': ['play-meter'],
-  'peer/coordination': ['assignment', 'claims', 'coordination', 'deafness', 'election', 'grants', 'leases'],
+  'peer/coordination': ['assignment', 'claims', 'coordination', 'deafness', 'election', 'grants', 'hearing', 'leases', 'rivals'],
   'peer/copies': ['copier', 'placement', 'rounds'],
   'peer/copies/eviction': ['verdict'],
   'peer/services': ['supervisor'],

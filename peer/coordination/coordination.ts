@@ -88,7 +88,7 @@ export interface CoordinationOptions {
 }
 
 /** What others wait for goes out before services are started and the event log is written. */
-const SENDS: ReadonlySet<CoordinationEffect['kind']> = new Set(['persist', 'multicast', 'send', 'pulseTo', 'speak', 'quick']);
+const SENDS: ReadonlySet<CoordinationEffect['kind']> = new Set(['persist', 'multicast', 'send', 'pulseTo', 'speak', 'quick', 'wake']);
 const sendsFirst = (effects: readonly CoordinationEffect[]): CoordinationEffect[] => [...effects.filter(({ kind }) => SENDS.has(kind)), ...effects.filter(({ kind }) => !SENDS.has(kind))];
 
 /** Coordination has work to do after these inputs, or if it has these effects. The others also occur at rest. */
@@ -246,13 +246,15 @@ export class Coordination {
     const slept = input.kind !== 'slept' && input.kind !== 'started' && this.#election.overslept(now);
     const reason = slept ? 'sleep' : WAKING_INPUTS[input.kind];
     // The timeouts that this input starts have to count from the waking.
-    const woken = reason ? this.#wake(reason, now) : [];
+    const woken = reason ? this.#setPace('active', now) : [];
     // a lease that ran out while its timer was late is not held for the moment that the timer takes
     const ended = slept ? this.#slept(now) : this.#lease(this.#leases.check(this.coordinator, now), now);
     const effects = this.#take(input);
     if (this.#grants) effects.push(...this.#grant(this.#grants.hurry(now), now));
-    if (!reason && effects.some(({ kind }) => WAKING_EFFECTS.has(kind))) woken.push(...this.#wake('election', now));
-    return [...woken, ...ended, ...sendsFirst([...effects, ...this.#updateQuick(now)])];
+    if (reason || effects.some(({ kind }) => WAKING_EFFECTS.has(kind))) {
+      effects.push(...this.#setPace('active', now), { kind: 'wake', reason: reason ?? 'election' });
+    }
+    return [...ended, ...woken, ...sendsFirst([...effects, ...this.#updateQuick(now)])];
   }
 
   #take(input: CoordinationInput): CoordinationEffect[] {
@@ -288,10 +290,6 @@ export class Coordination {
       case 'expired':
         return this.#expired(input.timer, now);
     }
-  }
-
-  #wake(reason: WakeReason, now: Millis): CoordinationEffect[] {
-    return [{ kind: 'wake', reason }, ...this.#setPace('active', now)];
   }
 
   #setPace(pace: Pace, now: Millis): CoordinationEffect[] {

@@ -102,7 +102,7 @@ t.test('a grant that is said again has its holder say its claim to the coordinat
   const grant = { kind: 'message', from: idOf('c'), message: { kind: 'grant', role: 'music', term: 1, number: 1, boot: idOf('0') as string as BootId, echo: number } } as const;
   const kinds = (now: number): string[] => told.peer.step({ ...grant, now }).map(({ kind }) => kind);
   t.ok(kinds(30).includes('hold'));
-  t.match(told.peer.step({ ...grant, now: 130 }), [{ kind: 'wake' }, { kind: 'pulseTo', peer: idOf('c'), asks: true }]);
+  t.match(told.peer.step({ ...grant, now: 130 }), [{ kind: 'pulseTo', peer: idOf('c'), asks: true }]);
 });
 
 for (const why of ['died', 'left'] as const) {

@@ -3,6 +3,7 @@ import { HTTP_PORT_DEFAULT } from '../../lib/text/http-address.ts';
 import type { RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { entryFor } from '../../lib/api/later-values.ts';
 import { shortId } from '../../lib/ids.ts';
+import { PACE_TIMES } from '../../lib/pace.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
 import { isAlone } from '../../lib/problems/problems.ts';
 import { program } from '../program.ts';
@@ -81,8 +82,8 @@ const PROVIDER_COLUMNS = 16;
 /** One of these with its rate, and how many more there are. */
 const RATES_COLUMNS_LEAST = 40;
 const NOBODY = 'none';
-/** Beats are three a second: with a younger one all is well, and its age says nothing. */
-const AGE_TOLD_MS = 1_000;
+/** A coordinator or holder is late once it has missed three messages, each of which may take a tenth longer. */
+const LATE_PERIODS = 3.3;
 const NOBODY_COORDINATES: Readonly<Record<string, string>> = { listening: 'not known yet', electing: 'election in progress' };
 
 interface Printed {
@@ -91,15 +92,15 @@ interface Printed {
   readonly nameOf: (id: string) => string;
 }
 
-function coordinatorText({ coordinator, election }: StatusJson, { width, colors, nameOf }: Printed): string {
+function coordinatorText({ coordinator, election, network }: StatusJson, { width, colors, nameOf }: Printed): string {
   if (coordinator === null) return colors.yellow(NOBODY_COORDINATES[election] ?? NOBODY);
   const columns = width - LABEL_COLUMNS;
   const name = shortened(nameOf(coordinator.id), Math.max(NAME_COLUMNS_LEAST, columns - AGE_COLUMNS));
-  return heard(`${name}, term ${coordinator.term}`, coordinator.ageMs, { columns, colors });
+  return heard(`${name}, term ${coordinator.term}`, coordinator.ageMs, { columns, colors, network });
 }
 
 /** A line for each role; before anybody coordinates nobody can hold one. */
-function roleLines({ coordinator, leases }: StatusJson, { width, colors, nameOf }: Printed): string[] {
+function roleLines({ coordinator, leases, network }: StatusJson, { width, colors, nameOf }: Printed): string[] {
   if (coordinator === null && ROLES.every((role) => leases[role] === null)) return [];
   return ROLES.map((role) => {
     const lease = leases[role];
@@ -107,13 +108,14 @@ function roleLines({ coordinator, leases }: StatusJson, { width, colors, nameOf 
     const columns = width - LABEL_COLUMNS - what.length;
     if (lease === null) return `${what}${colors.yellow(NOBODY)}`;
     const name = shortened(nameOf(lease.peer), Math.max(NAME_COLUMNS_LEAST, columns - AGE_COLUMNS));
-    return `${what}${heard(`${name} for ${formatAge(lease.heldMs)}`, lease.heardMs, { columns, colors })}`;
+    return `${what}${heard(`${name} for ${formatAge(lease.heldMs)}`, lease.heardMs, { columns, colors, network })}`;
   });
 }
 
 /** With the age of what is said, where that is worth a word. */
-function heard(text: string, ageMs: number, { columns, colors }: { readonly columns: number; readonly colors: Colors }): string {
-  if (ageMs <= AGE_TOLD_MS) return shortened(text, columns);
+function heard(text: string, ageMs: number, { columns, colors, network }: { readonly columns: number; readonly colors: Colors } & Pick<StatusJson, 'network'>): string {
+  const periodMs = network.pace === 'resting' ? PACE_TIMES.resting.heartbeatMs : PACE_TIMES.active.pulseMs;
+  if (ageMs <= LATE_PERIODS * periodMs) return shortened(text, columns);
   return colors.yellow(shortened(`${text}, seen ${formatAge(ageMs)} ago`, columns));
 }
 

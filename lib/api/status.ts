@@ -189,6 +189,11 @@ const StatusSchema = object(
           description:
             'App password for music apps, valid with any user name; null while the computer is looking for its network',
         },
+        pace: {
+          ...extensible(['active', 'resting']),
+          description:
+            'Whether the computers on this local network are in use, or are resting and send heartbeats only every 4 seconds',
+        },
         apart: ApartSchema,
         ...exposureFields,
         tunnels: array(text, { description: "Names of this computer's VPN interfaces, such as wg0" }),

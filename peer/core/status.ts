@@ -44,6 +44,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
       open: key.open,
       appPassword,
       mode: neighbours.presence.mode,
+      pace: session.members.pace,
       apart: [...otherNetworks.present].map(([id, peer]) => ({ id, peer, name: nameOf(peer) })),
       version: PROTOCOL_VERSION,
       otherVersions: [...neighbours.otherVersions],

@@ -182,6 +182,14 @@ t.test('status tells whose beats are late, who is behind, and who coordinates wh
   t.match(textOf({}), /^coordinator kitchen, term 3$/m, 'a beat of the last second says nothing');
   t.match(textOf({ coordinator: { id: studio.id, term: 4, ageMs: 2_600 } }), /^coordinator studio, term 4, seen 3 s ago$/m);
   t.match(textOf({ leases: { ...status.leases, users: { peer: laptop.id, token: null, heldMs: 90_000, heardMs: 125_000 } } }), /^ +users +Nora's laptop for 90 s, seen 2 min ago$/m);
+  const restingFor = (ms: number): string =>
+    textOf({
+      network: { ...status.network, pace: 'resting' },
+      coordinator: { id: studio.id, term: 4, ageMs: ms },
+      leases: { ...status.leases, users: { peer: studio.id, token: null, heldMs: 90_000, heardMs: ms } },
+    });
+  t.notMatch(restingFor(8_800), ', seen ', 'at rest, even a lost heartbeat is no cause for a warning');
+  t.equal(restingFor(14_000).match(/, seen 14 s ago$/gm)?.length, 2);
   const none = { gateway: null, users: null, music: null, recommendations: null };
   t.match(textOf({ coordinator: null, election: 'electing', leases: none, gatewayName: null }), /^coordinator election in progress\napps .+\nmusic /m, 'without a coordinator nobody can hold a role');
   t.match(textOf({ coordinator: null, election: 'listening', leases: { ...none, music: status.leases.music } }), /^coordinator not known yet\nroles +gateway +none\n/m, 'a lease outlives its coordinator');
@@ -459,7 +467,7 @@ t.test('the monitor says in words what is said about coordination', async (t) =>
   }
   t.equal(messageText({ kind: 'ping', nonce: 3 }, sender), 'ping 3');
   const beat = { kind: 'beat', port: 1, periodMs: 1_000, lamport: 3, root: new Uint8Array(8), head: null, heard: [], asks: false, network: null, user: true, pulse: { ...NO_PULSE, coordinator: sender, term: 7 }, offer: NO_OFFER } as const;
-  t.equal(messageText(beat, sender), 'beat: pulse 1, rank 0: coordinator for term 7; time 3; root 00000000; sees no one');
+  t.equal(messageText(beat, sender), 'beat: pulse 1, rank 0: coordinator for term 7; time 3; root 00000000; sees no one; always active');
 });
 
 /** Its lines, each time that it tells some, and time that stands still. */

@@ -5,6 +5,7 @@
 import { LRUCache } from 'lru-cache';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
+import type { Pace } from '../../lib/pace.ts';
 import type { Message } from '../../lib/protocol/messages.ts';
 import type { Role, Term } from '../../lib/protocol/roles.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
@@ -12,7 +13,7 @@ import type { Sender } from './datagram-decoder.ts';
 
 /** Machines remembered; those that were silent for longest make room. */
 const MACHINES_MAX = 256;
-/** Latest pulses that loss and jitter are about: half a minute of a busy machine, two minutes of another. */
+/** Latest pulses that loss and jitter are about: from half a minute for a role's holder to seven minutes at rest. */
 const PULSES_MAX = 100;
 /** Peers wait up to a tenth longer than a period on purpose, so that they drift apart. */
 const DRIFT = 1.1;
@@ -35,6 +36,8 @@ export class Machine {
   beatAt: WallClock | undefined;
   /** Time from one beat or pulse to the next, as the machine says. */
   periodMs: Millis = 0;
+  /** False for a release that keeps its LAN active. Only a beat says so. */
+  canRest = true;
   hasLeft = false;
   pulse: Pulse | undefined;
   #pulseAt: WallClock = 0;
@@ -74,6 +77,10 @@ export class Machine {
     return this.#lateMs.length > 0 ? Math.max(...this.#lateMs) : undefined;
   }
 
+  get pace(): Pace | undefined {
+    return this.pulse && (this.pulse.resting ? 'resting' : 'active');
+  }
+
   get coordinates(): boolean {
     return !this.hasLeft && this.pulse?.coordinator === this.peer;
   }
@@ -103,13 +110,14 @@ export class Machines {
     machine.heardAt = at;
     if (message.kind === 'goodbye') machine.hasLeft = true;
     if (message.kind !== 'beat' && message.kind !== 'pulse') return [];
-    // A capture can include the slow heartbeats between LANs, which describe another LAN's roles or another pace.
+    // A capture can include the slow heartbeats between LANs, which describe another LAN's roles and pace.
     if (message.kind === 'beat' && message.distant) return [];
     const last = before?.pulse;
     machine.hearPulse(message.pulse, at);
     if (message.kind === 'beat') {
       machine.beatAt = at;
       machine.periodMs = message.periodMs;
+      machine.canRest = message.activeForMs !== undefined;
     }
     return this.#newsOf(machine, last);
   }

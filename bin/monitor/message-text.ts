@@ -77,8 +77,16 @@ function beatText(beat: Beat, sender: PeerId, nameOf: NameOf, timeLabel: string)
     ...(head ? [`log ${shortId(head.epoch)}:${head.seq}`] : []),
     `sees ${heard.length > 0 ? listed(heard.map(nameOf)) : 'no one'}`,
     ...(asks ? ['requesting unicast'] : []),
+    ...(beat.distant ? [] : [paceText(beat)]),
   ];
   return `beat: ${pulseText(pulse, sender, nameOf)}; ${parts.join('; ')}`;
+}
+
+function paceText({ pulse, activeForMs }: Beat): string {
+  if (activeForMs === undefined) return 'always active';
+  if (pulse.resting) return 'resting';
+  // A computer that only stays active because of an older one has no time of its own.
+  return activeForMs > 0 ? `active for another ${Math.ceil(activeForMs / 1_000)} s` : 'active';
 }
 
 /** The most operations to list in one line. */

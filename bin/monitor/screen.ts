@@ -19,7 +19,11 @@ export interface ScreenOptions extends Look {
 /** Lines above and below the list: title, two empty ones, tabs, keys. */
 const FRAME_LINES = 5;
 /** Width from which there is room for addresses and jitter. */
-const WIDE = 64;
+const WIDE = 76;
+/** Width from which there is room for the pace. */
+const PACE_WIDTH = 50;
+/** Names of up to this width are shown whole on a wide screen, and leave the rest of it to the roles. */
+const SHORT_NAME = 12;
 /** Peers begin to doubt each other then. */
 const SILENT_PERIODS = 4;
 const RECENT_MS = 2_000;
@@ -53,12 +57,15 @@ function machineLines(heard: TrafficLog, { width, height, colors, now }: ScreenO
   const all = heard.machines.all.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
   const most = machinesMax(height);
   const shown = all.length > most ? all.slice(0, most - 1) : all;
+  const hasPace = width >= PACE_WIDTH;
+  const areNamesWhole = isWide && shown.every((machine) => widthOf(nameOf(machine)) <= SHORT_NAME);
   const columns: Column[] = [
-    { name: 'COMPUTER', share: 2, paint: colors.bold },
+    { name: 'COMPUTER', share: areNamesWhole ? 0 : 2, paint: colors.bold },
     ...(isWide ? [{ name: 'ADDRESS', share: 0 }] : []),
     { name: 'BEAT', share: 0, align: 'right' },
     { name: 'LOSS', share: 0, align: 'right', paint: (text) => (/[1-9]/.test(text) ? colors.yellow(text) : text) },
     ...(isWide ? [{ name: 'JITTER', share: 0, align: 'right' as const }] : []),
+    ...(hasPace ? [{ name: 'PACE', share: 0 }] : []),
     {
       name: 'ROLES',
       share: 3,
@@ -71,6 +78,7 @@ function machineLines(heard: TrafficLog, { width, height, colors, now }: ScreenO
     machine.beatAt === undefined ? '-' : ageText(now - machine.beatAt),
     lossText(machine.loss),
     ...(isWide ? [machine.jitterMs === undefined ? '-' : formatSpan(machine.jitterMs)] : []),
+    ...(hasPace ? [paceText(machine, now)] : []),
     dutiesText(machine, now),
   ]);
   const more = all.length - shown.length;
@@ -82,15 +90,23 @@ function machineLines(heard: TrafficLog, { width, height, colors, now }: ScreenO
 
 const lossText = (loss: number | undefined): string => (loss === undefined ? '-' : `${Math.ceil(loss * 100)}%`);
 
-/** Beats come each second, or a little less often in a large network. */
+/** An active machine beats each second, or a little less often in a large network. */
 const ageText = (ms: number): string => (ms < RECENT_MS ? 'now' : formatAge(ms));
+
+function isSilent(machine: Machine, now: WallClock): boolean {
+  // A computer may die after a pulse, before any beat has given its period.
+  const periodMs = machine.periodMs || (machine.pulse ? RECENT_MS : 0);
+  return periodMs > 0 && now - machine.heardAt > SILENT_PERIODS * periodMs;
+}
+
+function paceText(machine: Machine, now: WallClock): string {
+  if (machine.pace === undefined || machine.hasLeft || isSilent(machine, now)) return '-';
+  return machine.canRest ? machine.pace : 'always active';
+}
 
 function dutiesText(machine: Machine, now: WallClock): string {
   if (machine.hasLeft) return 'left';
-  const silentMs = now - machine.heardAt;
-  // A computer may die after a pulse, before any beat has given its period.
-  const periodMs = machine.periodMs || (machine.pulse ? RECENT_MS : 0);
-  if (periodMs > 0 && silentMs > SILENT_PERIODS * periodMs) return `silent for ${formatAge(silentMs)}`;
+  if (isSilent(machine, now)) return `silent for ${formatAge(now - machine.heardAt)}`;
   return [...(machine.coordinates ? ['coordinator'] : []), ...machine.roles].join(', ');
 }
 

@@ -85,6 +85,34 @@ for (const kind of ['beat', 'pulse'] as const) {
   });
 }
 
+const RESTING = [{ resting: true }, { periodMs: 4_000, activeForMs: 0 }] as const;
+
+t.test('a computer that rests and wakes is neither silent nor late, but one that dies at rest is', async (t) => {
+  const heard = listener();
+  const talker = new Talker({ peer: kitchen });
+  const view = new View(heard, { all: false });
+  const rowAt = (ms: number) =>
+    screenLines(heard, view, { width: 80, height: 24, colors: plain, now: BEGIN + ms, title: '', status: '' })[2];
+  heard.hear(datagram(talker.beat({}, { periodMs: 300, activeForMs: 250 })));
+  t.match(rowAt(0), / active *$/);
+  for (const ms of [250, 4_650, 9_050]) heard.hear(datagram(talker.beat(...RESTING), ms));
+  t.match(rowAt(13_400), / 0% +0 ms +resting *$/);
+  t.match(rowAt(26_000), / - +silent for 17 s/);
+  heard.hear(datagram(talker.beat({}, { periodMs: 300, activeForMs: 60_000 }), 13_400));
+  t.match(rowAt(13_400), / 0% +0 ms +active *$/);
+});
+
+t.test('every beat names its pace, and a release that cannot rest is always active', async (t) => {
+  const heard = listener();
+  const talker = new Talker({ peer: kitchen });
+  const lineOf = (bytes: Buffer): string => linesFor(heard.names.of)(heard.hear(datagram(bytes)) as Entry, 0);
+  t.match(lineOf(talker.beat(...RESTING)), '; resting\n');
+  t.match(lineOf(talker.beat({}, { activeForMs: 41_500 })), '; active for another 42 s\n');
+  t.match(lineOf(talker.beat({}, { activeForMs: 0 })), '; active\n');
+  t.match(lineOf(talker.beat()), '; always active\n');
+  t.match(paint(heard, new View(heard, { all: false }))[2], /^kitchen .* always active/);
+});
+
 t.test('an election and a hand-over are news once, and not for who has just begun to listen', async (t) => {
   const heard = listener();
   const [first, second] = [new Talker({ peer: kitchen }), new Talker({ peer: study })];

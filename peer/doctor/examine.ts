@@ -1,5 +1,5 @@
 // An examination of the network, in three steps: who is here, who is missing, and how well each way works. It takes
-// some three seconds, and four where a machine is missing.
+// about five seconds, because a resting computer that doesn't answer can only be found by its heartbeat.
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Address, isPrivate, parseAddress } from '../../discovery/address.ts';
@@ -12,6 +12,7 @@ import { Keyring } from '../../lib/crypto/keyring.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
+import { PACE_TIMES } from '../../lib/pace.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { KnownMachine } from '../transport/known-peers.ts';
 import { PEER_PORT_DEFAULT } from '../transport/ports.ts';
@@ -75,6 +76,8 @@ const SEARCH_HOSTS_MAX = 256;
 const SEARCH_SETTLE_MS: Millis = 600;
 const NEIGHBOURS_MAX = 16;
 const CONNECT_MS: Millis = 500;
+/** Heartbeats drift by up to a tenth of their period. */
+const LISTEN_MS: Millis = 1.1 * PACE_TIMES.resting.heartbeatMs + 100;
 
 const now = (): Millis => performance.now();
 
@@ -90,8 +93,13 @@ export function membersIn(status: StatusJson): Pick<ExamineOptions, 'known' | 'd
 
 export async function examine(options: ExamineOptions): Promise<Examination> {
   const first = await examineOnce(options);
+  if (!first.findings.some(({ id }) => id === 'one-way')) return first;
   // A computer that stalls or wakes discards the probes in its queue, which looks like a firewall, but only once.
-  return first.findings.some(({ id }) => id === 'one-way') ? examineOnce({ ...options, long: undefined }) : first;
+  // One whose heartbeat came after the last probe hasn't been asked at all.
+  const unanswered = first.mesh.flatMap(({ id, name, address, answers }) =>
+    answers || !address ? [] : [{ peer: id, name, address: parseAddress(address, PEER_PORT_DEFAULT) }],
+  );
+  return examineOnce({ ...options, known: [...options.known, ...unanswered], long: undefined });
 }
 
 async function examineOnce(options: ExamineOptions): Promise<Examination> {
@@ -112,6 +120,7 @@ async function examineOnce(options: ExamineOptions): Promise<Examination> {
     now,
   };
   const prober = await Prober.open(proberOptions);
+  const listensUntil = interfaces.length > 0 ? now() + LISTEN_MS : 0;
   try {
     for (const { peer, name, address } of known) prober.know(peer, address, name);
     await callEverybody(prober);
@@ -125,6 +134,7 @@ async function examineOnce(options: ExamineOptions): Promise<Examination> {
     const isAlone = !others().some((machine) => machine.answers || machine.isHeard);
     const neighbours = isAlone && !isAway && interfaces.length > 0 ? await lookForNeighbours(others()) : undefined;
     await measure(prober, others());
+    await sleep(Math.max(0, listensUntil - now()));
     const machines = others();
     const hosts = [
       ...interfaces.filter((one) => kindOfInterface(one) === 'lan').flatMap(sampleHosts),

@@ -15,6 +15,8 @@ export interface Action<Details extends Choice = Choice> {
   readonly weight: number;
   /** Actions that often follow it, with the same computer and song where possible, because faults hide in pairs. */
   readonly followUps?: readonly string[];
+  /** Whether the rules are only applied after the next step, because asking the computers would undo this one. */
+  readonly isUnchecked?: boolean;
   /** Every way in which it can happen now. If there is none, the step is skipped. */
   choices(model: Model): readonly Details[];
   /** One sentence for the story. */

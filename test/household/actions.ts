@@ -8,6 +8,7 @@ import { FILE_ACTIONS } from './actions/files.ts';
 import { LISTENING_ACTIONS } from './actions/listening.ts';
 import { OUTAGE_ACTIONS } from './actions/outages.ts';
 import { RECOVERY_ACTIONS } from './actions/recovery.ts';
+import { REST_ACTIONS } from './actions/rest.ts';
 import { SHARED_FOLDER_ACTIONS } from './actions/shared-folders.ts';
 import { SLOW_WRITE_ACTIONS } from './actions/slow-writes.ts';
 import { SPARE_ACTIONS } from './actions/spares.ts';
@@ -129,6 +130,7 @@ export const ACTIONS: Actions = {
   ...DATABASE_ACTIONS,
   ...FAILING_DISK_ACTIONS,
   ...OUTAGE_ACTIONS,
+  ...REST_ACTIONS,
   ...OFFER_ACTIONS,
   ...SHARING_ACTIONS,
   ...SLOW_WRITE_ACTIONS,

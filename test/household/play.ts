@@ -40,6 +40,7 @@ export async function play(story: readonly Step[], options: PlayOptions = {}): P
       log(`== ${line.text}`);
       const outcome = await action.run(world, choice);
       if (outcome) line.text += ` ${outcome}`;
+      if (action.isUnchecked) continue;
       if (step.isHurried) line.text += ' Nobody waits for copies.';
       await (world.model.people.households.length > 0 ? checkPeople(world, told.length) : checkAfterStep(world, step));
     }

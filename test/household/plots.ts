@@ -41,6 +41,8 @@ const TWO_DISKS = [...FIRST_DISK, 'unplugBackupDisk', 'addBackupDisk', 'addAlbum
 
 const SLOW_WRITE: Scene = ['writeSlowly', 'emptyTrash'];
 const FAILING_DISK: Scene = ['switchOn', 'addAlbum', 'failDisk', 'repair'];
+/** Each of these has to wake the house, and must not rely on what was true before the rest. */
+const AFTER_REST: Scene = ['rest', ['addAlbum', 'deleteSong', 'emptyTrash', 'loseComputer', 'play', 'runShortOfSpace']];
 const SHARED_BACKUP: Scene = [
   'plugBackupDiskIn',
   ['shareBackup', 'shareBackup', 'shareForgottenBackup'],
@@ -67,7 +69,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     ]),
     randomSteps: 44,
     hurryChance: 0.15,
-    scenes: [SLOW_WRITE, FAILING_DISK],
+    scenes: [SLOW_WRITE, FAILING_DISK, AFTER_REST],
     // Everything has to come back, also after the waiting periods have run out.
     ending: [
       'switchOn',
@@ -104,7 +106,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     ],
     randomSteps: 28,
     hurryChance: 0.15,
-    scenes: [SLOW_WRITE, SHARED_BACKUP],
+    scenes: [SLOW_WRITE, SHARED_BACKUP, AFTER_REST],
     ending: [
       'switchOn',
       'plugBackupDiskIn',

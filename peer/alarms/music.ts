@@ -41,11 +41,13 @@ export async function musicOf(
 }
 
 /** Reads the first songs into the cache, because their computers may be offline in the morning. */
-export async function fetchAhead(core: AlarmHost, alarm: Alarm): Promise<void> {
+export async function fetchAhead(core: AlarmHost, alarm: Pick<Alarm, 'music' | 'profile'>): Promise<void> {
   const { catalog, members } = await core.session();
   const { songs = [] } = (await musicOf(core, alarm)) ?? {};
   const available = songs.filter((song) => !isStationId(song) && catalog.isHere(song, members.isOnline));
   for (const song of available.slice(0, FETCHED_SONGS)) {
+    // Reading a song counts as streaming, which would wake the house every hour of the night.
+    if (catalog.isHere(song, (peer) => peer === core.id)) continue;
     const audio = await core.audio(song, { original: false });
     for await (const _ of audio?.read(0, audio.bytes, AbortSignal.timeout(FETCH_TIMEOUT_MS)) ?? []);
   }

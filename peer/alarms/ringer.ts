@@ -24,6 +24,8 @@ const FETCH_AHEAD_MS: Millis = 12 * 3_600_000;
 const FETCH_AGAIN_MS: Millis = 3_600_000;
 /** Long enough for an unreachable station to time out. */
 const PREPARE_MS: Millis = 30_000;
+/** The house wakes this early, so that a computer that vanished at rest is known to be gone when the alarm is due. */
+const WAKE_MS: Millis = 60_000;
 /** A pause takes this long to be heard, and a dropout gets this long to pass. */
 const SETTLE_MS: Millis = 4_000;
 /** More than enough for an hour. */
@@ -65,6 +67,7 @@ export class Ringer {
     const startMs = isDue ? last : (snoozed?.startMs ?? next);
     const turnAt = startMs + rank * TURN_MS;
     if (alarm?.isOn) {
+      if (startMs - now <= WAKE_MS) members.wake('alarm');
       this.#prepare(alarm, startMs, rank);
       if (now >= turnAt) {
         const speaker = (await findSpeaker(core, alarm.device)) ?? (await findSpeaker(core, alarm.fallback));
@@ -77,7 +80,7 @@ export class Ringer {
     const isUnfinished = ring !== undefined && (!hasEnded(ring) || ring.volumeBefore !== null);
     if (isUnfinished && (ring.by === core.id || (rank === 0 && !members.isOnline(ring.by))))
       await this.#continue(alarm, ring, now);
-    return Math.min(turnAt, Math.max(now + STEP_MS, isUnfinished ? 0 : startMs - PREPARE_MS));
+    return Math.min(turnAt, Math.max(now + STEP_MS, isUnfinished ? 0 : startMs - WAKE_MS));
   }
 
   async silence(): Promise<void> {

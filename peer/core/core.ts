@@ -81,6 +81,7 @@ import { ComputerSettings } from './this-computer/computer-settings.ts';
 import { MusicFolders } from './this-computer/music-folders.ts';
 import { Replacement } from './this-computer/replacement.ts';
 import { verificationStatus } from './verification-status.ts';
+import { WakeReasons } from './wake-reasons.ts';
 import type { NamedProfile } from '../user-data/base/profile.ts';
 
 export interface CoreOptions {
@@ -112,6 +113,7 @@ export interface CoreOptions {
 
 export class Core {
   readonly awake: StayAwake;
+  readonly wakeReasons: WakeReasons;
   readonly computer: ComputerSettings;
   readonly folders: MusicFolders;
   readonly requestedScans: RequestedScans;
@@ -172,6 +174,14 @@ export class Core {
     this.clock = clock;
     this.awake = new StayAwake(options.inhibitSleep, clock);
     shutdown.add(() => this.awake.stop());
+    this.wakeReasons = new WakeReasons({
+      isDemo: options.demo !== undefined,
+      hasListeners: () => this.house.hasListeners(),
+      guard: music.guard,
+      clock,
+      tasks,
+      onError: (error) => log('trouble', { what: 'cannot tell whether music is playing', why: messageOf(error) }),
+    });
     this.isInAppMenu = options.isInAppMenu;
     this.startAtLogin = options.startAtLogin;
     this.lanUrls = options.lanUrls;
@@ -204,7 +214,10 @@ export class Core {
     this.songs = new SongLookup(session);
     this.internet = new Internet(options.version, options.internet);
     this.stations = new StationRelay({
-      onAudio: () => this.awake.served(),
+      onAudio: () => {
+        this.awake.served();
+        this.wakeReasons.streaming();
+      },
       internet: this.internet,
       stationOf: (id) => this.people(({ stations }) => stations.get(id)),
       canConvert: async () => (await (await session()).streaming.transcoder.formats()).has('mp3'),
@@ -353,6 +366,7 @@ export class Core {
         if (gone) this.remote.lost(gone).catch(() => undefined); // the peer stops, or its disk is full
       },
     });
+    this.house.players.onChange(() => this.wakeReasons.check());
     shutdown.add(() => this.house.time.stop());
     const playback: Omit<MoreSongsOptions, 'availability'> = {
       people: (work) => this.people(work),
@@ -416,6 +430,7 @@ export class Core {
       // A queue shows its station's name, and stops when the station is removed.
       if (changes?.some((change) => change.kind === 'stations')) this.emit('playing');
       if (kind !== 'playing') return;
+      this.wakeReasons.check();
       this.queueRunner.check();
       void this.autoBookmarks.changed();
     });
@@ -425,6 +440,7 @@ export class Core {
   subscribeTo(session: Session): void {
     this.userDataOnDisks.subscribeTo(session);
     this.house.time.subscribeTo(session.members);
+    this.wakeReasons.subscribeTo(session);
     session.neighbours.serve(this.house.handlers());
     session.neighbours.serve(this.uploads.handlers());
     session.neighbours.serve(this.followedFiles.handlers());

@@ -94,6 +94,11 @@ export class House {
     return [...players, ...this.#listening(people, () => 0)].some(({ isHere }) => isHere);
   }
 
+  /** Whether anyone is listening through this computer, on any kind of player. */
+  async hasListeners(): Promise<boolean> {
+    return (await this.#own()).listeners.length > 0;
+  }
+
   /** What other machines may ask. */
   handlers(): Methods {
     const own = serverOf(REQUESTS, {

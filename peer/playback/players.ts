@@ -31,6 +31,12 @@ export class Players {
   readonly #players = new Map<string, Playing>();
   /** The latest play that each player has reported without a time, until it announces that song again. */
   readonly #reported = new Map<string, Pick<Playing, 'song' | 'at'>>();
+  readonly #listeners = new Set<() => void>();
+
+  /** Calls `listener` after each report of a player. */
+  onChange(listener: () => void): void {
+    this.#listeners.add(listener);
+  }
 
   set(playing: Playing): void {
     const isAnnounced = playing.state === 'starting' || playing.state === 'playing';
@@ -39,6 +45,7 @@ export class Players {
     if (playing.state !== 'stopped') this.#players.set(playing.player, playing);
     const [oldest] = this.#players.keys();
     if (this.#players.size > PLAYERS_MAX && oldest !== undefined) this.#players.delete(oldest);
+    for (const listener of this.#listeners) listener();
   }
 
   /** Dates a play that was reported without a time. Some apps report one play several times, and each of these

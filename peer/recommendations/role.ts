@@ -1,5 +1,6 @@
 // Both ends of the calls to the `recommendations` role. A caller that gets no usable answer does the work itself: the
-// role may have no holder, or one that runs a release before 0.3, whose service has no methods.
+// role may have no holder, or one that runs a release before 0.3, whose service has no methods. So does a
+// caller in a resting house, because a call would wake every computer for somebody who is only reading.
 //
 // `mixes` [profile, edition] -> [mix record, …], or null if the holder would make another edition
 // `sittings` [profile, offset] -> [fingerprint, total bytes, part of the archive], or null if the history isn't shared
@@ -8,6 +9,7 @@ import { checker } from '../../lib/check.ts';
 import { SERVICE_MESSAGE_BYTES_MAX, SITTINGS_BYTES_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Duties } from '../coordination/duties.ts';
+import type { Members } from '../members/members.ts';
 import type { ProcessService } from '../services/process-holding.ts';
 import { unknownMethod } from '../services/service.ts';
 import { checkProfile, type Profile } from '../user-data/base/profile.ts';
@@ -59,9 +61,11 @@ export type RoleDuties = Pick<Duties, 'call' | 'holder' | 'keeps'>;
 /** Asks another computer that holds the role. Every method resolves with undefined instead of failing. */
 export class RoleClient {
   readonly #duties: RoleDuties;
+  readonly #members: Pick<Members, 'pace'>;
 
-  constructor(duties: RoleDuties) {
+  constructor(duties: RoleDuties, members: Pick<Members, 'pace'>) {
     this.#duties = duties;
+    this.#members = members;
   }
 
   mixes(profile: Profile, edition: string): Promise<readonly Mix[] | undefined> {
@@ -98,6 +102,7 @@ export class RoleClient {
   }
 
   async #attempt<T>(ask: () => Promise<T>): Promise<T | undefined> {
+    if (this.#members.pace === 'resting') return undefined;
     if (this.#duties.keeps(ROLE) || this.#duties.holder(ROLE) === undefined) return undefined;
     return ask().catch(() => undefined);
   }

@@ -64,6 +64,7 @@ export class Replica {
   readonly #driver: Driver<Replication, ReplicationTimer, ReplicationInput, ReplicationEffect>;
   readonly #carryOut: (effect: NetworkEffect) => void;
   readonly #listeners = new Set<ReplicaListener>();
+  readonly #userWriteListeners = new Set<() => void>();
   readonly #waiters = new Map<number, Waiter>();
   readonly #users = new Map<number, { readonly resolve: (how: Acknowledgement) => void; readonly reject: (error: unknown) => void }>();
   #lastTask = 0;
@@ -196,6 +197,11 @@ export class Replica {
     return () => this.#listeners.delete(listener);
   }
 
+  /** Calls `listener` just before a person's changes are written on this computer. */
+  onUserWrite(listener: () => void): void {
+    this.#userWriteListeners.add(listener);
+  }
+
   feed(input: NetworkInput): void {
     this.#driver.feed(input as Untimed<ReplicationInput>);
   }
@@ -210,6 +216,7 @@ export class Replica {
   writeForUser(changes: readonly Change[]): Promise<Acknowledgement> {
     return new Promise((resolve, reject) => {
       const id = this.#nextTask(reject);
+      if (changes.length > 0) for (const listener of this.#userWriteListeners) listener();
       this.#users.set(id, { resolve, reject });
       this.#driver.feed({ kind: 'write', id, changes, user: true });
     });

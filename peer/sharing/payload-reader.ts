@@ -52,6 +52,7 @@ export interface PayloadReaderOptions {
   readonly cache: ChunkCache;
   readonly providers: Providers;
   readonly onLiar: (peer: PeerId, payload: PayloadId) => void;
+  readonly onFetched?: FetchEnvironment['onFetched'];
   readonly clock?: Clock;
   readonly stats?: ExchangeStats;
 }
@@ -92,6 +93,7 @@ export class PayloadReader {
     cache,
     providers,
     onLiar,
+    onFetched = () => {},
     clock = systemClock,
     stats = new ExchangeStats(),
   }: PayloadReaderOptions) {
@@ -104,6 +106,7 @@ export class PayloadReader {
       cache,
       clock,
       onLiar,
+      onFetched,
       providerOf: (peer) => this.#providerOf(peer),
       onHedge: () => stats.hedged(),
     };

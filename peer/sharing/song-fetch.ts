@@ -44,6 +44,8 @@ export interface FetchEnvironment {
   readonly onLiar: (peer: PeerId, payload: PayloadId) => void;
   /** Called when a late chunk is requested from a second provider. */
   readonly onHedge: () => void;
+  /** Called when chunks arrive from a provider. */
+  readonly onFetched: (urgency: Urgency) => void;
 }
 
 export interface FetchedSong {
@@ -460,6 +462,7 @@ export class SongFetch {
       // A listener's first byte must not wait for a collection.
       if (urgency === 'background') countGarbage(arrived);
       provider.delivered(request.askedAt);
+      this.#environment.onFetched(urgency);
       this.#stuck.delete(peer);
       const manifest = await this.#manifest;
       const chunks = splitChunks(bytes);

@@ -30,6 +30,7 @@ export interface PeopleOptions extends Pick<
   | 'hasOlderPeers'
   | 'isOnline'
   | 'write'
+  | 'note'
   | 'knowsSong'
   | 'formerAlbums'
   | 'albumOrArtist'

@@ -71,7 +71,12 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
   };
   const onLiar = (peer: PeerId, file: FileId): void => reportBadData({ peer, file });
   const from = { local, cache: cache.chunks, providers: sources, clock };
-  const payloads = new PayloadReader({ ...from, onLiar: (peer, payload) => reportBadData({ peer, payload }), stats });
+  const payloads = new PayloadReader({
+    ...from,
+    onLiar: (peer, payload) => reportBadData({ peer, payload }),
+    onFetched: (urgency) => members.wake(urgency === 'background' ? 'copying' : 'streaming'),
+    stats,
+  });
   const edges = new EdgeReader({ ...from, onLiar });
   const companions = new CompanionReader({
     files: {
@@ -118,6 +123,7 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
     onSent: (bytes, music) => {
       stats.gaveOthers(bytes);
       if (music) sent.add(bytes, music, clock.now());
+      if (music?.isCopy) members.wake('copying');
       if (music?.isCopy && catalog.leaves(self)) context.awake.served();
     },
   });

@@ -86,6 +86,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     matchNames: (names) => matchNames(names, { files: machine.files, catalog }),
     catalogSettled: () => catalog.settled(),
     write: (changes) => replica.writeForUser(changes),
+    note: (changes) => replica.write(changes),
     lamport: () => replica.clock.time,
     wall,
     deletionTimes: {

@@ -56,6 +56,8 @@ async function houseNow(caller: Caller): Promise<HouseJson> {
 async function houseWithout(caller: Caller, off: PeerId): Promise<OutageJson> {
   const { core } = caller;
   const { members } = await core.session();
+  // The House page asks for this every few seconds while it is visible, and no other page does.
+  members.wake('house-page');
   const { coordinator, roles } = await core.house.without(off);
   const activities = await activitiesFor(caller);
   const songs = await songsPlayed(core, activities);

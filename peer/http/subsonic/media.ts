@@ -33,11 +33,12 @@ export async function sendOriginal(
 ): Promise<null> {
   const { peer, request, reply } = call;
   const gone = goneSignal(reply);
-  const { machines, providers } = found(await peer.songs.get(song), 'song');
+  const { machines, providers, durationMs } = found(await peer.songs.get(song), 'song');
   // `machines` also counts computers that only have another encoding.
   const { members, streaming } = await peer.session();
   const isOnline = machines !== 0 && (!exact || providers.some((provider) => members.isOnline(provider as PeerId)));
   if (!isOnline) throw new PeerError('SONG_UNAVAILABLE', await streaming.whyUnavailable(song));
+  if (!download) peer.wakeReasons.streaming(durationMs);
   const source = found(await peer.audio(song, { ...streamOfCall(call), original: true, exact, signal: gone }), 'song');
   await sendAudio(request, reply, source, { download, gone });
   return null;

@@ -117,6 +117,7 @@ async function sendFrom(call: Call, song: Source, fromSeconds: number, target?: 
 
 /** @param fromSeconds 0 is the whole song */
 function send(call: Call, source: Source, fromSeconds: number, wanted?: Target): Promise<null> {
+  call.peer.wakeReasons.streaming(source.durationMs - fromSeconds * 1_000);
   // Nobody stores a stream that begins in the middle, so a seek doesn't wait for the cover.
   const song = fromSeconds > 0 ? { ...source, metadata: { ...source.metadata, cover: undefined } } : source;
   const target = wanted && fittedTo(song, wanted);

@@ -403,7 +403,7 @@ export class Accounts {
     if (!isNew()) return;
     // an app begins with many calls at once
     await this.#writer.inTurn('accounts', async () => {
-      if (isNew()) await this.#writer.write([{ key: appDayKey(id, app), value: encodeDay(day) }]);
+      if (isNew()) await this.#writer.note([{ key: appDayKey(id, app), value: encodeDay(day) }]);
     });
   }
 

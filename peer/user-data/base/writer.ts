@@ -40,6 +40,8 @@ export interface WriterOptions {
   readonly isOnline?: (peer: PeerId) => boolean;
   /** Writes all changes as one batch. The batch is on this machine's disk when this resolves. */
   readonly write: (changes: readonly Change[]) => Promise<Acknowledgement>;
+  /** Writes what nobody has asked for, which is no edit and so doesn't wake the house. Default: `write`. */
+  readonly note?: (changes: readonly Change[]) => Promise<unknown>;
   /** Registers whose keys begin with `prefix`. */
   readonly registers: (prefix: string) => AsyncGenerator<Operation[]>;
   /** Only called once the catalog has settled. */
@@ -106,6 +108,10 @@ export class Writer {
 
   write(changes: readonly Change[]): Promise<Acknowledgement> {
     return this.#options.write(changes);
+  }
+
+  async note(changes: readonly Change[]): Promise<void> {
+    await (this.#options.note ?? this.#options.write)(changes);
   }
 
   settled(): Promise<void> {

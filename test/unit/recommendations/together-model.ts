@@ -122,7 +122,7 @@ t.test("the holder's archive arrives in parts, and is only used if it matches th
     calls += 1;
     return service.handle(method, params);
   };
-  const holder = new RoleClient({ call, keeps: () => false, holder: () => ({}) as never });
+  const holder = new RoleClient({ call, keeps: () => false, holder: () => ({}) as never }, { pace: 'active' });
   const same = modelOf(plays, () => holder.archive(ANNA));
   t.strictSame([await same.counts(), same.state.builds, calls], [counted(plays), 0, 3]);
   const cleared = plays.slice(30_000);

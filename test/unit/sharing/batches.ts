@@ -76,6 +76,7 @@ async function fetchFrom(t: Test, links: readonly ChunkLink[], { isCopy = true }
       providerOf: (peer) => speeds.get(peer)!,
       onLiar: (peer) => liars.add(peer),
       onHedge: () => {},
+      onFetched: () => {},
     },
   );
   await fetch.fill(0, { isCopy });

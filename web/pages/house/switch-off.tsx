@@ -11,7 +11,7 @@ import type { Room } from '../../api/rooms.ts';
 import { computers } from '../../api/status.ts';
 import { device } from '../../api/this-device.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { pollWhileVisible } from '../../api/visibility.ts';
+import { isVisible, pollWhileVisible } from '../../api/visibility.ts';
 import { Icon } from '../../components/icon.tsx';
 import { displayName } from '../../components/names.ts';
 import { switchOff as words } from '../../locales/later-texts.ts';
@@ -27,6 +27,8 @@ export function useOutage(id: string): OutageJson | undefined {
   wanted.value = id;
   const [ask] = useState(() =>
     oneAtATime(async () => {
+      // This request keeps the house at its active pace, which a hidden page must not do.
+      if (!isVisible.peek()) return;
       const asked = wanted.peek();
       const outage = await api('GET /api/house/:id/off', { params: { id: asked } }).catch(() => undefined);
       answer.value = outage && { id: asked, outage };

@@ -249,7 +249,9 @@ export class Coordination {
     const woken = reason ? this.#setPace('active', now) : [];
     // a lease that ran out while its timer was late is not held for the moment that the timer takes
     const ended = slept ? this.#slept(now) : this.#lease(this.#leases.check(this.coordinator, now), now);
-    const effects = this.#take(input);
+    // A datagram that reveals a sleep has waited through it, like those that are discarded after it.
+    const isStale = slept && (input.kind === 'pulse' || input.kind === 'message');
+    const effects = isStale ? [] : this.#take(input);
     if (this.#grants) effects.push(...this.#grant(this.#grants.hurry(now), now));
     if (reason || effects.some(({ kind }) => WAKING_EFFECTS.has(kind))) {
       effects.push(...this.#setPace('active', now), { kind: 'wake', reason: reason ?? 'election' });

@@ -6,7 +6,7 @@ import { everySecond } from '../../lib/clocks/every-second.ts';
 import type { Pulse, ReleaseReason } from '../../lib/protocol/coordination-messages.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
-import type { Pace } from '../../lib/pace.ts';
+import { type Pace, PACE_TIMES } from '../../lib/pace.ts';
 import type { Offer } from '../../lib/protocol/messages.ts';
 import type { Random } from '../../lib/random.ts';
 import { type Coordinatorship, type FencingToken, type Role, ROLES, tokenText } from '../../lib/protocol/roles.ts';
@@ -128,7 +128,12 @@ export class Duties extends EventEmitter<DutiesEvents> {
   start(): void {
     this.#offer();
     this.feed({ kind: 'started' });
+    let waitedMs = 0;
     this.#stopLooking = everySecond(() => {
+      // An offer only goes out with a heartbeat, so it needn't be fresher.
+      waitedMs += 1_000;
+      if (waitedMs < PACE_TIMES[this.#pace].heartbeatMs) return;
+      waitedMs = 0;
       this.#offer();
       this.#askForBegins();
     });

@@ -49,6 +49,7 @@ export class CoordinatingPeer implements SimPeer {
   readonly #startedAt: Millis;
   readonly #memberInputs: Untimed<MembershipInput>[] = [];
   readonly #coordinationInputs: Untimed<CoordinationInput>[] = [];
+  #sleptAt: Millis | undefined;
   #tokens = 0;
 
   /** @param offered what its machine may hold; else drawn */
@@ -108,6 +109,8 @@ export class CoordinatingPeer implements SimPeer {
         this.#awaitReason();
         return this.#env.arm('look', LOOK_EVERY_MS);
       case 'datagram':
+        // As Datagrams.discardQueued: what has waited through a sleep arrives in the moment of waking.
+        if (this.#env.now() === this.#sleptAt) return;
         return this.#letters.receive(input.content as Letter, input.from, input.via);
       case 'streamOpened':
         return this.#links.opened(input.stream, input.host);
@@ -321,6 +324,7 @@ export class CoordinatingPeer implements SimPeer {
       case 'vouched':
         return this.#member({ kind: 'vouched', peer: effect.peer, heardAt: this.#env.now() - effect.agoMs });
       case 'slept':
+        this.#sleptAt = this.#env.now();
         return this.#member({ kind: 'stalled' });
       case 'hold':
         return this.#tell({ kind: 'hold', role: effect.role, token: effect.token });

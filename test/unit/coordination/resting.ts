@@ -142,3 +142,12 @@ t.test('a busy computer on another LAN does not keep this one awake, nor does it
   t.ok(events.some((event) => event.kind === 'member' && event.change.to === 'dead'));
   t.same([paceOf('b'), paceOf('c')], ['resting', 'resting']);
 });
+
+t.test('a pulse that has waited through a sleep is not believed', async (t) => {
+  const { room } = resting();
+  const sleeper = room.coordination('a');
+  const pulse = room.coordination(COORDINATOR).pulse(room.now);
+  const { bootId } = room.machine(COORDINATOR).process!;
+  sleeper.step({ kind: 'pulse', from: room.coordination(COORDINATOR).self, bootId, pulse, now: room.now + 20_000 });
+  t.same([sleeper.coordinator, sleeper.phase], [null, 'listening']);
+});

@@ -287,7 +287,9 @@ export class Election {
     const effects: ElectionEffect[] = isDirect && this.#term > term + TERM_LEAP_MAX ? this.#comeDown(term) : [];
     const view = this.#view;
     this.#raise({ term, coordinator });
-    if (isDirect && view?.coordinator === coordinator && compareClaims(this.#greatest, { term, coordinator }) > 0) effects.push(...this.#object(coordinator, now));
+    // A late message from the coordinator's own earlier term needs no objection, which would only cause another term.
+    const isOutranked = this.#greatest.coordinator !== coordinator && compareClaims(this.#greatest, { term, coordinator }) > 0;
+    if (isDirect && view?.coordinator === coordinator && isOutranked) effects.push(...this.#object(coordinator, now));
     if (view?.coordinator === coordinator) {
       if (term < view.term) return effects;
       if (term > view.term) return [...effects, ...this.#follow(coordinator, { term, heardAt, from }, 'promised', now)];
@@ -389,6 +391,8 @@ export class Election {
     this.#rivals.remove(peer, { isProven: why !== 'silent' });
     this.#insane.delete(peer);
     if (this.#view?.coordinator === peer) {
+      // After a sleep, the process that has ended may be an earlier one than the coordinator that others speak of.
+      if (why === 'died' && this.#reason === 'slept' && this.#view.earAt === NEVER) return [];
       // whom it does not hear itself may be heard by others all the same; their word is as old as it says
       if (why !== 'silent') this.#buried.set(peer, { term: this.#view.term, at: now, deaf: false });
       return this.#vacate(why, { proven: why !== 'silent' }, now);

@@ -169,9 +169,11 @@ function stays(): Check {
 function sticks(): Check {
   const stability = new Stability<CoordinatingPeer>();
   const letGoAt = new Map<string, Millis>();
+  const heardLittleAt = new Map<Host, Millis>();
   return {
     name: 'no role moves away from a holder that lives and is heard',
-    stepped: (_machine, world) => {
+    stepped: (machine, world) => {
+      if (hearsLittle(machine, world)) heardLittleAt.set(machine.host, world.scheduler.now);
       stability.look(world);
       return null;
     },
@@ -179,6 +181,8 @@ function sticks(): Check {
       const fact = told as CoordinationFact;
       if (fact.kind === 'drop') letGoAt.set(`${machine.host}/${fact.role}`, world.scheduler.now);
       if (fact.kind !== 'news' || fact.news.kind !== 'handOver' || world.phase !== 'eventful' || isTooLossy(world) || refusesCalls(world) || hearsLittle(machine, world)) return null;
+      // The coordinator may have decided while it heard almost nothing, and waited for the lease to end since.
+      if (world.scheduler.now - (heardLittleAt.get(machine.host) ?? Number.NEGATIVE_INFINITY) < LATELY_MS) return null;
       const { role, from, to, why } = fact.news;
       const holder = world.running.find((one) => peerOf(one).self === from);
       if (!holder || holder === machine || from === to || WANTED.has(why) || holder.isStopping) return null;

@@ -119,3 +119,21 @@ for (const why of ['died', 'left'] as const) {
     t.equal(told.peer.coordinator, idOf('c'));
   });
 }
+
+t.test("a late announcement of the coordinator's earlier term does not make it claim yet another", async (t) => {
+  const told = new Told('a');
+  told.alive('c');
+  told.pulse('c', 'c', 2, 10);
+  const effects = told.peer.step({ kind: 'message', from: idOf('c'), message: { kind: 'coordinator', term: 1 }, now: 20 });
+  t.same(effects.filter(({ kind }) => kind === 'send'), []);
+});
+
+t.test('a coordinator that restarted while this peer slept is not taken for dead', async (t) => {
+  const told = new Told('d');
+  told.alive('b', 'c');
+  told.pulse('c', 'c', 1, 10);
+  told.peer.step({ kind: 'slept', now: 30_000 });
+  told.pulse('b', 'c', 2, 30_005);
+  told.peer.step({ kind: 'gone', peer: idOf('c'), why: 'died', now: 30_010 });
+  t.same([told.peer.coordinator, told.peer.term], [idOf('c'), 2]);
+});

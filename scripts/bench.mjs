@@ -14,6 +14,7 @@ const all = [
   'scale',
   'idle',
   'idle-abroad',
+  'paces/paces',
   'first-byte',
   'reactions',
   'sound',

@@ -28,6 +28,7 @@ export const CI_TESTS = [
   'test/integration/backup-disks/growing-files.ts',
   'test/integration/backup-disks/idle-looks.ts',
   'test/integration/backup-disks/lost-index.ts',
+  'test/integration/copies/unplugged-at-rest.ts',
   'test/integration/backup-disks/nested.ts',
   'test/integration/backup-disks/removed-folder.ts',
   'test/integration/backup-disks/repairing.ts',

@@ -257,8 +257,9 @@ export class Grants {
   expired(now: Millis): GrantEffect[] {
     const effects: GrantEffect[] = [];
     for (const [role, slot] of [...this.#slots]) {
-      // A resting holder needn't confirm its role. Membership notices if it has gone.
-      if (slot.claimed && this.#isResting(slot.holder)) slot.confirmedAt = now;
+      // A role needs no confirmation while either side rests. Membership notices if its holder has gone.
+      const isResting = this.#isResting(slot.holder) || this.#isResting(this.self);
+      if (slot.claimed && isResting) slot.confirmedAt = now;
       if (now - slot.confirmedAt > UNCONFIRMED_MS) {
         // who does not confirm one role confirms no other
         for (const every of ROLES) this.#barred.set(`${every}/${slot.holder}`, { until: now + BARRED_MS, ofProcess: false });

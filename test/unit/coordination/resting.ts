@@ -151,3 +151,16 @@ t.test('a pulse that has waited through a sleep is not believed', async (t) => {
   sleeper.step({ kind: 'pulse', from: room.coordination(COORDINATOR).self, bootId, pulse, now: room.now + 20_000 });
   t.same([sleeper.coordinator, sleeper.phase], [null, 'listening']);
 });
+
+t.test('a holder keeps its role although the coordinator missed all its announcements of the rest', async (t) => {
+  const { room, pass, keepers, upsets } = resting();
+  const before = keepers();
+  room.wake('a');
+  pass(ACTIVE_FOR_MS - 10);
+  room.partition(['a'], ['b'], [COORDINATOR]);
+  pass(8_000);
+  room.heal();
+  pass(20_000);
+  t.same(upsets(), []);
+  t.same(keepers(), before);
+});

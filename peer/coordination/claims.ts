@@ -12,7 +12,7 @@ export interface HeardClaim {
   /** Of this grant, as far as heard. */
   readonly since: Millis;
   readonly heardAt: Millis;
-  /** When its lease may have begun at the latest: when it was heard, or when the house woke from the rest it was heard in. */
+  /** When its lease is taken to have begun: when it was heard, or when the silence after that was excused. */
   readonly leaseFrom: Millis;
   readonly isResting: boolean;
 }
@@ -49,11 +49,11 @@ export class Claims {
     return changed;
   }
 
-  /** Those who kept their roles at rest get the time of a lease to claim them again. */
-  woke(now: Millis): void {
+  /** Gives these claimants the time of a lease to be heard again, because a rest or a sleep explains their silence. */
+  excuse(isExcused: (claim: HeardClaim) => boolean, now: Millis): void {
     for (const claimants of this.#roles.values()) {
       for (const [peer, claim] of claimants) {
-        if (claim.isResting) claimants.set(peer, { ...claim, leaseFrom: now, isResting: false });
+        if (isExcused(claim)) claimants.set(peer, { ...claim, leaseFrom: now, isResting: false });
       }
     }
   }

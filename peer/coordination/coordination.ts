@@ -302,7 +302,7 @@ export class Coordination {
       this.#leases.rest();
       return effects;
     }
-    this.#claims.woke(now);
+    this.#claims.excuse(({ isResting }) => isResting, now);
     this.#leases.wake(now);
     // The coordinator's own leases run from its pulses. Other holders have to ask.
     if (this.#grants) this.pulse(now);
@@ -397,6 +397,7 @@ export class Coordination {
   }
 
   #slept(now: Millis): CoordinationEffect[] {
+    this.#claims.excuse(({ peer }) => this.#offers.has(peer), now);
     return [{ kind: 'slept' }, ...this.#lease(this.#leases.dropAll('expired', null, now), now), ...this.#elect({ kind: 'slept', now }, now)];
   }
 

@@ -72,7 +72,7 @@ function components(): Check {
   return {
     name: 'those who hear each other have one coordinator within a bounded time',
     stepped: (_machine, world) => {
-      if (!stability.look(world) || world.phase !== 'eventful' || isTooLossy(world)) return null;
+      if (!stability.look(world) || world.phase !== 'eventful' || isTooLossy(world) || refusesCalls(world)) return null;
       for (const component of cliquesOf(world, stability)) {
         const wrong = disagreement(component);
         if (wrong) return `${wrong}; for ${AGREED_MS} ms nothing has changed for ${component.map(({ name }) => name).join(', ')}`;

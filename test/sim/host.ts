@@ -46,6 +46,7 @@ export class Machine<P extends SimPeer> {
   #isSuspended = false;
   #isStopping = false;
   #pauses = 0;
+  #sleepsUntil: Millis = 0;
 
   constructor(host: Host, disk: Disk, surroundings: Surroundings<P>) {
     this.host = host;
@@ -127,6 +128,8 @@ export class Machine<P extends SimPeer> {
   resume(): void {
     const waiting = this.#waiting;
     if (waiting === null) return;
+    // The end of an overlapping pause must not cut a sleep short, because the timers have been delayed for all of it.
+    if (this.#isSuspended && this.#surroundings.scheduler.now < this.#sleepsUntil) return;
     this.#note('goes on');
     this.#waiting = null;
     this.#isSuspended = false;
@@ -140,6 +143,7 @@ export class Machine<P extends SimPeer> {
     this.#pauses += 1;
     this.#timers?.delay(forMs);
     this.#suspendedMs += forMs;
+    this.#sleepsUntil = this.#surroundings.scheduler.now + forMs;
     this.#waiting = [];
     this.#isSuspended = true;
   }

@@ -164,3 +164,18 @@ t.test('a holder keeps its role although the coordinator missed all its announce
   t.same(upsets(), []);
   t.same(keepers(), before);
 });
+
+t.test('a coordinator that has slept waits for the holders before it gives their roles away', async (t) => {
+  const { room, pass, keepers, holders } = resting({ names: ['a', 'b'] });
+  const before = keepers();
+  room.wake('a');
+  pass(1_000);
+  room.cut('a', 'b');
+  room.sleep('b', 1_700);
+  pass(3_400);
+  t.equal(room.coordination('b').coordinator, 'b');
+  t.same(
+    ROLES.filter((_, i) => before[i] === 'a' && holders()[i]?.includes('b')),
+    [],
+  );
+});

@@ -156,8 +156,10 @@ function nextPulseAt(state: Membership, now: Millis): Millis {
 const pulseEveryMs = ({ quick, pace }: Membership): Millis =>
   quick ? PACE_TIMES[pace.current].pulseMs : Number.POSITIVE_INFINITY;
 
-const periodOf = (state: Membership): Millis =>
-  Math.max(PACE_TIMES[state.pace.current].heartbeatMs, Math.round(((othersHere(state).length + 1) * 1_000) / BEATS_PER_SECOND));
+function periodOf(state: Membership): Millis {
+  const sharedMs = Math.round(((othersHere(state).length + 1) * 1_000) / BEATS_PER_SECOND);
+  return Math.max(PACE_TIMES[state.pace.current].heartbeatMs, sharedMs);
+}
 
 /** Beats soon, because somebody is new: it shall not wait a whole period to know us. */
 export function answer(state: Membership, now: Millis): Effect[] {

@@ -100,7 +100,14 @@ const WAKING_INPUTS: Partial<Record<CoordinationInput['kind'], WakeReason>> = {
   slept: 'sleep',
   arrived: 'network',
 };
-const WAKING_EFFECTS: ReadonlySet<CoordinationEffect['kind']> = new Set(['multicast', 'send', 'doubt', 'hold', 'drop', 'persist']);
+const WAKING_EFFECTS: ReadonlySet<CoordinationEffect['kind']> = new Set([
+  'multicast',
+  'send',
+  'doubt',
+  'hold',
+  'drop',
+  'persist',
+]);
 
 const NOTHING: Offer = { roles: [], load: 0, stability: 0, apps: true };
 const LEASE_TIMERS: ReadonlySet<string> = new Set<LeaseTimer>(['lease', 'release']);

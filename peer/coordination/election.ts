@@ -288,7 +288,8 @@ export class Election {
     const view = this.#view;
     this.#raise({ term, coordinator });
     // A late message from the coordinator's own earlier term needs no objection, which would only cause another term.
-    const isOutranked = this.#greatest.coordinator !== coordinator && compareClaims(this.#greatest, { term, coordinator }) > 0;
+    const isOutranked =
+      this.#greatest.coordinator !== coordinator && compareClaims(this.#greatest, { term, coordinator }) > 0;
     if (isDirect && view?.coordinator === coordinator && isOutranked) effects.push(...this.#object(coordinator, now));
     if (view?.coordinator === coordinator) {
       if (term < view.term) return effects;

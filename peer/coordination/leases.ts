@@ -83,13 +83,8 @@ export class Leases {
 
   /** Whether the role is this peer's: its lease runs, or can be obtained again after a rest. */
   keeps(role: Role, now: Millis): boolean {
-    return this.endOf(role) > now;
-  }
-
-  /** When the role is lost, unless it is renewed. */
-  endOf(role: Role): Millis {
     const lease = this.#held.get(role);
-    return lease ? Math.max(lease.until, this.#keptUntil) : Number.NEGATIVE_INFINITY;
+    return lease !== undefined && Math.max(lease.until, this.#keptUntil) > now;
   }
 
   get #isResting(): boolean {
@@ -219,7 +214,8 @@ export class Leases {
     if (this.#held.size === 0 || this.#isResting) return [];
     const least = Math.min(...[...this.#held.values()].map(({ until }) => until));
     const end = Math.max(least, this.#keptUntil);
-    const at = least - now >= ASK_BELOW_MS ? least - ASK_BELOW_MS + 1 : Math.min(end, Math.max(now, this.#askedAt) + ASK_EVERY_MS);
+    const askAgainAt = Math.max(now, this.#askedAt) + ASK_EVERY_MS;
+    const at = least - now >= ASK_BELOW_MS ? least - ASK_BELOW_MS + 1 : Math.min(end, askAgainAt);
     if (at === this.#armedFor) return [];
     this.#armedFor = at;
     return [{ kind: 'arm', timer: 'lease', ms: Math.max(0, at - now) }];

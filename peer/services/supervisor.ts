@@ -111,7 +111,8 @@ function answered(state: Supervisor, health: Health, now: Millis): SupervisorEff
     if (now - state.unwellSince >= state.times.silentMs) return fail(state, health.why, now);
   }
   state.phase = 'well';
-  return [look(state, now, state.isResting && health.healthy ? PACE_TIMES.resting.serviceCheckMs : state.times.askEveryMs)];
+  const mayWait = state.isResting && health.healthy;
+  return [look(state, now, mayWait ? PACE_TIMES.resting.serviceCheckMs : state.times.askEveryMs)];
 }
 
 function expired(state: Supervisor, now: Millis): SupervisorEffect[] {

@@ -15,14 +15,13 @@ import { Browser } from '../../fixtures/browser.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import {
-  FIRST,
+  RELEASES,
   releasedMissing,
   releasedProgram,
   runReleased,
   SECOND,
   type Started,
   startProgram,
-  THIRD,
 } from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -238,8 +237,7 @@ t.test(
   },
 );
 
-// Bookmarks came with the third release.
-for (const commit of [FIRST, SECOND, THIRD] as const)
+for (const commit of RELEASES)
   t.test(`${commit} keeps working beside bookmarks, and passes them on`, { skip: releasedMissing() }, async (t) => {
     const [attic, hall, porch] = [await home(t), await home(t), await home(t)];
     await writeFile(join(attic.music, 'song.opus'), opus({ tags: { title: 'Attic' } }));

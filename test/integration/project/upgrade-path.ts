@@ -36,6 +36,8 @@ const TITLES = [
   'Lagoon',
   'Mooring',
   'Narrows',
+  'Oar',
+  'Pier',
 ];
 const PASSWORD = 'seven red boats';
 const QUEUE_PATH = `queues/Anna/${'7'.repeat(32)}`;

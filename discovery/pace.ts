@@ -6,8 +6,8 @@
 import { ACTIVE_FOR_MS, type Pace, type PaceChange, type WakeReason } from '../lib/pace.ts';
 import type { Millis } from '../lib/time.ts';
 
-/** What is passed on from others loses this much, so that it reaches computers that don't hear each other but can't
- *  circle for ever. It is longer than Wi-Fi holds back multicast. */
+/** Relayed active time loses this much, so that it reaches computers that don't hear each other but can't
+ *  circle forever. It is longer than Wi-Fi holds back multicast. */
 const RELAY_COST_MS: Millis = 500;
 /** The end of a minute differs a little between computers. Less time than this is not worth waking up for. */
 export const WORTH_WAKING_MS: Millis = 2_000;
@@ -48,7 +48,7 @@ export function noteHeartbeat(state: PaceState, activeForMs: Millis | undefined,
   state.heardUntil = Math.max(state.heardUntil, now + leftMs);
 }
 
-/** What this computer's heartbeats say: how much longer the LAN has to stay active. */
+/** The active time that this computer's heartbeats announce: how much longer the LAN has to stay active. */
 export function activeForMs({ ownUntil, heardUntil }: PaceState, now: Millis): Millis {
   const until = Math.max(ownUntil, heardUntil - RELAY_COST_MS);
   return Math.min(Math.max(0, until - now), ACTIVE_FOR_MS);

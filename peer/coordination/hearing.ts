@@ -1,4 +1,4 @@
-// What silence means to an election. It tracks when this computer last heard anyone, and runs the timer that looks for
+// Silence detection for elections. It tracks when this computer last heard anyone, and runs the timer that looks for
 // silence and for sleep. Silence is normal at rest, so nothing is concluded from it until the house wakes.
 import { PACE_TIMES, type Pace } from '../../lib/pace.ts';
 import { type Millis, untilNextMultiple } from '../../lib/time.ts';
@@ -53,7 +53,7 @@ export class Hearing {
     return this.#pace === 'resting' ? 0 : now - Math.max(at, this.#wokeAt);
   }
 
-  /** What a coordinator that had company should do about silence: nothing, ask others, or call itself deaf. */
+  /** Decides how a coordinator that had company responds to silence: wait, ask others, or call itself deaf. */
   check(now: Millis): 'wait' | 'ask' | 'deaf' {
     if (this.#pace === 'resting' || this.silenceMs(now) <= LONE_MS) return 'wait';
     if (this.#askedAt !== null) return now - this.#askedAt < ASKED_MS ? 'wait' : 'deaf';

@@ -44,8 +44,8 @@ appTest('a computer is checked, retired and stopped', async (t, watch) => {
   await page.getByText('attic is safe to erase').waitFor();
   await hall.peer.stop();
   await page.getByText('Don’t erase attic yet').waitFor();
-  await button(page, 'Cancel retiring').click();
-  await button(page, 'Cancel retiring').waitFor({ state: 'detached' });
+  await button(page, 'Keep this computer').click();
+  await button(page, 'Keep this computer').waitFor({ state: 'detached' });
   t.match(await attic.api.get('leave'), { leaving: false });
   await confirm(page, 'Stop');
   await eventually(async () => stops, 1);

@@ -61,7 +61,7 @@ appTest('in an open house, a phone scans a code, puts back an album and adds a b
   await button(phone, backupDisks.add).tap();
   await phone.getByRole('radio', { name: /^RED / }).check();
   await button(phone, backupDisks.start).tap();
-  await phone.getByText('6 of 6 songs · Last complete').waitFor();
+  await phone.getByText('6 of 6 songs · Last full backup').waitFor();
   const saved = Object.values(await hashesIn(disk));
   t.ok(Object.values(original).every((hash) => saved.includes(hash)));
 

@@ -79,7 +79,7 @@ appTest('a connected disk is added from House, appears in the house, and can be 
   await dialog.getByRole('radio', { name: /^RED .* free of / }).check();
   t.strictSame(await faultsOf(page), []);
   await dialog.getByRole('button', { name: 'Start backup' }).tap();
-  await card.getByText('3 of 3 songs · Last complete').waitFor();
+  await card.getByText('3 of 3 songs · Last full backup').waitFor();
   await card.getByText('You can unplug it from laptop.').waitFor();
   await page.getByRole('heading', { name: 'Your music is safe.' }).waitFor();
   t.notMatch(await page.locator('.house-page').innerText(), /cop(y|ies)|only here|Keep laptop on|Technical details/i);

@@ -38,7 +38,7 @@ const RETIRED: readonly Rule[] = [
     use: "the computer's name",
     en: /\b(this computer|machines?|peers?)\b/i,
     es: /\b(este ordenador|máquinas?)\b/i,
-    except: ['thisComputer.title'],
+    except: ['thisComputer.title', 'thisComputer.cancelRetiring'],
   },
   { use: 'device or speaker', en: /this browser|network speaker/i, es: /este navegador|altavo(z|ces) de red/i },
   { use: 'music folder', en: /\binbox/i, es: /(bandeja|carpeta) de entrada|buzón/i },
@@ -106,11 +106,18 @@ function render(path: string, text: unknown): [path: string, text: string][] {
   return texts.map((one) => [path, one]);
 }
 
+async function textsOf(language: Language): Promise<[path: string, text: string][]> {
+  Object.defineProperty(globalThis, 'navigator', { value: { languages: [language] }, configurable: true });
+  try {
+    return render('', await webModules(`locales/${language}/first.ts`, `locales/${language}/later.ts`));
+  } finally {
+    Reflect.deleteProperty(globalThis, 'navigator');
+  }
+}
+
 for (const language of ['en', 'es'] as const) {
   t.test(`no text outside Settings > Advanced has a retired word (${language})`, async (t) => {
-    Object.defineProperty(globalThis, 'navigator', { value: { languages: [language] }, configurable: true });
-    t.teardown(() => Reflect.deleteProperty(globalThis, 'navigator'));
-    const texts = render('', await webModules(`locales/${language}/first.ts`, `locales/${language}/later.ts`));
+    const texts = await textsOf(language);
     t.ok(texts.length > 1_000);
     const faults = new Set<string>();
     for (const [path, text] of texts.filter(([path]) => !isIn(path, ADVANCED))) {
@@ -126,3 +133,17 @@ for (const language of ['en', 'es'] as const) {
     t.strictSame(unused, [], 'every exception names a text');
   });
 }
+
+t.test('Spanish calls a backup "respaldo", and never "copia"', async (t) => {
+  const english = await textsOf('en');
+  const pathsSaying = (word: RegExp) => new Set(english.filter(([, text]) => word.test(text)).map(([path]) => path));
+  const aboutBackups = pathsSaying(/\bback(up|ed up|ing up)/i);
+  const aboutCopies = pathsSaying(/\bcop(y|ies)\b/i);
+  const faults = (await textsOf('es')).filter(
+    ([path, text]) =>
+      /copias? de seguridad/i.test(text) ||
+      (aboutBackups.has(path) && !aboutCopies.has(path) && /\bcopias?\b/i.test(text)),
+  );
+  t.ok(aboutBackups.size > 50);
+  t.strictSame([...new Set(faults.map(([path]) => path))], []);
+});

@@ -48,7 +48,7 @@ export const backupDisks = {
   include: 'Include playlists',
   progress: (done: number, songs: number): string => `${number(done)} of ${common.songs(songs)}`,
   needs: (space: string): string => `Needs ${space} more`,
-  lastComplete: (time: string): string => `Last complete: ${time}`,
+  lastComplete: (time: string): string => `Last full backup: ${time}`,
   canUnplug: (computer: string): string => `You can unplug it from ${computer}.`,
   keepConnected: (computer: string): string => `Keep it connected to ${computer}.`,
   forget: 'Forget',

@@ -9,9 +9,9 @@ export const logins = {
   whereToScan: (computer: string): string =>
     `In the browser where you set up ${computer}, select Settings > Advanced > Allow a phone, and scan the code with this device.`,
   steps: (computer: string): string =>
-    `No such browser? Run this on ${computer}, then open the login link that it prints:`,
+    `If you can’t use that browser, run this on ${computer}, then open the login link that it prints:`,
   stepsWithMenu: (computer: string): string =>
-    `No such browser? Open spotify-peer from the app menu on ${computer}, or run this there and open the login link that it prints:`,
+    `If you can’t use that browser, open spotify-peer from the app menu on ${computer}, or run this there and open the login link that it prints:`,
   allows: (computer: string): string => `This device has it, so it can manage ${computer} and export everyone’s data.`,
   onlyWith: (name: string): string => `It only works while ${name} is logged in.`,
   allowPhone: 'Allow a phone',

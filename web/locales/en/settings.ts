@@ -13,7 +13,7 @@ export const settings = {
   levelling: 'Normalise volume',
   equaliser: 'Equaliser',
   resetEqualiser: 'Reset',
-  bands: { bass: 'Bass', middle: 'Middle', treble: 'Treble' },
+  bands: { bass: 'Bass', middle: 'Mid', treble: 'Treble' },
   crossfade: (seconds: number) => (seconds === 0 ? 'Crossfade: off' : `Crossfade: ${seconds} s`),
   quality: 'Streaming quality',
   qualityNeedsFfmpeg: (computer: string): string => `Lower bitrates need ffmpeg, which isn’t installed on ${computer}.`,

@@ -21,7 +21,7 @@ export const thisComputer = {
 
   retire: 'Retire',
   retireMore: 'Your other computers will copy and verify its songs, so keep them all on. Nothing is deleted.',
-  cancelRetiring: 'Cancel retiring',
+  cancelRetiring: 'Keep this computer',
   notYet: (name: string): string => `Don’t erase ${name} yet.`,
   nobodyOnline: 'Turn on a computer that is staying.',
   folderMissing: (name: string): string => `Reconnect or remove the missing music folder on ${name}.`,

@@ -20,12 +20,12 @@ export const backupDisks: Texts['backupDisks'] = {
   restore: 'Restaurar respaldo',
   beside: 'Crear segundo respaldo',
   states: {
-    copying: 'Copiando…',
+    copying: 'Respaldando…',
     complete: 'Al día',
     waiting: 'Esperando canciones',
     full: 'Lleno',
     paused: 'En pausa',
-    failing: 'Error al copiar',
+    failing: 'Error al respaldar',
     unrecognised: 'No reconocido',
     unplugged: 'Desconectado',
     overdue: 'Desconectado desde hace más de 30 días',
@@ -66,9 +66,9 @@ export const backupDisks: Texts['backupDisks'] = {
   failing: (name) => `No se puede actualizar el disco de respaldo ${name}.`,
   paused: (name) => `El disco de respaldo ${name} está en pausa y no recibe canciones nuevas.`,
   shared: (name) =>
-    `La copia de seguridad de ${name} está en pausa porque contiene una carpeta de música. No pone a salvo las canciones de esa carpeta.`,
+    `El respaldo de ${name} está en pausa porque contiene una carpeta de música. No pone a salvo las canciones de esa carpeta.`,
   cannotPause: (name, computer) =>
-    `La copia de seguridad de ${name} contiene una carpeta de música, y ${computer} usa una versión que puede borrar sus canciones. Actualiza ${computer} antes de vaciar la papelera.`,
+    `El respaldo de ${name} contiene una carpeta de música, y ${computer} usa una versión que puede borrar sus canciones. Actualiza ${computer} antes de vaciar la papelera.`,
   unshare: (computers) =>
     `Quita esa carpeta de música en los ajustes de ${computers.join(', ')}. Sus archivos seguirán en el disco. Para conservar sus canciones en tu biblioteca, cópialas antes a otra carpeta de música.`,
   unplugged: (name) => `El disco de respaldo ${name} está desconectado y no recibe canciones nuevas.`,

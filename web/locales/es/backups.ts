@@ -22,19 +22,19 @@ export const backups: Texts['backups'] = {
   noComputers: 'No hay ningún ordenador con música sin conexión.',
   failedDisk: '¿Ha fallado un disco de música?',
 
-  backups: 'Copias de seguridad',
+  backups: 'Respaldos',
   backupsMore:
     'Las listas, los me gusta, el historial y las ediciones de todos, incluidos los datos privados. Sin música ni contraseñas.',
-  download: 'Exportar copia de seguridad',
+  download: 'Exportar respaldo',
   upload: 'Restaurar desde un archivo',
-  automatic: 'Copias diarias',
-  noAutomatic: 'Todavía no hay ninguna.',
-  mergeTitle: '¿Restaurar esta copia de seguridad?',
+  automatic: 'Respaldos diarios',
+  noAutomatic: 'Todavía no hay ninguno.',
+  mergeTitle: '¿Restaurar este respaldo?',
   mergeMore:
-    'Se añadirá todo lo que esté en la copia y falte en tu biblioteca, incluidas las listas y los me gusta que se hayan quitado después. No se elimina nada.',
-  tooLarge: 'El archivo es demasiado grande para ser una copia de seguridad.',
-  merged: 'Se ha restaurado de la copia:',
-  nothingNew: 'Tu biblioteca ya tiene todo lo que hay en esa copia.',
+    'Se añadirá todo lo que esté en el respaldo y falte en tu biblioteca, incluidas las listas y los me gusta que se hayan quitado después. No se elimina nada.',
+  tooLarge: 'El archivo es demasiado grande para ser un respaldo.',
+  merged: 'Se ha restaurado del respaldo:',
+  nothingNew: 'Tu biblioteca ya tiene todo lo que hay en ese respaldo.',
   added: {
     playlists: 'Listas',
     playlistSongs: 'Canciones en listas',
@@ -50,7 +50,7 @@ export const backups: Texts['backups'] = {
     settings: 'Ajustes de privacidad',
   },
   unknown: (songs) =>
-    `Fuera de tu biblioteca: ${common.songs(songs)}. Cuando añadas la música, vuelve a restaurar la copia.`,
+    `Fuera de tu biblioteca: ${common.songs(songs)}. Cuando añadas la música, vuelve a restaurar el respaldo.`,
   exposed: 'Las listas y escuchas privadas serán visibles para todos hasta que hagas privada tu casa.',
 
   downloadOwn: 'Exportar tus datos',
@@ -66,19 +66,19 @@ export const backups: Texts['backups'] = {
   dataOnDisk: {
     label: 'Guardar listas, me gusta e historial en este disco',
     unencrypted:
-      'Las copias no están cifradas: quien tenga el disco podrá leer los datos de todos, incluidos los privados. No contienen contraseñas y permanecen en el disco si desactivas esta opción.',
+      'Los respaldos no están cifrados: quien tenga el disco podrá leer los datos de todos, incluidos los privados. No contienen contraseñas y permanecen en el disco si desactivas esta opción.',
     outranked: 'Al restaurar se usarían las listas anteriores de este disco. Puedes combinarlas con las tuyas:',
-    saved: (date) => `Última copia: ${date}.`,
-    failed: (why) => `No se ha podido guardar la copia (${diskFailure(why)}).`,
+    saved: (date) => `Último respaldo: ${date}.`,
+    failed: (why) => `No se ha podido guardar el respaldo (${diskFailure(why)}).`,
   },
 
   whoseTitle: '¿De quién son estos datos?',
   whoseMore: (name) =>
-    `Esta copia contiene los datos de ${name}, que podrían mezclarse con los de alguien de aquí. Escribe su nombre si es la misma persona o, si no, uno nuevo.`,
+    `Este respaldo contiene los datos de ${name}, que podrían mezclarse con los de alguien de aquí. Escribe su nombre si es la misma persona o, si no, uno nuevo.`,
   whoseLabel: 'Restaurar con el nombre',
   accountsTitle: '¿Son las mismas personas?',
   accountsMore: (names) =>
-    `Estas personas recibirán las listas o escuchas privadas de quienes se llaman igual en la copia: ${names}. No se puede deshacer.`,
+    `Estas personas recibirán las listas o escuchas privadas de quienes se llaman igual en el respaldo: ${names}. No se puede deshacer.`,
   samePeople: 'Son las mismas personas',
   restoreAnyway: 'Restaurar los datos privados de todos modos',
   privateAccounts: (names) => `Personas que han recibido datos privados por coincidir el nombre: ${names}.`,
@@ -86,7 +86,7 @@ export const backups: Texts['backups'] = {
 
   incompleteStations: (names) =>
     `Tendrás que volver a introducir las direcciones de estas emisoras, porque se omitieron posibles tokens y contraseñas: ${names}.`,
-  nothingAdded: 'No se ha añadido nada de esa copia.',
+  nothingAdded: 'No se ha añadido nada de ese respaldo.',
   addedOther: (count) => `Nombres, portadas y otros detalles: ${number(count)}`,
   skipped: 'No se ha restaurado:',
   skipReasons: {
@@ -125,7 +125,7 @@ export const damage: Texts['damage'] = {
   failed: (why) => `La comprobación se ha detenido (${why}).`,
   damagedCopy: 'La copia está dañada. Se sustituirá cuando haya en línea un ordenador con la canción.',
   failures: {
-    'no-copy': 'No se ha encontrado ninguna copia correcta. Recupera el archivo de una copia de seguridad.',
+    'no-copy': 'No se ha encontrado ninguna copia correcta. Recupera el archivo de un respaldo.',
     offline: 'La copia correcta está en un ordenador sin conexión. Enciéndelo y vuelve a intentarlo.',
     'disk-full': 'El disco de música está lleno.',
     unwritable: 'No se puede escribir en la carpeta de música.',

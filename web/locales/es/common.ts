@@ -60,5 +60,5 @@ export const common: Texts['common'] = {
   notDownloaded: 'Sin descargar',
   notDownloadedMore: 'Sin descargar. Conéctate al wifi de casa para escucharlo.',
   theParty: 'La fiesta',
-  advisory: { clean: 'Censurado', explicit: 'Explícito' },
+  advisory: { clean: 'Versión editada', explicit: 'Explícito' },
 };

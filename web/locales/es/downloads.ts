@@ -22,7 +22,7 @@ export const downloads: typeof english.downloads = {
     'Puede que la aplicación aún no se abra sin conexión. Enciende el ordenador de esta dirección y deja esta página abierta en casa. Si está encendido y este mensaje no desaparece, recarga la página.',
   none: 'Todavía no hay descargas',
   noneMore: 'Descarga un álbum, una lista o tus canciones favoritas para escucharlos fuera de casa.',
-  rebuilt: '¿Es esta tu casa, restaurada desde una copia de seguridad?',
+  rebuilt: '¿Es esta tu casa, restaurada desde un respaldo?',
   rebuiltMore: 'Este dispositivo conserva tus descargas o cambios sin enviar de una casa anterior en esta dirección.',
   takeOver: 'Sí, usarlos aquí',
   otherHouse: 'No',

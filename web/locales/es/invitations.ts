@@ -49,7 +49,7 @@ export const goPrivate: Texts['goPrivate'] = {
   otherData: (name) => `Recibirás las listas, los «Me gusta» y el historial de ${name}.`,
   hasOwner: 'Tu casa ya fue privada y sus personas han vuelto. Escribe el nombre y la contraseña que tenías entonces.',
   noOwner: 'Tu casa aún no tiene propietario, así que no se puede invitar a nadie.',
-  resume: 'Ser el propietario',
+  resume: 'Convertirme en propietario',
   lastTitle: 'Tus ordenadores',
   youAreOwner: (name) => `Has iniciado sesión como ${name}.`,
   allPrivate: 'Tu casa ya es privada.',

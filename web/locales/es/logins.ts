@@ -1,19 +1,19 @@
 import type { Texts } from '../en/types.ts';
 
 export const logins: Texts['logins'] = {
-  title: (computer) => `La sesión de ${computer}`,
+  title: (computer) => `Permiso para administrar ${computer}`,
   needed: (computer) =>
-    `La necesitas para recuperar canciones y para cambiar las carpetas de música, las copias y otros ajustes de ${computer}.`,
-  neededByOwner: (computer) =>
-    `La necesitas para elegir carpetas en ${computer}, reparar archivos y usar copias de seguridad.`,
+    `Lo necesitas para recuperar canciones y para cambiar las carpetas de música, las copias y otros ajustes de ${computer}.`,
+  neededByOwner: (computer) => `Lo necesitas para elegir carpetas en ${computer}, reparar archivos y usar respaldos.`,
   askOwner: 'Un propietario puede ayudarte.',
   whereToScan: (computer) =>
     `En el navegador donde configuraste ${computer}, elige Ajustes > Avanzado > Autorizar un móvil y escanea el código con este dispositivo.`,
-  steps: (computer) => `¿No tienes ese navegador? Ejecuta esto en ${computer} y abre el enlace de acceso que aparece:`,
+  steps: (computer) =>
+    `Si no puedes usar ese navegador, ejecuta esto en ${computer} y abre el enlace de acceso que aparece:`,
   stepsWithMenu: (computer) =>
-    `¿No tienes ese navegador? Abre spotify-peer desde el menú de aplicaciones de ${computer}, o ejecuta allí esto y abre el enlace de acceso que aparece:`,
+    `Si no puedes usar ese navegador, abre spotify-peer desde el menú de aplicaciones de ${computer}, o ejecuta allí esto y abre el enlace de acceso que aparece:`,
   allows: (computer) =>
-    `Este dispositivo la tiene, así que puede administrar ${computer} y exportar los datos de todos.`,
+    `Este dispositivo lo tiene, así que puede administrar ${computer} y exportar los datos de todos.`,
   onlyWith: (name) => `Solo funciona mientras ${name} tenga la sesión iniciada.`,
   allowPhone: 'Autorizar un móvil',
   scan: (computer) =>
@@ -24,12 +24,13 @@ export const logins: Texts['logins'] = {
   numeric: (computer) =>
     `Si ${computer} no tiene siempre esta dirección, elige «Quitar de este dispositivo» en el móvil al terminar.`,
   logOutOthers: 'Cerrar otras sesiones',
-  othersLoseIt: (computer) => `Los demás navegadores pierden la sesión de ${computer} y los códigos sin usar caducan.`,
+  othersLoseIt: (computer) =>
+    `Los demás navegadores pierden el permiso para administrar ${computer} y los códigos sin usar caducan.`,
   accountsStay: 'Cada persona conserva su propia sesión hasta que cambie su contraseña.',
-  othersLoggedOut: 'Ahora solo este navegador tiene la sesión.',
+  othersLoggedOut: 'Ahora solo este navegador tiene el permiso.',
   remove: 'Quitar de este dispositivo',
   logIn: 'Iniciar sesión con tu nombre',
   logInMore:
-    'Solo los propietarios conservan la sesión del ordenador en este dispositivo. Los demás necesitarán un nuevo enlace de acceso.',
+    'Solo los propietarios conservan el permiso para administrar el ordenador en este dispositivo. Los demás necesitarán un nuevo enlace de acceso.',
   changeOn: (computer) => `Cambiar en ${computer}`,
 };

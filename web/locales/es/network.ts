@@ -4,7 +4,7 @@ import { common } from './common.ts';
 import { plural } from './intl.ts';
 
 export const network: Texts['network'] = {
-  title: 'Unirse y mudarse',
+  title: 'Cambiar de casa',
   code: 'Código de acceso',
   codeMore: 'Quien tenga este código tendrá acceso total. Para añadir un ordenador, elige allí «Unirse a otra casa».',
   outside: (computers) =>
@@ -37,7 +37,7 @@ export const network: Texts['network'] = {
   namesake: (name, newName) =>
     `El nombre ${name} existe en las dos casas. Los datos de la tuya se copiarán aparte como ${newName}.`,
   restoredAs: (name, other, newName) =>
-    `${other} recibió una copia de seguridad que puede ser de ${name}. ` +
+    `${other} recibió un respaldo que puede ser de ${name}. ` +
     `Los datos de ${name} se copiarán aparte como ${newName}.`,
   combined: (name) => `Se combinarán las listas, los «Me gusta» y el historial de ${name}.`,
   samePerson: (name) => `${name} de esta casa es la misma persona`,

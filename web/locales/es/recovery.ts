@@ -103,7 +103,7 @@ export const replacement: Texts['replacement'] = {
   forget: (old) => `Olvidar ${old}`,
   nothingMissing: 'No falta ninguna de sus canciones.',
   acceptMissing: (songs) =>
-    `Tu biblioteca perderá ${common.songs(songs)} sin copia en ningún ordenador. Si tienes un disco de copia de seguridad, restáuralo antes.`,
+    `Tu biblioteca perderá ${common.songs(songs)} sin copia en ningún ordenador. Si tienes un disco de respaldo, restáuralo antes.`,
   resets: (own, old) => `Quien use ${own} podrá restablecer las mismas contraseñas que ${old}.`,
   done: (own, old) => `${own} ha sustituido a ${old}.`,
 };

@@ -14,7 +14,7 @@ const list = missingList('es', {
 export const restore: Texts['restore'] = {
   offer: (disk, missing) => `${disk} contiene ${list(missing)} que no tienes aquí.`,
   title: 'Restaurar',
-  fromBackup: 'Restaurar una copia de seguridad',
+  fromBackup: 'Restaurar un respaldo',
   dismiss: 'Descartar',
   everything: 'Restaurar todo',
   look: 'Buscar respaldo',
@@ -25,7 +25,7 @@ export const restore: Texts['restore'] = {
   free: (size) => `${size} libres`,
   mayNotFit: 'Puede que la música no quepa. Libera espacio o elige otra carpeta.',
   onlyMissing: 'Solo se añade lo que falta. No se sobrescribe ni se elimina nada.',
-  unreadable: 'Algunas copias de este disco están dañadas o no se pueden leer; pueden faltar cambios recientes.',
+  unreadable: 'Algunos respaldos de este disco están dañados o no se pueden leer; pueden faltar cambios recientes.',
   wasPrivate: 'Este respaldo procede de una casa privada, así que antes hay que hacer privada la tuya.',
   goPrivate: 'Hacer privada y restaurar',
   who: '¿Quién eres?',
@@ -34,14 +34,14 @@ export const restore: Texts['restore'] = {
   recoverDatabase: 'Recuperar base de datos',
   recoverMore:
     'spotify-peer se reinicia y conserva todo lo que aún se puede leer. El resto llega de tus otros ordenadores, ' +
-    'o de la copia de seguridad diaria si solo tienes este. Tus archivos de música no cambian.',
+    'o del respaldo diario si solo tienes este. Tus archivos de música no cambian.',
   recoverPrivate:
     'Pueden perderse las contraseñas y los cambios recientes de privacidad. La casa sigue siendo privada, ' +
     'y tu sesión sigue abierta aquí.',
   recovered: 'Base de datos recuperada',
-  recoveredBackup: 'Se añadió lo que faltaba desde la copia de seguridad diaria. Pueden faltar cambios posteriores.',
+  recoveredBackup: 'Se añadió lo que faltaba desdel respaldo diario. Pueden faltar cambios posteriores.',
   recoveredOthers: 'Enciende tus otros ordenadores. Enviarán el resto, incluidas las contraseñas.',
-  recoveredOffer: 'Si sigue faltando algo, restaura una copia de seguridad. Pueden volver cosas que eliminaste.',
+  recoveredOffer: 'Si sigue faltando algo, restaura un respaldo. Pueden volver cosas que eliminaste.',
   damagedKept: 'La base de datos dañada se conserva en:',
   inviteOthers: 'Envía ahora a los demás sus invitaciones para que elijan contraseñas nuevas.',
   send: (name) => `Envía este enlace solo a ${name}. Sirve una sola vez.`,

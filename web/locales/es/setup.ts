@@ -14,7 +14,7 @@ export const welcome: Texts['welcome'] = {
   inApp: 'En Spotify u otra aplicación',
   inAppMore: 'Trae tus listas, favoritos e historial, y obtén una lista de deseos con los álbumes que te faltan.',
   imported: 'Tu importación está guardada. Tu lista de deseos te dice qué música conseguir primero.',
-  inBackup: 'En una copia de seguridad',
+  inBackup: 'En un respaldo',
   folderMore: 'Tus archivos nunca se modifican, y si tienes otros ordenadores, los respaldan.',
   isOpen: 'Cualquiera en tu wifi puede escuchar hasta que hagas privada tu casa en la página Casa.',
   noSongs: 'Aún no se han encontrado canciones en estas carpetas.',

@@ -28,7 +28,7 @@ export const smartRules: Texts['smartRules'] = {
     tagPath: 'Ruta según etiquetas',
     bpm: 'BPM',
     explicit: 'Explícita',
-    clean: 'Versión censurada',
+    clean: 'Versión editada',
     year: 'Año',
     track: 'Pista',
     disc: 'Disco',
@@ -133,7 +133,7 @@ export const smartRules: Texts['smartRules'] = {
       case 'explicit is':
         return strong(value === false ? 'que no son explícitas' : 'que son explícitas');
       case 'clean is':
-        return strong(value === false ? 'que no son versiones censuradas' : 'que son versiones censuradas');
+        return strong(value === false ? 'que no son versiones editadas' : 'que son versiones editadas');
       case 'lyrics is':
         return strong(`${without} letra`);
       case 'cover is':

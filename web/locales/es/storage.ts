@@ -126,8 +126,8 @@ export const folders: Texts['folders'] = {
   removeTitle: '¿Quitar esta carpeta?',
   removeMore: (folder) =>
     `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Tus archivos no se eliminarán. Durante un máximo de 30 días, todos podrán ver los títulos en la papelera y los demás ordenadores conservarán sus copias. Para eliminarlas antes, vacía la papelera.`,
-  inBackup: 'Está dentro de una copia de seguridad, que no se actualiza mientras compartas esta carpeta',
+  inBackup: 'Está dentro de un respaldo, que no se actualiza mientras compartas esta carpeta',
   removeInBackup: (folder) =>
-    `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Seguirán en la copia de seguridad, desde la que puedes restaurarlas.`,
+    `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Seguirán en el respaldo, desde el que puedes restaurarlas.`,
   forUploads: 'Carpeta de música para subidas',
 };

@@ -30,7 +30,7 @@ export const thisComputer: Texts['thisComputer'] = {
 
   retire: 'Retirar',
   retireMore: 'Tus otros ordenadores copiarán y verificarán sus canciones. Déjalos todos encendidos. No se borra nada.',
-  cancelRetiring: 'Cancelar retirada',
+  cancelRetiring: 'Conservar este ordenador',
   notYet: (name) => `No borres ${name} todavía.`,
   nobodyOnline: 'Enciende un ordenador que vaya a quedarse.',
   folderMissing: (name) => `Vuelve a conectar o quita la carpeta de música que falta en ${name}.`,

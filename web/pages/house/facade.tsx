@@ -1,4 +1,5 @@
 // The house from outside: a window for each computer, and wires between them.
+import type { VNode } from 'preact';
 import type { Room, Wire } from '../../api/rooms.ts';
 import { status } from '../../api/status.ts';
 import { problems } from '../../state/problems.ts';
@@ -14,22 +15,10 @@ const MANY = 9;
 
 const touches = (wire: Wire, id: string): boolean => wire.from === id || wire.to === id;
 
-export function Facade({
-  rooms,
-  wires,
-  chosen,
-  onChoose,
-}: {
-  readonly rooms: readonly Room[];
-  readonly wires: readonly Wire[];
-  readonly chosen: string;
-  readonly onChoose: (id: string) => void;
-}) {
+export function Facade({ rooms, wires }: { readonly rooms: readonly Room[]; readonly wires: readonly Wire[] }): VNode {
   const isMany = rooms.length >= MANY;
   const most = Math.max(1, ...rooms.map(({ songs = 0 }) => songs));
   const versionsDiffer = new Set(rooms.flatMap(({ version }) => version ?? [])).size > 1;
-  // The wires of the chosen window are seen, whatever else is on its way.
-  const inOrder = [...wires].sort((a, b) => Number(touches(b, chosen)) - Number(touches(a, chosen)));
   const name = status.value?.network.name;
   const self = status.value?.peer.id;
   const isDiskAdvised = problems.value.some(({ remedy, computer }) => remedy === 'add-disk' && computer.id === self);
@@ -38,21 +27,19 @@ export function Facade({
       <div class="roof">
         <b dir="auto">{name === 'home' ? common.housePage : name}</b>
       </div>
-      <div class="floors" role="radiogroup" aria-label={words.rooms}>
+      <nav class="floors" aria-label={words.rooms}>
         {rooms.map((room: Room) => (
           <RoomWindow
             key={room.id}
             room={room}
             wires={wires.filter((wire) => touches(wire, room.id))}
             share={(room.songs ?? 0) / most}
-            isChosen={room.id === chosen}
             showsVersion={versionsDiffer}
             isSmall={isMany}
-            onChoose={() => onChoose(room.id)}
           />
         ))}
-        <Wires wires={inOrder} rooms={rooms} isMany={isMany} />
-      </div>
+        <Wires wires={wires} rooms={rooms} isMany={isMany} />
+      </nav>
       <BackupDisks hidesAdd={isDiskAdvised} />
       <OtherFiles />
     </div>

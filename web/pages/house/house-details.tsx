@@ -1,15 +1,13 @@
 // The details below the house: copies, roles and recent events.
-import type { Job, Room } from '../../api/rooms.ts';
+import type { Room } from '../../api/rooms.ts';
 import { isOnlyComputer, JOBS, rooms } from '../../api/rooms.ts';
-import { nameOf, status } from '../../api/status.ts';
+import { status } from '../../api/status.ts';
 import { LatestEvents } from '../../widgets/log/latest-events.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { Panes } from '../../components/panes.tsx';
 import { house as words, jobs as jobNames } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
-import type { OutageJson } from '../../../lib/api/house.ts';
-import { entryFor, type LaterValue } from '../../../lib/api/later-values.ts';
 import type { VNode } from 'preact';
 
 const JOB_ICONS = {
@@ -19,21 +17,6 @@ const JOB_ICONS = {
   users: 'book',
   recommendations: 'spark',
 } as const satisfies Readonly<Record<Room['jobs'][number], IconName>>;
-
-function successorsOf(room: Room, { roles, coordinator }: OutageJson): readonly string[] {
-  const moves = new Map<Job | LaterValue, string | null>(roles.map(({ role, to }) => [role, to]));
-  if (room.jobs.includes('coordinator')) moves.set('coordinator', coordinator);
-  const jobs = new Map<string | null, string[]>();
-  for (const [job, to] of moves) jobs.set(to, [...(jobs.get(to) ?? []), entryFor(jobNames, job)?.[0] ?? job]);
-  const hasRemote = rooms.value.some(({ isOnline, isRemote }) => isOnline && isRemote);
-  const takers = [...jobs].map(([to, names]) => {
-    const all = names.join(', ');
-    return to === null
-      ? (hasRemote ? words.nobodyHere : words.nobody)(all)
-      : words.takesOver(nameOf(to) ?? words.anotherOne, all);
-  });
-  return room.isRemote ? [...takers, words.remoteRoles] : takers;
-}
 
 function Keeps({ children }: { readonly children: VNode }) {
   const copies = status.value?.copies;
@@ -61,14 +44,7 @@ function Keeps({ children }: { readonly children: VNode }) {
   );
 }
 
-interface HouseDetailsProps {
-  readonly all: readonly Room[];
-  readonly chosen: Room;
-  readonly outage: OutageJson | undefined;
-}
-
-export function HouseDetails({ all, chosen, outage }: HouseDetailsProps) {
-  const successors = outage && chosen.isOnline && !chosen.isUnreachable ? successorsOf(chosen, outage) : [];
+export function HouseDetails({ all }: { readonly all: readonly Room[] }): VNode {
   const held = JOBS.flatMap((job) => {
     const holder = all.find(({ jobs }) => jobs.includes(job));
     return holder === undefined ? [] : [[job, holder.name] as const];
@@ -96,11 +72,6 @@ export function HouseDetails({ all, chosen, outage }: HouseDetailsProps) {
                 </li>
               ))}
             </ul>
-            {successors.length > 0 && (
-              <p class="soft" dir="auto">
-                {words.whatIf(chosen.name)} {successors.join(' ')}
-              </p>
-            )}
           </details>
         </Keeps>
       )}

@@ -10,8 +10,6 @@ import { addDevices, backups, folders, logins } from '../../locales/later-texts.
 import { computerName, status } from '../../api/status.ts';
 import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
 import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
-import { ThisComputer } from '../../widgets/this-computer/section.tsx';
-import { useDemo } from './demo.tsx';
 import { NetworkSpeakers } from './network-speakers.tsx';
 import { People } from './people.tsx';
 
@@ -48,7 +46,6 @@ function MusicFolders(): VNode {
 export function HouseSections(): VNode {
   const sections = useRef<HTMLDivElement>(null);
   useScrollToLinked(sections);
-  const isDemo = useDemo().length > 0;
   return (
     <div class="settings" ref={sections}>
       <People />
@@ -61,7 +58,6 @@ export function HouseSections(): VNode {
       <CollapsedSection id="music" title={folders.title}>
         <MusicFolders />
       </CollapsedSection>
-      <ThisComputer isDemo={isDemo} />
     </div>
   );
 }

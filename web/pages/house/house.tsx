@@ -1,10 +1,9 @@
 // The House page: whether the music is safe, which computers may be switched off, and the house's people and devices.
-import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { useActivityPolling } from '../../api/activity.ts';
-import { isOnlyComputer, type Room, rooms, wires } from '../../api/rooms.ts';
+import { type Room, rooms, wires } from '../../api/rooms.ts';
 import { isGuest } from '../../api/session.ts';
 import { refreshStatus, status } from '../../api/status.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
@@ -18,7 +17,6 @@ import { HouseLinks } from './house-links.tsx';
 import { HouseSections } from './house-sections.tsx';
 import './house.css';
 import { Safety } from './safety.tsx';
-import { SwitchOff, useOutage } from './switch-off.tsx';
 
 /** No event announces a change in the connections between other computers. */
 const RECHECK_MS = 30_000;
@@ -45,11 +43,8 @@ function Presence({ all }: { readonly all: readonly Room[] }): VNode {
   );
 }
 
-function Scene({ now, serving }: { readonly now: StatusJson; readonly serving: Room }): VNode {
-  const chosen = useSignal(serving.id);
+function Scene({ now }: { readonly now: StatusJson }): VNode {
   const all = rooms.value;
-  const room = all.find(({ id }) => id === chosen.value) ?? serving;
-  const outage = useOutage(room.id);
   const demo = useDemo();
   useActivityPolling(ACTIVITY_MS);
   useEffect(() => {
@@ -64,20 +59,18 @@ function Scene({ now, serving }: { readonly now: StatusJson; readonly serving: R
           <Safety now={now} />
           <HouseLinks />
           <Presence all={all} />
-          {!isOnlyComputer.value && <SwitchOff room={room} outage={outage} isDemo={demo.length > 0} />}
         </div>
-        <Facade rooms={all} wires={wires.value} chosen={room.id} onChoose={(id) => (chosen.value = id)} />
+        <Facade rooms={all} wires={wires.value} />
       </section>
-      <HouseDetails all={all} chosen={room} outage={outage} />
+      <HouseDetails all={all} />
     </div>
   );
 }
 
 export function House(): VNode {
-  const serving = rooms.value.find(({ isLocal }) => isLocal);
   return (
     <>
-      {status.value && serving ? <Scene now={status.value} serving={serving} /> : <h1>{common.housePage}</h1>}
+      {status.value ? <Scene now={status.value} /> : <h1>{common.housePage}</h1>}
       {!isGuest.value && <HouseSections />}
     </>
   );

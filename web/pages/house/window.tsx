@@ -71,24 +71,21 @@ interface WindowProps {
   readonly wires: readonly Wire[];
   /** Its songs beside those of the computer that has most: 0 to 1. */
   readonly share: number;
-  readonly isChosen: boolean;
   readonly isSmall: boolean;
   readonly showsVersion: boolean;
-  readonly onChoose: () => void;
 }
 
 /** More do not fit in a window. */
 const PEOPLE_SHOWN = 2;
 
-export function RoomWindow({ room, wires, share, isChosen, isSmall, showsVersion, onChoose }: WindowProps) {
+export function RoomWindow({ room, wires, share, isSmall, showsVersion }: WindowProps) {
   const listener = room.listeners.find(({ here }) => here);
   const light = !room.isOnline ? 'off' : isPlayingAudio(room) ? 'plays' : 'idle';
   // A small window has no room for both a song and the version.
   const version = showsVersion && room.version && !(isSmall && listener) ? words.version(room.version) : '';
   const state = stateOf(room) || (isSmall && light === 'idle' ? words.quiet : '');
   return (
-    <label class={`window ${light}`}>
-      <input class="unseen" type="radio" name="room" checked={isChosen} onChange={onChoose} />
+    <a class={`window ${light}`} href={room.isLocal ? '/house/this-computer' : `/house/computers/${room.id}`}>
       <span class="window-sign">
         <span>
           <b class="window-name" dir="auto">
@@ -118,6 +115,6 @@ export function RoomWindow({ room, wires, share, isChosen, isSmall, showsVersion
           </span>
         </span>
       )}
-    </label>
+    </a>
   );
 }

@@ -3,6 +3,7 @@ import './app-parts/pages.ts';
 import './app-parts/moving.ts';
 import './app-parts/settings.ts';
 import './app-parts/settings-pages.ts';
+import './app-parts/who-sees-what.ts';
 import './app-parts/both-logins.ts';
 import './app-parts/privacy.ts';
 import './app-parts/renaming.ts';

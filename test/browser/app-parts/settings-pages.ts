@@ -10,7 +10,7 @@ import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
 import { expand, expandAll, openTab } from './sections.ts';
-import { becomesTrue, drawn, PHONE, visit } from './visitor.ts';
+import { becomesTrue, PHONE, trackRequests, visit } from './visitor.ts';
 
 const PAGES = ['/settings', '/house', '/settings/advanced'] as const;
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 740 } };
@@ -22,22 +22,6 @@ const sectionsOf = (page: Page): Promise<string[]> =>
 async function logInAs(page: Page, peer: Peer, name: string): Promise<void> {
   await visit(page, `${peer.httpUrl}/icon.svg`);
   await page.request.post(`${peer.httpUrl}/api/login`, { data: { name, password: PASSWORD }, failOnStatusCode: true });
-}
-
-/** @returns a function that waits until the page has drawn the answers to all its requests */
-function trackRequests(page: Page): () => Promise<void> {
-  const pending = new Set<Promise<unknown>>();
-  page.on('request', (request) => {
-    const answered = request.response().catch(() => null);
-    pending.add(answered);
-    void answered.then(() => pending.delete(answered));
-  });
-  return async () => {
-    do {
-      await Promise.all(pending);
-      await drawn(page);
-    } while (pending.size > 0);
-  };
 }
 
 appTest('no page of Settings is longer than three phone screens, whichever section is expanded', async (t, watch) => {

@@ -84,6 +84,22 @@ export async function hold(page: Page, url: string, isHeld = (_: Request) => tru
 export const drawn = (page: Page): Promise<unknown> =>
   page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done))))');
 
+/** @returns a function that waits until the page has drawn the answers to all its requests */
+export function trackRequests(page: Page): () => Promise<void> {
+  const pending = new Set<Promise<unknown>>();
+  page.on('request', (request) => {
+    const answered = request.response().catch(() => null);
+    pending.add(answered);
+    void answered.then(() => pending.delete(answered));
+  });
+  return async () => {
+    do {
+      await Promise.all(pending);
+      await drawn(page);
+    } while (pending.size > 0);
+  };
+}
+
 /** Somebody comes to a page, in a browser that knows nothing but perhaps a name. */
 export async function visit(page: Page, url: string, name?: string): Promise<void> {
   // A picture of the same machine runs no script of the app.

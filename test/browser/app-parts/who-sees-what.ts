@@ -1,0 +1,72 @@
+// Which sections and controls each kind of visitor gets for managing the house and the computer that serves the page.
+import type { Page } from 'playwright-core';
+import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { go } from './accessibility.ts';
+import { appTest } from './app-test.ts';
+import { expandAll } from './sections.ts';
+import { trackRequests, visit } from './visitor.ts';
+
+const PLACES = ['/house', '/settings/advanced'];
+
+const HOUSE = ['#people', '#add', '#network-speakers', '#music'];
+const OWNER = ['#computer', '#folders', '#lookup', '#copies', '#network', 'Rescan', 'Join another house'];
+const COMPUTER_LOGIN = ['#damaged', 'Add folder', 'Accept uploads', 'Allow a phone', 'Check now'];
+const RUNNING = ['Check network', 'Stop'];
+const ALL = ['#logins', ...HOUSE, ...OWNER, ...COMPUTER_LOGIN, ...RUNNING];
+
+/** Returns the sections and buttons of ALL that a visitor finds. A request that is refused fails the test. */
+async function seenBy(page: Page, settled: () => Promise<void>): Promise<string[]> {
+  const seen = new Set<string>();
+  await page.locator('main').waitFor();
+  for (const place of PLACES) {
+    await go(page, place);
+    await settled();
+    await expandAll(page);
+    await settled();
+    const sections = await page.locator('main section[id]').evaluateAll((all) => all.map(({ id }) => `#${id}`));
+    const buttons = await page.locator('main button').allInnerTexts();
+    for (const name of [...sections, ...buttons]) seen.add(name);
+  }
+  return ALL.filter((name) => seen.has(name));
+}
+
+appTest('in a private house, each rank sees only what it may use', async (t, watch) => {
+  const peer = await closedPeer(t, { Nora: 'owner', Ben: 'member', Eva: 'guest' });
+  const page = await watch.open();
+  const settled = trackRequests(page);
+  const visitors = [
+    { who: 'a guest', name: 'Eva', sees: [] },
+    { who: 'a member', name: 'Ben', sees: ['#logins', ...HOUSE] },
+    { who: 'an owner', name: 'Nora', sees: ['#logins', ...HOUSE, ...OWNER] },
+    { who: 'an owner with the computer’s login', name: 'Nora', hasLogin: true, sees: ALL },
+    {
+      who: 'a guest with the computer’s login',
+      name: 'Eva',
+      hasLogin: true,
+      sees: ['#logins', ...OWNER, ...COMPUTER_LOGIN],
+    },
+  ];
+  for (const { who, name, hasLogin, sees } of visitors) {
+    await visit(page, `${peer.httpUrl}/icon.svg`);
+    await page.request.post(`${peer.httpUrl}/api/login`, { data: { name, password: PASSWORD } });
+    if (hasLogin) await page.request.get(peer.loginLink());
+    await page.goto(`${peer.httpUrl}/settings`);
+    t.strictSame(await seenBy(page, settled), sees, who);
+  }
+});
+
+appTest('in an open house, only the computer’s login changes the computer', async (t, watch) => {
+  const peer = await startPeerOf(t, await home(t));
+  const page = await watch.open();
+  const settled = trackRequests(page);
+  const visitors = [
+    { who: 'a phone without a name', url: peer.httpUrl, sees: ['#logins', ...HOUSE] },
+    { who: 'a phone with a name', url: peer.httpUrl, name: 'Ben', sees: ['#logins', ...HOUSE] },
+    { who: 'the computer’s login', url: peer.loginLink(), name: 'Ben', sees: ALL },
+  ];
+  for (const { who, url, name, sees } of visitors) {
+    await visit(page, url, name);
+    t.strictSame(await seenBy(page, settled), sees, who);
+  }
+});

@@ -68,6 +68,7 @@ const PartyPage = page(() => import('./pages/party/party-page.tsx'), 'PartyPage'
 const PartyScreen = page(() => import('./pages/party/screen.tsx'), 'PartyScreen');
 const GuestParty = page(() => import('./pages/party/guest-party.tsx'), 'GuestParty');
 const House = page(() => import('./pages/house/house.tsx'), 'House');
+const Computer = page(() => import('./pages/computer/computer.tsx'), 'Computer');
 const Radio = page(() => import('./pages/recommendations/radio-page.tsx'), 'RadioPage');
 const Mix = page(() => import('./pages/recommendations/mix.tsx'), 'Mix', WORKS_OFFLINE);
 const Charts = page(() => import('./pages/recommendations/charts.tsx'), 'Charts');
@@ -158,9 +159,11 @@ function Page() {
           <Route path="/party" component={PartyPage} />
           <Route path="/party/screen" component={PartyScreen} />
           <Route path="/house" component={House} />
+          <Route path="/house/this-computer" component={Computer} />
+          <Route path="/house/computers/:id" component={Computer} />
           <Route path="/settings" component={Settings} />
           <Route path="/settings/house" component={House} />
-          <Route path="/settings/advanced" component={Settings} />
+          <Route path="/settings/advanced" component={Computer} />
           <Route path="/music-app" component={MusicApp} />
           <Route path="/recovery" component={Recovery} />
           <Route path="/restore" component={Restore} />

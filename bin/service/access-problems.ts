@@ -5,7 +5,7 @@ import { reasonOf } from '../../storage/scanner/folders/folder.ts';
 
 function folderProblem(code: string, platform: NodeJS.Platform): string {
   const reason = reasonOf({ code }, platform);
-  if (code === 'ENOENT') return `${reason}. Connect its disk, or remove it in Settings.`;
+  if (code === 'ENOENT') return `${reason}. Connect its disk, or remove it in House > This computer.`;
   if (code === 'EACCES') return `${reason}. Give the service's user access to it.`;
   if (code !== 'ETIMEDOUT') return `${reason}.`;
   return `isn't responding. Check its disk${platform === 'darwin' ? ', and answer any permission prompt' : ''}.`;

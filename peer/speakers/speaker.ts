@@ -312,7 +312,7 @@ export class Speaker<Track> {
     else if (event.kind === 'trouble')
       this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${event.why}`, event.code);
     else if (event.kind === 'mute') {
-      this.#options.onTrouble('mpv found no audio output; choose one in Settings or with --sound-card');
+      this.#options.onTrouble('mpv found no audio output; choose one in House > This computer or with --sound-card');
       this.#enqueue(async () => {
         await this.#pauseIfAlone();
         this.#playing = undefined;

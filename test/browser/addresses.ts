@@ -91,8 +91,25 @@ t.test('old addresses, Back and Close work, and each tab remembers its place', o
   const { page } = phone;
   const album = `/#at=${house.albumPath(ALBUM.name)}`;
 
-  await phone.open('/settings/advanced#network');
-  t.equal(await addressOf(phone), '/settings/advanced#network', 'a link with its own fragment keeps its form');
+  const opened = {
+    // A link with its own fragment keeps its form.
+    '/house/this-computer#network': '/house/this-computer#network',
+    '/settings/advanced': '/#at=/house/this-computer',
+    '/settings/advanced#network': '/#at=/house/this-computer#network',
+    '/#at=/settings/advanced#copies': '/#at=/house/this-computer#copies',
+    '/#at=/settings/advanced#address': '/#at=/house#address',
+    '/#at=/settings#logins': '/#at=/house/this-computer#logins',
+    '/settings/house': '/#at=/house',
+    '/#at=/house#this-computer': '/#at=/house/this-computer',
+    '/#at=/recovery#copy-only': '/#at=/house/this-computer#copy-only',
+  };
+  for (const [from, to] of Object.entries(opened)) {
+    await phone.open(from);
+    await t.resolves(
+      page.waitForURL((url) => url.href === url.origin + to),
+      `${from} leads to ${to}`,
+    );
+  }
   await phone.open('/#at=/.//albums');
   t.equal(await addressOf(phone), '/#at=/albums', 'a path never begins like a host');
   await phone.open(house.albumPath(ALBUM.name));

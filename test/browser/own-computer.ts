@@ -59,8 +59,7 @@ appTest(
     });
     await house.restart({ http: { port: Number(port) } });
     await events;
-    await button('This computer').click();
-    await page.getByText('kitchen is running spotify-peer').waitFor();
+    await page.locator('.window', { hasText: 'kitchen' }).click();
     await button('Check network').waitFor();
     t.equal(await button('Open it on attic').count(), 0, 'the banner has gone');
     await go('/downloads');

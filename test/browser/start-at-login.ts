@@ -15,7 +15,7 @@ t.test('Start at login is turned on in setup and off on House, and explains a fa
   const page = await browser.newPage({ locale: 'en-GB' });
   page.setDefaultTimeout(PATIENCE_MS);
   const toggle = (checked: boolean) => page.getByRole('switch', { name: 'Start at login', checked });
-  const house = new URL('/house#this-computer', link).href;
+  const house = new URL('/house/this-computer', link).href;
 
   await page.goto(link);
   await toggle(false).click();

@@ -1,4 +1,4 @@
-// House > This computer, and keeping a file that was changed on purpose.
+// A computer's page, and keeping a file that was changed on purpose.
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { type Computer, computer, protectedSongs } from '../fixtures/computer.ts';
@@ -6,7 +6,9 @@ import { damage, writeSong } from '../fixtures/damage.ts';
 import { eventually } from '../fixtures/listener.ts';
 import { lostLaptop } from '../fixtures/lost-laptop.ts';
 import { home, songsOf } from '../fixtures/whole-peer.ts';
+import { go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
+import { UNREACHABLE } from './app-parts/visitor.ts';
 
 const button = (within: Page | Locator, name: string): Locator => within.getByRole('button', { name, exact: true });
 
@@ -28,7 +30,7 @@ appTest('a computer is checked, retired and stopped', async (t, watch) => {
   const attic = await computer(t, 'attic', folders, { onStopRequest: () => void stops++ });
   await attic.api.post('network/set', { copies: 1 });
   const page = await watch.open();
-  await open(page, attic, '/house#this-computer');
+  await open(page, attic, '/house/this-computer');
   await button(page, 'Check network').click();
   // The peer only uses loopback.
   await page.getByText('not connected to a network').waitFor();
@@ -55,17 +57,60 @@ appTest('a computer is checked, retired and stopped', async (t, watch) => {
 appTest('forgetting a computer names the songs that are lost, and keeps the others', async (t, watch) => {
   const { hall } = await lostLaptop(t);
   const page = await watch.open();
-  const section = page.locator('#this-computer');
-  await open(page, hall, '/house#this-computer');
-  await button(section, 'Forget old-laptop').click();
+  const window = page.locator('.window', { hasText: 'old-laptop' });
+  await open(page, hall, '/house');
+  await window.click();
+  await button(page, 'Forget old-laptop').click();
   await page.getByRole('dialog').getByText('Scales').waitFor();
   t.equal(await page.getByRole('dialog').getByRole('listitem').count(), 1);
   await page.getByRole('link', { name: 'Restore first' }).click();
   await page.locator('#computers').getByText('old-laptop').waitFor();
-  await open(page, hall, '/house#this-computer');
-  await confirm(page, 'Forget old-laptop', section);
-  await button(section, 'Forget old-laptop').waitFor({ state: 'detached' });
+  await page.goBack();
+  await confirm(page, 'Forget old-laptop');
+  await page.locator('.window', { hasText: 'hall' }).waitFor();
+  await window.waitFor({ state: 'detached' });
   await eventually(async () => (await songsOf(hall.peer)).length, 5);
+});
+
+appTest('a computer that has no window can be forgotten too', async (t, watch) => {
+  const hall = await computer(t, 'hall');
+  const attic = await computer(t, 'attic');
+  await eventually(async () => (await hall.api.get('computers')).length, 2);
+  await attic.peer.stop();
+  const page = await watch.open();
+  // This is the status of a computer that only knows attic from the others.
+  await page.route('**/api/status', async (route) => {
+    const json = await (await route.fetch()).json();
+    await route.fulfill({ json: { ...json, members: [], offline: [] } });
+  });
+  await open(page, hall, '/house/this-computer#former');
+  await page.locator('#former').getByRole('link', { name: 'attic' }).click();
+  await confirm(page, 'Forget attic');
+  await page.locator('.window').waitFor();
+  await page.goBack();
+  await page.getByRole('heading', { name: 'Computer not found' }).waitFor();
+});
+
+appTest('a computer’s settings are only on its own page, also after a failover', async (t, watch) => {
+  // A peer that only listens on loopback is not offered to pages as a fallback.
+  const hall = await computer(t, 'hall', undefined, { http: { port: 0 } });
+  const attic = await computer(t, 'attic', undefined, { http: { port: 0 } });
+  const page = await watch.open();
+  const link = page.getByRole('link', { name: 'Open attic’s settings' });
+  const settings = page.locator('#logins, #folders, #computer');
+  await open(page, hall, `/house/computers/${attic.peer.core.id}#folders`);
+  t.match(await link.getAttribute('href'), `:${attic.peer.httpPort}/settings/advanced#folders`, 'as in release 0.7');
+  t.equal(await settings.count(), 0);
+
+  await go(page, `/house/computers/${hall.peer.core.id}`);
+  await page.locator('#folders').waitFor();
+  watch.expect(UNREACHABLE);
+  await hall.peer.stop();
+  await page.locator('main header').getByText('Offline').waitFor();
+  t.equal(await page.getByText('Forget hall').count(), 0, 'the request would go to hall itself');
+  await go(page, '/house/this-computer');
+  await link.waitFor();
+  t.equal(await settings.count(), 0);
 });
 
 appTest('keeping the changes to one file leaves another to be repaired', async (t, watch) => {
@@ -76,7 +121,7 @@ appTest('keeping the changes to one file leaves another to be repaired', async (
   for (const path of paths) damage(path);
   await attic.run('verify');
   const page = await watch.open();
-  await open(page, attic, '/settings/advanced#damaged');
+  await open(page, attic, '/house/this-computer#damaged');
   await confirm(page, 'Keep changes', page.locator('#damaged li', { hasText: 'Rain' }));
   await page.getByText('Kept the changes to 1 file').waitFor();
   await page.locator('#damaged').getByText('1 file is damaged').waitFor();

@@ -145,7 +145,7 @@ appTest('dropped folders and ZIPs can be refused, cancelled, and continued after
   page.on('dialog', (dialog) => void dialog.accept());
   watch.expect(REFUSED_UPLOAD);
   await visit(page, peer.loginLink(), 'Ben');
-  await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
+  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
   await button(page, 'Change folder').click();
   await page.getByRole('list', { name: 'Folders' }).waitFor();
   await page.getByRole('textbox', { name: 'Folder path' }).fill(where.music);

@@ -3,18 +3,32 @@ import { useEffect } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { useLinkedId } from '../components/forms/linked-section.ts';
 
-export const SETTINGS_PAGES = { you: '/settings', house: '/house', advanced: '/settings/advanced' } as const;
+export const THIS_COMPUTER = '/house/this-computer';
+/** Where a computer's settings were up to release 0.7. */
+export const FORMER_ADVANCED = '/settings/advanced';
 
-const HOUSE = new Set(['people', 'add', 'network-speakers', 'music', 'this-computer', 'recovery']);
-const RESTORE = new Set(['computers', 'backups']);
-const ONCE_IN_RECOVERY = new Set(['damaged', 'copy-only']);
-const ADVANCED = new Set(['logins', 'computer', 'folders', 'lookup', 'copies', 'network', ...ONCE_IN_RECOVERY]);
+const SECTIONS: Readonly<Record<string, readonly string[]>> = {
+  '/house': ['people', 'add', 'network-speakers', 'music', 'backup-disks', 'recovery', 'address'],
+  [THIS_COMPUTER]: ['logins', 'computer', 'folders', 'lookup', 'copies', 'network', 'damaged', 'copy-only'],
+  '/restore': ['computers', 'backups'],
+};
 
-export function sectionAddress(id: string): string {
+/** The pages that have lost sections, and the page that each one is now. */
+const FORMER_PAGES: Readonly<Record<string, string>> = {
+  '/settings': '/settings',
+  '/settings/house': '/house',
+  [FORMER_ADVANCED]: THIS_COMPUTER,
+  '/recovery': '/recovery',
+};
+
+/** @param otherwise the page for a section that the table doesn't list */
+export function sectionAddress(id: string, otherwise = '/settings'): string {
+  if (id === '') return otherwise;
+  if (id === 'this-computer') return THIS_COMPUTER;
   // The folder for uploads had a section of its own.
   if (id === 'uploads') return sectionAddress('folders');
-  if (RESTORE.has(id)) return `/restore#${id}`;
-  return `${SETTINGS_PAGES[ADVANCED.has(id) ? 'advanced' : HOUSE.has(id) ? 'house' : 'you']}#${id}`;
+  const page = Object.keys(SECTIONS).find((path) => SECTIONS[path]?.includes(id));
+  return `${page ?? otherwise}#${id}`;
 }
 
 /** Sends links from earlier releases, such as /settings#network, to where the section is now. */
@@ -22,8 +36,9 @@ export function useMovedSections(): void {
   const { path, route } = useLocation();
   const id = useLinkedId();
   useEffect(() => {
-    if (path === '/settings/house') return route(id === '' ? '/house' : `/house#${id}`, true);
-    const mayHaveMoved = path === '/settings' ? id !== '' : path === '/recovery' && ONCE_IN_RECOVERY.has(id);
-    if ((mayHaveMoved || RESTORE.has(id)) && sectionAddress(id) !== `${path}#${id}`) route(sectionAddress(id), true);
+    const page = path === '/house' && id === 'this-computer' ? path : FORMER_PAGES[path];
+    if (page === undefined) return;
+    const address = sectionAddress(id, page);
+    if (address.split('#')[0] !== path) route(address, true);
   }, [path, id]);
 }

@@ -188,7 +188,7 @@ export class Access {
     const isNew = !(await this.computer.isValid(request));
     const { cookies, account } = await this.computer.start(request);
     // Whoever opens the link may not have noticed that a child or a guest is logged in.
-    return { cookies, page: isNew && account && account.rank !== 'owner' ? '/settings#logins' : page };
+    return { cookies, page: isNew && account && account.rank !== 'owner' ? '/house/this-computer#logins' : page };
   }
 
   #bearer(request: FastifyRequest): string | undefined {

@@ -38,7 +38,7 @@ appTest('in an open house, a phone scans a code, puts back an album and adds a b
   // A computer that only listens on loopback lists no address.
   await desktop.route('**/api/addresses', (route) => route.fulfill({ json: [{ url: httpUrl }] }));
   await visit(desktop, study.peer.loginLink(), 'Anna');
-  await desktop.goto(`${httpUrl}/settings/advanced`);
+  await desktop.goto(`${httpUrl}/house/this-computer`);
   await button(desktop, logins.allowPhone).click();
   const dialog = desktop.getByRole('dialog');
   const scan = async (): Promise<string> => {
@@ -57,7 +57,7 @@ appTest('in an open house, a phone scans a code, puts back an album and adds a b
   await phone.getByText(recovery.wasPutBack(5, 0)).waitFor();
   t.strictSame(await hashesIn(folders.music), original);
 
-  await phone.goto(`${httpUrl}/settings/advanced#copies`);
+  await phone.goto(`${httpUrl}/house/this-computer#copies`);
   await button(phone, backupDisks.add).tap();
   await phone.getByRole('radio', { name: /^RED / }).check();
   await button(phone, backupDisks.start).tap();

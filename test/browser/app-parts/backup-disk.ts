@@ -45,7 +45,7 @@ appTest('the first run restores a private house from its backup disk', async (t,
   await page.getByRole('radio', { name: 'Yes, include them' }).check();
   await page.getByRole('button', { name: 'Done' }).click();
   await page.waitForURL(`${peer.httpUrl}/`);
-  await page.goto(`${peer.httpUrl}/settings/advanced#copies`);
+  await page.goto(`${peer.httpUrl}/house/this-computer#copies`);
   await page.getByText('Last saved').waitFor();
 
   await peer.core.backups.automatic.saveToday();

@@ -13,14 +13,14 @@ appTest('the owner has both logins, and stays logged in after removing the compu
   const peer = await closedPeer(t, { Anna: 'owner' });
   const page = await watch.open();
   await page.goto(peer.loginLink());
-  await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
+  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
   await button(page, 'Log in with your name').click();
   await logIn(page, 'Anna');
   await page.getByText('It only works while Anna is logged in').waitFor();
   await button(page, 'Add folder').waitFor();
 
   await page.goto(peer.loginLink());
-  await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
+  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
   await page.getByText('It only works while Anna is logged in').waitFor();
   watch.expect(REFUSED);
   await button(page, 'Remove from this device').click();

@@ -73,7 +73,7 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   await page.locator('main section', { hasText: 'Recently added' }).getByText('Morning').waitFor();
   t.equal(await page.evaluate('scrollY'), 0);
 
-  await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
+  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
   await button(page, 'Add folder').click();
   await page.getByRole('list', { name: 'Folders' }).waitFor();
   watch.expect(/status of 4\d\d.*\/api\/folders/);

@@ -60,7 +60,7 @@ appTest('going private ends with an owner, and the laptop joins without the join
   await other.locator('main').getByRole('link', { name: 'Road trip' }).waitFor();
   await dialog.getByText('Your house is now private.').waitFor();
 
-  await other.goto(`${laptop.httpUrl}/settings/advanced#network`);
+  await other.goto(`${laptop.httpUrl}/house/this-computer#network`);
   await button(other, 'Make open').click();
   await button(otherDialog, 'Make open').click();
   await otherDialog.waitFor({ state: 'detached' });

@@ -17,7 +17,7 @@ appTest('a folder that is left out is announced, and can be shared in the settin
   const { peer, api } = await computer(t, 'hall', folders);
   await api.act('playlists', { name: 'Mornings' });
   await visit(page, peer.loginLink());
-  await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
+  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
   await page.getByText('hall shares 2 songs').waitFor();
 
   await writeFile(join(lessons, '.nomedia'), '');
@@ -39,7 +39,7 @@ appTest('songs that match an ignore file at startup stay until that is confirmed
   const { peer, api } = await computer(t, 'hall', folders);
   await api.act('playlists', { name: 'Mornings' });
   await visit(page, peer.loginLink());
-  await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
+  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
   await page.getByText('hall shares 2 songs').waitFor();
 
   await page.getByRole('button', { name: 'Stop sharing' }).click();

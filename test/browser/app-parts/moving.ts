@@ -36,7 +36,7 @@ appTest('opening a network and moving in with namesakes ask about the people fir
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
   const agree = (name: string): Promise<void> => dialog.getByRole('button', { name, exact: true }).click();
   await visit(page, ours.httpUrl + (await asMachine(ours, '/api/login-link', {})).json.url, 'Kim');
-  await page.goto(`${ours.httpUrl}/settings/advanced#network`);
+  await page.goto(`${ours.httpUrl}/house/this-computer#network`);
 
   await press('Make open');
   await dialog.getByText('private listening: Anna, Dad.').waitFor();
@@ -73,7 +73,7 @@ appTest('copying to a network without accounts says whose private data it shows'
   await ours.core.network.join((await theirs.core.network.show()).code as string);
   const page = await watch.open();
   await visit(page, ours.httpUrl + (await asMachine(ours, '/api/login-link', {})).json.url, 'Kim');
-  await page.goto(`${ours.httpUrl}/settings/advanced#network`);
+  await page.goto(`${ours.httpUrl}/house/this-computer#network`);
   await page.getByText('Previous house', { exact: true }).click();
   await page.getByRole('button', { name: 'Copy them to this house' }).click();
   await page.getByLabel(words.whose).selectOption({ label: words.everyone });
@@ -88,7 +88,7 @@ appTest('a computer enters another open house alone, and offers to bring its own
   const { desk, laptop } = await laptopFromFriend(t);
   const page = await watch.open();
   await visit(page, laptop.peer.loginLink(), 'Anna');
-  await page.goto(`${laptop.peer.httpUrl}/settings/advanced#network`);
+  await page.goto(`${laptop.peer.httpUrl}/house/this-computer#network`);
   for (const name of [words.joinHouseOf('desk'), words.joinIt, words.bringIt])
     await page.getByRole('button', { name, exact: true }).click();
   await page.getByText(words.brought).waitFor();

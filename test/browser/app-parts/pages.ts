@@ -145,7 +145,7 @@ for (const { name, ...look } of isLong ? looks : looks.slice(0, 2)) {
       [`/like/${songs[0].id}`, `/radio/${songs[0].id}?name=Kettle`, '/charts', '/liked', '/history', '/history/top'],
       ['/genres', `/genres/${idOf(genres, 'Folk')}`, '/playlists', `/playlists/${playlist}`, '/playlists/smart'],
       ['/playing', '/party', '/house', '/log', '/import', '/upload', '/restore', '/nowhere'],
-      ['/settings', '/settings/advanced'],
+      ['/settings', '/house/this-computer'],
     ].flat();
     /** Pages that differ most on a phone. */
     const phonePages = ['/', `/albums/${album}`, '/songs', '/playing'];

@@ -159,7 +159,7 @@ appTest('settings show how many songs are left to measure, until none is', async
   const page = await watch.open();
   await new Listener(peer.httpUrl, where).act('playlists', { name: 'Mornings' });
   await visit(page, peer.loginLink());
-  await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
+  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
   const line = page.getByText(labels.folders.unmeasured('1'));
   await t.resolves(line.waitFor());
   isOnBattery = false;

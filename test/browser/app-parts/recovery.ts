@@ -29,7 +29,7 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await page.locator('.attention').getByText('5 songs can’t be copied').waitFor();
   await page.getByText('Make space on hall').waitFor();
 
-  await logIn(page, hall, '/settings/advanced#copies');
+  await logIn(page, hall, '/house/this-computer#copies');
   await page.getByText('5 songs can’t be copied').waitFor();
   await page.getByRole('switch', { name: 'Keep a copy of every song' }).click();
   await page.getByText('Every song has been copied').waitFor();
@@ -66,7 +66,7 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await page.getByText('There are no songs in the trash').waitFor();
   t.strictSame(Object.values(await hashesIn(folders.music)).sort(), hashes);
 
-  await page.goto(`${attic.peer.httpUrl}/settings/advanced#backups`);
+  await page.goto(`${attic.peer.httpUrl}/restore#backups`);
   const backup = join(t.testdir(), 'backup');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -110,9 +110,9 @@ appTest("the house page names a folder that another computer can't read", async 
   await attic.peer.core.folders.rescan();
   const warning = `attic can’t read a music folder (${basename(attic.music)}).`;
   await page.getByText(warning).waitFor();
-  await page.getByText('choose “Restore as files” in Settings').waitFor();
+  await page.getByText('choose “Restore as files”').waitFor();
   t.equal(await page.getByText('There’s no readable original').count(), 0);
-  await page.goto(`${hall.peer.httpUrl}/settings/advanced`);
+  await page.goto(`${hall.peer.httpUrl}/house/this-computer`);
   await page.getByRole('button', { name: 'Restore as files' }).waitFor();
 });
 
@@ -122,7 +122,7 @@ appTest('the monthly check is turned back on with a button', async (t, watch) =>
   await writeSong(folders, 'Rain');
   const attic = await computer(t, 'attic', folders);
   await attic.api.post('storage', { verify: false });
-  await logIn(page, attic, '/settings/advanced#damaged');
+  await logIn(page, attic, '/house/this-computer#damaged');
   const button = page.getByRole('button', { name: 'Turn on monthly check' });
   await button.click();
   await button.waitFor({ state: 'detached' });

@@ -1,9 +1,5 @@
-// Opens the pages and collapsed sections of Settings as a person does.
+// Opens collapsed sections as a person does.
 import type { Page } from 'playwright-core';
-
-/** Switches tabs from any page of Settings. */
-export const openTab = (page: Page, name: 'You' | 'Advanced'): Promise<void> =>
-  page.locator('.settings-tabs').getByRole('link', { name }).click();
 
 /** Expands a section of the current page, unless it is expanded already. */
 export async function expand(page: Page, id: string): Promise<void> {

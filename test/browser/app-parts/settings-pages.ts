@@ -9,10 +9,10 @@ import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
-import { expand, expandAll, openTab } from './sections.ts';
+import { expand, expandAll } from './sections.ts';
 import { becomesTrue, PHONE, trackRequests, visit } from './visitor.ts';
 
-const PAGES = ['/settings', '/house', '/settings/advanced'] as const;
+const PAGES = ['/settings', '/house', '/house/this-computer'] as const;
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 740 } };
 
 const sectionsOf = (page: Page): Promise<string[]> =>
@@ -37,7 +37,7 @@ appTest('no page of Settings is longer than three phone screens, whichever secti
   const settled = trackRequests(page);
   await logInAs(page, peer, 'Nora');
   await page.goto(peer.loginLink());
-  await page.goto(`${peer.httpUrl}/settings/advanced`);
+  await page.goto(`${peer.httpUrl}/house/this-computer`);
   await page.locator('#logins', { hasText: 'Nora' }).waitFor();
 
   const tooLong: string[] = [];
@@ -78,24 +78,19 @@ appTest('Settings shows people only what they can use and the house has', async 
   const forEveryone = ['name', 'playback', 'look', 'notices', 'history'];
 
   await logInAs(page, peer, 'Eva');
-  t.strictSame(await seenOn('/settings/advanced'), forEveryone, 'a guest has only You');
-  t.equal(await page.locator('.settings-tabs').count(), 0);
+  t.strictSame(await seenOn('/settings'), forEveryone);
 
   await logInAs(page, peer, 'Ben');
   t.strictSame(await seenOn('/settings'), [...forEveryone, 'scrobbling', 'apps', 'export', 'import']);
-  t.strictSame(await seenOn('/house'), ['people', 'add', 'network-speakers', 'music', 'this-computer']);
-  t.strictSame(await seenOn('/settings/advanced'), ['logins']);
 
   await logInAs(page, peer, 'Nora');
-  const forOwners = ['logins', 'computer', 'folders', 'lookup', 'copies', 'network'];
-  t.strictSame(await seenOn('/settings/advanced'), forOwners);
-  await page.getByRole('button', { name: 'Rescan' }).waitFor();
-  t.equal(await page.getByRole('button', { name: /Add folder|Accept uploads|^Change$/ }).count(), 0);
-  t.notMatch(await page.locator('main').innerText(), /another location|this computer/i);
-
-  await page.goto(peer.loginLink());
-  t.strictSame(await seenOn('/settings/advanced'), [...forOwners, 'damaged']);
-  await page.locator('#folders').getByRole('button', { name: 'Accept uploads' }).waitFor();
+  await seenOn('/settings');
+  await page.getByRole('link', { name: 'Music folders and other settings of kitchen' }).click();
+  await page.locator('#copies').waitFor();
+  await expandAll(page);
+  await settled();
+  t.equal(await page.getByRole('button', { name: 'Change', exact: true }).count(), 0);
+  t.notMatch(await page.locator('main').innerText(), /another location/i);
 });
 
 appTest('the computer’s login is explained once, and with the app menu only if there is an entry', async (t, watch) => {
@@ -114,14 +109,14 @@ appTest('the computer’s login is explained once, and with the app menu only if
     for (const [words] of text.matchAll(/’s login|computer login|spotify-peer login|app menu/g))
       explainedOn.push(`${path}: ${words}`);
   }
-  t.strictSame(explainedOn, ['/settings/advanced: ’s login', '/settings/advanced: spotify-peer login']);
+  t.strictSame(explainedOn, ['/house/this-computer: ’s login', '/house/this-computer: spotify-peer login']);
 
   await go(page, '/settings#scrobbling');
   await page.getByRole('link', { name: 'Change on kitchen' }).click();
   await page.getByRole('heading', { name: 'kitchen’s login' }).waitFor();
 
   const installed = await startPeerOf(t, await home(t), { name: 'study', isInAppMenu: true });
-  await visit(page, `${installed.httpUrl}/settings/advanced`, 'Ben');
+  await visit(page, `${installed.httpUrl}/house/this-computer`, 'Ben');
   await page.getByText('Open spotify-peer from the app menu on study').waitFor();
 });
 
@@ -135,15 +130,16 @@ appTest('links to the old places of sections open the right page, with the secti
   }
   const moved = {
     '/settings#history': '/settings#history',
-    '/settings#network': '/settings/advanced#network',
+    '/settings#network': '/house/this-computer#network',
     '/settings#apps': '/settings#apps',
     '/settings#add': '/house#add',
     '/settings/house#music': '/house#music',
-    '/settings#uploads': '/settings/advanced#folders',
+    '/settings#uploads': '/house/this-computer#folders',
     '/settings#network-speakers': '/house#network-speakers',
-    '/recovery#damaged': '/settings/advanced#damaged',
-    '/settings#copies': '/settings/advanced#copies',
-    '/settings#lookup': '/settings/advanced#lookup',
+    '/recovery#damaged': '/house/this-computer#damaged',
+    '/settings/advanced#computer': '/house/this-computer#computer',
+    '/settings#copies': '/house/this-computer#copies',
+    '/settings#lookup': '/house/this-computer#lookup',
   };
   for (const [from, to] of Object.entries(moved)) {
     await page.goto(peer.httpUrl + from);
@@ -154,10 +150,8 @@ appTest('links to the old places of sections open the right page, with the secti
     t.equal(await page.locator('.setting-body:visible').count(), 1, `${from} expands nothing else`);
   }
   await page.goBack();
-  await page.waitForURL(`${peer.httpUrl}/settings/advanced#copies`);
+  await page.waitForURL(`${peer.httpUrl}/house/this-computer#copies`);
 
-  await openTab(page, 'You');
-  await openTab(page, 'Advanced');
   await expand(page, 'computer');
   await page.getByLabel('Computer name').fill('Living room');
   await page.getByRole('button', { name: 'Name and speaker' }).click();

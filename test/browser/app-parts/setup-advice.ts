@@ -8,7 +8,7 @@ appTest('a refused folder and the firewall of Windows are explained in Spanish',
   const { peer, music } = await startLonePeer(t);
   const page = await watch.open({ ...PHONE, locale: 'es' });
   await visit(page, peer.loginLink(), 'Anna');
-  await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
+  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
   await page.getByRole('button', { name: 'Añadir carpeta' }).click();
   await page.getByRole('list', { name: 'Carpetas', exact: true }).waitFor();
   watch.expect(/status of 400.*\/api\/folders/);

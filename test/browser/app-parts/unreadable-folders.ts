@@ -27,7 +27,7 @@ appTest(
     await report.getByRole('button', { name: 'Dismiss' }).click();
     await report.waitFor({ state: 'detached' });
 
-    await page.goto(`${peer.httpUrl}/settings/advanced#folders`);
+    await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
     await report.waitFor();
     refused.clear();
     await page.getByRole('button', { name: 'Rescan' }).click();

@@ -7,7 +7,7 @@ import { appTest } from './app-test.ts';
 import { expandAll } from './sections.ts';
 import { trackRequests, visit } from './visitor.ts';
 
-const PLACES = ['/house', '/settings/advanced'];
+const PLACES = ['/house', '/house/this-computer'];
 
 const HOUSE = ['#people', '#add', '#network-speakers', '#music'];
 const OWNER = ['#computer', '#folders', '#lookup', '#copies', '#network', 'Rescan', 'Join another house'];

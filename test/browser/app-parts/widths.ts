@@ -26,7 +26,7 @@ for (const locale of ['en', 'es'])
     const paths = `/ /albums /albums/${song.albumId} /artists /artists/${song.artists[0].id} /songs /songs/${song.id}
       /search /search?q=donau /genres /genres/${genre.id} /liked /history /history/top /log /playlists /playlists/smart
       /playlists/${playlist.id} /playing /radio/${song.id} /like/${song.id} /charts /party /house /settings
-      /settings/advanced /recovery /import`;
+      /house/this-computer /recovery /import`;
     const overflowing: string[] = [];
     for (const path of paths.split(/\s+/)) {
       await page.evaluate(`history.pushState(null, '', '${path}'); dispatchEvent(new PopStateEvent('popstate'))`);

@@ -18,20 +18,23 @@ appTest('two taps from Home tell a phone whether the laptop may be switched off'
 
   await visit(page, desk.peer.httpUrl, 'Anna');
   await page.getByRole('link', { name: 'House', exact: true }).tap();
+  await page.getByRole('heading', { name: 'Your music isn’t safe yet.' }).waitFor();
+  const button = page.getByRole('link', { name: 'Make space on desk' });
+  t.equal(await button.getAttribute('href'), '/house/this-computer#copies');
+  t.strictSame(await faultsOf(page), []);
   await page.locator('.window', { hasText: 'laptop' }).tap();
   await verdict('Keep laptop on: 3 songs would be unavailable.');
   const box = await page.locator('.verdict').boundingBox();
   t.ok(box && box.y > 0 && box.y + box.height < 740, 'the answer needs no scrolling');
-  await page.getByRole('heading', { name: 'Your music isn’t safe yet.' }).waitFor();
-  const button = page.getByRole('link', { name: 'Make space on desk' });
-  t.equal(await button.getAttribute('href'), `${desk.peer.httpUrl}/settings/advanced#copies`);
   t.strictSame(await faultsOf(page), []);
 
   await desk.run('storage', '--cache', '1GB');
   await verdict('You can switch off laptop. All songs stay available.');
+  await page.goBack();
   await page.getByRole('heading', { name: 'Your music is safe.' }).waitFor();
   await page.locator('.attention').waitFor({ state: 'detached' });
   t.notMatch(await page.locator('main').innerText(), /Version|Coordinator|Cut the power|Play a song/);
+  await page.goForward();
 
   const bedroom = new ListedSpeaker(laptop.peer, 'Bedroom');
   await verdict('you can’t play on the speaker Bedroom without it');

@@ -55,7 +55,7 @@ t.test('with both logins, a browser manages the computer but sees and acts only 
   await asMachine(peer, '/api/playlists', { profile: 'Olaf', name: 'Diary', visibility: 'private' });
   t.equal((await (await linked(peer)).ask('/api/playlists')).json.length, 1);
   const ben = await browserOf(peer, 'Ben');
-  t.equal(await openLink(ben, peer.loginLink()), '/settings#logins', 'a member does not get it unnoticed');
+  t.equal(await openLink(ben, peer.loginLink()), '/house/this-computer#logins', 'a member does not get it unnoticed');
   t.equal(await openLink(ben, peer.loginLink()), '/');
   for (const browser of [ben, await linked(peer, 'Anna')]) {
     t.strictSame((await browser.ask('/api/playlists')).json, []);

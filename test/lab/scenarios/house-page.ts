@@ -135,6 +135,7 @@ t.test(
       await window(attic).click();
       const question = page.locator('.switch-off');
       await question.getByText(`Keep ${attic.name} on: ${LONELY} songs would be unavailable`).waitFor();
+      await page.goBack();
       const before = jobsOf(await api.status());
       const predicted = jobsWithout(idOf(attic), before, await api.get<OutageJson>(`/api/house/${idOf(attic)}/off`));
       await shows(
@@ -148,7 +149,9 @@ t.test(
       await page.locator('.work li', { hasText: 'People' }).getByText(kitchen.name, { exact: true }).waitFor();
       t.comment(`its job is seen elsewhere ${Math.round(performance.now() - since)} ms later`);
       await page.getByRole('heading', { name: '3 online, 1 offline.' }).waitFor();
+      await window(attic).click();
       await question.getByText(`is offline, so ${LONELY} songs are unavailable.`).waitFor();
+      await page.goBack();
       const { value } = await until(
         'each job has somebody again',
         PATIENCE_MS,

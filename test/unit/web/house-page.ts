@@ -9,7 +9,7 @@ import { translatedWebModule } from '../../fixtures/web-module.ts';
 Object.defineProperty(globalThis, 'navigator', { value: { languages: ['en-GB'] }, configurable: true });
 const { sentencesOf } = await translatedWebModule('widgets/problems/texts.ts');
 const { actionOf } = await translatedWebModule('widgets/problems/actions.ts');
-const { verdictOf } = await translatedWebModule('pages/house/verdict.ts');
+const { verdictOf } = await translatedWebModule('pages/computer/verdict.ts');
 Reflect.deleteProperty(globalThis, 'navigator');
 
 const DESK = { id: 'd', name: 'desk' };
@@ -40,7 +40,7 @@ const itemsWith = (changes: object): object[] =>
   }));
 
 t.test('each problem is one item, whose button leads to the computer that can fix it', async (t) => {
-  const on = (computer: object, section: string) => ({ computer, path: `/settings/advanced#${section}` });
+  const on = (computer: object, section: string) => ({ computer, path: `/house/this-computer#${section}` });
   const disk = (changes: Partial<DiskJson>, songs = 7) => ({ protection: { songs, backupDisks: [diskJson(changes)] } });
   const addDisk = (computer: object) => ({ label: 'Add backup disk', computer });
   const connect = { text: /^Connect it/ };

@@ -62,7 +62,7 @@ const RETIRED: readonly Rule[] = [
   },
   { use: 'trash', en: /\brecovery\b|recently deleted/i, es: /recuperación|eliminad[oa]s recientemente/i },
   {
-    use: 'a link to Settings > Advanced',
+    use: 'a link to the computer’s page',
     en: /computer(’s)? login|login link|device that manages|shared address|join code|trusted network|backup file|coordinator/i,
     es: /código de acceso|enlace de (acceso|inicio)|red(es)? de confianza|coordinador/i,
     // A computer with an older release, or in another location, can only join with the code.
@@ -70,8 +70,8 @@ const RETIRED: readonly Rule[] = [
   },
 ];
 
-/** Groups and texts that only Settings > Advanced shows, or the technical details of House. */
-const ADVANCED = ['settings.sharedAddress', 'jobs', 'logins', 'network', 'backups.backups', 'errors.BAD_CODE'];
+/** Groups and texts that only a computer's page shows, or the technical details of House. */
+const TECHNICAL = ['settings.sharedAddress', 'jobs', 'logins', 'network', 'backups.backups', 'errors.BAD_CODE'];
 
 const isIn = (path: string, prefixes: readonly string[] = []): boolean =>
   prefixes.some((prefix) => `${path}.`.startsWith(`${prefix}.`));
@@ -116,11 +116,11 @@ async function textsOf(language: Language): Promise<[path: string, text: string]
 }
 
 for (const language of ['en', 'es'] as const) {
-  t.test(`no text outside Settings > Advanced has a retired word (${language})`, async (t) => {
+  t.test(`no text outside a computer's page has a retired word (${language})`, async (t) => {
     const texts = await textsOf(language);
     t.ok(texts.length > 1_000);
     const faults = new Set<string>();
-    for (const [path, text] of texts.filter(([path]) => !isIn(path, ADVANCED))) {
+    for (const [path, text] of texts.filter(([path]) => !isIn(path, TECHNICAL))) {
       const words = text.replaceAll(/spotify-peer|--\w+|\{\w+\}/g, '');
       for (const rule of RETIRED) {
         const [found] = rule[language].exec(words) ?? [];
@@ -128,7 +128,7 @@ for (const language of ['en', 'es'] as const) {
       }
     }
     t.strictSame([...faults], []);
-    const prefixes = [...ADVANCED, ...RETIRED.flatMap(({ except = [] }) => except)];
+    const prefixes = [...TECHNICAL, ...RETIRED.flatMap(({ except = [] }) => except)];
     const unused = prefixes.filter((prefix) => !texts.some(([path]) => isIn(path, [prefix])));
     t.strictSame(unused, [], 'every exception names a text');
   });

@@ -1,4 +1,4 @@
-// The section that the address names, such as /settings/advanced#network.
+// The section that the address names, such as /house#people.
 import type { RefObject } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { useLocation } from 'preact-iso';

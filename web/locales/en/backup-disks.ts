@@ -38,7 +38,7 @@ export const backupDisks = {
     saved: 'Up to date',
     pending: 'Recent changes aren’t saved yet',
     failed: 'Couldn’t be saved',
-    outranked: 'A restore would choose earlier ones. See Settings on its computer.',
+    outranked: 'A restore would choose earlier ones. See its computer’s page.',
     unknown: 'Recent changes may be missing',
     off: 'Not included',
     nowhere: 'No current backup on any disk or other computer',
@@ -72,7 +72,7 @@ export const backupDisks = {
   cannotPause: (name: string, computer: string): string =>
     `A music folder is inside the backup on ${name}, and ${computer} runs a version that can erase its songs. Update ${computer} before you empty the trash.`,
   unshare: (computers: readonly string[]): string =>
-    `Remove that music folder in Settings on ${computers.join(', ')}. Its files stay on the disk. To keep its songs in your library, copy them to another music folder first.`,
+    `Remove that music folder on the page of ${computers.join(', ')}. Its files stay on the disk. To keep its songs in your library, copy them to another music folder first.`,
   unplugged: (name: string): string => `The backup disk ${name} is unplugged, so it gets no new songs.`,
   overdue: (name: string): string => `Connect the backup disk ${name}. It has been away too long to count.`,
   connect: 'Connect it to any of your computers, and it catches up by itself. If it’s lost, an owner can forget it.',

@@ -103,7 +103,7 @@ export const attention = {
   },
   unreadableFolders: (name: string, count: number, folders: readonly string[]): string =>
     `${name} can’t read ${plural(count, { one: 'a music folder', other: `${count} music folders` })}${listed(folders)}.`,
-  ifGone: 'If the music is gone for good, choose “Restore as files” in Settings > Advanced.',
+  ifGone: 'If the music is gone for good, choose “Restore as files” on a computer’s page.',
   checkFolders: 'Check folders',
   damaged: (name: string): string => `${name} has damaged or unreadable music files.`,
   repair: 'Repair files',
@@ -147,7 +147,6 @@ export const attention = {
   turnOnCheck: 'Turn on monthly check',
   openSettings: 'Open settings',
   howToFix: 'How to fix it',
-  openThere: (name: string): string => `Open the web app on ${name} itself, and go to Settings > Advanced.`,
 };
 
 export const switchOff = {

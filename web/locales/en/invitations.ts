@@ -57,11 +57,11 @@ export const goPrivate = {
     joined: (_name: string): string => 'Joined.',
     open: (name: string): string => `Still open to everyone. Open spotify-peer on it and select “Add ${name}”.`,
     reopened: (_name: string): string =>
-      'Open to everyone again. To undo that, open Settings > Advanced on it and select “Return to previous house”.',
+      'Open to everyone again. To undo that, open its settings and select “Return to previous house”.',
     unseen: (name: string): string =>
       `Not found at the moment, and open until it joins. Switch it on, open spotify-peer on it and select “Add ${name}”.`,
   },
-  fallback: 'If a computer doesn’t offer that, use the join code in Settings > Advanced.',
+  fallback: 'If a computer doesn’t offer that:',
   done: 'Done',
   addTitle: (computer: string): string => `Add ${computer} to your private house`,
   addAbout: (computer: string): string =>

@@ -7,7 +7,7 @@ export const logins = {
     `You need it to choose folders on ${computer}, repair files and use backup files.`,
   askOwner: 'An owner can help.',
   whereToScan: (computer: string): string =>
-    `In the browser where you set up ${computer}, select Settings > Advanced > Allow a phone, and scan the code with this device.`,
+    `In the browser where you set up ${computer}, open this page, select “Allow a phone”, and scan the code with this device.`,
   steps: (computer: string): string =>
     `If you can’t use that browser, run this on ${computer}, then open the login link that it prints:`,
   stepsWithMenu: (computer: string): string =>

@@ -39,7 +39,7 @@ export const settings = {
     playlist: 'Playlist',
   },
   playAgain: 'Unhide',
-  pages: { you: 'You', advanced: 'Advanced' },
+  ofComputer: (name: string): string => `Music folders and other settings of ${name}`,
   sharedAddress: 'Shared address',
   sharedAddressMore: 'This address works whichever computer is on, so bookmark it if your phone can open it.',
   name: 'Your name',

@@ -1,9 +1,14 @@
-// Texts of House > This computer.
+// Texts of a computer's page.
 import { common } from './common.ts';
 
 export const thisComputer = {
   title: 'This computer',
-  version: (name: string, version: string): string => `${name} is running spotify-peer ${version}.`,
+  online: 'Online',
+  settingsThere: (name: string): string => `Music folders, copies and other settings are changed on ${name} itself.`,
+  openSettings: (name: string): string => `Open ${name}’s settings`,
+  openThere: (name: string): string => `Open the web app on ${name} itself, and select its window in House.`,
+  unknown: 'Computer not found',
+  unknownMore: 'It may have been forgotten, or moved to another house.',
   stop: 'Stop',
   stopTitle: (name: string): string => `Stop spotify-peer on ${name}?`,
   stopped: (name: string): string => `You stopped spotify-peer on ${name}`,
@@ -35,12 +40,15 @@ export const thisComputer = {
   diskMissing: 'Connect the disk that holds its copies.',
   inTrash: (songs: number): string =>
     `It has the last copy of ${common.songs(songs)} in the trash. Restore what you want, and empty the trash.`,
-  leftBehind: (songs: number): string => `Save ${common.songs(songs)} from a previous house in Settings > Advanced.`,
+  leftBehind: (songs: number): string =>
+    `Save ${common.songs(songs)} from a previous house with “Restore as files” below.`,
   safeToErase: (name: string): string =>
     `Its songs are verified on your other computers. ${name} is safe to erase once you’ve saved any other files.`,
   chooseSuccessor: (name: string): string => `Anyone using ${name} can reset passwords. Which computer takes over?`,
 
   forget: (name: string): string => `Forget ${name}`,
+  forgetMore: 'If it’s gone for good, remove it from your house.',
+  former: 'Former computers',
   nothingLost: 'No songs will leave your library.',
   copiesStay: 'Songs that have a copy stay, and restoring turns them back into files.',
   restoreFirst: 'Restore first',

@@ -81,7 +81,8 @@ export const uploads = {
   errors: {
     NO_INBOX: 'No computer is accepting uploads.',
     INBOX_MISSING: 'The music folder for uploads is unavailable. Check that its disk is connected and writable.',
-    INBOX_FULL: 'The music folder for uploads doesn’t have enough room. Raise its limit in Settings > Advanced.',
+    INBOX_FULL:
+      'The music folder for uploads doesn’t have enough room. Raise its limit on its computer’s page in House.',
     DISK_FULL: 'The disk for uploads is full. Free up some space and try again.',
     ZIP_TOO_LARGE: 'This ZIP expands too far. Extract it, and upload only the music.',
     BAD_ZIP:

@@ -37,7 +37,7 @@ export const backupDisks: Texts['backupDisks'] = {
     saved: 'Al día',
     pending: 'Los últimos cambios aún no se han guardado',
     failed: 'No se han podido guardar',
-    outranked: 'Al restaurar se usarían los anteriores. Consulta los ajustes de su ordenador.',
+    outranked: 'Al restaurar se usarían los anteriores. Consulta la página de su ordenador.',
     unknown: 'Pueden faltar los últimos cambios',
     off: 'No incluidos',
     nowhere: 'Sin respaldo actual en ningún disco ni en otro ordenador',
@@ -70,7 +70,7 @@ export const backupDisks: Texts['backupDisks'] = {
   cannotPause: (name, computer) =>
     `El respaldo de ${name} contiene una carpeta de música, y ${computer} usa una versión que puede borrar sus canciones. Actualiza ${computer} antes de vaciar la papelera.`,
   unshare: (computers) =>
-    `Quita esa carpeta de música en los ajustes de ${computers.join(', ')}. Sus archivos seguirán en el disco. Para conservar sus canciones en tu biblioteca, cópialas antes a otra carpeta de música.`,
+    `Quita esa carpeta de música en la página de ${computers.join(', ')}. Sus archivos seguirán en el disco. Para conservar sus canciones en tu biblioteca, cópialas antes a otra carpeta de música.`,
   unplugged: (name) => `El disco de respaldo ${name} está desconectado y no recibe canciones nuevas.`,
   overdue: (name) => `Conecta el disco de respaldo ${name}. Lleva tanto tiempo desconectado que ya no cuenta.`,
   connect:

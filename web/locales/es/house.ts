@@ -91,7 +91,7 @@ export const attention: Texts['attention'] = {
   },
   unreadableFolders: (name, count, folders) =>
     `${name} no puede leer ${plural(count, { one: 'una carpeta', other: `${count} carpetas` })} de música${listed(folders)}.`,
-  ifGone: 'Si la música se ha perdido, elige «Restaurar como archivos» en Ajustes > Avanzado.',
+  ifGone: 'Si la música se ha perdido, elige «Restaurar como archivos» en la página de un ordenador.',
   checkFolders: 'Revisar carpetas',
   damaged: (name) => `${name} tiene archivos de música dañados o ilegibles.`,
   repair: 'Reparar archivos',
@@ -133,7 +133,6 @@ export const attention: Texts['attention'] = {
   turnOnCheck: 'Activar comprobación mensual',
   openSettings: 'Abrir ajustes',
   howToFix: 'Cómo solucionarlo',
-  openThere: (name) => `Abre la aplicación en el propio ${name} y ve a Ajustes > Avanzado.`,
 };
 
 export const switchOff: Texts['switchOff'] = {

@@ -57,11 +57,11 @@ export const goPrivate: Texts['goPrivate'] = {
     joined: () => 'Ya se ha unido.',
     open: (name) => `Sigue abierto a cualquiera. Abre spotify-peer en él y selecciona «Añadir ${name}».`,
     reopened: () =>
-      'Vuelve a estar abierto a cualquiera. Para deshacerlo, abre Ajustes > Avanzado en él y selecciona «Volver a la casa anterior».',
+      'Vuelve a estar abierto a cualquiera. Para deshacerlo, abre sus ajustes y selecciona «Volver a la casa anterior».',
     unseen: (name) =>
       `No se encuentra ahora, y seguirá abierto hasta que se una. Enciéndelo, abre spotify-peer en él y selecciona «Añadir ${name}».`,
   },
-  fallback: 'Si un ordenador no ofrece esa opción, usa el código de acceso de Ajustes > Avanzado.',
+  fallback: 'Si un ordenador no ofrece esa opción:',
   done: 'Hecho',
   addTitle: (computer) => `Añadir ${computer} a tu casa privada`,
   addAbout: (computer) =>

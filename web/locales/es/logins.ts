@@ -7,7 +7,7 @@ export const logins: Texts['logins'] = {
   neededByOwner: (computer) => `Lo necesitas para elegir carpetas en ${computer}, reparar archivos y usar respaldos.`,
   askOwner: 'Un propietario puede ayudarte.',
   whereToScan: (computer) =>
-    `En el navegador donde configuraste ${computer}, elige Ajustes > Avanzado > Autorizar un móvil y escanea el código con este dispositivo.`,
+    `En el navegador donde configuraste ${computer}, abre esta página, elige «Autorizar un móvil» y escanea el código con este dispositivo.`,
   steps: (computer) =>
     `Si no puedes usar ese navegador, ejecuta esto en ${computer} y abre el enlace de acceso que aparece:`,
   stepsWithMenu: (computer) =>

@@ -41,7 +41,7 @@ export const settings: Texts['settings'] = {
     playlist: 'Lista',
   },
   playAgain: 'Dejar de ocultar',
-  pages: { you: 'Tú', advanced: 'Avanzado' },
+  ofComputer: (name) => `Carpetas de música y otros ajustes de ${name}`,
   sharedAddress: 'Dirección compartida',
   sharedAddressMore:
     'Funciona con cualquier ordenador encendido, así que guárdala en favoritos si tu móvil puede abrirla.',

@@ -12,7 +12,12 @@ const CAUSES: Readonly<Record<string, string>> = {
 
 export const thisComputer: Texts['thisComputer'] = {
   title: 'Este ordenador',
-  version: (name, version) => `${name} usa spotify-peer ${version}.`,
+  online: 'En línea',
+  settingsThere: (name) => `Las carpetas de música, las copias y los demás ajustes se cambian en el propio ${name}.`,
+  openSettings: (name) => `Abrir los ajustes de ${name}`,
+  openThere: (name) => `Abre la aplicación en el propio ${name} y elige su ventana en Casa.`,
+  unknown: 'No se ha encontrado el ordenador',
+  unknownMore: 'Puede que se haya olvidado o que haya cambiado de casa.',
   stop: 'Detener',
   stopTitle: (name) => `¿Detener spotify-peer en ${name}?`,
   stopped: (name) => `Has detenido spotify-peer en ${name}`,
@@ -44,12 +49,14 @@ export const thisComputer: Texts['thisComputer'] = {
   diskMissing: 'Conecta el disco que guarda sus copias.',
   inTrash: (songs) =>
     `Tiene la última copia de ${common.songs(songs)} de la papelera. Restaura lo que quieras y vacía la papelera.`,
-  leftBehind: (songs) => `Guarda ${common.songs(songs)} de una casa anterior en Ajustes > Avanzado.`,
+  leftBehind: (songs) => `Guarda ${common.songs(songs)} de una casa anterior con «Restaurar como archivos», más abajo.`,
   safeToErase: (name) =>
     `Sus canciones están verificadas en tus otros ordenadores. Guarda sus demás archivos y podrás borrar ${name}.`,
   chooseSuccessor: (name) => `Quien use ${name} puede restablecer contraseñas. ¿Qué ordenador lo sustituye?`,
 
   forget: (name) => `Olvidar ${name}`,
+  forgetMore: 'Si no va a volver, quítalo de tu casa.',
+  former: 'Ordenadores anteriores',
   nothingLost: 'Ninguna canción saldrá de tu biblioteca.',
   copiesStay: 'Las canciones con copia se quedan, y al restaurarlas vuelven a ser archivos.',
   restoreFirst: 'Restaurar antes',

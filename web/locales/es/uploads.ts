@@ -82,7 +82,7 @@ export const uploads: Texts['uploads'] = {
     INBOX_MISSING:
       'La carpeta de música para las subidas no está disponible. Comprueba que el disco está conectado y permite escribir.',
     INBOX_FULL:
-      'No hay espacio suficiente en la carpeta de música para las subidas. Aumenta su límite en Ajustes > Avanzado.',
+      'No hay espacio suficiente en la carpeta de música para las subidas. Aumenta su límite en la página de su ordenador, en Casa.',
     DISK_FULL: 'El disco de las subidas está lleno. Libera espacio y vuelve a intentarlo.',
     ZIP_TOO_LARGE: 'Este ZIP ocupa demasiado al descomprimirse. Extráelo y sube solo la música.',
     BAD_ZIP:

@@ -1,24 +1,16 @@
 // A computer drawn as a window, with its playback and songs.
 import type { Listener, Room, Wire } from '../../api/rooms.ts';
 import { isOnlyComputer, isPlayingAudio } from '../../api/rooms.ts';
-import { nameOf, status } from '../../api/status.ts';
+import { nameOf } from '../../api/status.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Panes } from '../../components/panes.tsx';
 import { Person } from '../../components/person.tsx';
 import { house as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { number, timeOrDay, transferRate } from '../../locales/format.ts';
+import { number, transferRate } from '../../locales/format.ts';
 import { displayName } from '../../components/names.ts';
-
-function stateOf(room: Room): string {
-  if (room.isUnreachable) return words.unreachable;
-  if (!room.isOnline) return room.heardAt > 0 ? words.offSince(timeOrDay(room.heardAt)) : words.off;
-  const member = status.value?.members.find(({ id }) => id === room.id);
-  if (member?.state === 'suspect') return words.noAnswer;
-  if (member?.leaving) return words.leaving;
-  return room.isRemote ? words.remote : '';
-}
+import { stateOf } from '../../state/computer-state.ts';
 
 /** How fast music comes or goes, whichever is more, and where. */
 function Rate({ id, wires }: { readonly id: string; readonly wires: readonly Wire[] }) {

@@ -1,47 +1,70 @@
-// Settings: the tabs, and the page that the address names. Nobody sees a control that would be refused.
+// Settings: what belongs to one person and their device. Nobody sees a control that would be refused.
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import { useLocation } from 'preact-iso';
 import { isGuest, session } from '../../api/session.ts';
+import { computerName } from '../../api/status.ts';
 import '../../components/forms/forms.css';
 import { useScrollToLinked } from '../../components/forms/linked-section.ts';
-import { ComputerNotice, useHasConnected } from '../../components/needs-computer.tsx';
-import { settings as words } from '../../locales/later-texts.ts';
+import { CollapsedSection, LinkSection, Section } from '../../components/forms/section.tsx';
+import { ComputerNotice } from '../../components/needs-computer.tsx';
+import { historySettings, imports, notices, settings as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { SETTINGS_PAGES } from '../../state/settings-sections.ts';
-import { AdvancedPage } from './advanced-page.tsx';
-import './settings.css';
-import { YouPage } from './you-page.tsx';
+import { THIS_COMPUTER } from '../../state/settings-sections.ts';
+import { DownloadOwnData, hasOwnData } from '../../widgets/accounts/download-own-data.tsx';
+import { PrivateListening } from '../../widgets/accounts/privacy.tsx';
+import { NoticeChoices } from '../../widgets/notices/notice-choices.tsx';
+import { HistoryChoice } from '../../widgets/recommendations/history-choice.tsx';
+import { mayOpenComputerSettings } from '../../widgets/settings/computer-settings.ts';
+import { Appearance, Keys } from './appearance.tsx';
+import { Apps } from './apps.tsx';
+import { Me } from '../../widgets/accounts/me.tsx';
+import { NeverPlayed } from './never-played.tsx';
+import { OwnName } from './own-name.tsx';
+import { Playback } from './playback.tsx';
+import { Scrobbling } from './scrobbling.tsx';
 
-const PAGES = { you: YouPage, advanced: AdvancedPage };
-
-function useTabs(): readonly (keyof typeof PAGES)[] {
-  if (!useHasConnected()) return ['you'];
-  return !isGuest.value || session.value?.machine ? ['you', 'advanced'] : ['you'];
-}
+const Sections = (): VNode => (
+  <>
+    {session.value?.open && <OwnName />}
+    {session.value?.user && (
+      <Section id="name" title={isGuest.value ? words.name : words.nameAndPassword}>
+        <Me />
+      </Section>
+    )}
+    <Playback />
+    <Appearance />
+    <CollapsedSection worksOffline id="notices" title={notices.title} about={notices.about}>
+      <NoticeChoices />
+    </CollapsedSection>
+    <CollapsedSection id="history" title={historySettings.title} about={historySettings.about}>
+      <HistoryChoice />
+      <PrivateListening />
+    </CollapsedSection>
+    <NeverPlayed />
+    {hasOwnData() && (
+      <>
+        <Scrobbling />
+        <Apps />
+        <CollapsedSection id="export" title={words.ownData}>
+          <DownloadOwnData />
+        </CollapsedSection>
+      </>
+    )}
+    {!isGuest.value && <LinkSection id="import" title={imports.open} href="/import" />}
+    {mayOpenComputerSettings.value && <LinkSection title={words.ofComputer(computerName())} href={THIS_COMPUTER} />}
+    <Keys />
+  </>
+);
 
 export function Settings(): VNode {
   const sections = useRef<HTMLDivElement>(null);
   useScrollToLinked(sections);
-  const { path } = useLocation();
-  const tabs = useTabs();
-  const current = tabs.find((tab) => SETTINGS_PAGES[tab] === path) ?? 'you';
-  const Page = PAGES[current];
   return (
     <>
       <h1>{common.settingsPage}</h1>
-      {tabs.length > 1 && (
-        <nav class="settings-tabs" aria-label={common.settingsPage}>
-          {tabs.map((tab) => (
-            <a key={tab} href={SETTINGS_PAGES[tab]} aria-current={tab === current ? 'page' : undefined}>
-              {words.pages[tab]}
-            </a>
-          ))}
-        </nav>
-      )}
       <ComputerNotice text={words.offline} />
       <div class="settings" ref={sections}>
-        <Page />
+        <Sections />
       </div>
     </>
   );

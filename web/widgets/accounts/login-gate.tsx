@@ -1,11 +1,11 @@
-// Shows controls to a browser that may use them. Any other gets a link to Settings > Advanced, which explains the login.
+// Shows controls to a browser that may use them. Any other gets a link to the page that explains the login.
 import type { ComponentChildren, VNode } from 'preact';
 import { isGuest, session } from '../../api/session.ts';
 import { computerName } from '../../api/status.ts';
 import { logins as words } from '../../locales/later-texts.ts';
 import { SettingsLink } from '../settings/settings-link.tsx';
 
-/** The section of Advanced for each purpose. */
+/** The section of the computer's page for each purpose. */
 const SECTIONS = {
   scrobbling: 'logins',
   restore: 'logins',

@@ -10,6 +10,7 @@ import { backupDisks, goPrivate as words, invitations, network } from '../../loc
 import { access } from '../../locales/texts.ts';
 import { joiningComputers } from '../../state/joining.ts';
 import { moveGuestActivity } from '../profiles/move-guest-activity.ts';
+import { SettingsLink } from '../settings/settings-link.tsx';
 import { openInvite } from './invite-sheet.tsx';
 import { change, changed, ChangeSheet } from './network-sheets.tsx';
 import { enter, loginIn, NameInput, PasswordInput } from './person-sheets.tsx';
@@ -27,7 +28,9 @@ export function JoiningComputers(): VNode | null {
           <b dir="auto">{name}</b>: {words.states[state](name)}
         </p>
       ))}
-      <p class="soft small">{words.fallback}</p>
+      <p class="soft small">
+        {words.fallback} <SettingsLink section="network" text={words.useCode} />
+      </p>
     </div>
   );
 }

@@ -4,6 +4,7 @@ import { useEffect } from 'preact/hooks';
 import type { DeviceJson, QueueJson } from '../../../lib/api/playback.ts';
 import { api } from '../../api/client.ts';
 import { isGuest, profile } from '../../api/session.ts';
+import { computerName } from '../../api/status.ts';
 import { device as here } from '../../api/this-device.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
@@ -20,6 +21,7 @@ import { isMine, isSame, isSameName, queues, shown, activeDevices } from '../../
 import { unlessInUse } from '../../state/player/takeover.ts';
 import { number } from '../../locales/format.ts';
 import { refreshDevices, canSync, devices, nameOfDevice, setLatency, volumeOf } from '../../state/player/devices.ts';
+import { sectionAddress } from '../../state/settings-sections.ts';
 import './devices.css';
 import { VolumeSlider } from './volume-slider.tsx';
 
@@ -196,7 +198,16 @@ function DevicesSheet() {
         ))}
       </ul>
       {ordered.some(({ isNetworkSpeaker }) => isNetworkSpeaker) && <p class="soft small">{words.noSync}</p>}
-      {devices.value.length < 2 && <p class="soft small">{words.alone}</p>}
+      {devices.value.length < 2 && (
+        <p class="soft small">
+          {words.alone}{' '}
+          {!isGuest.value && (
+            <a href={sectionAddress('computer')} onClick={closeSheet}>
+              {words.useAsSpeaker(computerName())}
+            </a>
+          )}
+        </p>
+      )}
       <p>
         <a href="/party" onClick={closeSheet}>
           {party.value.queue === null ? partyWords.begin : partyWords.goThere}

@@ -22,7 +22,6 @@ const OWN_PAGES: Readonly<Record<string, Tab>> = {
   '/': 'home',
   '/search': 'search',
   '/genres': 'search',
-  '/house': 'house',
   '/restore': 'house',
   '/recovery': 'house',
 };
@@ -33,6 +32,7 @@ let lastTab: Tab | undefined;
 /** An album or any other page belongs to the tab from which it was opened. */
 function tabOf(path: string): Tab {
   if (isLibraryPage(path)) return 'library';
+  if (path.startsWith('/house')) return 'house';
   return OWN_PAGES[path] ?? history.state?.tab ?? lastTab ?? (isInLibrary(path) ? 'library' : 'home');
 }
 

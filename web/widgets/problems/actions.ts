@@ -4,6 +4,7 @@ import { DISK_FAILURES } from '../../../lib/disk-failures.ts';
 import type { KINDS, Problem, ProblemKind, Remedy } from '../../../lib/problems/kinds.ts';
 import { attention as words, backupDisks, restore, thisComputer, unreachable } from '../../locales/later-texts.ts';
 import { access, diskFailure } from '../../locales/texts.ts';
+import { sectionAddress, THIS_COMPUTER } from '../../state/settings-sections.ts';
 
 export type Action = { readonly label: string } & (
   | { readonly kind: 'page'; readonly path: string }
@@ -16,7 +17,7 @@ export type Action = { readonly label: string } & (
 type KindWith<R extends Remedy> = { [K in ProblemKind]: (typeof KINDS)[K][1] extends R ? K : never }[ProblemKind];
 
 const page = (label: string, path: string): Action => ({ kind: 'page', label, path });
-const settings = (label: string, section: string): Action => page(label, `/settings/advanced#${section}`);
+const settings = (label: string, section: string): Action => page(label, sectionAddress(section));
 const advice = (text: string): Action => ({ kind: 'advice', label: words.howToFix, text });
 
 const ADVICE: { readonly [K in KindWith<'advice'>]: (problem: Problem<K>) => Action } = {
@@ -60,7 +61,7 @@ const ACTIONS: { readonly [R in Remedy]: (problem: Problem<KindWith<R>>) => Acti
       ? advice(words.restartOlder(computer.name))
       : settings(words.makeSpace(computer.name), 'copies'),
   'check-network': () => settings(thisComputer.checkNetwork, 'logins'),
-  'cancel-leaving': () => page(access.whatToDo, '/house#this-computer'),
+  'cancel-leaving': () => page(access.whatToDo, THIS_COMPUTER),
 };
 
 export const actionOf = (problem: Problem): Action => (ACTIONS[problem.remedy] as (one: Problem) => Action)(problem);

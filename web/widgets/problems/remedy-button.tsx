@@ -1,19 +1,18 @@
 // A problem's one button.
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
-import { useLocation } from 'preact-iso';
 import type { Problem, Remedy } from '../../../lib/problems/kinds.ts';
-import { machines } from '../../api/machines.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
-import { attention as words } from '../../locales/later-texts.ts';
+import { attention as words, thisComputer } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { openJoinNearby } from '../accounts/join-sheets.tsx';
 import { askToTrust } from '../accounts/network-access.tsx';
 import { openAddDisk } from '../backup-disks/add-disk.tsx';
 import { openRecoverDatabase } from '../recovery/recover-database.tsx';
+import { addressOn } from '../settings/computer-settings.ts';
 import { openNetworkCheck } from '../this-computer/network-check.tsx';
 import { actionOf } from './actions.ts';
 
@@ -52,14 +51,6 @@ function SongsOnlyOn({ peer }: { readonly peer: string }): VNode {
   );
 }
 
-/** Returns a computer's web address, or undefined if this browser doesn't know it. */
-function addressOf(id: string): string | undefined {
-  const [current] = machines.value;
-  // The list has no ids until it has loaded.
-  const isCurrent = current?.id === undefined && id === status.value?.peer.id;
-  return (isCurrent ? current : machines.value.find((machine) => machine.id === id))?.url;
-}
-
 /** Returns a function that opens the remedy's dialog, if there is one that this browser may use. */
 function dialogOf(problem: Problem): (() => void) | undefined {
   const { owner, machine } = session.value ?? {};
@@ -70,19 +61,21 @@ function dialogOf(problem: Problem): (() => void) | undefined {
   return DIALOGS[problem.remedy];
 }
 
+/** House and the trash are the same on every computer, but settings and backups are not. */
+const linkTo = (path: string, computerId: string): string | undefined =>
+  /^\/(house#|recovery)/.test(path) ? path : addressOn(computerId, path);
+
 export function RemedyButton({ problem }: { readonly problem: Problem }): VNode {
-  const { path } = useLocation();
   const { computer } = problem;
   const action = actionOf(problem);
   const open = dialogOf(problem);
   if (open) return <Button onClick={() => open()}>{action.label}</Button>;
-  // House and the trash are the same on every computer, but settings and backups are not.
-  const address = action.kind === 'page' && /^\/(house|recovery)/.test(action.path) ? '' : addressOf(computer.id);
-  if (action.kind === 'page' && address !== undefined) {
-    // The router ignores a link to the current page, while the browser scrolls to a bare fragment.
-    const href = address ? address + action.path : action.path.replace(`${path}#`, '#');
+  const href = action.kind === 'page' && linkTo(action.path, computer.id);
+  if (href) {
+    // The router doesn't scroll for a link to its current address.
+    const scrollToSection = (): void => document.getElementById(href.split('#')[1] ?? '')?.scrollIntoView();
     return (
-      <a class="button" href={href}>
+      <a class="button" href={href} onClick={scrollToSection}>
         {action.label}
       </a>
     );
@@ -93,7 +86,7 @@ export function RemedyButton({ problem }: { readonly problem: Problem }): VNode 
         <SongsOnlyOn peer={computer.id} />
       ) : (
         <p class="small" dir="auto">
-          {action.kind === 'advice' ? action.text : words.openThere(computer.name)}
+          {action.kind === 'advice' ? action.text : thisComputer.openThere(computer.name)}
         </p>
       )}
     </Reveal>

@@ -31,8 +31,8 @@ export const devicePicker = {
   unhideIt: (device: string): string => `Unhide ${device}`,
   name: 'Device name',
   save: 'Save',
-  alone:
-    'No other devices found. Open the web app on another computer or phone, or turn on “Use as a speaker” in Settings > Advanced.',
+  alone: 'No other devices found. Open the web app on another computer or phone.',
+  useAsSpeaker: (name: string): string => `Use ${name} as a speaker`,
   // The server's sentence is in English already. Other languages go by the code.
   problem: (english: string, _code?: SpeakerProblemCode | LaterValue): string => english,
 };

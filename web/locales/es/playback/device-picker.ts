@@ -51,7 +51,7 @@ export const devicePicker: Texts['devicePicker'] = {
   unhideIt: (device) => `Mostrar ${device}`,
   name: 'Nombre del dispositivo',
   save: 'Guardar',
-  alone:
-    'No se han encontrado más dispositivos. Abre la aplicación web en otro ordenador o móvil, o activa «Usar como altavoz» en Ajustes > Avanzado.',
+  alone: 'No se han encontrado más dispositivos. Abre la aplicación web en otro ordenador o móvil.',
+  useAsSpeaker: (name) => `Usar ${name} como altavoz`,
   problem: (english, code) => (code && entryFor(PROBLEMS, code)) ?? `Hay un problema con este altavoz: ${english}`,
 };

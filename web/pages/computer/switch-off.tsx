@@ -1,9 +1,8 @@
-// Says whether the chosen computer may be switched off, and whose music would continue.
+// Says whether a computer may be switched off, and whose music would continue.
 import { untracked, useSignal, useSignalEffect } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { OutageJson } from '../../../lib/api/house.ts';
-import { activity } from '../../api/activity.ts';
 import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
@@ -20,26 +19,23 @@ import { verdictOf } from './verdict.ts';
 /** No event announces that another computer's speakers have changed, or that it responds again. */
 const RECHECK_MS = 5_000;
 
-/** Fetches what depends on a computer, and keeps it up to date. It isn't cached, because an old answer may be wrong. */
+/** Fetches what depends on a computer, and keeps it up to date. It isn't cached, because an old answer may be wrong.
+ *  @param id must stay the same while the component is mounted */
 export function useOutage(id: string): OutageJson | undefined {
-  const wanted = useSignal(id);
-  const answer = useSignal<{ readonly id: string; readonly outage: OutageJson } | undefined>(undefined);
-  wanted.value = id;
+  const answer = useSignal<OutageJson | undefined>(undefined);
   const [ask] = useState(() =>
     oneAtATime(async () => {
       // This request keeps the house at its active pace, which a hidden page must not do.
       if (!isVisible.peek()) return;
-      const asked = wanted.peek();
-      const outage = await api('GET /api/house/:id/off', { params: { id: asked } }).catch(() => undefined);
-      answer.value = outage && { id: asked, outage };
+      answer.value = await api('GET /api/house/:id/off', { params: { id } }).catch(() => undefined);
     }),
   );
   useSignalEffect(() => {
-    void [wanted.value, activity.value, changes.members.value, changes.userData.value];
+    void [changes.members.value, changes.userData.value];
     untracked(ask);
     return pollWhileVisible(ask, RECHECK_MS);
   });
-  return answer.value?.id === id ? answer.value.outage : undefined;
+  return answer.value;
 }
 
 interface Props {

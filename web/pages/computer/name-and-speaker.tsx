@@ -1,4 +1,4 @@
-// The part of Settings for the computer that serves this page: its name, its speaker and the programs it can use.
+// The name and speaker of the computer that serves this page, and the programs that it can use.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { ComputerSettingsJson, ProgramJson } from '../../../lib/api/computer.ts';
@@ -107,7 +107,7 @@ const MissingProgram = ({
     </p>
   );
 
-export function ThisComputer(): VNode {
+export function NameAndSpeaker(): VNode {
   const { value: computer, error } = useQuery('GET /api/computer', {}, ['members']).value;
   return (
     <CollapsedSection id="computer" title={words.title}>

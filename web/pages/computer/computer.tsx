@@ -1,0 +1,114 @@
+// A computer's page: its state, whether it may be switched off, and its settings or the way to them.
+import type { VNode } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { useRoute } from 'preact-iso';
+import { isAtOwnAddress, machines } from '../../api/machines.ts';
+import { isOnlyComputer, type Room, rooms } from '../../api/rooms.ts';
+import { refreshStatus, status } from '../../api/status.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { EmptyState } from '../../components/empty-state.tsx';
+import '../../components/forms/forms.css';
+import { useLinkedId, useScrollToLinked } from '../../components/forms/linked-section.ts';
+import { house, thisComputer as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { stateOf } from '../../state/computer-state.ts';
+import { THIS_COMPUTER } from '../../state/settings-sections.ts';
+import { addressOn, mayOpenComputerSettings } from '../../widgets/settings/computer-settings.ts';
+import './computer.css';
+import { Forget, useAbsentComputers } from './forget.tsx';
+import { OwnSettings } from './own-settings.tsx';
+import { Roles } from './roles.tsx';
+import { SwitchOff, useOutage } from './switch-off.tsx';
+
+/** Settings are saved at the page's own address, while the status may come from another computer after a failover. */
+function isOwn({ id, isLocal }: Room): boolean {
+  return isLocal && isAtOwnAddress.value && (machines.value[0]?.id ?? id) === id;
+}
+
+/** A browser has a separate login for each computer, so another computer's settings open at its own address. */
+function SettingsElsewhere({ id, name }: Room): VNode | null {
+  const section = useLinkedId();
+  const address = addressOn(id, section === '' ? THIS_COMPUTER : `${THIS_COMPUTER}#${section}`);
+  if (!mayOpenComputerSettings.value) return null;
+  return (
+    <section>
+      <p class="soft">{(address === undefined ? words.openThere : words.settingsThere)(name)}</p>
+      {address !== undefined && (
+        <a class="button main" href={address}>
+          {words.openSettings(name)}
+        </a>
+      )}
+    </section>
+  );
+}
+
+function Heading({ room }: { readonly room: Room }): VNode {
+  const facts = [
+    isOwn(room) && words.title,
+    stateOf(room) || words.online,
+    room.songs !== undefined && common.songs(room.songs),
+    room.version && house.version(room.version),
+  ];
+  return (
+    <header>
+      <h1 dir="auto">{room.name}</h1>
+      <p class="soft">{facts.filter(Boolean).join(' · ')}</p>
+    </header>
+  );
+}
+
+function Details({ room }: { readonly room: Room }): VNode {
+  const sections = useRef<HTMLDivElement>(null);
+  useScrollToLinked(sections);
+  const outage = useOutage(room.id);
+  const isDemo = Boolean(useQuery('GET /api/demo', {}, ['members']).value.value?.computers.length);
+  return (
+    <>
+      <Heading room={room} />
+      {!isOnlyComputer.value && <SwitchOff room={room} outage={outage} isDemo={isDemo} />}
+      <div class="settings" ref={sections}>
+        {isOwn(room) ? (
+          <OwnSettings isDemo={isDemo} />
+        ) : room.isOnline || room.isUnreachable ? (
+          <SettingsElsewhere {...room} />
+        ) : (
+          !isDemo && <Forget {...room} />
+        )}
+        {!isOnlyComputer.value && <Roles room={room} outage={outage} />}
+      </div>
+    </>
+  );
+}
+
+/** A computer without a window in House, which may still have songs in the library. */
+function Absent({ id }: { readonly id: string }): VNode | null {
+  const absent = useAbsentComputers();
+  if (absent === undefined) return null;
+  const computer = absent.find((one) => one.id === id);
+  if (computer === undefined) return <EmptyState isPage title={words.unknown} text={words.unknownMore} />;
+  return (
+    <>
+      <header>
+        <h1 dir="auto">{computer.name}</h1>
+        <p class="soft">{house.off}</p>
+      </header>
+      <div class="settings">
+        <Forget {...computer} />
+      </div>
+    </>
+  );
+}
+
+export function Computer(): VNode {
+  const id = useRoute().params['id'] ?? status.value?.peer.id;
+  const room = rooms.value.find((one) => one.id === id);
+  useEffect(() => void refreshStatus(), []);
+  return (
+    <div class="computer-page">
+      <a class="link" href="/house">
+        {common.housePage}
+      </a>
+      {room ? <Details key={room.id} room={room} /> : status.value && id && <Absent id={id} />}
+    </div>
+  );
+}

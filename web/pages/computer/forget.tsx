@@ -1,0 +1,84 @@
+// Forgetting an offline computer, after showing what goes with it.
+import type { VNode } from 'preact';
+import { apiHere } from '../../api/client.ts';
+import { isAtOwnAddress } from '../../api/machines.ts';
+import { rooms } from '../../api/rooms.ts';
+import { isGuest, session } from '../../api/session.ts';
+import type { Computer } from '../../api/status.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { Button } from '../../components/controls.tsx';
+import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
+import { CollapsedSection } from '../../components/forms/section.tsx';
+import { navigate } from '../../components/navigate.ts';
+import { closeSheet } from '../../components/sheet.tsx';
+import { showError } from '../../components/toast.tsx';
+import { replacement, thisComputer as words } from '../../locales/later-texts.ts';
+import { sectionAddress } from '../../state/settings-sections.ts';
+
+type Named = Pick<Computer, 'id' | 'name'>;
+
+async function askToForget(peer: string, name: string): Promise<void> {
+  const { vanishing } = await apiHere('GET /api/safe', { query: { peer } });
+  const lost = vanishing?.lost ?? vanishing;
+  const resetsPasswords = (await apiHere('GET /api/users')).some(({ resetsOn }) => resetsOn === peer);
+  const own = (await apiHere('GET /api/status')).peer;
+  const successor = resetsPasswords && session.value?.user?.rank === 'owner' && !own.leaving ? own.id : undefined;
+  askToConfirm({
+    title: words.forget(name),
+    text: lost?.total ? replacement.acceptMissing(lost.total) : words.nothingLost,
+    items: lost?.songs.map(({ title, artist }) => `${title} · ${artist}`),
+    action: words.forget(name),
+    act: () => apiHere('POST /api/forget', { body: { peer, successor } }).then(() => navigate('/house')),
+    children: (
+      <>
+        {resetsPasswords && <p>{successor ? replacement.resets(own.name, name) : words.resetsLost(name)}</p>}
+        <p>
+          {words.copiesStay}{' '}
+          <a href="/restore#computers" onClick={closeSheet}>
+            {words.restoreFirst}
+          </a>
+        </p>
+      </>
+    ),
+  });
+}
+
+/** A browser without the login is led to its explanation. */
+export function Forget({ id, name }: Named): VNode | null {
+  if (isGuest.value || !isAtOwnAddress.value) return null;
+  return (
+    <section>
+      <p class="soft">{words.forgetMore}</p>
+      {session.value?.machine ? (
+        <Button onClick={() => void askToForget(id, name).catch(showError)}>{words.forget(name)}</Button>
+      ) : (
+        <a class="button" href={sectionAddress('logins')}>
+          {words.forget(name)}
+        </a>
+      )}
+    </section>
+  );
+}
+
+/** The offline computers that have no window in House, such as one that this computer never met. */
+export function useAbsentComputers(): readonly Named[] | undefined {
+  return useQuery('GET /api/computers', {}, ['members', 'catalog'])
+    .value.value?.filter(
+      ({ id, online, forgotten }) => !online && !forgotten && !rooms.value.some((room) => room.id === id),
+    )
+    .map(({ id, name }) => ({ id, name: name || id.slice(0, 8) }));
+}
+
+export function AbsentComputers(): VNode | null {
+  const absent = useAbsentComputers();
+  if (!absent?.length) return null;
+  return (
+    <CollapsedSection id="former" title={words.former}>
+      {absent.map(({ id, name }) => (
+        <p key={id} dir="auto">
+          <a href={`/house/computers/${id}`}>{name}</a>
+        </p>
+      ))}
+    </CollapsedSection>
+  );
+}

@@ -167,7 +167,8 @@ t.test(
     const otherLibrary = page.getByRole('link', { name: 'Open the library on this Wi-Fi' });
     await Promise.all([page.waitForEvent('load'), otherLibrary.click()]);
     await page.getByRole('link', { name: 'Library', exact: true }).click();
-    await page.getByRole('button', { name: 'Downloaded', exact: true }).click();
+    await page.getByRole('button', { name: 'Sort and filter' }).click();
+    await page.getByRole('menuitemcheckbox', { name: 'Downloaded' }).click();
     await page.getByText('No downloads yet').waitFor();
     t.strictSame(
       [await countsOn(friend), sent.filter((one) => /^POST .*(plays|stars)/.test(one) || one.includes(playlist.id))],

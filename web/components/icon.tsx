@@ -10,7 +10,7 @@ const DRAWINGS = {
   clock: '<circle cx="12" cy="12" r="8"/><path d="M12 7.5V12l3 2"/>',
   genre: '<path d="M4 6h16M4 12h10M4 18h6"/>',
   list: '<path d="M4 6h9M4 11h9M4 16h5M17.5 17V6H21"/><circle cx="15" cy="17" r="2.5"/>',
-  sort: '<path d="M8 19V6M4.5 8.5 8 5l3.5 3.5M16 5v13M12.5 15.5 16 19l3.5-3.5"/>',
+  filter: '<path d="M4 5h16l-6 7.5V19l-4-2v-4.5z"/>',
   rows: '<path d="M4 5h4v4H4zM4 15h4v4H4zM12 7h8M12 17h8"/>',
   addSongs: '<path d="M18 16V5h3M3 10h8M8 6.5l3.5 3.5L8 13.5"/><circle cx="15" cy="16.5" r="3"/>',
   addToQueue: '<path d="M4 6h16M4 11h16M13 17h7M4 17h5M7 14.5 9.5 17 7 19.5"/>',

@@ -1,20 +1,41 @@
 // A context menu. On a phone it is a bottom sheet.
 import { signal } from '@preact/signals';
+import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useCloseOnBack } from './close-on-back.ts';
 import { Icon, type IconName } from './icon.tsx';
 import './menu.css';
-import { showError } from './toast.tsx';
+import { showError, showToast } from './toast.tsx';
 import { lacksComputer, type MayWorkOffline, runOrExplain } from './needs-computer.tsx';
 import { common } from '../locales/texts.ts';
+import { currentAddress } from '../storage/address.ts';
+import { navigate } from './navigate.ts';
 
 export interface MenuItem extends MayWorkOffline {
-  readonly icon: IconName;
+  readonly icon?: IconName;
   readonly text: string;
   /** Key that does the same elsewhere on the page. */
   readonly key?: string;
+  /** The heading of the group that the item is in. */
+  readonly group?: string;
+  /** Set for an option that is on or off. */
+  readonly isChecked?: boolean;
+  /** Whether exactly one option of the group is on. */
+  readonly isRadio?: boolean;
+  /** The page that the item leads to. */
+  readonly href?: string;
   readonly act: () => unknown;
 }
+
+/** An item that leads to a page. Menus on that page leave it out. */
+export const linkItem = (item: Omit<MenuItem, 'act'> & { readonly href: string }): MenuItem => ({
+  ...item,
+  act: () => navigate(item.href),
+});
+
+/** The items that can do something here and now. */
+export const usableItems = (items: readonly MenuItem[]): MenuItem[] =>
+  items.filter((item) => !lacksComputer(item) && item.href !== currentAddress().pathname);
 
 interface OpenMenu {
   /** Name of what the menu is about. */
@@ -29,9 +50,11 @@ const menu = signal<OpenMenu | null>(null);
 export const isMenuOpen = (): boolean => menu.peek() !== null;
 
 /** Opens a menu where the event happened: a press on "More", or the right button of the mouse. */
-export function openMenu(event: Event, label: string, items: readonly MenuItem[]): void {
+export function openMenu(event: Event, label: string, offered: readonly MenuItem[]): void {
   event.preventDefault();
   event.stopPropagation();
+  const items = usableItems(offered);
+  if (items.length === 0) return showToast(common.needsComputer);
   // An event has no current target any more if the items had to be loaded first.
   const place = ((event.currentTarget ?? event.target) as Element).getBoundingClientRect();
   const isPointed = event instanceof MouseEvent && event.type === 'contextmenu' && event.clientX > 0;
@@ -51,6 +74,27 @@ const MOVES: Readonly<Record<string, (at: number, count: number) => number>> = {
   Home: () => 0,
   End: (_at, count) => count - 1,
 };
+
+function itemButton({ icon, text, key, isChecked, isRadio, ...action }: MenuItem): VNode {
+  const optionRole = isRadio ? 'menuitemradio' : 'menuitemcheckbox';
+  return (
+    <button
+      type="button"
+      role={isChecked === undefined ? 'menuitem' : optionRole}
+      aria-checked={isChecked}
+      onClick={(event) => {
+        event.stopPropagation();
+        close();
+        Promise.resolve(runOrExplain(action)).catch(showError);
+      }}
+    >
+      {icon && <Icon name={icon} />}
+      {text}
+      {key !== undefined && <kbd>{key}</kbd>}
+      {isChecked && <Icon name="check" />}
+    </button>
+  );
+}
 
 function Menu({ label, items, at }: OpenMenu) {
   const box = useRef<HTMLDivElement>(null);
@@ -83,27 +127,15 @@ function Menu({ label, items, at }: OpenMenu) {
         <p class="menu-title slim cut" dir="auto" aria-hidden="true">
           {label}
         </p>
-        {items.some(lacksComputer) && (
-          <p class="menu-note soft small" aria-hidden="true">
-            {common.dimmedNeedComputer}
-          </p>
-        )}
-        {items.map(({ icon, text, key, ...action }) => (
-          <button
-            key={text}
-            type="button"
-            role="menuitem"
-            aria-disabled={lacksComputer(action) || undefined}
-            onClick={(event) => {
-              event.stopPropagation();
-              close();
-              Promise.resolve(runOrExplain(action)).catch(showError);
-            }}
-          >
-            <Icon name={icon} />
-            {text}
-            {key !== undefined && <kbd>{key}</kbd>}
-          </button>
+        {[...new Set(items.map(({ group }) => group))].map((group) => (
+          <div key={group} role="group" aria-label={group}>
+            {group && (
+              <p class="menu-group soft small" aria-hidden="true">
+                {group}
+              </p>
+            )}
+            {items.filter((item) => item.group === group).map(itemButton)}
+          </div>
         ))}
       </div>
     </div>

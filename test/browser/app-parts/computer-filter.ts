@@ -3,6 +3,7 @@ import { replaceComputer, twoCollections } from '../../fixtures/two-collections.
 import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
+import { activeFilter, chooseInLibraryMenu, openLibraryMenu } from './library-menu.ts';
 import { titlesBecome, UNREACHABLE, visit } from './visitor.ts';
 
 appTest(
@@ -10,32 +11,40 @@ appTest(
   async (t, watch) => {
     const { desk, laptop } = await twoCollections(t);
     const page = await watch.open();
-    const filter = page.getByLabel(labels.home.computerFilter);
+    const filter = (name: string) => activeFilter(page, labels.lists.onlyFrom(name));
     const shows = (...albums: string[]): Promise<unknown> =>
       titlesBecome(async () => {
         const text = await page.locator('main').innerText();
         return ['Both', 'Punk', 'Waltz'].filter((album) => text.includes(album));
       }, albums);
-    await visit(page, desk.peer.httpUrl, 'Anna');
+    await visit(page, `${desk.peer.httpUrl}/albums`, 'Anna');
     await shows('Both', 'Punk', 'Waltz');
-    await filter.selectOption({ label: labels.home.onlyFrom('laptop') });
+    await chooseInLibraryMenu(page, labels.lists.onlyFrom('desk'));
+    await shows('Both', 'Waltz');
+    await filter('desk').click();
+    await shows('Both', 'Punk', 'Waltz');
+
+    await openLibraryMenu(page);
+    t.strictSame(await faultsOf(page), []);
+    await page.getByRole('group', { name: labels.marks.hide.computer }).getByText('laptop').click();
+    const hiddenNames = async (): Promise<string[]> =>
+      (await desk.api.get('hidden?profile=Anna')).hidden.map(({ name }: { name: string }) => name);
+    await t.resolves(titlesBecome(hiddenNames, ['laptop']), 'a computer is hidden without filtering first');
+
+    await chooseInLibraryMenu(page, labels.lists.onlyFrom('laptop'));
     await shows('Both', 'Punk');
     t.strictSame(await faultsOf(page), []);
     await page.reload();
-    await filter.waitFor();
+    await filter('laptop').waitFor();
+    await go(page, '/');
+    await t.resolves(shows('Both', 'Punk', 'Waltz'), 'Home is never filtered');
     for (const path of ['/albums', '/artists', '/songs']) {
       await go(page, '/search?q=waltz');
       await shows('Waltz');
       await go(page, path);
       await shows('Both', 'Punk');
-      t.equal(await filter.inputValue(), laptop.peer.core.id);
+      await filter('laptop').waitFor();
     }
-
-    await page.getByRole('button', { name: labels.songMenu.moreAbout('laptop') }).click();
-    await page.getByRole('menuitem').click();
-    const hiddenNames = async (): Promise<string[]> =>
-      (await desk.api.get('hidden?profile=Anna')).hidden.map(({ name }: { name: string }) => name);
-    await titlesBecome(hiddenNames, ['laptop']);
 
     const queued = page.waitForResponse(/\/api\/songs\/ids/);
     await page.locator('main').getByRole('button', { name: labels.songs.shuffleAll }).click();
@@ -47,11 +56,11 @@ appTest(
     await go(page, '/albums');
     await laptop.peer.stop();
     const fresh = await replaceComputer(t, laptop, [desk]);
-    await titlesBecome(async () => [await filter.inputValue()], [fresh.peer.core.id]);
+    await filter('fresh').waitFor();
     await shows('Both', 'Punk');
     await fresh.peer.stop();
     await desk.peer.core.forget(fresh.peer.core.id);
-    await filter.waitFor({ state: 'detached' });
+    await filter('fresh').waitFor({ state: 'detached' });
     await shows('Both', 'Punk', 'Waltz');
   },
 );

@@ -37,7 +37,7 @@ appTest('playlists can be filtered, and one without playable songs says so', asy
   await visit(page, `${peer.httpUrl}/playlists`, 'Zoe');
   for (const [list, name] of [
     ['.side-lists', 'a .cut'],
-    ['main', '.arched-tile:not([href="/liked"], [href="/wishlist"]) h3'],
+    ['main', '.arched-tile:not([href="/liked"]) h3'],
   ] as const) {
     const names = page.locator(`${list} ${name}`);
     t.equal(await names.first().textContent(), 'Verão', 'her own come first');

@@ -143,8 +143,8 @@ appTest('a playlist is made from a folder that is offered, and from one that is 
   await offer.click();
   await page.getByText('Follows a folder').waitFor();
 
-  await page.goBack();
-  await page.getByRole('button', { name: 'Make a playlist from a folder' }).click();
+  await page.getByRole('button', { name: labels.frame.newPlaylist }).click();
+  await page.getByRole('button', { name: labels.playlists.followFolder }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Dusk (flac)' }).click();
   await dialog.getByText(labels.picker.empty).waitFor();

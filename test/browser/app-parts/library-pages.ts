@@ -6,6 +6,7 @@ import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, type MadeAlbum, SALT, WINDOW } from './house.ts';
 import { labels } from './labels.ts';
+import { activeFilter, chooseInLibraryMenu } from './library-menu.ts';
 import { becomesTrue, following, hold, PHONE, shows, titlesBecome, visit } from './visitor.ts';
 
 const { common, downloads, frame, genrePages, lists, songMenu, songs: words } = labels;
@@ -98,13 +99,72 @@ appTest('the library has five chips, a list view and a Downloaded filter', async
   await titlesBecome(() => following(page), ['Harbour Light', 'Low Tide']);
   await page.goBack();
   await follow(page, common.albumsPage);
-  await page.getByLabel(lists.order).selectOption('name');
-  await press(page, lists.asList);
+  await chooseInLibraryMenu(page, lists.albumOrders.name);
+  await chooseInLibraryMenu(page, lists.asList);
   await page.reload();
   await reads(page, '.tile h3', [SALT.name]);
   t.equal((await page.locator('.tile').boundingBox())?.height, 56, 'the list view is remembered');
-  await press(page, common.downloaded);
+  await activeFilter(page, common.downloaded).click();
   await reads(page, '.tile h3', [WINDOW.name, SALT.name]);
+  await reads(page, ':focus', [lists.menu]);
+});
+
+appTest('the library’s controls fit in one row on a phone and at 200% zoom, also with a filter', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  const page = await watch.open({ locale: 'es' });
+  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
+  for (const size of [
+    { width: 360, height: 640 },
+    { width: 720, height: 450 },
+  ]) {
+    await page.setViewportSize(size);
+    for (const path of [
+      '/playlists',
+      '/albums',
+      '/artists?only=loved',
+      '/songs?downloaded=1',
+      '/wishlist',
+      '/downloads',
+    ]) {
+      await go(page, path);
+      await page.locator(`.shelves [aria-current][href^="${path.split('?')[0]}"], .downloads`).waitFor();
+      const { height } = (await page.locator('.library-row').boundingBox())!;
+      t.ok(height <= 48, `${path} at ${size.width} px is ${height} px high`);
+      t.equal(await page.evaluate('document.documentElement.scrollWidth'), size.width);
+    }
+  }
+});
+
+appTest('a menu doesn’t lead to the page that is open, and an album’s header has no list icons', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  const page = await watch.open();
+  const offers = async (...links: string[]): Promise<void> => {
+    await page.locator('.song [aria-haspopup=menu]').first().click();
+    await page.getByRole('menu').waitFor();
+    t.strictSame(await page.getByRole('menuitem', { name: /^Go to/ }).allTextContents(), links);
+    await page.getByRole('menuitem', { name: links[0]! }).click();
+  };
+  await visit(page, `${peer.httpUrl}/songs`, 'Anna');
+  await offers(songMenu.goToAlbum, songMenu.goToArtist);
+  await page.getByRole('heading', { level: 1, name: WINDOW.name }).waitFor();
+  t.equal(
+    await page
+      .locator('.actions')
+      .getByRole('button', { name: /^Add to/ })
+      .count(),
+    0,
+  );
+  await page.locator('.song-time').first().click();
+  await page
+    .locator('.song-time')
+    .nth(1)
+    .click({ modifiers: ['Shift'] });
+  const iconOf = (name: string) => page.getByRole('button', { name, exact: true }).locator('svg').innerHTML();
+  t.not(await iconOf(songMenu.playNext), await iconOf(labels.player.queue), 'Play next has its own icon');
+  await page.getByRole('button', { name: labels.songList.clear }).click();
+  await offers(songMenu.goToArtist);
+  await page.getByRole('heading', { level: 1, name: WINDOW.artist }).waitFor();
+  await offers(songMenu.goToAlbum);
 });
 
 appTest('search leads to the genres, shows albums beside songs, and narrows to one kind', async (t, watch) => {
@@ -114,14 +174,15 @@ appTest('search leads to the genres, shows albums beside songs, and narrows to o
       name: `Rain ${i}`,
       artist: 'Ada',
       genre: 'Folk',
-      songs: { [`Drop ${i}`]: 1 },
+      songs: { [`Drop ${i}`]: 3 },
     })),
   );
   const page = await watch.open();
   await visit(page, `${peer.httpUrl}/search`, 'Anna');
-  await page.locator('.shelf', { hasText: 'Folk' }).waitFor();
+  await page.locator('.genre-cards a', { hasText: 'Folk' }).waitFor();
   await follow(page, genrePages.allGenres);
-  await page.getByText(genrePages.wide).waitFor();
+  await page.getByRole('heading', { level: 1, name: common.genresPage }).waitFor();
+  await reads(page, '.genre-cards b', ['Folk']);
   await page.getByRole('searchbox').fill('rain');
   const [albums, songs] = [page.locator('.found-albums li'), page.locator('.song')];
   t.ok((await albums.first().boundingBox())!.y < (await songs.last().boundingBox())!.y);
@@ -134,4 +195,7 @@ appTest('search leads to the genres, shows albums beside songs, and narrows to o
   await page.getByRole('searchbox').clear();
   await page.getByRole('searchbox').fill('ada');
   await page.locator('.best').waitFor();
+  await page.locator('.song-play').first().click();
+  await page.getByRole('link', { name: labels.player.open }).click();
+  await page.getByText('From your search', { exact: true }).waitFor();
 });

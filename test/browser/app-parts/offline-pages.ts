@@ -51,22 +51,24 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
   t.equal(await page.locator('.song[aria-current]').count(), 0, 'a song that is not stored does not start');
   await row('Kettle').locator('[aria-haspopup]').tap();
   await page.getByRole('menu').waitFor();
-  t.match(await page.getByRole('menuitem', { disabled: false }).allTextContents(), [
-    /Play next/,
-    /Add to queue/,
-    /Like/,
-  ]);
+  t.match(await page.getByRole('menuitem').allTextContents(), [/Play next/, /Add to queue/, /Like/]);
   t.strictSame(await faultsOf(page), []);
-  await page.getByRole('menuitem', { name: /^Remove/ }).dispatchEvent('click');
-  await toast(page, NEEDS_COMPUTER);
-  t.equal(await row('Kettle').count(), 1);
+  t.equal(await page.getByRole('menuitem', { name: /^(Remove|Start radio)/ }).count(), 0, 'what can’t work is hidden');
+  await page.keyboard.press('Escape');
+
+  await phone.go('/songs');
+  await page.locator('.library-menu').tap();
+  await page.getByRole('menuitemradio', { name: 'Title' }).waitFor();
+  t.strictSame(await page.getByRole('menuitemcheckbox').allTextContents(), ['Downloaded', 'Liked']);
+  await page.keyboard.press('Escape');
 
   await phone.go('/settings');
   await page.locator('#language').waitFor();
   t.equal(await page.locator('#history').count(), 0, 'only local settings are offered');
   await phone.tap('Anna: settings and more');
-  await page.getByRole('menuitem', { name: 'Switch person', disabled: true }).waitFor();
-  await page.getByRole('menuitem', { name: 'Settings', disabled: false }).tap();
+  await page.getByRole('menu').waitFor();
+  t.equal(await page.getByRole('menuitem', { name: 'Switch person' }).count(), 0);
+  await page.keyboard.press('Escape');
   await phone.go('/alarms');
   await page.getByRole('heading', { name: 'Can’t open this offline' }).waitFor();
   await comeHome();

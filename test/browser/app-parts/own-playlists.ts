@@ -20,7 +20,8 @@ appTest('Add to playlist offers your own first, follows pins, and leaves out hid
   const offers = (...names: string[]) => titlesBecome(() => page.locator('.choices b').allTextContents(), names);
   await visit(page, `${peer.httpUrl}/albums`, 'Ben');
   await page.getByRole('link', { name: WINDOW.name }).click();
-  await page.locator('.actions').getByRole('button', { name: 'Add to playlist' }).click();
+  await page.locator('.actions [aria-haspopup=menu]').click();
+  await page.getByRole('menuitem', { name: 'Add to playlist' }).click();
   await t.resolves(offers('Workout', 'Metal', 'Dinner', 'Autumn'));
   await page.getByRole('dialog').getByRole('textbox').fill('ball');
   await t.resolves(offers('Ballads'), 'a hidden playlist is found by its name');

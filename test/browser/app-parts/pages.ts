@@ -61,7 +61,7 @@ appTest('an open page shows the door when the house is closed, and a guest chang
   await page.getByRole('button', { name: 'More options for Kettle' }).click();
   const items = await page.getByRole('menuitem').allTextContents();
   const PLAYS = ['Play nextN', 'Add to queue', 'Start radio'];
-  t.same(items, [...PLAYS, 'Go to album', 'Go to artist', 'Copy link', 'Details']);
+  t.same(items, [...PLAYS, 'Go to artist', 'Copy link', 'Details']);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Play Kettle' }).click();
   await heardTo(page, 1);

@@ -5,6 +5,7 @@ import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, MARKUP, SALT } from './house.ts';
 import { labels } from './labels.ts';
+import { activeFilter, chooseInLibraryMenu } from './library-menu.ts';
 import { drawn, PHONE, titlesBecome, visit } from './visitor.ts';
 
 const { imports, wishlist: words, common } = labels;
@@ -45,7 +46,7 @@ appTest('an import without its music makes a wishlist, which shrinks as the musi
   t.equal(await rows.count(), 2);
 
   await page.goto(`${peer.httpUrl}/playlists`);
-  await follow(words.title);
+  await page.locator('.shelves').getByRole('link', { name: words.title }).click();
   await rows.getByText(ODD_ALBUM).click();
   t.same(await rows.nth(1).locator('li').allTextContents(), [`${MARKUP} ${words.plays(20)}`]);
   const shop = page.getByRole('link', { name: 'Bandcamp' });
@@ -56,17 +57,18 @@ appTest('an import without its music makes a wishlist, which shrinks as the musi
   t.equal(await page.evaluate('document.documentElement.scrollWidth'), PHONE.viewport.width);
   t.same(await faultsOf(page), []);
 
+  t.equal(await page.locator('main :is(.chip, .library-menu)').count(), 0, 'there is nothing to filter by yet');
   await press(words.notWanted);
   await rows.getByText(ODD_ALBUM).waitFor({ state: 'detached' });
   const [saved] = await Promise.all([page.waitForEvent('download'), press(words.save)]);
   const csv = await readFile(await saved.path(), 'utf8');
   t.match(csv, SALT.name);
   t.notMatch(csv, 'R&B');
-  await follow(words.notWanted);
+  await chooseInLibraryMenu(page, words.notWanted);
   await rows.getByText(ODD_ALBUM).click();
   await press(words.putBack);
   await rows.waitFor({ state: 'detached' });
-  await follow(`${words.wanted} (52)`);
+  await activeFilter(page, words.notWanted).click();
   await startsWith(SALT.name);
 
   await addAlbums(where, [SALT]);
@@ -75,14 +77,14 @@ appTest('an import without its music makes a wishlist, which shrinks as the musi
   await rows.getByText(ODD_ALBUM).click();
   await press(words.artistNotWanted);
   await page.getByText(words.owned('38%')).waitFor();
-  await follow(words.notWanted);
+  await chooseInLibraryMenu(page, words.notWanted);
   await rows.getByText(words.wholeArtist).click();
   await press(words.putBack);
   await page.getByText(words.owned('30%')).waitFor();
 
   await visit(page, `${peer.httpUrl}/wishlist`, 'Ben');
   await page.getByRole('heading', { name: words.none }).waitFor();
-  await Promise.all([page.waitForResponse(/api\/wishlist.*limit=1\b/), go(page, '/playlists')]);
+  await go(page, '/playlists');
   await page.getByRole('heading', { name: common.likedPage }).waitFor();
   await drawn(page);
   t.equal(await page.getByRole('link', { name: words.title }).count(), 0, 'Library has no entry for an empty list');

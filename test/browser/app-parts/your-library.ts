@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
+import { chooseInLibraryMenu } from './library-menu.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
 import { following, PHONE, shows, titlesBecome, visit } from './visitor.ts';
 
@@ -35,14 +36,14 @@ appTest("pins, folders and hidden playlists reach a person's other devices, and 
   await phone.getByRole('textbox', { name: 'New folder' }).fill('<b>Trips');
   await phone.getByRole('button', { name: 'Save' }).click();
   await sidebar('Swing', '<b>Trips', 'Gym', 'Polka');
-  await choose(phone, 'Playlists', 'Hide other people’s playlists');
+  await chooseInLibraryMenu(phone, 'Hide other people’s playlists');
   await choose(phone, '<b>Trips', 'Rename folder');
   await phone.getByRole('textbox', { name: 'Folder name' }).fill('Travel');
   await phone.keyboard.press('Enter');
   await laptop.getByRole('button', { name: 'Travel' }).click();
   await sidebar('Swing', 'Travel', 'Car', 'Gym');
   await choose(phone, 'Travel', 'Remove folder');
-  await choose(phone, 'Playlists', 'Show other people’s playlists');
+  await chooseInLibraryMenu(phone, 'Show other people’s playlists');
   await sidebar('Swing', 'Gym', 'Car', 'Polka');
   await phone.getByRole('button', { name: 'Hidden playlists 1' }).click();
   await choose(phone, 'Metal', 'Show in your library');

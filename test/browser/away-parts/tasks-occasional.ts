@@ -1,7 +1,7 @@
 // The controls that only appear in a dialog or on some occasions, other than those for devices and parties.
 import { STATION } from './tasks-house.ts';
 import { DOWNLOADED, LIKED } from './tasks-library.ts';
-import { NEEDS_COMPUTER, playsQueue } from './tasks-press.ts';
+import { playsQueue } from './tasks-press.ts';
 import { isAbsentFromHome, pageNeedsComputer, plays, type Rows } from './tasks-rows.ts';
 import type { Screen } from './tasks-screen.ts';
 
@@ -25,9 +25,9 @@ export const OCCASIONAL: Rows = {
     },
     async away({ screen }) {
       await screen.tap('main .actions [aria-haspopup=menu]');
-      await screen.sees('.menu [aria-disabled=true]', 'Split or merge');
-      await screen.choose('Split or merge');
-      await screen.sees('.toast', NEEDS_COMPUTER);
+      await screen.sees('.menu button', 'Play next');
+      await screen.becomes(() => screen.has('.menu button', 'Split or merge'), false);
+      await screen.tap('.menu-title');
     },
   },
 

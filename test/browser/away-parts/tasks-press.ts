@@ -82,6 +82,11 @@ export async function press(scene: Scene, route: string, control: Control): Prom
   let title = await currentTitle(screen);
   if (isInMenu) {
     await (held ? screen.hold(at, held) : screen.tap(at));
+    if (scene.isAway && outcome.kind === 'radio') {
+      await screen.sees('.menu');
+      await screen.becomes(() => screen.has('.menu button', name), false);
+      return void (await screen.tap('.menu-title'));
+    }
     await screen.choose(name);
   } else {
     const label = await screen.tap(at, name);

@@ -52,7 +52,6 @@ export const common = {
   didNotCome: 'Couldn’t load this page',
   nobodyAnswered: 'Can’t reach any of your computers. Check that this device is on your home Wi-Fi.',
   needsComputer: 'This needs one of your computers. Connect to your home Wi-Fi.',
-  dimmedNeedComputer: 'Dimmed options need one of your computers.',
   noneDownloaded: 'Nothing downloaded here',
   onlyDownloads: 'Only your downloads are shown while you’re offline.',
   notOffline: 'Can’t open this offline',

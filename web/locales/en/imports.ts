@@ -12,7 +12,6 @@ export const imports = {
     'Spotify, Exportify, TuneMyMusic, Apple Music and iTunes, Last.fm, ListenBrainz, CSV tables, or playlist files such as M3U',
   choose: 'Choose files',
   fromFolders: 'Look in music folders',
-  fromFolder: 'Make a playlist from a folder',
   makePlaylist: 'Make playlist',
   mixes: 'Folders that look like mixes',
   noScannedSongs: 'That folder has no scanned songs. Choose one inside your music folders.',

@@ -18,6 +18,7 @@ export const frame = {
   otherLibrary: 'Open the library on this Wi-Fi',
   noAnswer: 'Can’t reach any of your computers.',
   noAnswerMore: 'Check that this device is on your home Wi-Fi. Reconnecting…',
+  wishlist: 'Wishlist',
   openWishlist: 'Open your wishlist',
   keys: {
     title: 'Keyboard shortcuts',

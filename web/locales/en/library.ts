@@ -14,7 +14,10 @@ export const lists = {
     played: 'Most played',
   },
   asList: 'Show as list',
-  likedOnly: 'Show only liked',
+  menu: 'Sort and filter',
+  liked: 'Liked',
+  onlyFrom: (computer: string): string => `Only from ${computer}`,
+  clearFilter: (filter: string): string => `Clear filter: ${filter}`,
   filterAlbums: 'Filter albums',
   filterArtists: 'Filter artists',
   noneWith: (words: string): string => `No results for “${words}”`,
@@ -73,10 +76,6 @@ export const artistPage = {
 };
 
 export const genrePages = {
-  wide: 'Wider shelves hold more songs.',
-  small: (genres: number): string => plural(genres, { one: '1 more genre', other: `${genres} more genres` }),
-  smallMore: (most: number): string => `Up to ${common.songs(most)} each.`,
-  all: (genres: number): string => `Show all ${genres}`,
   none: 'No genres yet',
   noneMore: 'Genres are read from the tags in your music files.',
   has: (songs: number, albums: number): string =>
@@ -182,7 +181,7 @@ export const search = {
   typeMore: 'Search for songs, artists, albums, playlists, stations, genres or years.',
   none: (words: string): string => `No results for “${words}”`,
   noneMore: 'Check the spelling, or try fewer words.',
-  results: (words: string): string => `Search: ${words}`,
+  source: 'your search',
   recent: 'Recent searches',
   clearRecent: 'Clear searches',
 };

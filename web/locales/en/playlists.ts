@@ -118,6 +118,8 @@ export const playlists = {
   make: 'Create',
   smartOne: 'Smart playlist',
   smartOneMore: 'Updates automatically based on rules you choose.',
+  followFolder: 'Playlist from a folder',
+  followFolderMore: 'Takes the folder’s name, and follows its songs',
   fromFile: 'Import from file',
   fromFileMore: 'M3U, PLS, XSPF, WPL or Navidrome NSP',
   reading: 'Matching songs…',

@@ -51,8 +51,6 @@ export const songs = {
   playFor: (length: string): string => `· ${length}`,
   shuffleAll: 'Shuffle all',
   filter: 'Filter songs',
-  all: 'All',
-  loved: 'Liked Songs',
   unplayed: 'Never played',
   state: 'Status',
   title: 'Title',

@@ -51,7 +51,6 @@ export const common: Texts['common'] = {
   nobodyAnswered:
     'No se puede conectar con ningún ordenador. Comprueba que este dispositivo está conectado al wifi de casa.',
   needsComputer: 'Para esto hace falta uno de tus ordenadores. Conéctate al wifi de casa.',
-  dimmedNeedComputer: 'Las opciones atenuadas necesitan uno de tus ordenadores.',
   noneDownloaded: 'Aquí no hay nada descargado',
   onlyDownloads: 'Sin conexión solo se muestran tus descargas.',
   notOffline: 'No se puede abrir sin conexión',

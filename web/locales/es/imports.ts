@@ -11,7 +11,6 @@ export const imports: Texts['imports'] = {
   formats: 'Spotify, Exportify, TuneMyMusic, Apple Music e iTunes, Last.fm, ListenBrainz, tablas CSV o listas como M3U',
   choose: 'Elegir archivos',
   fromFolders: 'Buscar en las carpetas de música',
-  fromFolder: 'Crear una lista a partir de una carpeta',
   makePlaylist: 'Crear lista',
   mixes: 'Carpetas que parecen recopilaciones',
   noScannedSongs: 'Esa carpeta no tiene canciones analizadas. Elige una dentro de tus carpetas de música.',

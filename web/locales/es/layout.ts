@@ -17,6 +17,7 @@ export const frame: Texts['frame'] = {
   otherLibrary: 'Abrir la biblioteca de este wifi',
   noAnswer: 'No se puede conectar con ningún ordenador.',
   noAnswerMore: 'Comprueba que este dispositivo está conectado al wifi de casa. Reconectando…',
+  wishlist: 'Deseos',
   openWishlist: 'Abrir tu lista de deseos',
   keys: {
     title: 'Atajos de teclado',

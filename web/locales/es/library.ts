@@ -12,7 +12,10 @@ export const lists: Texts['lists'] = {
     played: 'Más escuchados',
   },
   asList: 'Mostrar como lista',
-  likedOnly: 'Mostrar solo lo que te gusta',
+  menu: 'Ordenar y filtrar',
+  liked: 'Te gustan',
+  onlyFrom: (computer) => `Solo de ${computer}`,
+  clearFilter: (filter) => `Quitar el filtro: ${filter}`,
   filterAlbums: 'Filtrar álbumes',
   filterArtists: 'Filtrar artistas',
   noneWith: (words) => `No hay resultados para «${words}»`,
@@ -70,10 +73,6 @@ export const artistPage: Texts['artistPage'] = {
 };
 
 export const genrePages: Texts['genrePages'] = {
-  wide: 'Cuanto más ancho es el estante, más canciones tiene.',
-  small: (genres) => plural(genres, { one: '1 género más', other: `${genres} géneros más` }),
-  smallMore: (most) => `Hasta ${common.songs(most)} cada uno.`,
-  all: (genres) => `Ver los ${genres}`,
   none: 'Aún no hay géneros',
   noneMore: 'Los géneros se leen de las etiquetas de tus archivos de música.',
   has: (songs, albums) => (albums === 0 ? common.songs(songs) : `${common.albums(albums)}, ${common.songs(songs)}`),
@@ -169,7 +168,7 @@ export const search: Texts['search'] = {
   typeMore: 'Busca canciones, artistas, álbumes, listas, emisoras, géneros o años.',
   none: (words) => `No hay resultados para «${words}»`,
   noneMore: 'Revisa la ortografía o prueba con menos palabras.',
-  results: (words) => `Búsqueda: ${words}`,
+  source: 'tu búsqueda',
   recent: 'Búsquedas recientes',
   clearRecent: 'Borrar búsquedas',
 };

@@ -118,6 +118,8 @@ export const playlists: Texts['playlists'] = {
   make: 'Crear',
   smartOne: 'Lista inteligente',
   smartOneMore: 'Se actualiza automáticamente según las reglas que elijas.',
+  followFolder: 'Lista a partir de una carpeta',
+  followFolderMore: 'Toma el nombre de la carpeta y sigue sus canciones',
   fromFile: 'Importar desde un archivo',
   fromFileMore: 'M3U, PLS, XSPF, WPL o NSP de Navidrome',
   reading: 'Buscando las canciones…',

@@ -50,8 +50,6 @@ export const songs: Texts['songs'] = {
   playFor: (length) => `· ${length}`,
   shuffleAll: 'Aleatorio',
   filter: 'Filtrar canciones',
-  all: 'Todas',
-  loved: 'Te gustan',
   unplayed: 'Sin escuchar',
   state: 'Estado',
   title: 'Título',

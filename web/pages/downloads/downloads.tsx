@@ -19,10 +19,10 @@ import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { needsComputer } from '../../components/needs-computer.tsx';
 import { useState } from 'preact/hooks';
 import { Cover } from '../../components/cover.tsx';
-import { FilterField } from '../../components/filter-field.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
 import { containsWords } from '../../components/search-matches.ts';
-import { DownloadedToggle, LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
+import { useDownloadedFilter } from '../../widgets/library/filters.ts';
+import { LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
 
 const isOthers = ({ playlist }: Download): boolean => playlist !== undefined && !isMine(playlist);
 
@@ -107,10 +107,11 @@ export function Downloads(): VNode {
   const [filter, setFilter] = useState('');
   return (
     <>
-      <LibraryBar title={common.downloadsPage}>
-        <FilterField label={words.filter} value={filter} onInput={setFilter} />
-        <DownloadedToggle />
-      </LibraryBar>
+      <LibraryBar
+        title={common.downloadsPage}
+        field={{ label: words.filter, value: filter, onInput: setFilter }}
+        filters={[useDownloadedFilter()]}
+      />
       <section class="downloads">
         <Content filter={filter} />
         <h2 id="download-quality">{words.quality}</h2>

@@ -4,7 +4,6 @@ import { useQuery } from '../../api/use-query.ts';
 import { ChartSongs } from '../../widgets/recommendations/chart-songs.tsx';
 import { charts as words } from '../../locales/texts.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
-import { chosenComputer } from '../../state/library/computer-filter.ts';
 
 const SONGS = 6;
 const DAYS = 30;
@@ -17,7 +16,7 @@ function daysAgo(days: number): number {
 
 /** Renders nothing before something was played. */
 export function Favourites() {
-  const query = { from: daysAgo(DAYS), limit: SONGS, computer: chosenComputer.value };
+  const query = { from: daysAgo(DAYS), limit: SONGS };
   const songs = useQuery('GET /api/charts', { query }, CHART_TOPICS).value.value?.songs ?? [];
   if (songs.length === 0 || lacksComputer()) return null;
   return (

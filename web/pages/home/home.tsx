@@ -14,7 +14,7 @@ import { SkeletonTile } from '../../components/lists/tile.tsx';
 import { common, home as words } from '../../locales/texts.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { JoinBanner } from './join-banner.tsx';
-import { hasHidden, notSuggested } from '../../state/library/marks.ts';
+import { notSuggested } from '../../state/library/marks.ts';
 import { isFirstRun } from '../../state/first-run.ts';
 import { ContinueListening } from './continue-listening.tsx';
 import './home.css';
@@ -25,8 +25,6 @@ import { NewSongs } from './new-songs.tsx';
 import { Shortcuts } from './shortcuts.tsx';
 import type { RecentSourceJson } from '../../../lib/api/plays.ts';
 import { SourceTile, withAlbums } from './recent-sources.tsx';
-import { chosenComputer } from '../../state/library/computer-filter.ts';
-import { ComputerFilter } from '../../widgets/library/computer-filter.tsx';
 
 const ALBUMS = 6;
 const DAY_MS = 24 * 60 * 60_000;
@@ -59,7 +57,7 @@ type Albums = readonly AlbumJson[] | undefined;
 
 /** A shelf's albums, without those that the shelves above it show. Undefined until all of them have loaded. */
 function useShelf(query: QueryOf<'GET /api/albums'>, above: Albums, hidden?: ReadonlySet<string>): Albums {
-  const { value } = useQuery('GET /api/albums', { query: { ...query, computer: chosenComputer.value } }).value;
+  const { value } = useQuery('GET /api/albums', { query }).value;
   const wanted = value?.albums.filter(({ id }) => !hidden?.has(id));
   return above && wanted?.filter(({ id }) => !above.some((one) => one.id === id)).slice(0, ALBUMS);
 }
@@ -104,7 +102,7 @@ export function Home() {
   const random = useShelf(
     { order: 'random', seed: seedOfDay(), limit: (notSuggested.value.size > 0 ? 12 : 3) * ALBUMS },
     newest && playedAlbums?.concat(newest),
-    hasHidden(chosenComputer.value ?? '') ? undefined : notSuggested.value,
+    notSuggested.value,
   );
   const openedAt = useRef(performance.now());
   /** Music that begins later must not push the page down under a finger, so it shows further below. */
@@ -130,7 +128,6 @@ export function Home() {
       {soundsOnTop.current && <ListeningNow />}
       {played.length > 0 && <RecentlyPlayed sources={played} />}
       <MixesShelf />
-      <ComputerFilter />
       {newest?.length !== 0 && (
         <section>
           <div class="heading">

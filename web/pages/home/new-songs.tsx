@@ -2,12 +2,11 @@
 import { useQuery } from '../../api/use-query.ts';
 import { home as words } from '../../locales/texts.ts';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
-import { chosenComputer } from '../../state/library/computer-filter.ts';
 
 const SONGS = 12;
 
 export function NewSongs() {
-  const query = { order: 'added', descending: true, limit: SONGS, computer: chosenComputer.value } as const;
+  const query = { order: 'added', descending: true, limit: SONGS } as const;
   const songs = useQuery('GET /api/songs', { query }).value.value?.songs ?? [];
   if (songs.length === 0) return null;
   return (

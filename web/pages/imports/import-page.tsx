@@ -10,7 +10,7 @@ import { Meter } from '../../components/forms/meter.tsx';
 import { Switch } from '../../components/forms/switch.tsx';
 import '../../components/forms/forms.css';
 import './import-page.css';
-import { MixFolders, pickPlaylistFolder } from './folder-playlists.tsx';
+import { MixFolders } from './folder-playlists.tsx';
 import { PastImports } from './past-imports.tsx';
 import {
   addFiles,
@@ -46,7 +46,6 @@ function DropZone(): VNode {
             {words.fromFolders}
           </Button>
         )}
-        {session.value?.machine && <Button onClick={() => void pickPlaylistFolder()}>{words.fromFolder}</Button>}
       </div>
       <input ref={picker} type="file" multiple hidden onChange={({ currentTarget }) => picked(currentTarget)} />
     </div>

@@ -24,7 +24,6 @@ import { LikeButton } from '../../widgets/song-list/like-button.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
-import { addToPlaylist, addToQueue } from '../../widgets/song-list/song-menu.ts';
 import { ArtistLinks } from '../../widgets/song-list/links.tsx';
 import { headingClass, withVersion } from '../../components/names.ts';
 import { openVersions } from '../../widgets/song-details/versions-sheet.tsx';
@@ -50,20 +49,6 @@ function Actions({ album, tracks }: AlbumPageJson) {
       <PlayButtons source={source} play={play} />
       <LikeButton kind="albums" id={album.id} label={words.love} />
       <DownloadButton source={source} />
-      <IconButton
-        icon="addToQueue"
-        label={songMenu.addToQueue}
-        class="wide"
-        onClick={() => addToQueue(withoutHidden(tracks))}
-      />
-      {!isGuest.value && (
-        <IconButton
-          icon="list"
-          label={songMenu.addToPlaylist}
-          class="wide"
-          onClick={() => void addToPlaylist(tracks)}
-        />
-      )}
       <IconButton
         icon="more"
         label={songMenu.moreAbout(album.name)}

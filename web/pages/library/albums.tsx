@@ -7,35 +7,13 @@ import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { UploadLink } from '../../widgets/library/upload-link.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
-import { Icon } from '../../components/icon.tsx';
+import { sortOption, useListsDownloads } from '../../widgets/library/filters.ts';
 import { NoMatches } from '../../components/no-matches.tsx';
 
 const ORDERS = ['newest', 'artist', 'name', 'year', 'played'] as const;
 
 const withYear = ({ year, artist }: AlbumJson): string =>
   `${year || artistPage.noYear} · ${artist || common.unknownArtist}`;
-
-function Order({ order, choose }: { readonly order: string; readonly choose: (change: Choice) => void }) {
-  return (
-    <span class="library-order">
-      <span class="icon-button slim">
-        <Icon name="sort" />
-      </span>
-      <select
-        class="button"
-        aria-label={words.order}
-        value={order}
-        onChange={({ currentTarget }) => choose({ order: ORDERS[currentTarget.selectedIndex] })}
-      >
-        {ORDERS.map((one) => (
-          <option key={one} value={one}>
-            {words.albumOrders[one]}
-          </option>
-        ))}
-      </select>
-    </span>
-  );
-}
 
 const NoAlbums = ({ q, only, order }: Choice) => {
   if (q) return <NoMatches text={q} />;
@@ -51,6 +29,8 @@ const NoAlbums = ({ q, only, order }: Choice) => {
 export function Albums() {
   const [{ order = 'newest', ...choice }, choose] = useChoice();
   const chosen = useChosen('GET /api/albums', { q: choice.q, order }, ({ albums }) => albums, choice.only);
+  const listsDownloads = useListsDownloads();
+  const orders = ORDERS.filter((one) => one !== 'played' || !listsDownloads);
   return (
     <ListPage
       {...chosen}
@@ -60,8 +40,7 @@ export function Albums() {
       tile={(album) => <AlbumTile album={album} detail={order === 'year' ? withYear(album) : undefined} />}
       action={<UploadLink />}
       nothing={<NoAlbums {...choice} order={order} />}
-    >
-      <Order order={order} choose={choose} />
-    </ListPage>
+      orders={orders.map((one) => sortOption(words.albumOrders[one], one === order, () => choose({ order: one })))}
+    />
   );
 }

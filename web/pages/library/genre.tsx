@@ -63,7 +63,7 @@ function Years({ name, albums, chosen, onChoose }: YearsProps) {
         <h2>{words.years}</h2>
         <span class="soft small">{words.yearsMore}</span>
       </div>
-      <div class="shelf-board shelf-years" style={{ '--hue': hueOf(name) }}>
+      <div class="shelf-years" style={{ '--hue': hueOf(name) }}>
         {[...decades]
           .sort(([a], [b]) => a - b)
           .map(([decade, count]) => (

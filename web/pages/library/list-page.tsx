@@ -1,17 +1,16 @@
 // The shared layout of the album and artist lists.
-import type { ComponentChildren, VNode } from 'preact';
-import { IconButton } from '../../components/controls.tsx';
-import { FilterField } from '../../components/filter-field.tsx';
+import type { VNode } from 'preact';
 import { LongTiles } from '../../components/lists/long-tiles.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { number } from '../../locales/format.ts';
 import { type Chosen, useChoice } from './choice.ts';
-import { DownloadedToggle, LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
+import { LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
 import { signal } from '@preact/signals';
 import { store, stored } from '../../api/stored.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
-import { ComputerFilter } from '../../widgets/library/computer-filter.tsx';
+import { likedFilter, useComputerItems, useDownloadedFilter } from '../../widgets/library/filters.ts';
+import type { MenuItem } from '../../components/menu.tsx';
 
 const VIEW = 'library-view';
 const isList = signal(stored(VIEW) === 'list');
@@ -33,8 +32,7 @@ interface ListPageProps<T> extends Chosen<T> {
   readonly nothing: VNode;
   /** A button after the filters, which phones have no room for. */
   readonly action?: VNode;
-  /** More controls, after the field. */
-  readonly children?: ComponentChildren;
+  readonly orders?: readonly MenuItem[];
 }
 
 export function ListPage<T>({
@@ -47,28 +45,31 @@ export function ListPage<T>({
   tile,
   nothing,
   action,
-  children,
+  orders = [],
 }: ListPageProps<T>) {
   const [{ q = '', only }, choose] = useChoice();
   const empty = useDownloadedOnly() && !q && !only ? <NoDownloads /> : nothing;
   const { isWaiting, total } = items;
+  const computers = useComputerItems();
+  const liked = likedFilter(only === 'loved', () => choose({ only: only === 'loved' ? undefined : 'loved' }));
+  const view: MenuItem = {
+    icon: 'rows',
+    text: words.asList,
+    isChecked: isList.value,
+    worksOffline: true,
+    act: toggleView,
+  };
   return (
     <>
-      <LibraryBar title={title} amount={isWaiting ? '' : number(total.value)}>
-        <FilterField label={filter} value={q} onInput={(text) => choose({ q: text })} />
-        {children}
-        <DownloadedToggle />
-        <IconButton
-          icon="heart"
-          class="love"
-          label={words.likedOnly}
-          aria-pressed={only === 'loved'}
-          onClick={() => choose({ only: only === 'loved' ? undefined : 'loved' })}
-        />
-        <IconButton icon="rows" label={words.asList} aria-pressed={isList.value} onClick={toggleView} />
+      <LibraryBar
+        title={title}
+        amount={isWaiting ? '' : number(total.value)}
+        field={{ label: filter, value: q, onInput: (text) => choose({ q: text }) }}
+        filters={[useDownloadedFilter(), liked, ...computers.filters]}
+        options={[view, ...orders, ...computers.options]}
+      >
         {action && <span class="wide">{action}</span>}
       </LibraryBar>
-      <ComputerFilter />
       <h2 class="unseen">{heading}</h2>
       {error !== undefined ? (
         <LoadError error={error} />

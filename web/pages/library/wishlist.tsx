@@ -1,19 +1,19 @@
 // The albums that the current person played or liked in other apps, and that the library lacks.
 import type { VNode } from 'preact';
 import { useLocation } from 'preact-iso';
-import type { WishlistAlbumJson } from '../../../lib/api/wishlist.ts';
+import type { WishlistAlbumJson, WishlistJson } from '../../../lib/api/wishlist.ts';
 import { api, fetchFile, urlOf } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { EmptyState, LoadError } from '../../components/empty-state.tsx';
-import { FilterField } from '../../components/filter-field.tsx';
+import type { MenuItem } from '../../components/menu.tsx';
 import { withQuery } from '../../components/navigate.ts';
-import { needsComputer } from '../../components/needs-computer.tsx';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 import { safeName, saveBlob } from '../../components/save.ts';
 import { showError, showToast } from '../../components/toast.tsx';
 import { number } from '../../locales/format.ts';
 import { lists, wishlist as words } from '../../locales/later-texts.ts';
-import { currentIf } from '../../widgets/layout/places.ts';
+import { LibraryBar } from '../../widgets/library/library-bar.tsx';
 import { nameOf, OwnedShare, WishlistRow } from '../../widgets/wishlist/albums.tsx';
 import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
 
@@ -31,25 +31,27 @@ async function setDismissed({ id, name }: { id: string; name: string }, dismisse
   showToast(dismissed ? words.removed(name) : words.restored(name), undo);
 }
 
-function Content(): VNode {
+interface ContentProps {
+  readonly list: WishlistJson;
+  readonly q: string | undefined;
+  readonly dismissed: boolean;
+  readonly page: number;
+}
+
+function Content({ list, q, dismissed, page }: ContentProps): VNode {
   const { path, query } = useLocation();
-  const dismissed = query['dismissed'] !== undefined;
-  const page = Math.max(1, parseInt(query['page'] ?? '') || 1);
-  const q = query['q'];
-  const { value: list, error } = useWishlist({ q, dismissed, limit: PAGE_ROWS, offset: (page - 1) * PAGE_ROWS });
-  if (list === undefined) return error === undefined ? <div aria-busy="true" /> : <LoadError error={error} />;
   if (list.total + list.dismissed === 0) return <EmptyState title={words.none} text={words.noneMore} />;
 
   const listed = list.matching ?? (dismissed ? list.dismissed : list.total);
   const action = (row: WishlistAlbumJson): VNode => (
     <div class="line wrap">
-      <Button {...needsComputer(() => setDismissed({ id: row.id, name: nameOf(row) }, !dismissed).catch(showError))}>
+      <Button onClick={() => void setDismissed({ id: row.id, name: nameOf(row) }, !dismissed).catch(showError)}>
         {dismissed ? words.putBack : words.notWanted}
       </Button>
       {row.artists?.length === 1 &&
         !row.wholeArtist &&
         row.artists.map((artist) => (
-          <Button key={artist.id} {...needsComputer(() => setDismissed(artist, true).catch(showError))}>
+          <Button key={artist.id} onClick={() => void setDismissed(artist, true).catch(showError)}>
             {words.artistNotWanted}
           </Button>
         ))}
@@ -64,22 +66,11 @@ function Content(): VNode {
     <>
       <OwnedShare list={list} />
       <p class="soft">{words.about}</p>
-      <div class="line wrap">
-        <a class="chip" href={path} aria-current={currentIf(!dismissed)}>
-          {words.wanted} ({number(list.total)})
-        </a>
-        {(dismissed || list.dismissed > 0) && (
-          <a class="chip" href={`${path}?dismissed=1`} aria-current={currentIf(dismissed)}>
-            {words.notWanted} ({number(list.dismissed)})
-          </a>
-        )}
-        {!dismissed && <Button {...needsComputer(() => saveCsv().catch(showError))}>{words.save}</Button>}
-      </div>
       {!dismissed && !q && listed < list.total && <p class="soft">{words.onlyTop(listed)}</p>}
       {q && listed === 0 && <p role="status">{lists.noneWith(q)}</p>}
       <div>
         {list.albums.map((row) => (
-          <WishlistRow key={row.id} row={row} action={action(row)} />
+          <WishlistRow key={row.id} row={row} {...(!lacksComputer() && { action: action(row) })} />
         ))}
       </div>
       <div class="line">
@@ -92,12 +83,33 @@ function Content(): VNode {
 
 export function Wishlist(): VNode {
   const { path, query, route } = useLocation();
-  const filter = (q: string): void => route(withQuery(path, { ...query, q: q || undefined, page: undefined }), true);
+  const dismissed = query['dismissed'] !== undefined;
+  const page = Math.max(1, parseInt(query['page'] ?? '') || 1);
+  const q = query['q'];
+  const { value: list, error } = useWishlist({ q, dismissed, limit: PAGE_ROWS, offset: (page - 1) * PAGE_ROWS });
+  const choose = (change: Record<string, string | undefined>): void =>
+    route(withQuery(path, { ...query, ...change, page: undefined }), true);
+  const notWanted: MenuItem = {
+    icon: 'close',
+    text: words.notWanted,
+    isChecked: dismissed,
+    act: () => choose({ dismissed: dismissed ? undefined : '1' }),
+  };
   return (
-    <div class="wishlist">
-      <h1>{words.title}</h1>
-      <FilterField label={words.filter} value={query['q'] ?? ''} onInput={filter} />
-      <Content />
-    </div>
+    <>
+      <LibraryBar
+        title={words.title}
+        amount={list ? number(dismissed ? list.dismissed : list.total) : ''}
+        field={{ label: words.filter, value: q ?? '', onInput: (text) => choose({ q: text || undefined }) }}
+        filters={dismissed || list?.dismissed ? [notWanted] : []}
+      >
+        {!dismissed && Boolean(list?.total) && !lacksComputer() && (
+          <Button onClick={() => void saveCsv().catch(showError)}>{words.save}</Button>
+        )}
+      </LibraryBar>
+      <div class="wishlist" aria-busy={!list && !error}>
+        {list ? <Content list={list} q={q} dismissed={dismissed} page={page} /> : error && <LoadError error={error} />}
+      </div>
+    </>
   );
 }

@@ -139,6 +139,7 @@ function Origin(): ComponentChildren {
   const link = source.name && <a href={source.href || undefined}>{source.name}</a>;
   if (entries[index]?.isAdded) return words.fromQueue;
   if (isAutoplayed(entries[index], source)) return link ? [words.similarTo, ' ', link] : words.autoplayed;
+  if (source.href.startsWith('/search?')) return [words.fromSource, ' ', link];
   const { at, of } = placeInSource(queue.value);
   const place = words.songOf(number(at), number(of));
   return link ? [words.fromSource, ' ', link, ', ', place] : place;

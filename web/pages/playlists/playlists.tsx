@@ -9,7 +9,7 @@ import { Icon } from '../../components/icon.tsx';
 import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { Person } from '../../components/person.tsx';
 import { openSheet } from '../../components/sheet.tsx';
-import { imports, playlists as words, wishlist } from '../../locales/later-texts.ts';
+import { imports, playlists as words } from '../../locales/later-texts.ts';
 import { common, frame, home } from '../../locales/texts.ts';
 import { ArchedTile } from '../../widgets/playlists/arched-tile.tsx';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
@@ -17,22 +17,20 @@ import { isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
 import { newSheet } from '../../widgets/playlists/new-sheet.tsx';
 import './playlists.css';
 import '../../widgets/playlists/states.css';
-import { FilterField } from '../../components/filter-field.tsx';
 import { type MenuItem, openMenu } from '../../components/menu.tsx';
-import { navigate } from '../../components/navigate.ts';
 import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { arranged, OTHERS, place, placementOf } from '../../state/playlists/your-library.ts';
 import { Folder } from '../../widgets/playlists/folder.tsx';
-import { DownloadedToggle, LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
+import { useDownloadedFilter } from '../../widgets/library/filters.ts';
+import { LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
 import { playlistMenu } from './playlist-menu.ts';
 import { folderItems } from '../../widgets/playlists/placement-menu.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
 import { isFromDownloads } from '../../api/offline.ts';
-import { needsComputer } from '../../components/needs-computer.tsx';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 import { downloadStateOf } from '../../api/offline.ts';
 import { containsWords } from '../../components/search-matches.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
-import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
 
 const More = ({ name, items }: { readonly name: string; readonly items: () => MenuItem[] }) =>
   isGuest.value ? null : (
@@ -97,18 +95,16 @@ function YourLibrary({ all, filter }: { readonly all: readonly PlaylistJson[]; r
   const isListed = (href: string): boolean => !isDownloadedOnly || downloadStateOf(href) !== undefined;
   const listed = all.filter(({ id }) => isListed(`/playlists/${id}`));
   const { pinned, folders, loose, hidden } = arranged(listed, filter);
-  const wanted = useWishlist({ limit: 1 }).value?.total ?? 0;
   const liked = { href: '/liked', name: common.likedPage, detail: home.kinds.playlist, icon: 'heart' } as const;
-  const wished = { href: '/wishlist', name: wishlist.title, detail: common.albums(wanted), icon: 'star' } as const;
-  const builtIn = (wanted > 0 ? [liked, wished] : [liked])
-    .filter(
-      ({ href, name }) => !isGuest.value && isListed(href) && (filter.trim() === '' || containsWords(name, filter)),
-    )
-    .map((tile) => (
-      <li key={tile.href}>
-        <ArchedTile {...tile} covers={[]} />
-      </li>
-    ));
+  const hasLiked =
+    !isGuest.value && isListed(liked.href) && (filter.trim() === '' || containsWords(liked.name, filter));
+  const builtIn = hasLiked
+    ? [
+        <li key={liked.href}>
+          <ArchedTile {...liked} covers={[]} />
+        </li>,
+      ]
+    : [];
   const isEmpty = [builtIn, pinned, folders, loose, hidden].every(({ length }) => length === 0);
   if (isEmpty && filter !== '') return <NoMatches text={filter} />;
   if (isEmpty && isDownloadedOnly) return <NoDownloads />;
@@ -135,18 +131,13 @@ function YourLibrary({ all, filter }: { readonly all: readonly PlaylistJson[]; r
   );
 }
 
-function pageItems(): MenuItem[] {
+function othersItem(): MenuItem {
   const { isHidden } = placementOf(OTHERS);
-  return [
-    {
-      icon: 'artist',
-      text: isHidden ? words.showOthers : words.hideOthers,
-      act: () => place([OTHERS], { isHidden: !isHidden }),
-    },
-    { icon: 'spark', text: words.smart, act: () => navigate('/playlists/smart') },
-    { icon: 'upload', text: imports.title, act: () => navigate('/import') },
-  ];
+  const text = isHidden ? words.showOthers : words.hideOthers;
+  return { icon: 'artist', text, act: () => place([OTHERS], { isHidden: !isHidden }) };
 }
+
+const canCreate = (): boolean => !isGuest.value && !lacksComputer({ worksOffline: isFromDownloads.value });
 
 const Waiting = () => (
   <ul class="playlist-tiles later" aria-busy="true">
@@ -160,8 +151,8 @@ const Waiting = () => (
 
 const None = () => (
   <EmptyList title={words.none} text={words.noneMore}>
-    {!isGuest.value && (
-      <Button icon="plus" class="main" {...needsComputer(() => openSheet(newSheet()), isFromDownloads.value)}>
+    {canCreate() && (
+      <Button icon="plus" class="main" onClick={() => openSheet(newSheet())}>
         {words.makeOne}
       </Button>
     )}
@@ -176,19 +167,22 @@ export function Playlists() {
   });
   return (
     <>
-      <LibraryBar title={common.playlistsPage}>
-        <FilterField label={frame.filterPlaylists} value={filter} onInput={setFilter} />
-        <DownloadedToggle />
-        {!isGuest.value && (
-          <>
-            <a class="button wide" href="/import">
-              {imports.title}
-            </a>
-            <Button icon="plus" {...needsComputer(() => openSheet(newSheet()), isFromDownloads.value)}>
-              {words.new}
-            </Button>
-            <More name={common.playlistsPage} items={pageItems} />
-          </>
+      <LibraryBar
+        title={common.playlistsPage}
+        field={{ label: frame.filterPlaylists, value: filter, onInput: setFilter }}
+        filters={[useDownloadedFilter()]}
+        options={isGuest.value ? [] : [othersItem()]}
+      >
+        {!isGuest.value && !lacksComputer() && (
+          <a class="button" href="/import" title={imports.title}>
+            <Icon name="upload" />
+            {imports.title}
+          </a>
+        )}
+        {canCreate() && (
+          <Button icon="plus" onClick={() => openSheet(newSheet())}>
+            {words.new}
+          </Button>
         )}
       </LibraryBar>
       {all === undefined && error === undefined && <Waiting />}

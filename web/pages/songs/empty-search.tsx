@@ -6,13 +6,12 @@ import { common } from '../../locales/texts.ts';
 import { searchFor } from '../../widgets/layout/search-query.ts';
 import { clearSearches, recentSearches } from './recent-searches.ts';
 import { genrePages, search as words } from '../../locales/later-texts.ts';
-import { Shelves } from '../../widgets/library/genre-shelves.tsx';
+import { GenreCards } from '../../widgets/library/genre-cards.tsx';
 
-const GENRES = 8;
+const GENRES = 24;
 
 export function EmptySearch(): VNode {
   const genres = useQuery('GET /api/genres', { query: { limit: 1_000 } }).value.value?.genres ?? [];
-  const largest = [...genres].sort((a, b) => b.songs - a.songs).slice(0, GENRES);
   return (
     <>
       <section class="soft">
@@ -38,13 +37,13 @@ export function EmptySearch(): VNode {
           </div>
         </section>
       )}
-      {largest.length > 0 && (
+      {genres.length > 0 && (
         <section>
           <div class="heading">
             <h2>{common.genresPage}</h2>
             <a href="/genres">{genrePages.allGenres}</a>
           </div>
-          <Shelves genres={largest} />
+          <GenreCards genres={genres} limit={GENRES} />
         </section>
       )}
     </>

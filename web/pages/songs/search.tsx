@@ -100,7 +100,7 @@ interface ResultsProps {
 function Results({ found, lists, query }: ResultsProps) {
   const best = searchKind.value === 'all' ? bestOf(found, query) : undefined;
   const { songs, albums = [], artists = [], genres = [], total } = found;
-  const source = { name: words.results(query), href: `/search?${new URLSearchParams({ q: query })}` };
+  const source = { name: words.source, href: `/search?${new URLSearchParams({ q: query })}` };
   const others = artists.filter(({ id }) => best === undefined || !('artist' in best) || best.artist.id !== id);
   const results = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -7,8 +7,7 @@ import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { hasHidden, hiddenCount } from '../../state/library/marks.ts';
 import { RoundButton } from '../../components/controls.tsx';
-import { FilterField } from '../../components/filter-field.tsx';
-import { DownloadedToggle, LibraryBar } from '../../widgets/library/library-bar.tsx';
+import { LibraryBar } from '../../widgets/library/library-bar.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
 import { showToast, showError } from '../../components/toast.tsx';
@@ -42,7 +41,15 @@ import { CHOSEN_COMPUTER_HREF } from '../../../lib/playback/hidden-in-shuffle.ts
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { downloaded } from '../../api/offline.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
-import { ComputerFilter } from '../../widgets/library/computer-filter.tsx';
+import {
+  likedFilter,
+  sortOption,
+  useComputerItems,
+  useDownloadedFilter,
+  useListsDownloads,
+} from '../../widgets/library/filters.ts';
+import type { MenuItem } from '../../components/menu.tsx';
+import type { VNode } from 'preact';
 
 const ROW_PIXELS = 34;
 const PHONE_ROW_PIXELS = 56;
@@ -55,12 +62,6 @@ const COLUMNS: readonly (readonly [by: Order, name: string])[] = [
   ['added', words.added],
   ['plays', words.plays],
   ['length', words.time],
-];
-
-const FILTERS: readonly (readonly [only: Only | null, name: string])[] = [
-  [null, words.all],
-  ['loved', words.loved],
-  ['unplayed', words.unplayed],
 ];
 
 const SOURCE = { name: words.fromList, href: '/songs' };
@@ -140,33 +141,41 @@ const Head = () => (
   </div>
 );
 
-const Filters = () => {
+function Bar({ total }: { readonly total: number }): VNode {
   const typing = useRef<ReturnType<typeof setTimeout>>(undefined);
-  return (
-    <>
-      <FilterField
-        label={words.filter}
-        value={filter.value}
-        onInput={(text) => {
-          clearTimeout(typing.current);
-          typing.current = setTimeout(() => (filter.value = text), TYPING_PAUSE_MS);
-        }}
-      />
-      <select
-        class="button"
-        aria-label={words.show}
-        onChange={({ currentTarget }) => (only.value = FILTERS[currentTarget.selectedIndex]?.[0] ?? null)}
-      >
-        {FILTERS.map(([value, name]) => (
-          <option key={name} selected={only.value === value} disabled={value === 'unplayed' && isDownloadedOnly.value}>
-            {name}
-          </option>
-        ))}
-      </select>
-      <DownloadedToggle />
-    </>
+  const onInput = (text: string): void => {
+    clearTimeout(typing.current);
+    typing.current = setTimeout(() => (filter.value = text), TYPING_PAUSE_MS);
+  };
+  const toggle = (wanted: Only) => (): void => void (only.value = only.value === wanted ? null : wanted);
+  const listsDownloads = useListsDownloads();
+  const computers = useComputerItems();
+  const filters: MenuItem[] = [useDownloadedFilter(), likedFilter(only.value === 'loved', toggle('loved'))];
+  if (!listsDownloads)
+    filters.push({
+      icon: 'spark',
+      text: words.unplayed,
+      isChecked: only.value === 'unplayed',
+      act: toggle('unplayed'),
+    });
+  if (!isSearch.value) filters.push(...computers.filters);
+  const orders = COLUMNS.filter(([by]) => by !== 'plays' || !listsDownloads).map(([by, name]) =>
+    sortOption(name, by === order.value.by, () => orderBy(by)),
   );
-};
+  return (
+    <LibraryBar
+      title={common.songsPage}
+      amount={total > 0 ? `${number(total)} ${words.playFor(common.length(lengthMs.value))}` : number(total)}
+      field={{ label: words.filter, value: filter.value, onInput }}
+      filters={filters}
+      options={[...orders, ...computers.options]}
+    >
+      <RoundButton icon="shuffle" disabled={total === 0} onClick={() => void shuffleAll().catch(showError)}>
+        {words.shuffleAll}
+      </RoundButton>
+    </LibraryBar>
+  );
+}
 
 export function Songs() {
   const top = useSignal(0);
@@ -177,11 +186,11 @@ export function Songs() {
   const total = list.total.value;
   const { query } = useLocation();
   const isFiltered = useDownloadedOnly();
+  const listsDownloads = useListsDownloads();
   useLayoutEffect(() => {
-    // Downloads don't record how often a song was played.
-    if (isFiltered && only.value === 'unplayed') only.value = null;
+    if (listsDownloads && only.value === 'unplayed') only.value = null;
     isDownloadedOnly.value = isFiltered;
-  }, [isFiltered]);
+  }, [isFiltered, listsDownloads]);
   useEffect(() => {
     isSearch.value = query['q'] !== undefined;
     if (query['q'] !== undefined) filter.value = query['q'];
@@ -206,16 +215,7 @@ export function Songs() {
   };
   return (
     <>
-      <LibraryBar
-        title={common.songsPage}
-        amount={total > 0 ? `${number(total)} ${words.playFor(common.length(lengthMs.value))}` : number(total)}
-      >
-        <Filters />
-        <RoundButton icon="shuffle" disabled={total === 0} onClick={() => void shuffleAll().catch(showError)}>
-          {words.shuffleAll}
-        </RoundButton>
-      </LibraryBar>
-      {!isSearch.value && <ComputerFilter />}
+      <Bar total={total} />
       <div class="song-table" ref={table}>
         <SongGrid
           list={{ ...ROWS, items, ...(!isPhone && { numberOf: () => 0 }) }}

@@ -1,6 +1,6 @@
 // The row above the page. It holds the library's chips or a phone's Back button, and the person's button.
 import type { VNode } from 'preact';
-import { useLayoutEffect } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { IconButton } from '../../components/controls.tsx';
 import { goBack } from '../../components/navigate.ts';
@@ -8,7 +8,9 @@ import { frame as words } from '../../locales/texts.ts';
 import { AccountButton } from '../profiles/account-button.tsx';
 import './header.css';
 import { Logo } from './logo.tsx';
-import { currentIf, isLibraryPage, LIBRARY_CHIPS, useDownloadedOnly, rememberLibraryPage } from './places.ts';
+import { currentIf, isLibraryPage, LIBRARY_CHIPS, useDownloadedOnly, rememberLibraryPage, WISHLIST } from './places.ts';
+import { isGuest } from '../../api/session.ts';
+import { useWishlist } from '../wishlist/use-wishlist.ts';
 import { TitleBar } from './title-bar.tsx';
 
 export const BackButton = (): VNode => <IconButton icon="back" label={words.back} onClick={goBack} />;
@@ -16,8 +18,16 @@ export const BackButton = (): VNode => <IconButton icon="back" label={words.back
 function LibraryChips({ path }: { readonly path: string }): VNode {
   const isDownloadedOnly = useDownloadedOnly();
   useLayoutEffect(() => rememberLibraryPage(path), [path]);
+  const wishlist = useWishlist(isGuest.value ? null : { limit: 1 }).value;
+  const hasWishlist = path === WISHLIST || Boolean(wishlist?.total);
+  const chips = useRef<HTMLElement>(null);
+  // Six chips are wider than a phone.
+  useLayoutEffect(() => {
+    const current = chips.current?.querySelector<HTMLElement>('[aria-current]');
+    if (current) chips.current?.scrollTo({ left: current.offsetLeft + (current.offsetWidth - innerWidth) / 2 });
+  }, [path, hasWishlist]);
   return (
-    <nav class="shelves" aria-label={words.library}>
+    <nav class="shelves" aria-label={words.library} ref={chips}>
       {Object.entries(LIBRARY_CHIPS).map(([place, name]) => (
         <a
           key={place}
@@ -28,6 +38,11 @@ function LibraryChips({ path }: { readonly path: string }): VNode {
           {name}
         </a>
       ))}
+      {hasWishlist && (
+        <a class="chip" href={WISHLIST} aria-current={currentIf(path === WISHLIST)}>
+          {words.wishlist}
+        </a>
+      )}
     </nav>
   );
 }

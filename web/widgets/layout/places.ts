@@ -15,6 +15,9 @@ const LAST_LIBRARY_PAGE = 'library-page';
 /** The library with the Downloaded filter on and no chip selected. */
 export const ALL_DOWNLOADS = '/downloads';
 
+/** Has a chip only while something is on it, so the Library link never leads there. */
+export const WISHLIST = '/wishlist';
+
 export function useDownloadedOnly(): boolean {
   const { path, query } = useLocation();
   return path === ALL_DOWNLOADS || query['downloaded'] !== undefined;
@@ -22,11 +25,12 @@ export function useDownloadedOnly(): boolean {
 
 export const isAt = (path: string, place: string): boolean => path === place || path.startsWith(`${place}/`);
 
-export const isLibraryPage = (path: string): boolean => path in LIBRARY_CHIPS || path === ALL_DOWNLOADS;
+export const isLibraryPage = (path: string): boolean =>
+  path in LIBRARY_CHIPS || path === ALL_DOWNLOADS || path === WISHLIST;
 
 /** Includes the pages of albums, playlists and so on. */
 export const isInLibrary = (path: string): boolean =>
-  [...Object.keys(LIBRARY_CHIPS), ALL_DOWNLOADS, '/liked', '/wishlist'].some((place) => isAt(path, place));
+  [...Object.keys(LIBRARY_CHIPS), ALL_DOWNLOADS, '/liked', WISHLIST].some((place) => isAt(path, place));
 
 export function rememberLibraryPage(path: string): void {
   if (path in LIBRARY_CHIPS) store(LAST_LIBRARY_PAGE, path);

@@ -4,13 +4,12 @@ import { isGuest } from '../../api/session.ts';
 import { startRadio } from '../../state/player/radio.ts';
 import { common, radio, songMenu as words } from '../../locales/texts.ts';
 import type { MenuItem } from '../../components/menu.tsx';
-import { navigate } from '../../components/navigate.ts';
 import { resumeChapter } from '../../state/player/bookmarks.ts';
 import { playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { readList } from '../../state/player/read-list.ts';
 import { isLiked, toggleLike, withoutHidden } from '../../state/library/marks.ts';
-import { addToPlaylist, addToQueue, correct, playNext } from '../song-list/song-menu.ts';
+import { addToPlaylist, addToQueue, correct, goToArtistItem, playNext } from '../song-list/song-menu.ts';
 import { copyLinkItem } from '../../state/copy-link.ts';
 
 export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source => ({ name, href: `/albums/${id}` });
@@ -32,13 +31,7 @@ export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): Men
     { icon: 'radio', text: radio.fromIt, act: () => startRadio({ from: [album.id], name: album.name }) },
     copyLinkItem(`/albums/${album.id}`),
   ];
-  if (artist !== undefined)
-    everywhere.push({
-      icon: 'artist',
-      text: words.goToArtist,
-      worksOffline: true,
-      act: () => navigate(`/artists/${artist.id}`),
-    });
+  if (artist !== undefined) everywhere.push(goToArtistItem(artist.id));
   if (isGuest.value) return everywhere;
   return [
     ...everywhere,

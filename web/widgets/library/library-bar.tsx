@@ -1,34 +1,77 @@
-// The title of a library page, with its controls in the same row.
-import type { ComponentChildren, VNode } from 'preact';
+// The one row of controls of a library page: its title, search field, active filters, menu and buttons.
+import type { ComponentChildren, ComponentProps, VNode } from 'preact';
 import './library-bar.css';
 import { useLocation } from 'preact-iso';
 import { canOpenOffline, downloaded } from '../../api/offline.ts';
 import { Button } from '../../components/controls.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
-import { withQuery } from '../../components/navigate.ts';
-import { downloads } from '../../locales/later-texts.ts';
-import { common } from '../../locales/texts.ts';
-import { ALL_DOWNLOADS, libraryHref, useDownloadedOnly } from '../layout/places.ts';
+import { FilterField } from '../../components/filter-field.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { type MenuItem, openMenu, usableItems } from '../../components/menu.tsx';
+import { downloads, lists as words } from '../../locales/later-texts.ts';
+import { ALL_DOWNLOADS, useDownloadedOnly } from '../layout/places.ts';
 
 interface LibraryBarProps {
   readonly title: string;
   /** How much the page lists. */
   readonly amount?: string;
-  readonly children: ComponentChildren;
+  readonly field: ComponentProps<typeof FilterField>;
+  /** The menu's items that leave something out. Each one that is on also shows in the row. */
+  readonly filters: readonly MenuItem[];
+  /** The rest of the menu. */
+  readonly options?: readonly MenuItem[];
+  /** Buttons at the end of the row. */
+  readonly children?: ComponentChildren;
 }
 
-export function LibraryBar({ title, amount, children }: LibraryBarProps): VNode {
+function ActiveFilter({ text, act }: MenuItem): VNode {
+  const clear = ({ currentTarget }: MouseEvent): void => {
+    // The chip is about to go, so the focus moves to the menu's button.
+    (currentTarget as Element).closest('.library-row')?.querySelector<HTMLElement>('.library-menu')?.focus();
+    act();
+  };
+  return (
+    <button type="button" class="chip" aria-label={words.clearFilter(text)} onClick={clear}>
+      <span class="cut">{text}</span>
+      <Icon name="close" />
+    </button>
+  );
+}
+
+export function LibraryBar({ title, amount, field, filters, options = [], children }: LibraryBarProps): VNode {
   const { query } = useLocation();
   const needsWarning = useDownloadedOnly() && downloaded.value.songs.size > 0 && !canOpenOffline.value;
+  const active = filters.filter(({ isChecked }) => isChecked);
+  const items = usableItems([...filters, ...options]);
   return (
     <div class="library-bar">
-      <div class="library-title">
-        <h1>{title}</h1>
-        <span class="soft number" role="status">
-          {amount}
-        </span>
+      <div class="library-row">
+        <div class="library-title">
+          <h1>{title}</h1>
+          <span class="soft number cut" role="status">
+            {amount}
+          </span>
+        </div>
+        <FilterField {...field} />
+        {active.length > 0 && (
+          <div class="library-filters">
+            {active.map((filter) => (
+              <ActiveFilter key={filter.text} text={filter.text} act={filter.act} />
+            ))}
+          </div>
+        )}
+        {items.length > 0 && (
+          <Button
+            icon="filter"
+            class="library-menu"
+            aria-haspopup="menu"
+            onClick={(event) => openMenu(event, words.menu, items)}
+          >
+            {words.menu}
+          </Button>
+        )}
+        {children}
       </div>
-      <div class="library-controls">{children}</div>
       {needsWarning && (
         <p class="app-not-stored" role="alert">
           {downloads.appNotStored}
@@ -40,18 +83,6 @@ export function LibraryBar({ title, amount, children }: LibraryBarProps): VNode 
         </p>
       )}
     </div>
-  );
-}
-
-export function DownloadedToggle(): VNode {
-  const { path, query, route } = useLocation();
-  const isOn = useDownloadedOnly();
-  const toggle = (): void =>
-    route(withQuery(libraryHref(path), { ...query, downloaded: isOn ? undefined : '1' }), true);
-  return (
-    <Button class={isOn ? 'main' : ''} aria-pressed={isOn} onClick={toggle}>
-      {common.downloaded}
-    </Button>
   );
 }
 

@@ -1,4 +1,4 @@
-// The dialog that makes a playlist: empty, smart, or from a file of another program.
+// The dialog that makes a playlist: empty, smart, from a folder, or from a file of another program.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { ImportedJson } from '../../../lib/api/imports.ts';
@@ -6,13 +6,14 @@ import type { Visibility } from '../../../lib/api/playlists.ts';
 import { api, base64Of } from '../../api/client.ts';
 import { isFromDownloads } from '../../api/offline.ts';
 import { errorMessage } from '../../components/error-message.ts';
-import { profile } from '../../api/session.ts';
+import { profile, session } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { VisibilityField } from './details-sheet.tsx';
 import { createEmptyPlaylist } from '../../state/playlists/edit-playlists.ts';
+import { pickPlaylistFolder } from './from-folder.ts';
 import './sheets.css';
 import { playlists as words } from '../../locales/later-texts.ts';
 
@@ -105,7 +106,7 @@ function NewSheet() {
           </li>
           <li>
             <label class="choice">
-              <Icon name="folder" />
+              <Icon name="file" />
               <span>
                 <b>{words.fromFile}</b>
                 <span class="soft small">{isBusy.value ? words.reading : words.fromFileMore}</span>
@@ -124,6 +125,17 @@ function NewSheet() {
               />
             </label>
           </li>
+          {session.value?.machine && (
+            <li>
+              <button type="button" class="choice" onClick={() => void pickPlaylistFolder()}>
+                <Icon name="folder" />
+                <span>
+                  <b>{words.followFolder}</b>
+                  <span class="soft small">{words.followFolderMore}</span>
+                </span>
+              </button>
+            </li>
+          )}
         </ul>
       )}
     </Sheet>

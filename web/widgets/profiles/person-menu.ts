@@ -4,9 +4,8 @@ import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, isGuest, logOut, profile, session } from '../../api/session.ts';
-import { type MenuItem, openMenu } from '../../components/menu.tsx';
+import { linkItem, type MenuItem, openMenu } from '../../components/menu.tsx';
 import { displayName } from '../../components/names.ts';
-import { navigate } from '../../components/navigate.ts';
 import { common, profiles as words } from '../../locales/texts.ts';
 import { devices } from '../../state/player/devices.ts';
 import { openProfileSheet } from './profile-sheet.tsx';
@@ -28,10 +27,10 @@ export function openPersonMenu(event: MouseEvent): void {
   const hasSpeaker = devices.value.some(({ type }) => type === 'speaker');
   const items: MenuItem[] = [];
   if (open) items.push({ icon: 'artist', text: words.switchPerson, act: openProfileSheet });
-  items.push({ icon: 'clock', text: common.historyPage, act: () => navigate('/history') });
+  items.push(linkItem({ icon: 'clock', text: common.historyPage, href: '/history' }));
   if (!isGuest.value && (hasSpeaker || hasAlarms))
-    items.push({ icon: 'alarm', text: common.alarmsPage, act: () => navigate('/alarms') });
-  items.push({ icon: 'settings', text: common.settingsPage, worksOffline: true, act: () => navigate('/settings') });
+    items.push(linkItem({ icon: 'alarm', text: common.alarmsPage, href: '/alarms' }));
+  items.push(linkItem({ icon: 'settings', text: common.settingsPage, worksOffline: true, href: '/settings' }));
   // Log out comes last because it removes the downloads, and the first item has the focus.
   if (user) items.push({ icon: 'door', text: words.logOut, act: logOut });
   openMenu(event, displayName(profile.value), items);

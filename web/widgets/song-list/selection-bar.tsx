@@ -42,7 +42,7 @@ export function SelectionBar<T>({
       <Button icon="play" aria-label={common.play} onClick={() => playSongs(songs)}>
         <span>{common.play}</span>
       </Button>
-      <Button icon="queue" aria-label={songMenu.playNext} onClick={() => playNext(songs)}>
+      <Button icon="playNext" aria-label={songMenu.playNext} onClick={() => playNext(songs)}>
         <span>{songMenu.playNext}</span>
       </Button>
       {!isGuest.value && (

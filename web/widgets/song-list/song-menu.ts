@@ -4,8 +4,7 @@ import { isGuest } from '../../api/session.ts';
 import { startSongRadio } from '../../state/player/radio.ts';
 import { common, radio, songMenu as words } from '../../locales/texts.ts';
 import { lazyModule } from '../../components/lazy-module.ts';
-import type { MenuItem } from '../../components/menu.tsx';
-import { navigate } from '../../components/navigate.ts';
+import { linkItem, type MenuItem } from '../../components/menu.tsx';
 import { openSheet } from '../../components/sheet.tsx';
 import { showError, showToast } from '../../components/toast.tsx';
 import { addSongs, removeEntries } from '../../state/player/edit-queue.ts';
@@ -71,18 +70,15 @@ function saveItems(songs: readonly SongJson[]): MenuItem[] {
   ];
 }
 
+export const goToArtistItem = (id: string): MenuItem =>
+  linkItem({ icon: 'artist', text: words.goToArtist, worksOffline: true, href: `/artists/${id}` });
+
 function goToItems(song: SongJson): MenuItem[] {
   const [album, artist] = [song.albumId, song.artists?.[0]?.id];
   const items: MenuItem[] = [{ icon: 'radio', text: radio.fromIt, act: () => startSongRadio(song) }];
   if (album)
-    items.push({ icon: 'album', text: words.goToAlbum, worksOffline: true, act: () => navigate(`/albums/${album}`) });
-  if (artist)
-    items.push({
-      icon: 'artist',
-      text: words.goToArtist,
-      worksOffline: true,
-      act: () => navigate(`/artists/${artist}`),
-    });
+    items.push(linkItem({ icon: 'album', text: words.goToAlbum, worksOffline: true, href: `/albums/${album}` }));
+  if (artist) items.push(goToArtistItem(artist));
   return items;
 }
 

@@ -3,7 +3,7 @@ export const stationsPage = {
   about: 'Live stations, shared by everyone at home.',
   none: 'No stations yet.',
   add: 'Add station',
-  importFile: 'Import M3U or PLS',
+  importFile: 'Import file',
   name: 'Name',
   url: 'Stream address',
   homePage: 'Website (optional)',

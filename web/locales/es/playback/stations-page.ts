@@ -4,7 +4,7 @@ export const stationsPage: typeof english.stationsPage = {
   about: 'Emisoras en directo, compartidas con toda la casa.',
   none: 'Aún no hay emisoras.',
   add: 'Añadir emisora',
-  importFile: 'Importar M3U o PLS',
+  importFile: 'Importar',
   name: 'Nombre',
   url: 'Dirección de la emisión',
   homePage: 'Sitio web (opcional)',

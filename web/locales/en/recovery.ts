@@ -3,6 +3,8 @@ import type { ObstacleReason } from '../../../lib/api/trash-outcome.ts';
 import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 
+const files = (count: number): string => plural(count, { one: '1 file', other: `${number(count)} files` });
+
 export const recovery = {
   title: 'Trash',
 
@@ -51,18 +53,18 @@ export const recovery = {
   emptyMore: (songs: number): string =>
     `${common.songs(songs)} will be permanently deleted from all your computers. This can’t be undone.`,
 
-  files: (files: number): string => plural(files, { one: '1 file', other: `${number(files)} files` }),
+  files,
 
   restoreTitle: (what: string): string => `Restore ${what}`,
   folder: (computer: string): string => `Folder on ${computer}`,
   folderMore: 'Songs are saved as Artist/Album/Title. Existing files are never overwritten.',
   running: 'Restoring…',
-  progress: (done: number, songs: number): string => `${number(done)} of ${common.songs(songs)}`,
+  progress: (done: number, total: number): string => `${number(done)} of ${files(total)}`,
   timeLeft: (seconds: number): string => `About ${common.length(seconds * 1_000)} left.`,
   canClose: 'You can close this page; the restore will continue.',
   cancel: 'Cancel',
-  done: (done: number, songs: number, folder: string): string =>
-    `Restored ${number(done)} of ${common.songs(songs)} to ${folder}.`,
+  done: (done: number, total: number, folder: string): string =>
+    `Restored ${number(done)} of ${files(total)} to ${folder}.`,
   cancelled: 'The restore was cancelled. Start it again to continue.',
   failed: (why: string): string => `The restore stopped: ${why}. Start it again to continue.`,
   notShared: 'This isn’t one of your music folders. To share the files, move them into one.',

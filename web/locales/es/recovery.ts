@@ -2,6 +2,8 @@ import type { Texts } from '../en/types.ts';
 import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 
+const files = (count: number): string => plural(count, { one: '1 archivo', other: `${number(count)} archivos` });
+
 export const recovery: Texts['recovery'] = {
   title: 'Papelera',
 
@@ -54,17 +56,17 @@ export const recovery: Texts['recovery'] = {
   emptyMore: (songs) =>
     `Vas a eliminar definitivamente ${common.songs(songs)} de todos tus ordenadores. No se puede deshacer.`,
 
-  files: (files) => plural(files, { one: '1 archivo', other: `${number(files)} archivos` }),
+  files,
 
   restoreTitle: (what) => `Restaurar ${what}`,
   folder: (computer) => `Carpeta en ${computer}`,
   folderMore: 'Las canciones se guardan como Artista/Álbum/Título. Nunca se sobrescribe ningún archivo.',
   running: 'Restaurando…',
-  progress: (done, songs) => `${number(done)} de ${common.songs(songs)}`,
+  progress: (done, total) => `${number(done)} de ${files(total)}`,
   timeLeft: (seconds) => `Tiempo restante: ${common.length(seconds * 1_000)}.`,
   canClose: 'Puedes cerrar esta página; la restauración continuará.',
   cancel: 'Cancelar',
-  done: (done, songs, folder) => `Restauración en ${folder}: ${number(done)} de ${common.songs(songs)}.`,
+  done: (done, total, folder) => `Restauración en ${folder}: ${number(done)} de ${files(total)}.`,
   cancelled: 'Se ha cancelado la restauración. Iníciala de nuevo para continuar.',
   failed: (why) => `La restauración se ha detenido (${why}). Iníciala de nuevo para continuar.`,
   notShared: 'Esta no es una de tus carpetas de música. Para compartir los archivos, muévelos a una.',

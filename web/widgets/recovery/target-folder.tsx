@@ -47,7 +47,8 @@ export function TargetFolder({ folder, selection, onCount }: TargetProps): VNode
   return (
     <>
       <p role="status">
-        <b>{songs === undefined ? '…' : words.amount(songs, size(bytes))}</b>
+        {/* A restore counts files, and a song may have several. */}
+        <b>{songs === undefined ? '…' : `${recovery.files(songs)} · ${size(bytes)}`}</b>
         {free !== null && ` · ${words.free(size(free))}`}
       </p>
       {songs === undefined && failure.value !== '' && (

@@ -24,7 +24,14 @@ function absenceText({ state, seenAtMs }: BackupDiskJson | DiskJson): string {
     : `is unplugged (last seen ${dateOf(seenAtMs)}).`;
 }
 
+function offlineText({ state, computer, seenAtMs }: DiskJson): string {
+  const seen = seenAtMs === null ? '' : ` (last seen ${dateOf(seenAtMs)})`;
+  const effect = state === 'overdue' ? 'no longer counts' : 'gets no new songs';
+  return `${effect}, because ${printable(computer.name)} is offline${seen}.`;
+}
+
 function stateText(disk: DiskJson): string {
+  if (disk.isComputerOffline) return offlineText(disk);
   const left = plural(disk.songsLeft, 'song');
   const run = `run this on ${printable(disk.computer.name)}: ${program} storage --full-copy --folder DIR`;
   return {

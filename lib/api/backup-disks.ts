@@ -51,6 +51,10 @@ const DiskSchema = object(
     },
     dataSavedAtMs: { ...count, description: 'When it last got user data, if that is known' },
     sharedBy: array(text, { description: 'The computers with a music folder inside this backup, which pauses it' }),
+    isComputerOffline: {
+      ...flag,
+      description: 'Whether it only counts as unplugged or overdue because its computer is offline',
+    },
     cannotPause: {
       ...flag,
       description: 'Whether its computer runs release 0.6, which writes to it despite `sharedBy`',

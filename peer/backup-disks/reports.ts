@@ -87,12 +87,14 @@ export class DiskReports {
         const isOnline = members.isOnline(computer);
         const seenAtMs = report.seenAtMs ?? (Math.round(isOnline ? clock.wall() : places.seenAt(computer)) || null);
         const completeAtMs = report.state === 'complete' ? seenAtMs : report.completeAtMs;
+        const wasAway = report.state === 'unplugged' || report.state === 'overdue';
         return {
           ...base,
           ...report,
           completeAtMs,
           ...this.#sharingElsewhere(id, report),
           ...((report.state === 'unplugged' || !isOnline) && this.#unplugged(seenAtMs)),
+          ...(!isOnline && !wasAway && { isComputerOffline: true }),
         };
       })
       .map((disk) => userData.combine(disk))

@@ -2,6 +2,7 @@
 import { cp, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
+import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import {
   ALBUMS,
   bytesIn,
@@ -15,7 +16,8 @@ import {
   withMusic,
 } from '../../fixtures/backup-disks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { home } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
 
 const safeSongs = async ({ api }: Computer): Promise<number> => (await api.get('safe')).protection.songs;
 
@@ -207,4 +209,25 @@ t.test('an album that is kept on the laptop is copied off the disk, and plays wi
   await rename(disk, drawer);
   await caughtUp(laptop);
   t.equal((await laptop.api.get('safe')).protection.playable, 5);
+});
+
+t.test('only a disk that was still connected is reported as waiting for its offline computer', async (t) => {
+  const { laptop, disk, media, drawer } = await laptopWithDisk(t);
+  const desk = await withMusic(t, 'desk', {});
+  await laptop.api.post('storage/disks', { folder: join(media, 'BLUE') });
+  await rename(disk, drawer);
+  const statesOf = (disks: DiskJson[]) =>
+    disks.map(({ state, isComputerOffline = false }) => [state, isComputerOffline]);
+  t.strictSame(statesOf(await caughtUp(desk, laptop)), [
+    ['complete', false],
+    ['unplugged', false],
+  ]);
+
+  await laptop.peer.stop();
+  const read = async (): Promise<DiskJson[]> => (await desk.api.get('storage')).backupDisks;
+  const { value } = await until('laptop is missed', SOON_MS, read, ([blue]) => blue?.state === 'unplugged');
+  t.strictSame(statesOf(value), [
+    ['unplugged', true],
+    ['unplugged', false],
+  ]);
 });

@@ -36,6 +36,8 @@ t.test('each state of a disk comes with what would help', async (t) => {
     [{ state: 'unrecognised' }, /is a clone.*--full-copy --folder DIR/],
     [{ state: 'unplugged', seenAtMs: MARCH_3 }, /\(last seen 3 Mar 2026\)\. Connect it to back up 3 songs/],
     [{ state: 'overdue', seenAtMs: MARCH_3, onlyThere: 1 }, /no longer counts.*last copy of 1 song\./s],
+    [{ state: 'unplugged', isComputerOffline: true }, /disk gets no new songs, because laptop is offline\.\n/],
+    [{ state: 'overdue', isComputerOffline: true }, /disk no longer counts, because laptop is offline\.\n/],
     [{ heldSongs: 5 }, /keeps 5 songs.*changed or deleted.*restore --from.*on purpose: .* empty-trash/s],
   ];
   for (const [disk, text] of cases)

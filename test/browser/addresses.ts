@@ -7,7 +7,7 @@ import { Phone } from './away-parts/phone.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
-const { addDevices, common } = labels;
+const { people, common } = labels;
 const TEST_MS = 240_000;
 const options = { skip: withChromium.skip, timeout: TEST_MS };
 const ALBUM = {
@@ -144,7 +144,7 @@ t.test('a link to a section of the same page opens it, and scrolls to it again t
     phone.page.evaluate('document.getElementById("add").getBoundingClientRect().top < innerHeight');
   await phone.open('/house');
   for (const time of ['first', 'second']) {
-    await phone.page.getByRole('link', { name: addDevices.phone }).tap();
+    await phone.page.getByRole('link', { name: people.showCode }).tap();
     t.equal(...(await isAt(phone, '/#at=/house#add')), time);
     await phone.page.locator('#add svg').first().waitFor();
     t.equal(...(await eventually(isInView, true)), time);

@@ -66,5 +66,15 @@ export function day(atMs: number, now = new Date()): string {
 export const timeOrDate = (atMs: number): string =>
   day(atMs) === String(new Date(atMs).getFullYear()) ? date(atMs) : timeOfDay(atMs);
 
-export const timeOrDay = (atMs: number): string =>
-  new Date(atMs).toDateString() === new Date().toDateString() ? timeOfDay(atMs) : day(atMs);
+const isToday = (atMs: number): boolean => new Date(atMs).toDateString() === new Date().toDateString();
+
+export const timeOrDay = (atMs: number): string => (isToday(atMs) ? timeOfDay(atMs) : day(atMs));
+
+/** A time today, or else a date. A sentence needs different words before each. */
+export interface Moment {
+  readonly text: string;
+  readonly isTime: boolean;
+}
+
+export const moment = (atMs: number): Moment =>
+  isToday(atMs) ? { text: timeOfDay(atMs), isTime: true } : { text: date(atMs), isTime: false };

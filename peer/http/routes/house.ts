@@ -56,7 +56,7 @@ async function houseNow(caller: Caller): Promise<HouseJson> {
 async function houseWithout(caller: Caller, off: PeerId): Promise<OutageJson> {
   const { core } = caller;
   const { members } = await core.session();
-  // The House page asks for this every few seconds while it is visible, and no other page does.
+  // A computer's page asks for this every few seconds while it is visible, and no other page does.
   members.wake('house-page');
   const { coordinator, roles } = await core.house.without(off);
   const activities = await activitiesFor(caller);
@@ -78,7 +78,10 @@ async function houseWithout(caller: Caller, off: PeerId): Promise<OutageJson> {
 }
 
 export const houseHandlers: Handlers<typeof houseRoutes> = {
-  'GET /api/house': houseNow,
+  'GET /api/house': async (call) => {
+    if (call.query.wake) (await call.core.session()).members.wake('house-page');
+    return houseNow(call);
+  },
 
   'GET /api/house/:id/off': (call) => houseWithout(call, call.params.id),
 

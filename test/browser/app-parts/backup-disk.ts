@@ -70,7 +70,7 @@ appTest('a connected disk is added from House, appears in the house, and can be 
   const { peer, api } = await computer(t, 'laptop', folders, { listDrives: async () => drives });
   const page = await watch.open(PHONE);
   const dialog = page.getByRole('dialog');
-  const card = page.locator('.facade .backup-disk');
+  const card = page.locator('#backup-disks .backup-disk');
   await visit(page, peer.loginLink(), 'Anna');
   await page.getByRole('link', { name: 'House', exact: true }).tap();
   await page.locator('.attention').getByRole('button', { name: 'Add backup disk' }).tap();
@@ -82,7 +82,7 @@ appTest('a connected disk is added from House, appears in the house, and can be 
   await card.getByText('3 of 3 songs · Last full backup').waitFor();
   await card.getByText('You can unplug it from laptop.').waitFor();
   await page.getByRole('heading', { name: 'Your music is safe.' }).waitFor();
-  t.notMatch(await page.locator('.house-page').innerText(), /cop(y|ies)|only here|Keep laptop on|Technical details/i);
+  t.notMatch(await page.locator('main').innerText(), /cop(y|ies)|only here/i);
   t.equal(await page.locator('.attention').count(), 0);
   t.strictSame(await faultsOf(page), []);
   t.equal((await api.get('storage/data')).withData, true, 'an open house includes playlists by default');
@@ -104,6 +104,7 @@ appTest('a connected disk is added from House, appears in the house, and can be 
   await page.getByRole('link', { name: 'House', exact: true }).tap();
   await rename(disk, `${disk} unplugged`);
   await card.getByText('Unplugged').waitFor();
+  await page.locator('.facade li', { hasText: 'RED' }).getByText('Unplugged').waitFor();
   await card.getByRole('button', { name: 'Forget RED' }).tap();
   await dialog.getByText('It may also have unencrypted playlists').waitFor();
   await dialog.getByRole('button', { name: 'Forget' }).tap();
@@ -145,7 +146,7 @@ appTest('forgetting a disk names its user data, and deletes it only on request',
   await page.getByRole('link', { name: 'House', exact: true }).tap();
   for (const deletes of [false, true]) {
     await api.post('storage/disks', { folder: disk, withData: true });
-    await page.locator('.facade').getByRole('button', { name: 'Forget RED' }).tap();
+    await page.locator('#backup-disks').getByRole('button', { name: 'Forget RED' }).tap();
     await dialog.getByText('history on it (Anna)').waitFor();
     if (deletes) await dialog.getByRole('switch').check();
     t.strictSame(await faultsOf(page), []);

@@ -36,9 +36,9 @@ appTest('going private ends with an owner, and the laptop joins without the join
   const [dialog, otherDialog] = [page.getByRole('dialog'), other.getByRole('dialog')];
   await visit(page, kitchen.loginLink(), 'Ana');
   await page.goto(`${kitchen.httpUrl}/house`);
-  await button(page, 'Invite a person').click();
-  await dialog.getByText(/^http:\/\/[\d.]+:\d+$/).waitFor();
-  await page.keyboard.press('Escape');
+  await page.getByRole('link', { name: 'To invite someone' }).click();
+  await page.locator('#add .setting-body').getByText('It joins by itself.').waitFor();
+  t.equal(await button(page, 'Invite a person').count(), 0, 'an open house needs no invitations');
 
   await button(page, 'Make private').click();
   t.equal(await dialog.getByLabel('Name').inputValue(), 'Ana');

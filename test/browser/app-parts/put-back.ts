@@ -64,7 +64,7 @@ appTest("an owner's phone puts an album back and undoes an upload on another com
 
   await uploadWrongAlbum(page);
   const uploaded = await hashesIn(folders.music);
-  const undo = [link(page, 'Uploads'), button(page, /^Undo the upload of Wrong One/), button(page, 'Move to trash')];
+  const undo = [link(page, 'Add music'), button(page, /^Undo the upload of Wrong One/), button(page, 'Move to trash')];
   const undoTaps = await tapFromHome(page, [house, ...undo]);
   await page.getByText('Moved 1 song to the trash').waitFor();
   t.strictSame(await hashesIn(folders.music), original);

@@ -1,5 +1,6 @@
 // A page that is only playing music leaves the screen and the network alone.
 import type { Page } from 'playwright-core';
+import { recordCalls } from '../../fixtures/replace.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
@@ -45,11 +46,22 @@ appTest('a playing page has no animations and does not poll, and a hidden page i
   await litWindow.waitFor({ state: 'detached' });
   await page.locator('.player .lamp').click();
 
+  const wakings = recordCalls(t, (await peer.core.session()).neighbours, 'wake');
+  const timesWoken = (): number => wakings.filter(([reason]) => reason === 'house-page').length;
   await page.locator('.side a[href="/house"]').click();
-  await page.locator('.window').first().waitFor();
+  await until('House wakes the house', SOON_MS, timesWoken, (times) => times === 1);
   for (let polls = 0; polls < 2; polls += 1) await page.waitForRequest('**/api/house');
   const hiddenAt = await setHidden(page, true);
   await fallsSilent('House stops polling while it is hidden');
   t.equal(await secondOf(page), hiddenAt, 'the seek bar is not updated while the page is hidden');
   t.ok((await setHidden(page, false)) > hiddenAt, 'and catches up as soon as the page is shown');
+  await until('House wakes the house when it is shown again', SOON_MS, timesWoken, (times) => times === 2);
+
+  await page.locator('.side a[href="/"]').first().click();
+  await page.locator('.floors').waitFor({ state: 'detached' });
+  await setHidden(page, true);
+  await page.locator('.side a[href="/house"]').click();
+  await page.locator('.floors').waitFor();
+  await fallsSilent('House is opened while it is hidden');
+  t.equal(timesWoken(), 2, 'neither Home nor a hidden House wakes the house');
 });

@@ -1,4 +1,5 @@
 // Finding out from a phone whether the music is safe, and whether a computer may be switched off.
+import { caughtUp, laptopWithDisk } from '../../fixtures/backup-disks.ts';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
@@ -90,4 +91,17 @@ appTest('a dismissed banner stays on House, and a new router is trusted from its
   lossNoticedAtMs += 1;
   await page.goto(peer.httpUrl);
   await loss.waitFor();
+});
+
+appTest('a backup disk is not called unplugged when its computer is switched off', async (t, watch) => {
+  const { laptop } = await laptopWithDisk(t);
+  const desk = await computer(t, 'desk');
+  await caughtUp(desk, laptop);
+  await laptop.peer.stop();
+  const page = await watch.open({ ...PHONE, locale: 'en-GB' });
+  await visit(page, `${desk.peer.httpUrl}/house`, 'Anna');
+  await page.locator('.facade li', { hasText: 'RED' }).getByText('laptop is offline').waitFor();
+  await page.getByText(/^This includes laptop, which has been off since \d+:\d\d\.$/).waitFor();
+  t.notMatch(await page.locator('main').innerText(), /unplugged/i);
+  t.strictSame(await faultsOf(page), []);
 });

@@ -71,7 +71,8 @@ async function setAlarm({ api, peer, skipTo }: Scene): Promise<void> {
 
 const WAKING: readonly Waking[] = [
   { title: 'an edit', reason: 'edit', start: ({ api }) => api.act('playlists', { name: 'Morning' }) },
-  { title: 'the House page', reason: 'house-page', start: ({ api, peer }) => api.get(`house/${peer.core.id}/off`) },
+  { title: 'the House page', reason: 'house-page', start: ({ api }) => api.get('house?wake=true') },
+  { title: "a computer's page", reason: 'house-page', start: ({ api, peer }) => api.get(`house/${peer.core.id}/off`) },
   { title: 'a download', reason: 'streaming', start: ({ peer, song }) => original(peer, song) },
   {
     title: 'a queue that plays on a speaker',

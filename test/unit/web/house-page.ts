@@ -44,6 +44,7 @@ t.test('each problem is one item, whose button leads to the computer that can fi
   const disk = (changes: Partial<DiskJson>, songs = 7) => ({ protection: { songs, backupDisks: [diskJson(changes)] } });
   const addDisk = (computer: object) => ({ label: 'Add backup disk', computer });
   const connect = { text: /^Connect it/ };
+  const switchOn = { text: /^Switch laptop on/ };
   const shortOf = (suggestedCacheBytes: number | null) => ({
     protection: { songs: 7 },
     copies: { toDo: 3, shortfall: { songs: 3, bytes: 5e6, computers: [{ ...LAPTOP, suggestedCacheBytes }] } },
@@ -72,6 +73,17 @@ t.test('each problem is one item, whose button leads to the computer that can fi
     [disk({ state: 'full', neededBytes: 2e6 }), /^The backup disk RED is full, and needs 2 MB more/, addDisk(LAPTOP)],
     [disk({ state: 'unplugged', seenAtMs: MARCH_3 }), /RED is unplugged.*3 Mar/, connect],
     [disk({ state: 'unplugged', onlyThere: 2 }, 10), /2 songs are only on that disk/, connect],
+    [disk({ state: 'unplugged', seenAtMs: Date.now() }), /last seen at \d+:\d\d/, connect],
+    [
+      disk({ state: 'unplugged', isComputerOffline: true }),
+      /^The backup disk RED .* while laptop is offline\.$/,
+      switchOn,
+    ],
+    [
+      disk({ state: 'overdue', isComputerOffline: true }),
+      /no longer counts, because laptop has been offline/,
+      switchOn,
+    ],
     [disk({ state: 'overdue' }), /^Connect the backup disk RED/, connect],
     [disk({ state: 'complete', isSameDisk: true }), /same disk as the music/, addDisk(LAPTOP)],
     [disk({ state: 'unrecognised' }), /^RED is a clone/, addDisk(LAPTOP)],

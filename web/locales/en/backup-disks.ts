@@ -4,6 +4,8 @@ import { number, plural } from './intl.ts';
 
 export const backupDisks = {
   title: 'Backup disks',
+  about: 'A USB disk can keep a backup of every song in your house.',
+  addOn: (computer: string): string => `Add a backup disk on ${computer}`,
   add: 'Add backup disk',
   choose: (computer: string): string =>
     `Choose a disk on ${computer}. The files that are already on it are left alone.`,
@@ -31,6 +33,7 @@ export const backupDisks = {
     unplugged: 'Unplugged',
     overdue: 'Unplugged for over 30 days',
   },
+  computerOffline: (computer: string): string => `${computer} is offline`,
   hasEverySong: 'Has every song',
   music: 'Music:',
   playlists: 'Playlists and likes:',
@@ -75,6 +78,11 @@ export const backupDisks = {
     `Remove that music folder on the page of ${computers.join(', ')}. Its files stay on the disk. To keep its songs in your library, copy them to another music folder first.`,
   unplugged: (name: string): string => `The backup disk ${name} is unplugged, so it gets no new songs.`,
   overdue: (name: string): string => `Connect the backup disk ${name}. It has been away too long to count.`,
+  whileOffline: (name: string, computer: string): string =>
+    `The backup disk ${name} gets no new songs while ${computer} is offline.`,
+  offlineTooLong: (name: string, computer: string): string =>
+    `The backup disk ${name} no longer counts, because ${computer} has been offline too long.`,
+  switchOn: (computer: string): string => `Switch ${computer} on, or connect the disk to another of your computers.`,
   connect: 'Connect it to any of your computers, and it catches up by itself. If it’s lost, an owner can forget it.',
   waiting: 'Switch on the computers that have these songs. The backup also waits while its computer is playing music.',
   unrecognised: (name: string): string =>

@@ -1,5 +1,6 @@
 // Texts of the House page.
 import type { StatusJson } from '../../../lib/api/status.ts';
+import type { Moment } from '../format.ts';
 import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 
@@ -36,15 +37,14 @@ export const house = {
   noneSafe: 'Your music isn’t safe yet.',
   someSafe: (safe: number, songs: number): string =>
     `${number(safe)} of ${common.songs(songs)} ${plural(safe, { one: 'is', other: 'are' })} safe.`,
-  reliesOn: (name: string, date: string): string => `That counts ${name}, last seen on ${date}.`,
-  trash: 'Trash',
-  uploads: 'Uploads',
+  reliesOn: (name: string, since: Moment): string => `This includes ${name}, which has been off since ${since.text}.`,
+  trash: 'Recently deleted',
+  uploads: 'Add music',
   on: ({ on, off, unreachable }: Counts): string =>
     off + unreachable === 0
       ? `${common.computers(on)} online.`
       : `${number(on)} online${also(off, 'offline')}${also(unreachable, 'unreachable')}.`,
   listen: (people: number): string => plural(people, { one: 'is listening', other: 'are listening' }),
-  hint: 'Choose a computer to see if you can switch it off.',
   more: (count: number): string => `${number(count)} more transfers`,
   rooms: 'Your computers',
   offSince: (time: string): string => `Offline since ${time}`,
@@ -62,9 +62,9 @@ export const house = {
   copiesFrom: (name: string): string => `copying from ${name}`,
   onlyHere: 'only here',
   elsewhereToo: (songs: string): string => `${songs}, all available elsewhere`,
-  keeps: 'Copies',
   keepsMore: (wanted: number): string =>
     `A song is safe once it has a copy on another computer or a backup disk. The goal is to keep each one on ${common.computers(wanted)}.`,
+  copiesAndRoles: 'Copies and roles',
   work: 'Technical details',
   workMore: 'If a computer goes offline, another one takes over its roles.',
   workHere: 'Each location has its own roles. These are the ones here.',
@@ -115,7 +115,7 @@ export const attention = {
   noSongList: 'Couldn’t load the songs.',
   more: (songs: number): string => `And ${number(songs)} more.`,
   copiesDisk: (name: string): string => `The disk with the copies of ${name} is unplugged.`,
-  lastSeen: (date: string): string => `It was last seen on ${date}.`,
+  lastSeen: ({ text, isTime }: Moment): string => `It was last seen ${isTime ? 'at' : 'on'} ${text}.`,
   dataFailed: (disk: string): string => `Playlists and likes couldn’t be saved on ${disk}.`,
   dataOutranked: (disk: string): string => `${disk} has earlier playlists, which a restore would choose over yours.`,
   dataNowhere: (disk: string): string => `Your playlists and likes aren’t backed up on ${disk} or any other disk.`,

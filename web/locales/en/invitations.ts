@@ -18,7 +18,6 @@ export const invitations = {
   titleFor: (name: string): string => `Invitation for ${name}`,
   send: (name: string, day: string): string =>
     `Let ${name} scan this code, or send them the link. It works once, until ${day}, and won’t be shown again.`,
-  openHouse: 'Anyone on your Wi-Fi can scan this code or open the address, and then choose a name.',
   qrCode: 'QR code of the invitation',
   link: 'Link',
   copy: 'Copy link',

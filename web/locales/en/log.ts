@@ -22,7 +22,6 @@ export const log = {
   noneMore: 'When someone plays a song or edits a playlist, it will appear here.',
   noneChosen: 'No matching activity',
   noneChosenMore: 'Try a different filter.',
-  everything: 'See all',
 
   somebody: 'Someone on {machine}',
   aSong: 'a song',

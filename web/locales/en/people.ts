@@ -4,6 +4,7 @@ import { number, plural } from './intl.ts';
 export const people = {
   title: 'People',
   nameIs: (name: string): string => `Switched to ${name}`,
+  showCode: 'To invite someone, show them the QR code',
   openHouse: 'Your house is open. Anyone on your Wi-Fi can listen and edit playlists.',
   privateHouse: 'Your house is private. Each person has a password, which works on all your computers.',
   rename: 'Rename',

@@ -43,7 +43,6 @@ export const startAtLogin = {
 
 export const addDevices = {
   title: 'Add a phone or computer',
-  phone: 'Add your phone',
   phoneMore: 'Connect it to the same Wi-Fi, then scan this code or open:',
   phoneVpn: 'Connect it to the same VPN, then scan this code or open:',
   windows:

@@ -13,7 +13,6 @@ export const copies = {
   protection: {
     summary: (safe: number, songs: number, playable: number): string =>
       `${number(safe)} of ${common.songs(songs)} safe, ${number(playable)} playable now.`,
-    offline: (computer: string, date: string): string => `That counts ${computer}, last seen on ${date}.`,
     withoutSpare: (songs: number): string =>
       `${common.songs(songs)} ${plural(songs, { one: 'is', other: 'are' })} on more than one computer, but only as original files.`,
     sameDisk: (songs: number): string =>

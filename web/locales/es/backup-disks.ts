@@ -4,6 +4,8 @@ import { number } from './intl.ts';
 
 export const backupDisks: Texts['backupDisks'] = {
   title: 'Discos de respaldo',
+  about: 'Un disco USB puede guardar un respaldo de todas las canciones de tu casa.',
+  addOn: (computer) => `Añadir un disco de respaldo en ${computer}`,
   add: 'Añadir disco de respaldo',
   choose: (computer) => `Elige un disco de ${computer}. Los archivos que ya contiene no se modifican.`,
   noDrives: (computer) => `Conecta un disco a ${computer} y aparecerá aquí.`,
@@ -30,6 +32,7 @@ export const backupDisks: Texts['backupDisks'] = {
     unplugged: 'Desconectado',
     overdue: 'Desconectado desde hace más de 30 días',
   },
+  computerOffline: (computer) => `${computer} está sin conexión`,
   hasEverySong: 'Tiene todas las canciones',
   music: 'Música:',
   playlists: 'Listas y me gusta:',
@@ -73,6 +76,11 @@ export const backupDisks: Texts['backupDisks'] = {
     `Quita esa carpeta de música en la página de ${computers.join(', ')}. Sus archivos seguirán en el disco. Para conservar sus canciones en tu biblioteca, cópialas antes a otra carpeta de música.`,
   unplugged: (name) => `El disco de respaldo ${name} está desconectado y no recibe canciones nuevas.`,
   overdue: (name) => `Conecta el disco de respaldo ${name}. Lleva tanto tiempo desconectado que ya no cuenta.`,
+  whileOffline: (name, computer) =>
+    `El disco de respaldo ${name} no recibe canciones nuevas mientras ${computer} esté sin conexión.`,
+  offlineTooLong: (name, computer) =>
+    `El disco de respaldo ${name} ya no cuenta, porque ${computer} lleva demasiado tiempo sin conexión.`,
+  switchOn: (computer) => `Enciende ${computer} o conecta el disco a otro de tus ordenadores.`,
   connect:
     'Conéctalo a cualquiera de tus ordenadores y se pondrá al día. Si se ha perdido, un propietario puede olvidarlo.',
   waiting:

@@ -1,10 +1,16 @@
 import type { Texts } from '../en/types.ts';
+import type { Moment } from '../format.ts';
 import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 
 const listed = (names: readonly string[]): string => (names.length > 0 ? ` (${names.join(', ')})` : '');
 const also = (count: number, state: string): string => (count === 0 ? '' : `, ${number(count)} ${state}`);
 const and = (parts: readonly string[]): string => new Intl.ListFormat('es').format(parts);
+
+function withArticle({ text, isTime }: Moment): string {
+  if (!isTime) return `el ${text}`;
+  return `${text.startsWith('1:') ? 'la' : 'las'} ${text}`;
+}
 
 export const jobs: Texts['jobs'] = {
   gateway: ['Acceso web', 'Sirve la aplicación en la dirección común'],
@@ -24,15 +30,14 @@ export const house: Texts['house'] = {
   noneSafe: 'Tu música aún no está a salvo.',
   someSafe: (safe, songs) =>
     `${number(safe)} de ${common.songs(songs)} ${plural(safe, { one: 'está', other: 'están' })} a salvo.`,
-  reliesOn: (name, date) => `Se incluye ${name}, visto por última vez el ${date}.`,
-  trash: 'Papelera',
-  uploads: 'Subidas',
+  reliesOn: (name, since) => `Esto incluye ${name}, que está apagado desde ${withArticle(since)}.`,
+  trash: 'Eliminado recientemente',
+  uploads: 'Añadir música',
   on: ({ on, off, unreachable }) =>
     off + unreachable === 0
       ? `${common.computers(on)} en línea.`
       : `${number(on)} en línea${also(off, 'sin conexión')}${also(unreachable, plural(unreachable, { one: 'inaccesible', other: 'inaccesibles' }))}.`,
   listen: (people) => plural(people, { one: 'está escuchando', other: 'están escuchando' }),
-  hint: 'Elige un ordenador para saber si puedes apagarlo.',
   more: (count) => `${number(count)} transferencias más`,
   rooms: 'Tus ordenadores',
   offSince: (time) => `Sin conexión (${time})`,
@@ -50,9 +55,9 @@ export const house: Texts['house'] = {
   copiesFrom: (name) => `copiando desde ${name}`,
   onlyHere: 'solo aquí',
   elsewhereToo: (songs) => `${songs}, con copia en otros ordenadores`,
-  keeps: 'Copias',
   keepsMore: (wanted) =>
     `Una canción está a salvo cuando tiene una copia en otro ordenador o en un disco de respaldo. El objetivo es guardar cada una en ${common.computers(wanted)}.`,
+  copiesAndRoles: 'Copias y funciones',
   work: 'Detalles técnicos',
   workMore: 'Si un ordenador se desconecta, otro asume sus funciones.',
   workHere: 'Cada ubicación tiene sus propias funciones. Estas son las de aquí.',
@@ -102,7 +107,7 @@ export const attention: Texts['attention'] = {
   noSongList: 'No se han podido cargar las canciones.',
   more: (songs) => `Y ${number(songs)} más.`,
   copiesDisk: (name) => `El disco con las copias de ${name} está desconectado.`,
-  lastSeen: (date) => `Se vio por última vez el ${date}.`,
+  lastSeen: (moment) => `Se vio por última vez ${moment.isTime ? 'a ' : ''}${withArticle(moment)}.`,
   dataFailed: (disk) => `No se han podido guardar las listas ni los «Me gusta» en ${disk}.`,
   dataOutranked: (disk) => `${disk} tiene listas anteriores, que al restaurar se usarían en lugar de las tuyas.`,
   dataNowhere: (disk) => `Tus listas y «Me gusta» no tienen respaldo en ${disk} ni en ningún otro disco.`,

@@ -18,7 +18,6 @@ export const invitations: Texts['invitations'] = {
   titleFor: (name) => `Invitación para ${name}`,
   send: (name, day) =>
     `Pide a ${name} que escanee este código o envíale el enlace. Sirve una sola vez, hasta el ${day}, y no se volverá a mostrar.`,
-  openHouse: 'Cualquiera que esté en tu wifi puede escanear este código o abrir la dirección, y elegir un nombre.',
   qrCode: 'Código QR de la invitación',
   link: 'Enlace',
   copy: 'Copiar enlace',

@@ -21,7 +21,6 @@ export const log: Texts['log'] = {
   noneMore: 'Cuando alguien escuche una canción o edite una lista, aparecerá aquí.',
   noneChosen: 'No hay actividad de este tipo',
   noneChosenMore: 'Prueba con otro filtro.',
-  everything: 'Ver todo',
 
   somebody: 'Alguien en {machine}',
   aSong: 'una canción',

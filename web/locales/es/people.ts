@@ -4,6 +4,7 @@ import { number, plural } from './intl.ts';
 export const people: Texts['people'] = {
   title: 'Personas',
   nameIs: (name) => `Ahora escuchas como ${name}`,
+  showCode: 'Para invitar a alguien, enséñale el código QR',
   openHouse: 'Tu casa está abierta. Cualquiera que se conecte a tu wifi puede escuchar y editar listas.',
   privateHouse: 'Tu casa es privada. Cada persona tiene una contraseña, válida en todos tus ordenadores.',
   rename: 'Cambiar nombre',

@@ -43,7 +43,6 @@ export const startAtLogin: Texts['startAtLogin'] = {
 
 export const addDevices: Texts['addDevices'] = {
   title: 'Añadir un móvil o un ordenador',
-  phone: 'Añade tu móvil',
   phoneMore: 'Conéctalo a la misma wifi y escanea este código o abre:',
   phoneVpn: 'Conéctalo a la misma VPN y escanea este código o abre:',
   windows:

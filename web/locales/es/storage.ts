@@ -14,7 +14,6 @@ export const copies: Texts['copies'] = {
   protection: {
     summary: (safe, songs, playable) =>
       `Canciones a salvo: ${number(safe)} de ${number(songs)}. Disponibles ahora: ${number(playable)}.`,
-    offline: (computer, date) => `Se incluye ${computer}, visto por última vez el ${date}.`,
     withoutSpare: (songs) => `Hay ${common.songs(songs)} en más de un ordenador, pero solo como archivos originales.`,
     sameDisk: (songs) => `Hay ${common.songs(songs)} cuya copia podría estar en el mismo disco o servidor.`,
   },

@@ -1,12 +1,12 @@
-// The house from outside: a window for each computer, and wires between them.
+// The house from outside: a window for each computer, wires between them, and the backup disks below.
 import type { VNode } from 'preact';
 import type { Room, Wire } from '../../api/rooms.ts';
-import { status } from '../../api/status.ts';
-import { problems } from '../../state/problems.ts';
-import { BackupDisks } from '../../widgets/backup-disks/disk-list.tsx';
-import { OtherFiles } from '../../widgets/backup-disks/other-files.tsx';
+import { houseDisks, status } from '../../api/status.ts';
+import { Icon } from '../../components/icon.tsx';
+import { stateText } from '../../widgets/backup-disks/disk-state.ts';
+import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
 import { RoomWindow } from './window.tsx';
-import { rowsOf, Wires } from './wires.tsx';
+import { Wires } from './wires.tsx';
 import { house as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 
@@ -20,10 +20,8 @@ export function Facade({ rooms, wires }: { readonly rooms: readonly Room[]; read
   const most = Math.max(1, ...rooms.map(({ songs = 0 }) => songs));
   const versionsDiffer = new Set(rooms.flatMap(({ version }) => version ?? [])).size > 1;
   const name = status.value?.network.name;
-  const self = status.value?.peer.id;
-  const isDiskAdvised = problems.value.some(({ remedy, computer }) => remedy === 'add-disk' && computer.id === self);
   return (
-    <div class={`facade night ${isMany ? 'many' : ''}`} style={{ '--rows': rowsOf(rooms.length, isMany) }}>
+    <div class={`facade night ${isMany ? 'many' : ''}`}>
       <div class="roof">
         <b dir="auto">{name === 'home' ? common.housePage : name}</b>
       </div>
@@ -40,8 +38,19 @@ export function Facade({ rooms, wires }: { readonly rooms: readonly Room[]; read
         ))}
         <Wires wires={wires} rooms={rooms} isMany={isMany} />
       </nav>
-      <BackupDisks hidesAdd={isDiskAdvised} />
-      <OtherFiles />
+      {houseDisks.value.length > 0 && (
+        <ul class="cellar">
+          {houseDisks.value.map((disk) => (
+            <li key={disk.id} class={`line disk-${disk.state}`}>
+              <Icon name="disk" />
+              <span class="setting-text" dir="auto">
+                <SettingsLink section="backup-disks" text={disk.name} />
+                <span class="small disk-state">{stateText(disk)}</span>
+              </span>
+            </li>
+          ))}
+        </ul>
+      )}
     </div>
   );
 }

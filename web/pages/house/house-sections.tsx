@@ -1,31 +1,52 @@
-// The sections below the house: its people, devices and music folders.
+// The sections below the drawing, for everything that belongs to the whole house.
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import { session } from '../../api/session.ts';
+import { isOnlyComputer } from '../../api/rooms.ts';
+import { isGuest, session } from '../../api/session.ts';
+import { computerName, houseDisks, status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import '../../components/forms/forms.css';
 import { useScrollToLinked } from '../../components/forms/linked-section.ts';
-import { CollapsedSection } from '../../components/forms/section.tsx';
-import { addDevices, backups, folders, logins } from '../../locales/later-texts.ts';
-import { computerName, status } from '../../api/status.ts';
+import { CollapsedSection, LinkSection, Section } from '../../components/forms/section.tsx';
+import { backupDisks, backups, folders, house as words, log, restore, settings } from '../../locales/later-texts.ts';
+import { BackupDisks } from '../../widgets/backup-disks/disk-list.tsx';
+import { OtherFiles } from '../../widgets/backup-disks/other-files.tsx';
 import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
-import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
+import { AddDevices } from '../../widgets/setup/add-devices.tsx';
+import { CopiesAndRoles } from './copies-and-roles.tsx';
 import { NetworkSpeakers } from './network-speakers.tsx';
 import { People } from './people.tsx';
+import { pageOf } from './window.tsx';
+
+function Disks(): VNode | null {
+  if (isGuest.value && !session.value?.machine && houseDisks.value.length === 0) return null;
+  return (
+    <Section id="backup-disks" title={backupDisks.title} about={backupDisks.about}>
+      <BackupDisks />
+      <OtherFiles />
+      {!isGuest.value && !session.value?.machine && (
+        <p>
+          <SettingsLink section="logins" text={backupDisks.addOn(computerName())} />
+        </p>
+      )}
+    </Section>
+  );
+}
 
 /** The computers that share music. Only a computer's own login may see the paths of its folders. */
 function MusicFolders(): VNode {
   const all = useQuery('GET /api/computers', {}, ['members', 'catalog']).value.value ?? [];
   const own = useQuery('GET /api/folders', session.value?.machine ? {} : null, ['scan']).value.value ?? [];
-  const sharing = all.filter(({ id, files, forgotten }) => !forgotten && (files > 0 || id === status.value?.peer.id));
+  const self = status.value?.peer.id;
+  const sharing = all.filter(({ id, files, forgotten }) => !forgotten && (files > 0 || id === self));
   return (
-    <>
-      <ul>
-        {sharing.map(({ id, name, files }) => (
-          <li key={id} class="setting">
+    <ul>
+      {sharing.map(({ id, name, files }) => (
+        <li key={id}>
+          <a class="setting" href={`${pageOf(id)}#folders`}>
             <span class="setting-text" dir="auto">
-              <b>{name || id.slice(0, 8)}</b>
-              {id === status.value?.peer.id &&
+              <b class="link">{name || id.slice(0, 8)}</b>
+              {id === self &&
                 own.map(({ path, label }) => (
                   <span key={path} class="small soft">
                     {label}
@@ -33,12 +54,29 @@ function MusicFolders(): VNode {
                 ))}
             </span>
             <span class="soft">{backups.files(files)}</span>
-          </li>
-        ))}
-      </ul>
-      <p>
-        <SettingsLink section="folders" text={logins.changeOn(computerName())} />
-      </p>
+          </a>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function MemberRows(): VNode {
+  const gatewayName = status.value?.gatewayName;
+  return (
+    <>
+      <CollapsedSection id="music" title={folders.title}>
+        <MusicFolders />
+      </CollapsedSection>
+      <LinkSection title={words.uploads} href="/upload" />
+      <LinkSection id="recovery" title={words.trash} href="/recovery" />
+      {(session.value?.open || session.value?.owner) && <LinkSection title={restore.title} href="/restore" />}
+      <NetworkSpeakers />
+      {gatewayName && (
+        <CollapsedSection id="address" title={settings.sharedAddress} about={settings.sharedAddressMore}>
+          <code>{`http://${gatewayName}:7700`}</code>
+        </CollapsedSection>
+      )}
     </>
   );
 }
@@ -47,17 +85,17 @@ export function HouseSections(): VNode {
   const sections = useRef<HTMLDivElement>(null);
   useScrollToLinked(sections);
   return (
-    <div class="settings" ref={sections}>
-      <People />
-      <CollapsedSection id="add" title={addDevices.title}>
-        <AddPhone />
-        <h3>{addDevices.computer}</h3>
-        <AddComputer />
-      </CollapsedSection>
-      <NetworkSpeakers />
-      <CollapsedSection id="music" title={folders.title}>
-        <MusicFolders />
-      </CollapsedSection>
+    <div class="settings house-sections" ref={sections}>
+      {!isGuest.value && (
+        <>
+          <AddDevices />
+          <People />
+        </>
+      )}
+      <Disks />
+      {!isGuest.value && <MemberRows />}
+      <LinkSection title={log.title} href="/log" />
+      {!isOnlyComputer.value && <CopiesAndRoles />}
     </div>
   );
 }

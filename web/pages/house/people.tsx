@@ -20,12 +20,13 @@ import { goPrivate, invitations, people as words } from '../../locales/later-tex
 import { common } from '../../locales/texts.ts';
 import { refreshProfiles } from '../../state/profiles.ts';
 import { useUsers } from '../../state/users.ts';
-import { openAddress, openInvite } from '../../widgets/accounts/invite-sheet.tsx';
+import { openInvite } from '../../widgets/accounts/invite-sheet.tsx';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 import { JoiningComputers, openMakePrivate } from '../../widgets/accounts/make-private.tsx';
 import { NewApp } from '../../widgets/accounts/new-app.tsx';
 import { openPassword } from '../../widgets/accounts/person-sheets.tsx';
 import { openRename } from '../../widgets/profiles/rename-sheet.tsx';
+import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
 import { AppList } from '../../widgets/accounts/app-list.tsx';
 import { rankOf } from '../../widgets/accounts/me.tsx';
 
@@ -130,12 +131,6 @@ const WithoutPassword = ({ names }: { readonly names: readonly string[] }): VNod
     </details>
   );
 
-const InviteButton = ({ onClick }: { readonly onClick: () => void }): VNode => (
-  <Button class="main" icon="plus" onClick={onClick}>
-    {invitations.invite}
-  </Button>
-);
-
 const MakePrivateButton = ({ text }: { readonly text: string }): VNode => (
   <Button icon="key" onClick={openMakePrivate}>
     {text}
@@ -169,10 +164,10 @@ function OpenHouse(): VNode {
           ))}
         </ul>
       )}
-      <div class="line wrap">
-        <InviteButton onClick={openAddress} />
-        {session.value?.owner && <MakePrivateButton text={goPrivate.makePrivate} />}
-      </div>
+      <p>
+        <SettingsLink section="add" text={words.showCode} />
+      </p>
+      {session.value?.owner && <MakePrivateButton text={goPrivate.makePrivate} />}
       {!session.value?.owner && (
         <div class="line wrap soft">
           {goPrivate.wantPrivate}
@@ -207,7 +202,11 @@ function PrivateHouse(): VNode | null {
           <MakePrivateButton text={goPrivate.resume} />
         </div>
       )}
-      {isOwner && <InviteButton onClick={() => openInvite()} />}
+      {isOwner && (
+        <Button class="main" icon="plus" onClick={() => openInvite()}>
+          {invitations.invite}
+        </Button>
+      )}
       {!isOwner && !needsOwner && <p>{words.notOwner}</p>}
       {session.value?.owner && <JoiningComputers />}
       <ul>

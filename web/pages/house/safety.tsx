@@ -1,15 +1,14 @@
 // Answers "is my music safe?", and lists what needs attention.
 import type { VNode } from 'preact';
 import type { StatusJson } from '../../../lib/api/status.ts';
-import { named } from '../../../lib/problems/kinds.ts';
 import { type Headline, headlineOf } from '../../../lib/problems/problems.ts';
 import { isGuest, session } from '../../api/session.ts';
-import { date } from '../../locales/format.ts';
 import { attention, folders, house as words } from '../../locales/later-texts.ts';
 import { problems } from '../../state/problems.ts';
 import { useRestoreDisks } from '../../state/restore.ts';
 import { RemedyButton } from '../../widgets/problems/remedy-button.tsx';
 import { sentencesOf } from '../../widgets/problems/texts.ts';
+import { reliesOn } from '../../widgets/protection.tsx';
 import { RestoreCard } from '../../widgets/recovery/restore-card.tsx';
 
 export function Safety({ now }: { readonly now: StatusJson }): VNode {
@@ -31,8 +30,8 @@ export function Safety({ now }: { readonly now: StatusJson }): VNode {
     <>
       <h1>{headlines[isLoading ? 'counting' : headlineOf(now, { backups: backups.value })]}</h1>
       {offline.length > 0 && (
-        <p class="house-notes soft" dir="auto">
-          {offline.map((one) => words.reliesOn(named(one).name, date(one.seenAtMs))).join(' ')}
+        <p class="soft" dir="auto">
+          {offline.map(reliesOn).join(' ')}
         </p>
       )}
       <RestoreCard {...backups} />

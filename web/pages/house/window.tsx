@@ -1,16 +1,19 @@
-// A computer drawn as a window, with its playback and songs.
+// A computer drawn as a window, with its playback and songs. It links to the computer's page.
 import type { Listener, Room, Wire } from '../../api/rooms.ts';
 import { isOnlyComputer, isPlayingAudio } from '../../api/rooms.ts';
-import { nameOf } from '../../api/status.ts';
+import { nameOf, status } from '../../api/status.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Panes } from '../../components/panes.tsx';
 import { Person } from '../../components/person.tsx';
-import { house as words } from '../../locales/later-texts.ts';
+import { house as words, thisComputer } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { number, transferRate } from '../../locales/format.ts';
 import { displayName } from '../../components/names.ts';
 import { stateOf } from '../../state/computer-state.ts';
+import { THIS_COMPUTER } from '../../state/settings-sections.ts';
+
+export const pageOf = (id: string): string => (id === status.value?.peer.id ? THIS_COMPUTER : `/house/computers/${id}`);
 
 /** How fast music comes or goes, whichever is more, and where. */
 function Rate({ id, wires }: { readonly id: string; readonly wires: readonly Wire[] }) {
@@ -75,15 +78,16 @@ export function RoomWindow({ room, wires, share, isSmall, showsVersion }: Window
   const light = !room.isOnline ? 'off' : isPlayingAudio(room) ? 'plays' : 'idle';
   // A small window has no room for both a song and the version.
   const version = showsVersion && room.version && !(isSmall && listener) ? words.version(room.version) : '';
-  const state = stateOf(room) || (isSmall && light === 'idle' ? words.quiet : '');
+  const state = stateOf(room) || (isSmall && light === 'idle' && !room.isLocal ? words.quiet : '');
+  const notes = [room.isLocal && thisComputer.title, state, version].filter(Boolean);
   return (
-    <a class={`window ${light}`} href={room.isLocal ? '/house/this-computer' : `/house/computers/${room.id}`}>
+    <a class={`window ${light}`} href={pageOf(room.id)}>
       <span class="window-sign">
         <span>
           <b class="window-name" dir="auto">
             {room.name}
           </b>
-          <span class="small">{[state, version].filter(Boolean).join(' · ')}</span>
+          <span class="small">{notes.join(' · ')}</span>
         </span>
         {!isSmall && <Rate id={room.id} wires={wires} />}
       </span>
@@ -104,6 +108,7 @@ export function RoomWindow({ room, wires, share, isSmall, showsVersion }: Window
                 {number(room.onlyUnsafe)} {words.onlyHere}
               </span>
             )}
+            <Icon name="down" />
           </span>
         </span>
       )}

@@ -8,7 +8,7 @@ const WIRES_MAX = 5;
 const ROW = 200;
 const TIP = 7;
 
-export const rowsOf = (rooms: number, isMany: boolean): number => Math.ceil(rooms / (isMany ? 6 : 2));
+const rowsOf = (rooms: number, isMany: boolean): number => Math.ceil(rooms / (isMany ? 6 : 2));
 
 interface Shaft {
   readonly width: number;

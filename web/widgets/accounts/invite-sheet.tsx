@@ -1,4 +1,4 @@
-// The dialogs that invite a person: with a single-use link to a private house, or with the address of an open one.
+// The dialogs that invite a person to a private house, with a single-use link.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -131,5 +131,3 @@ export const openLink = (title: string, path: string, about: string): void =>
       <Link path={path} about={about} />
     </Sheet>,
   );
-
-export const openAddress = (): void => openLink(words.invite, '', words.openHouse);

@@ -1,4 +1,4 @@
-// The house's backup disks, in the picture of the house and in Settings.
+// The house's backup disks, with their progress and what can be done with each.
 import type { VNode } from 'preact';
 import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import { roughDuration } from '../../../lib/text/rough-duration.ts';
@@ -13,6 +13,7 @@ import { Icon } from '../../components/icon.tsx';
 import { size, timeOrDay } from '../../locales/format.ts';
 import { backupDisks as words, folders } from '../../locales/later-texts.ts';
 import { openAddDisk } from './add-disk.tsx';
+import { stateText } from './disk-state.ts';
 import { askToForget } from './forget-disk.tsx';
 import { UserDataLine } from './user-data.tsx';
 import './disk-list.css';
@@ -33,7 +34,6 @@ function Disk({ disk }: { readonly disk: DiskJson }): VNode {
   const isOurs = state !== 'unrecognised';
   const isShared = Boolean(disk.sharedBy?.length);
   const canConfirm = !isShared && isConnected && session.value?.machine && computer.id === status.value?.peer.id;
-  const isOnlyMusicComplete = state === 'complete' && disk.withData && disk.userData !== 'saved';
   const facts = [
     isOurs && words.progress(songs, songs + songsLeft),
     state === 'copying' && disk.secondsLeft !== undefined && folders.timeLeft(roughDuration(disk.secondsLeft)),
@@ -46,7 +46,7 @@ function Disk({ disk }: { readonly disk: DiskJson }): VNode {
         <Icon name="disk" />
         <span class="setting-text">
           <b dir="auto">{name}</b>
-          <span class="small disk-state">{isOnlyMusicComplete ? words.hasEverySong : words.states[state]}</span>
+          <span class="small disk-state">{stateText(disk)}</span>
         </span>
         {session.value?.owner && (
           <Button aria-label={`${words.forget} ${name}`} onClick={() => askToForget(disk)}>
@@ -76,9 +76,9 @@ function Disk({ disk }: { readonly disk: DiskJson }): VNode {
   );
 }
 
-export function BackupDisks({ hidesAdd }: { readonly hidesAdd?: boolean }): VNode | null {
+export function BackupDisks(): VNode | null {
   const disks = houseDisks.value;
-  const canAdd = session.value?.machine && !hidesAdd;
+  const canAdd = session.value?.machine;
   if (disks.length === 0 && !canAdd) return null;
   return (
     <ul class="backup-disks" aria-label={words.title}>

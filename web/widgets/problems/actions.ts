@@ -20,14 +20,17 @@ const page = (label: string, path: string): Action => ({ kind: 'page', label, pa
 const settings = (label: string, section: string): Action => page(label, sectionAddress(section));
 const advice = (text: string): Action => ({ kind: 'advice', label: words.howToFix, text });
 
+const reconnect = ({ disk }: Problem<'disk-overdue' | 'disk-unplugged'>): Action =>
+  advice(disk.isComputerOffline ? backupDisks.switchOn(disk.computer.name) : backupDisks.connect);
+
 const ADVICE: { readonly [K in KindWith<'advice'>]: (problem: Problem<K>) => Action } = {
   'cannot-save': ({ cause }) => advice(words.diskAdvice[cause]),
   'disk-cannot-pause': ({ disk }) => advice(backupDisks.unshare(disk.sharedBy ?? [])),
   'disk-shared': ({ disk }) => advice(backupDisks.unshare(disk.sharedBy ?? [])),
   'disk-failing': ({ disk }) =>
     advice(`${words.diskAdvice.failing} (${diskFailure(disk.error ?? DISK_FAILURES.unknown)})`),
-  'disk-overdue': () => advice(backupDisks.connect),
-  'disk-unplugged': () => advice(backupDisks.connect),
+  'disk-overdue': reconnect,
+  'disk-unplugged': reconnect,
   'backup-waiting': () => advice(backupDisks.waiting),
   unreachable: ({ computer, member: { name, cause, tunnel } }) =>
     advice(entryFor(unreachable.advice, cause)?.({ here: computer.name, name, tunnel: tunnel ?? '' }) ?? ''),

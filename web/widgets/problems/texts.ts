@@ -1,16 +1,19 @@
 // The web app's text for each kind of problem.
 import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import type { Problem, ProblemKind } from '../../../lib/problems/kinds.ts';
-import { date, size } from '../../locales/format.ts';
+import { date, moment, size } from '../../locales/format.ts';
 import { attention as words, backupDisks, networkTrouble, restore, unreachable } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
 
 /** The first sentence is the heading of a banner. */
 type Sentences = readonly [string, ...(string | false | undefined)[]];
 
-const absence = (text: string, { seenAtMs, onlyThere }: DiskJson): Sentences => [
-  text,
-  seenAtMs !== null && words.lastSeen(date(seenAtMs)),
+const absence = (
+  text: (disk: string, computer: string) => string,
+  { name, computer, seenAtMs, onlyThere }: DiskJson,
+): Sentences => [
+  text(name, computer.name),
+  seenAtMs !== null && words.lastSeen(moment(seenAtMs)),
   onlyThere > 0 && backupDisks.onlyThere(onlyThere),
 ];
 
@@ -47,8 +50,10 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
   'disk-full': ({ disk }) => [backupDisks.full(disk.name, size(disk.neededBytes))],
   'disk-unrecognised': ({ disk }) => [backupDisks.unrecognised(disk.name)],
   'disk-failing': ({ disk }) => [backupDisks.failing(disk.name)],
-  'disk-overdue': ({ disk }) => absence(backupDisks.overdue(disk.name), disk),
-  'disk-unplugged': ({ disk }) => absence(backupDisks.unplugged(disk.name), disk),
+  'disk-overdue': ({ disk }) =>
+    absence(disk.isComputerOffline ? backupDisks.offlineTooLong : backupDisks.overdue, disk),
+  'disk-unplugged': ({ disk }) =>
+    absence(disk.isComputerOffline ? backupDisks.whileOffline : backupDisks.unplugged, disk),
   'disk-paused': ({ disk }) => [backupDisks.paused(disk.name)],
   'disk-unconfirmed': ({ disk }) => [backupDisks.cannotTell(disk.name)],
   'disk-not-separate': ({ disk }) => [backupDisks.sameDisk(disk.name)],

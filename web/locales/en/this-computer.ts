@@ -4,7 +4,7 @@ import { common } from './common.ts';
 export const thisComputer = {
   title: 'This computer',
   online: 'Online',
-  settingsThere: (name: string): string => `Music folders, copies and other settings are changed on ${name} itself.`,
+  settingsThere: 'Its music folders, copies and other settings open at its own address.',
   openSettings: (name: string): string => `Open ${name}’s settings`,
   openThere: (name: string): string => `Open the web app on ${name} itself, and select its window in House.`,
   unknown: 'Computer not found',

@@ -13,7 +13,7 @@ const CAUSES: Readonly<Record<string, string>> = {
 export const thisComputer: Texts['thisComputer'] = {
   title: 'Este ordenador',
   online: 'En línea',
-  settingsThere: (name) => `Las carpetas de música, las copias y los demás ajustes se cambian en el propio ${name}.`,
+  settingsThere: 'Sus carpetas de música, copias y demás ajustes se abren en su propia dirección.',
   openSettings: (name) => `Abrir los ajustes de ${name}`,
   openThere: (name) => `Abre la aplicación en el propio ${name} y elige su ventana en Casa.`,
   unknown: 'No se ha encontrado el ordenador',

@@ -32,7 +32,7 @@ function SettingsElsewhere({ id, name }: Room): VNode | null {
   if (!mayOpenComputerSettings.value) return null;
   return (
     <section>
-      <p class="soft">{(address === undefined ? words.openThere : words.settingsThere)(name)}</p>
+      <p class="soft">{address === undefined ? words.openThere(name) : words.settingsThere}</p>
       {address !== undefined && (
         <a class="button main" href={address}>
           {words.openSettings(name)}

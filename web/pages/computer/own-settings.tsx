@@ -22,7 +22,8 @@ export function OwnSettings({ isDemo }: { readonly isDemo: boolean }): VNode | n
     <>
       {machine && <RestoreProgress />}
       {hasControls && <Controls />}
-      <ComputerLogin />
+      {/* Without the login, its explanation says why settings are missing. With it, the settings matter more. */}
+      {!machine && <ComputerLogin />}
       {owner && (
         <>
           <Folders />
@@ -36,6 +37,7 @@ export function OwnSettings({ isDemo }: { readonly isDemo: boolean }): VNode | n
       <DamagedFiles />
       <CopyOnlySongs />
       {hasControls && <AbsentComputers />}
+      {machine && <ComputerLogin />}
     </>
   );
 }

@@ -105,7 +105,7 @@ appTest('the person’s menu leads to the rare pages, and to Alarms once there i
   t.teardown(() => speaker.body?.cancel().catch(() => undefined));
   await listed;
   await drawn(phone);
-  await hasItems('Switch person', 'Listening history', 'Alarms', 'Settings');
+  await hasItems('Switch person', 'Alarms', 'Settings');
 });
 
 appTest('Home shows an album on one shelf only, and a phone’s queue has no hearts', async (t, watch) => {

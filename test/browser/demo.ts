@@ -41,8 +41,11 @@ else
     await press('Play a song');
     await heardTo(page, 1);
     await page.locator('.player .source', { hasText: name }).waitFor();
+    await page.locator('.window', { hasText: 'This computer' }).click();
     await page.getByText(`You can switch off ${name}.`).waitFor();
     await page.getByText('Your song keeps playing from').waitFor();
+    await page.goBack();
+    await page.locator('.demo-roles').waitFor();
     t.equal((await holders())[0], name, 'it is the coordinator');
     t.strictSame(await faultsOf(page), []);
 

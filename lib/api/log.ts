@@ -52,6 +52,7 @@ const KnownFieldsSchema = {
     },
     {
       deleted: { ...alwaysTrue, description: 'True if the value was deleted; otherwise absent' },
+      moved: { ...alwaysTrue, description: 'True if someone moved this playlist item; otherwise absent' },
       names: {
         ...record(text),
         description:

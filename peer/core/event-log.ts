@@ -7,7 +7,7 @@ import { compareStamps, type Operation, type Stamp } from '../../lib/protocol/op
 import { stampToText } from '../../lib/protocol/stamp-text.ts';
 import type { EventFilter, EventLog } from '../../storage/event-log.ts';
 import { describeEvent, type EventFacts } from '../user-data/describe-event.ts';
-import { adderOf, decodeItem, decodePlaylist, rulesIn } from '../user-data/playlists/playlist-records.ts';
+import { adderOf, decodeItem, decodePlaylist, hasMoveMark, rulesIn } from '../user-data/playlists/playlist-records.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 
@@ -113,15 +113,17 @@ export class EventLogApi {
   }
 }
 
-/** Facts of an event. Those of playlists also say who put a song there, and whether rules choose the songs. */
+/** Facts of an event. Those of playlists also say who put a song there, whether it was moved, and whether rules choose the songs. */
 function factsOf(operation: Pick<Operation, 'key' | 'value'>): EventFacts {
   const facts = describeEvent(operation);
   const { value } = operation;
   // Without a time, the value is one of a newer version.
   if (value === null || facts['playlist'] === undefined || facts.at === null) return facts;
   if (facts.kind === 'playlist') return rulesIn(decodePlaylist(value)) === null ? facts : { ...facts, smart: true };
-  const profile = facts.kind === 'item' ? adderOf(decodeItem(value)) : undefined;
-  return profile === undefined ? facts : { ...facts, profile };
+  if (facts.kind !== 'item') return facts;
+  const item = decodeItem(value);
+  const profile = adderOf(item);
+  return { ...facts, ...(profile !== undefined && { profile }), ...(hasMoveMark(item) && { moved: true }) };
 }
 
 /** The deletion of a playlist has no value of its own. This adds its name, and who deleted it when. */

@@ -4,7 +4,8 @@
 //
 // `playlist/<playlist>`    -> [profile, name, born, created-at wall ms, rules of a smart playlist or null, …]
 // `item/<playlist>/<item>` -> [song 16, position, added-at wall ms, what it is called or null, profile that added it
-//                             or null, track 16 or null, its position again if a followed file put it there, …]
+//                             or null, track 16 or null, its position again if a followed file put it there,
+//                             its position again if a person moved it there, …]
 // `gone/<playlist>`        -> true: it was deleted
 // `gone/<playlist>/<item>` -> true: it was taken out
 //
@@ -132,6 +133,15 @@ export function pickedTrackOf({ rest: [, , track] }: Pick<ItemRecord, 'rest'>): 
     return undefined;
   }
 }
+
+/** Records whether this write of an item is a person's move. Imports, restores and followed files write items too. */
+export function withMoveMark<Of extends ItemRecord>(item: Of, isMove: boolean): Of {
+  const [called = null, adder = null, track = null, filePosition = null, mark = null, ...more] = item.rest;
+  if (!isMove && mark === null) return item;
+  return { ...item, rest: [called, adder, track, filePosition, isMove ? item.position : null, ...more] };
+}
+
+export const hasMoveMark = ({ position, rest }: ItemRecord): boolean => rest[4] === position && rest[3] !== position;
 
 // --- songs that nobody has yet
 

@@ -55,6 +55,7 @@ import {
   playlistName,
   type PlaylistRecord,
   rulesIn,
+  withMoveMark,
 } from './playlist-records.ts';
 import { type NamedProfile, type Profile, profilePart } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
@@ -443,7 +444,7 @@ class Playlists {
       if (!moving) throw new PeerError('NOT_FOUND', 'this item is no longer in the playlist');
       const others = items.filter((other) => other.id !== item);
       const { positions: [position = moving.position], moved } = place(others, to, { count: 1 });
-      return this.#writer.write([changeOf(id, { ...moving, position }), ...displaced(id, others, moved)]);
+      return this.#writer.write([changeOf(id, { ...moving, position }, { isMove: true }), ...displaced(id, others, moved)]);
     });
   }
 
@@ -463,7 +464,7 @@ class Playlists {
       const addedAt = this.#writer.wall();
       const changes = [
         ...removed.flatMap((item) => removal(id, item)),
-        ...displaced(id, items, moved),
+        ...displaced(id, items, moved, { isMove: true }),
         ...added.map(({ song, position }) =>
           changeOf(id, { ...this.#newItem(song, undefined), id: randomHalfId<ItemId>(), position, addedAt }),
         ),
@@ -608,12 +609,15 @@ function refuseSize(): never {
   throw new PeerError('TOO_LARGE', `a playlist can have at most ${PLAYLIST_ITEMS_MAX.toLocaleString('en')} songs`);
 }
 
-const changeOf = (playlist: PlaylistId, item: Item): Change => ({ key: itemKey(playlist, item.id), value: encodeItem(item) });
+const changeOf = (playlist: PlaylistId, item: Item, { isMove = false } = {}): Change => ({
+  key: itemKey(playlist, item.id),
+  value: encodeItem(withMoveMark(item, isMove)),
+});
 
-const displaced = (playlist: PlaylistId, items: readonly Item[], moved: ReturnType<typeof place>['moved']): Change[] =>
+const displaced = (playlist: PlaylistId, items: readonly Item[], moved: ReturnType<typeof place>['moved'], { isMove = false } = {}): Change[] =>
   items.flatMap((item) => {
     const position = moved.get(item.id);
-    return position === undefined ? [] : [changeOf(playlist, { ...item, position })];
+    return position === undefined ? [] : [changeOf(playlist, { ...item, position }, { isMove })];
   });
 
 /** Makes a change to any of these registers discard what was derived from it. All their keys name a playlist. */

@@ -26,6 +26,8 @@ appTest('an open page tells what somebody does on another machine, in words', as
   const { id, items } = await attic.core.people(({ playlists }) => playlists.create(ben, { name: 'Upstairs', songs }));
   await line('Ben added 3 songs from Salt Hours to Upstairs').waitFor();
   await line('Ben created the playlist Upstairs').waitFor();
+  await attic.core.people(({ playlists }) => playlists.move(id, { item: items[2]!, to: 1 }));
+  await line('Someone on attic moved').waitFor();
   await attic.core.people(({ playlists }) => playlists.remove(id, items.slice(0, 1)));
   await line('Someone on attic removed Low Tide from Upstairs').waitFor();
   await attic.core.people(({ stars }) =>

@@ -76,15 +76,20 @@ t.test('events that belong together are one sentence, with names', async (t) => 
   const put = event('item', { ...list, song: 'Tide', ...by({ song: 'Tide', playlist: 'Kitchen' }) });
   t.same(told(put), ['Anna added Tide to Kitchen']);
   const names = { playlist: 'Kitchen', song: 'Tide' };
-  const moved = event('item', { ...list, song: 'Tide', ...by(names), origin: ATTIC, name: 'attic' });
-  t.same(told(put, moved)[0], 'Someone on attic moved Tide in Kitchen', 'an item that was there before');
-  const movedHere = event('item', { ...list, song: 'Tide', ...by(names), at: put['at'] });
-  const [play, later] = [event('play', ofAlbum('Light')), event('play', ofAlbum('Light'))];
+  const moved = event('item', { ...list, song: 'Tide', ...by(names), origin: ATTIC, name: 'attic', moved: true });
+  t.same(told(put, moved)[0], 'Someone on attic moved Tide in Kitchen');
+  t.same(told(moved), ['Someone on attic moved Tide in Kitchen'], 'the move has replaced the first event');
+  t.same(told(put, { ...moved, moved: undefined }), ['Anna added Tide to Kitchen'], 'a rewritten entry is no move');
+  const imported = [
+    event('playlist', { playlist: 'p', playlistName: 'Kitchen', born: seq, ...by(), at: at(0) }),
+    event('item', { ...list, song: 'Tide', ...by(names), at: at(0) }),
+  ];
   t.same(
-    told(event('setting'), play, later, { ...movedHere, lamport: seq + 1, at: at(1) })[0],
-    'Someone on kitchen moved Tide in Kitchen',
-    'its time is long past',
+    told(event('skip'), ...imported),
+    ['Anna added Tide to Kitchen', 'Anna created the playlist Kitchen'],
+    'the old dates of an import are no edits',
   );
+  t.equal(entriesOf([imported[1], event('skip')])[0].atMs, undefined, 'and are not shown as its time');
   const took = event('item', { ...list, deleted: true, origin: ATTIC, name: 'attic', names: { playlist: 'Kitchen' } });
   t.same(told(put, took)[0], 'Someone on attic removed Tide from Kitchen');
   t.same(told(took), ['Someone on attic removed a song from Kitchen'], 'nobody knows any more which');
@@ -124,10 +129,12 @@ t.test('events that belong together are one sentence, with names', async (t) => 
   );
 });
 
-t.test('skips are left out', async (t) => {
+t.test('skips and hidden computers are left out', async (t) => {
   speaks('en');
   const { entriesOf } = await webModule('widgets/log/entries.ts');
   t.strictSame(entriesOf([event('skip', { ...song('Tide'), ...ANNA })]), []);
+  const computer = { what: 'computer', id: ATTIC, peer: ATTIC, ...ANNA };
+  t.strictSame(entriesOf([event('hidden', computer), event('hidden', { ...computer, deleted: true })]), []);
 });
 
 t.test('no sentence has an empty place, in either language', async (t) => {

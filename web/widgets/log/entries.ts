@@ -25,8 +25,8 @@ const COMMAND_MS = 2_000;
 
 const timeOf = ({ at }: EventJson): number => (at === null ? 0 : Date.parse(at));
 
-/** Finds out what was there before. A playlist and its songs keep the time of their making for ever. So an event of them
- *  is an edit if its machine had told of later times already.
+/** Finds out what was there before. A playlist and its songs keep the time of their creation for ever, and imports bring
+ *  old times too. So an old time doesn't prove an edit, but it isn't the time of the event either.
  *  @param events the latest first */
 export function readAll(
   events: readonly EventJson[],
@@ -38,15 +38,21 @@ export function readAll(
     const known = last.get(event.key);
     const before = known?.deleted ? undefined : known;
     const clock = clocks.get(event.origin) ?? 0;
-    const isOld = timeOf(event) + COMMAND_MS < clock || event.lamport > Number(event['born']) + BIRTH_MAX;
+    const isEdit = isEditOf(event, before);
+    const hasOldTime = isEdit || (isMade(event) && timeOf(event) + COMMAND_MS < clock);
     last.set(event.key, event);
     clocks.set(event.origin, Math.max(clock, timeOf(event)));
-    return { event, before, isEdit: isMade(event) && (before !== undefined || isOld) };
+    return { event, before, isEdit, hasOldTime };
   });
   return read.reverse();
 }
 
 const isMade = ({ kind, deleted }: EventJson): boolean => (kind === 'item' || kind === 'playlist') && !deleted;
+
+function isEditOf(event: EventJson, before: EventJson | undefined): boolean {
+  if (event.kind === 'item') return event.moved === true;
+  return isMade(event) && (before !== undefined || event.lamport > Number(event['born']) + BIRTH_MAX);
+}
 
 /** @param events the latest first
  *  @param former what the page knows of events that others have replaced, by their keys */
@@ -65,7 +71,7 @@ export function entriesOf(events: readonly EventJson[], former?: ReadonlyMap<str
 }
 
 function entryOf(group: Group): Entry {
-  const [{ event, isEdit }] = group;
+  const [{ event, hasOldTime }] = group;
   const { icon, sentence: describe } = EVENT_FORMATS[event.kind] as EventFormat;
   const sentence = describe(group);
   const who = sentence.parts['who'];
@@ -76,6 +82,6 @@ function entryOf(group: Group): Entry {
     icon,
     person: who !== undefined && 'name' in who ? who.name : undefined,
     sentence,
-    atMs: isEdit || event.at === null ? undefined : timeOf(event),
+    atMs: hasOldTime || event.at === null ? undefined : timeOf(event),
   };
 }

@@ -36,13 +36,13 @@ const listening = (icon: IconName, text: string): EventFormat => ({
   sentence: (group) => say(text, { who: who(group[0].event), what: songsIn(group) }),
 });
 
-/** Somebody marks songs, albums or artists, or takes the mark back. */
+/** Somebody marks songs, albums or artists, or takes the mark back. Hiding a computer only filters one person's library. */
 const marking = (icon: IconName, text: (event: EventJson) => string, undone: string): EventFormat => ({
   icon,
   together: ({ event }) =>
-    personOf(event) === undefined || textIn(event, 'id') === undefined
+    personOf(event) === undefined || textIn(event, 'id') === undefined || event['what'] === 'computer'
       ? undefined
-      : [event.kind, event['profile'], event['what'], event['rating'], event.deleted, event['playlist'], event['peer']],
+      : [event.kind, event['profile'], event['what'], event['rating'], event.deleted, event['playlist']],
   sentence: (group) => {
     const [{ event }] = group;
     return say(event.deleted ? undone : text(event), { who: who(event), what: thingsIn(group) });
@@ -65,8 +65,10 @@ const alone = (icon: IconName, needs: string, sentence: (read: Read) => Sentence
 
 const item: EventFormat = {
   icon: 'list',
-  together: ({ event, isEdit }) => {
+  together: ({ event, before, isEdit }) => {
     if (!event.deleted && textIn(event, 'song') === undefined) return undefined;
+    // Computers also rewrite entries by themselves, for example to make room between two positions.
+    if (!event.deleted && !isEdit && before !== undefined) return undefined;
     const by = isEdit || event.deleted ? event.origin : event['profile'];
     return [event.kind, event['playlist'], by, isEdit, event.deleted];
   },

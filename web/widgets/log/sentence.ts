@@ -18,8 +18,10 @@ export interface Read {
   readonly event: EventJson;
   /** The previous event about the same item. */
   readonly before: EventJson | undefined;
-  /** Whether a playlist, or a song in it, was there already. */
+  /** Whether a playlist was there already, or a song in it was moved. */
   readonly isEdit: boolean;
+  /** Whether its time is that of something earlier. */
+  readonly hasOldTime: boolean;
 }
 
 /** Events that are told in one sentence, the latest first. */
@@ -81,7 +83,6 @@ export function thingsIn(group: Group): Part {
   if (event['what'] === 'song') return songsIn(group);
   if (event['what'] === 'genre') return genresIn(group);
   if (event['what'] === 'playlist') return listIn(group[0]);
-  if (event['what'] === 'computer') return machineIn(event, 'peer');
   const isAlbum = event['what'] === 'album';
   if (group.length > 1) return say(isAlbum ? common.albums(group.length) : words.artists(group.length));
   const name = textIn(event, isAlbum ? 'album' : 'artist');

@@ -13,7 +13,7 @@ import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { expand } from './sections.ts';
 import { knowsSongs, machineWith, SALT, WINDOW } from './house.ts';
-import { heardTo, REFUSED, shows, UNREACHABLE, visit } from './visitor.ts';
+import { heardTo, PHONE, REFUSED, shows, UNREACHABLE, visit } from './visitor.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
@@ -67,7 +67,7 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   await page.getByText('Hello, Anna').waitFor();
   await shows(page, 'Morning');
   await heardTo(page, 1);
-  t.equal(await page.locator('.first-steps > li').count(), 3, 'the setup ends with listening');
+  t.equal(await page.getByText('Where is your music?').count(), 0, 'it stops asking once there are songs');
   await button(page, 'Go to my library').click();
   // The file has no album tag, so Home lists the song itself.
   await page.locator('main section', { hasText: 'Recently added' }).getByText('Morning').waitFor();
@@ -110,7 +110,7 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   const next = await startPeerOf(t, await home(t), { folders: [], name: 'attic' });
   await hasSongs(next, 1);
   await visit(other, next.loginLink());
-  await other.getByText('Where is your music?').waitFor();
+  await other.getByRole('link', { name: 'Add folder' }).waitFor();
   t.pass('the next computer gets the welcome page too, although the house has songs and a listener');
 });
 
@@ -199,3 +199,13 @@ appTest(
     t.equal(await page.evaluate("localStorage.getItem('profile')"), 'Carla');
   },
 );
+
+appTest('once there are songs, the first page has the name and Play on a small screen', async (t, watch) => {
+  const peer = await machineWith(t, [SALT], { http });
+  const phone = await watch.open({ ...PHONE, viewport: { width: 360, height: 640 } });
+  await phone.goto(peer.loginLink());
+  const { y, height } = (await phone.getByRole('button', { name: 'Play my music' }).boundingBox())!;
+  t.ok(y + height < (await phone.locator('.player').boundingBox())!.y);
+  t.ok((await phone.getByRole('textbox', { name: 'Your name' }).boundingBox())!.y < y);
+  t.equal(await phone.locator('.first-more a').count(), 4);
+});

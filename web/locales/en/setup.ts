@@ -25,6 +25,8 @@ export const welcome = {
   found: (songs: number): string => `${common.songs(songs)} in your library.`,
   play: 'Play my music',
   done: 'Go to my library',
+  addMore: 'More music:',
+  ways: { folder: 'Add folder', upload: 'Upload', import: 'Import', restore: 'Restore' },
   syncing: (done: string, total: string): string => `Syncing your library: ${done} of ${total} changes.`,
   sample: 'Play test sound',
   sampleMore: 'Check that you can hear audio on this device.',

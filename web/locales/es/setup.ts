@@ -25,6 +25,8 @@ export const welcome: Texts['welcome'] = {
   found: (songs) => `${common.songs(songs)} en tu biblioteca.`,
   play: 'Reproducir mi música',
   done: 'Ir a mi biblioteca',
+  addMore: 'Más música:',
+  ways: { folder: 'Carpeta', upload: 'Subir', import: 'Importar', restore: 'Restaurar' },
   syncing: (done, total) => `Sincronizando tu biblioteca: ${done} de ${total} cambios.`,
   sample: 'Probar el sonido',
   sampleMore: 'Comprueba que se oye en este dispositivo.',

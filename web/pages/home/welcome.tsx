@@ -18,6 +18,8 @@ import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
 import { finishFirstRun } from '../../state/first-run.ts';
 import { FolderList, ScanProgress } from '../../widgets/setup/folder-list.tsx';
 import { HomeRestoreCard } from '../../widgets/recovery/restore-card.tsx';
+import { UnreadableFoldersNotice } from '../../widgets/setup/unreadable-folders.tsx';
+import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
 import { StartAtLogin } from '../../widgets/this-computer/start-at-login.tsx';
 import { UploadLink } from '../../widgets/library/upload-link.tsx';
 import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
@@ -87,15 +89,26 @@ function NoSongs(): VNode | null {
 const playSomething = (): Promise<void> =>
   playWhenLoaded(api('GET /api/songs', { query: { limit: 200 } }).then(({ songs }) => ({ songs, isShuffled: true })));
 
-function Listen({ songs }: { readonly songs: number }): VNode {
-  if (songs === 0) return <Sample />;
-  return (
-    <>
-      <span class="soft">{words.found(songs)}</span>
-      <RoundButton onClick={() => void playSomething().catch(showError)}>{words.play}</RoundButton>
-    </>
-  );
-}
+const Play = (): VNode => (
+  <div class="line wrap">
+    <RoundButton onClick={() => void playSomething().catch(showError)}>{words.play}</RoundButton>
+    <Button onClick={finishFirstRun}>{words.done}</Button>
+  </div>
+);
+
+/** The ways in, once there is music. */
+const MoreMusic = (): VNode => (
+  <div class="first-more soft small">
+    <p>
+      {words.addMore} <SettingsLink section="folders" text={words.ways.folder} />
+      <a href="/upload">{words.ways.upload}</a>
+      <a href="/import">{words.ways.import}</a>
+      <a href="/restore">{words.ways.restore}</a>
+    </p>
+    <ScanProgress />
+    {session.value?.open && <p>{words.isOpen}</p>}
+  </div>
+);
 
 function WaysIn(): VNode {
   const isImported = Boolean(useWishlist({ limit: 1 }).value?.total);
@@ -143,7 +156,8 @@ export function Welcome(): VNode {
   const online = computers.value.filter(({ isOnline }) => isOnline).length;
   const songs = status.value?.catalog.songs ?? 0;
   const transfer = status.value?.replication.transfer;
-  const title = songs > 0 ? words.titleReady : online > 1 ? words.titleMany : words.title;
+  const hasSongs = songs > 0;
+  const title = hasSongs ? words.titleReady : online > 1 ? words.titleMany : words.title;
   // Opening another page also ends the setup, once there is music. Home also hides this page while the library is being
   // indexed, as it is after joining a network, and that must not end it.
   useEffect(
@@ -151,26 +165,27 @@ export function Welcome(): VNode {
     [],
   );
   return (
-    <div class="first">
+    <div class={hasSongs ? 'first ready' : 'first'}>
       <div>
         <h1>
-          {title[0]}
-          <br />
+          {title[0]} <br />
           {title[1]}
         </h1>
-        <p class="first-intro">{words.intro}</p>
+        <p class="first-intro">{hasSongs ? words.found(songs) : words.intro}</p>
         <PrivateNetwork />
         <HomeRestoreCard />
         {transfer != null && <p role="status">{words.syncing(number(transfer.done), number(transfer.total))}</p>}
         <ol class="first-steps">
-          <li>
-            <b>{words.folder}</b>
-            <WaysIn />
-          </li>
+          {!hasSongs && (
+            <li>
+              <b>{words.folder}</b>
+              <WaysIn />
+            </li>
+          )}
           {session.value?.user == null && (
             <li>
               <b>{words.name}</b>
-              <span class="soft">{words.nameMore}</span>
+              <span class="soft first-why">{words.nameMore}</span>
               <div class="line wrap">
                 {!hasName.value && <ProfileChips onChoose={setProfile} />}
                 <NameField onName={setProfile} savesOnBlur />
@@ -181,15 +196,14 @@ export function Welcome(): VNode {
             </li>
           )}
           <li>
-            <b>{words.listen}</b>
-            <Listen songs={songs} />
+            {!hasSongs && <b>{words.listen}</b>}
+            {hasSongs ? <Play /> : <Sample />}
             <StartAtLogin />
           </li>
         </ol>
-        {songs > 0 && (
-          <Button class="main" onClick={finishFirstRun}>
-            {words.done}
-          </Button>
+        {hasSongs && <MoreMusic />}
+        {hasSongs && session.value?.machine && Boolean(status.value?.catalog.unreadableFolders) && (
+          <UnreadableFoldersNotice />
         )}
       </div>
       <DarkHouse lit={online} />

@@ -2,11 +2,12 @@
 import { render } from 'preact';
 import { App } from './app.tsx';
 import { followKeys } from './widgets/layout/keys.tsx';
+import { followPageTitle } from './widgets/layout/page-title.ts';
 import './api/theme.ts';
 import { listen } from './api/live.ts';
 import { arriveFromMove } from './state/player/move.ts';
 import { waitForAccess, openSession, session } from './api/session.ts';
-import { followMediaKeys, nameSongInTitle } from './state/player/media-keys.ts';
+import { followMediaKeys } from './state/player/media-keys.ts';
 import { lazyModule, preloadModules } from './components/lazy-module.ts';
 import { restorePlace } from './state/player/away.ts';
 import { followProfiles } from './state/profiles.ts';
@@ -35,7 +36,7 @@ arriveFromMove().catch(console.warn);
 render(<App />, document.body);
 void start();
 followMediaKeys();
-nameSongInTitle();
+followPageTitle();
 followKeys();
 followProfiles();
 // This module follows a station's title once it has been preloaded.

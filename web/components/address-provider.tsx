@@ -1,19 +1,22 @@
 // Tells the router the address, and follows links. It replaces preact-iso's provider, which can't route by fragment.
 import type { ComponentChildren, VNode } from 'preact';
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { LocationProvider } from 'preact-iso';
 import { currentAddress, pushAddress, relative, replaceAddress } from '../storage/address.ts';
+import { refocusLink, rememberLink } from './followed-link.ts';
 
 /** @returns undefined for a click that the browser should handle */
-function linkedPage(event: MouseEvent): string | undefined {
+function linkToPage(event: MouseEvent): HTMLAnchorElement | undefined {
   if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey || event.button !== 0) return undefined;
   const link = event.composedPath().find((element) => element instanceof HTMLAnchorElement);
   if (link?.origin !== location.origin || link.target || link.hasAttribute('download')) return undefined;
-  return link.getAttribute('href')?.startsWith('#') ? undefined : relative(new URL(link.href));
+  return link.getAttribute('href')?.startsWith('#') ? undefined : link;
 }
 
 export function AddressProvider({ children }: { readonly children: ComponentChildren }): VNode {
   const [{ url, wasPush }, setPlace] = useState({ url: relative(currentAddress()), wasPush: false });
+  const shownUrl = useRef(url);
+  shownUrl.current = url;
 
   function route(to: string, replace = false): void {
     // A second entry for the same page would make Back and Close seem to do nothing.
@@ -25,12 +28,18 @@ export function AddressProvider({ children }: { readonly children: ComponentChil
 
   useLayoutEffect(() => {
     const followLink = (event: MouseEvent): void => {
-      const page = linkedPage(event);
-      if (page === undefined) return;
+      const link = linkToPage(event);
+      if (link === undefined) return;
       event.preventDefault();
-      route(page);
+      rememberLink(link);
+      route(relative(new URL(link.href)));
     };
-    const followHistory = (): void => setPlace({ url: relative(currentAddress()), wasPush: false });
+    const followHistory = (): void => {
+      const to = relative(currentAddress());
+      // Back also closes dialogs, which return the focus themselves.
+      if (to !== shownUrl.current) refocusLink();
+      setPlace({ url: to, wasPush: false });
+    };
     const listening = new AbortController();
     addEventListener('click', followLink, { signal: listening.signal });
     addEventListener('popstate', followHistory, { signal: listening.signal });

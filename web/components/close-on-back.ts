@@ -36,3 +36,9 @@ export function useCloseOnBack(close: () => void): void {
     return () => void closers.delete(close);
   }, []);
 }
+
+/** The same for a part of a page: render it while that part is open. */
+export function CloseOnBack({ close }: { readonly close: () => void }): null {
+  useCloseOnBack(close);
+  return null;
+}

@@ -115,7 +115,7 @@ appTest('texts of tags and people stay texts', async (t, watch) => {
     'the tab is named after the song',
     SOON_MS,
     () => page.title(),
-    (title) => title.startsWith(MARKUP),
+    (title) => title.includes(` · ${MARKUP}`),
   );
   await go(page, `/search?q=${encodeURIComponent(MARKUP)}`);
   await page.locator('main .song-title', { hasText: MARKUP }).waitFor();

@@ -1,4 +1,4 @@
-// Media keys, lock screen controls and the tab's title.
+// Media keys and lock screen controls.
 import { effect } from '@preact/signals';
 import { urlOf } from '../../api/client.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
@@ -12,14 +12,6 @@ import { isAudiobook } from './bookmarks.ts';
 
 /** The size of artwork in Android's media notification. */
 const ARTWORK_PIXELS = 512;
-
-/** Names the song in the title of the page, which browsers show on its tab. */
-export function nameSongInTitle(): void {
-  effect(() => {
-    const song = isPlaying.value ? current.value : undefined;
-    document.title = song === undefined ? 'spotify-peer' : `${titleOf(song)}, ${artistOf(song)}`;
-  });
-}
 
 /** A phone that only controls another device leaves the audio focus to other apps. */
 function holdAudioFocus(): void {

@@ -4,7 +4,7 @@ import { isGuest } from '../../api/session.ts';
 import { isLiked, setLiked, recordingOf } from '../../state/library/marks.ts';
 import { addToPlaylist, playNext } from './song-menu.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
-import { useCloseOnBack } from '../../components/close-on-back.ts';
+import { CloseOnBack } from '../../components/close-on-back.ts';
 import { openMenu } from '../../components/menu.tsx';
 import { playSongs } from '../../state/player/player.ts';
 import { common, songList as words, songMenu } from '../../locales/texts.ts';
@@ -12,11 +12,6 @@ import { type List, songsOf } from './list.ts';
 import { menuOf } from './menu.ts';
 import type { Selection } from './selection.ts';
 import './selection-bar.css';
-
-function ClearOnBack({ clear }: { readonly clear: () => void }): null {
-  useCloseOnBack(clear);
-  return null;
-}
 
 /** A click selects one song all the time, so the bar waits for a second one. */
 export function SelectionBar<T>({
@@ -34,7 +29,7 @@ export function SelectionBar<T>({
   const areLoved = ids.every(isLiked);
   return (
     <div class="selection night" role="toolbar" aria-label={words.withSelected(count)}>
-      {selection.isByTouch.value && <ClearOnBack clear={() => selection.clear()} />}
+      {selection.isByTouch.value && <CloseOnBack close={() => selection.clear()} />}
       <b>
         {count}
         <span class="wide">, {common.length(songs.reduce((sum, { durationMs }) => sum + durationMs, 0))}</span>

@@ -11,3 +11,4 @@ import './app-parts/phone-player.ts';
 import './app-parts/computer-filter.ts';
 import './app-parts/finding.ts';
 import './app-parts/widths.ts';
+import './app-parts/keeping-place.ts';

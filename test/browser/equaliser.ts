@@ -122,7 +122,13 @@ appTest('the sliders change the playing song, also in an audio element', async (
   t.strictSame(await faultsOf(page), []);
   await reset.click();
   await changesBy(0);
+  await go(page, '/albums');
+  await page.locator('.player').getByRole('button', { name: 'Equaliser' }).click();
+  await page.getByRole('dialog').getByText('lowers the volume').waitFor();
   await bass.fill('-9');
+  await changesBy(cutDb);
+  await page.keyboard.press('Escape');
+  await go(page, '/settings');
   const remote = await watch.open();
   await visit(remote, `${peer.httpUrl}/settings`, 'Anna');
   await remote.locator('.player').getByRole('button', { name: 'Pause', exact: true }).waitFor();
@@ -155,4 +161,6 @@ appTest('the sliders change the playing song, also in an audio element', async (
   await page.reload();
   await page.getByRole('slider', { name: 'Crossfade' }).waitFor();
   t.equal(await bass.count(), 0, 'Safari has no equaliser');
+  t.equal(await page.getByRole('button', { name: 'Equaliser' }).count(), 0);
+  await page.getByText('Not available in this browser: equaliser.').waitFor();
 });

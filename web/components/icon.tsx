@@ -46,6 +46,7 @@ const DRAWINGS = {
   up: '<path d="m6 15 6-6 6 6"/>',
   back: '<path d="M20 12H5M11 5.5 4.5 12l6.5 6.5"/>',
   settings: '<path d="M4 7h8M18 7h2M4 17h2M12 17h8"/><circle cx="15" cy="7" r="2.5"/><circle cx="9" cy="17" r="2.5"/>',
+  equaliser: '<path d="M6 4v16M12 4v16M18 4v16M4 14h4M10 8h4M16 16h4"/>',
   link: '<path d="M9 8H7a4 4 0 0 0 0 8h2M15 8h2a4 4 0 0 1 0 8h-2M8.5 12h7"/>',
   pin: '<path d="M9 4h6v6l3 4H6l3-4zM12 14v6"/>',
   grip: '<path d="M9 6h.01M15 6h.01M9 12h.01M15 12h.01M9 18h.01M15 18h.01" stroke-width="2.2"/>',

@@ -8,11 +8,13 @@ export const settings: Texts['settings'] = {
   notCopied: 'No se ha podido copiar. Selecciona el texto y cópialo manualmente.',
   playback: 'Reproducción',
   explicit: 'Permitir canciones explícitas',
-  explicitMore:
-    'Solo afecta a las etiquetadas como explícitas, y no a las aplicaciones de música ni a los ordenadores sin actualizar.',
+  explicitMore: 'Se aplica a las canciones marcadas como explícitas. Otras aplicaciones de música lo ignoran.',
+  explicitOlder: (computers) => `Los ordenadores sin actualizar también. Actualiza spotify-peer en ${computers}.`,
   explicitLocked: 'Un propietario lo ha desactivado para ti.',
   levelling: 'Normalizar volumen',
-  equaliser: 'Ecualizador',
+  features: { equaliser: 'ecualizador', crossfade: 'fundido entre canciones', levelling: 'normalización del volumen' },
+  unsupported: (features) => `No disponible en este navegador: ${features}.`,
+  equaliserMore: 'El ecualizador baja el volumen para evitar la distorsión.',
   resetEqualiser: 'Restablecer',
   bands: { bass: 'Graves', middle: 'Medios', treble: 'Agudos' },
   crossfade: (seconds: number) =>

@@ -3,16 +3,18 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { openDevices } from '../../widgets/devices/open-devices.ts';
-import { common, devices, player as words, songMenu } from '../../locales/texts.ts';
+import { DevicesButton } from '../../widgets/devices/devices-button.tsx';
+import { EqualiserButton } from '../../widgets/player/equaliser-button.tsx';
+import { common, player as words, songMenu } from '../../locales/texts.ts';
 import { machines } from '../../api/machines.ts';
 import { computers, nameOf } from '../../api/status.ts';
 import { isGuest } from '../../api/session.ts';
 import { LikeButton } from '../../widgets/song-list/like-button.tsx';
 import { recordingOf } from '../../state/library/marks.ts';
-import { addToPlaylist, songMenuOf } from '../../widgets/song-list/song-menu.ts';
+import { songMenuOf } from '../../widgets/song-list/song-menu.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { IconButton } from '../../components/controls.tsx';
+import { CloseOnBack } from '../../components/close-on-back.ts';
 import { Cover } from '../../components/cover.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { goBack } from '../../components/navigate.ts';
@@ -110,16 +112,9 @@ function Deck({ song, view, lyricsLabel, onView }: DeckProps): VNode {
       <SeekBar />
       <Controls />
       <div class="line">
-        <IconButton
-          icon="speaker"
-          label={devices.title}
-          aria-pressed={elsewhere.value !== undefined}
-          onClick={openDevices}
-        />
+        <DevicesButton />
         <SleepButton />
-        {!isGuest.value && !song.isStation && (
-          <IconButton icon="list" label={words.addToPlaylist} onClick={() => void addToPlaylist([song])} />
-        )}
+        <EqualiserButton />
         {!song.isStation && (
           <IconButton
             icon="words"
@@ -146,7 +141,8 @@ function Origin(): ComponentChildren {
 }
 
 export function Playing() {
-  const [chosen, setView] = useState<View>(useLocation().query['view'] === 'queue' ? 'queue' : 'cover');
+  const firstView = useLocation().query['view'] === 'queue' ? 'queue' : 'cover';
+  const [chosen, setView] = useState<View>(firstView);
   const song = current.value;
   const chapters = useChapters(song);
   const lyricsLabel = chapters ? words.chapters : words.lyrics;
@@ -166,10 +162,16 @@ export function Playing() {
   const areLyricsOpen = view === 'lyrics' || (view === 'cover' && !phone.matches);
   const light = coverColor(song.cover, song.album || song.title);
   const isCentred = song.isStation || !(chapters || hasLyrics);
+  function close(): void {
+    // Going back would otherwise close only the lyrics.
+    setView(firstView);
+    goBack();
+  }
   return (
     <div class={isCentred ? 'playing-page centred' : 'playing-page'} data-view={view} style={{ '--light': light }}>
+      {view !== 'cover' && view !== firstView && <CloseOnBack close={() => setView(firstView)} />}
       <div class="line playing-top">
-        <IconButton icon="down" label={common.close} onClick={goBack} />
+        <IconButton icon="down" label={common.close} onClick={close} />
         <span class="soft small cut">
           {song.isStation ? <a href="/stations">{common.internetRadio}</a> : <Origin />}
         </span>

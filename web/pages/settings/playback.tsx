@@ -11,11 +11,9 @@ import { StreamingQuality } from './streaming-quality.tsx';
 import { hasFixedVolume } from '../../state/engine/fixed-volume.ts';
 import { canProcessAudio, isIos } from '../../api/platform.ts';
 import { isConnected } from '../../api/connection.ts';
-import { Button } from '../../components/controls.tsx';
-import { BAND_DB_MAX, equaliser, isFlat, setEqualiser } from '../../state/engine/equaliser.ts';
-import { BANDS } from '../../state/engine/filters.ts';
-import { isPlaying } from '../../state/player/now.ts';
-import { playsHere } from '../../state/player/shared-queue.ts';
+import { player } from '../../locales/texts.ts';
+import { Equaliser } from '../../widgets/player/equaliser.tsx';
+import { hasEqualiser } from '../../widgets/player/equaliser-button.tsx';
 
 const Crossfade = (): VNode => (
   <label class="setting-control">
@@ -29,28 +27,14 @@ const Crossfade = (): VNode => (
   </label>
 );
 
-const Equaliser = (): VNode => (
-  <div role="group" aria-label={words.equaliser}>
-    <div class="setting-control">
-      <b>{words.equaliser}</b>
-      <Button disabled={isFlat.value} onClick={() => setEqualiser({})}>
-        {words.resetEqualiser}
-      </Button>
-    </div>
-    {BANDS.map((band) => (
-      <label key={band} class="setting-control">
-        {`${words.bands[band]}: ${equaliser.value[band] > 0 ? '+' : ''}${equaliser.value[band]} dB`}
-        <input
-          type="range"
-          min={-BAND_DB_MAX}
-          max={BAND_DB_MAX}
-          value={equaliser.value[band]}
-          onInput={({ currentTarget }) => setEqualiser({ ...equaliser.value, [band]: currentTarget.valueAsNumber })}
-        />
-      </label>
-    ))}
-  </div>
-);
+function Unsupported(): VNode | null {
+  const names = [
+    !canProcessAudio() && words.features.equaliser,
+    isIos() && words.features.crossfade,
+    hasFixedVolume.value && words.features.levelling,
+  ].filter(Boolean);
+  return names.length === 0 ? null : <p class="soft small">{words.unsupported(names.join(', '))}</p>;
+}
 
 export const Playback = () => (
   <Section worksOffline id="playback" title={words.playback}>
@@ -58,6 +42,12 @@ export const Playback = () => (
     {isConnected.value && <OwnExplicit />}
     <StreamingQuality />
     {!isIos() && <Crossfade />}
-    {canProcessAudio() && (playsHere.value || !isPlaying.value) && <Equaliser />}
+    {hasEqualiser.value && (
+      <div>
+        <b class="setting-control">{player.equaliser}</b>
+        <Equaliser />
+      </div>
+    )}
+    <Unsupported />
   </Section>
 );

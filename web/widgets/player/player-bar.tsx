@@ -1,14 +1,15 @@
 // The player at the foot of every page.
 import { useLocation } from 'preact-iso';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { elsewhere, volumeDevice } from '../../state/player/devices.ts';
-import { openDevices } from '../devices/open-devices.ts';
+import { volumeDevice } from '../../state/player/devices.ts';
+import { DevicesButton } from '../devices/devices-button.tsx';
+import { EqualiserButton } from './equaliser-button.tsx';
 import { MuteButton, VolumeSlider } from '../devices/volume-slider.tsx';
-import { devices, player as words } from '../../locales/texts.ts';
+import { player as words } from '../../locales/texts.ts';
 import { isGuest } from '../../api/session.ts';
 import { LikeButton } from '../song-list/like-button.tsx';
 import { recordingOf } from '../../state/library/marks.ts';
-import { addToPlaylist, songMenuOf } from '../song-list/song-menu.ts';
+import { songMenuOf } from '../song-list/song-menu.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { openMenu } from '../../components/menu.tsx';
@@ -53,7 +54,6 @@ const Playing = ({ song, isDemo }: { readonly song: SongJson; readonly isDemo: b
     {!isGuest.value && !song.isStation && (
       <span class="line wide">
         <LikeButton kind="songs" id={recordingOf(song)} label={words.loveSong} />
-        <IconButton icon="list" label={words.addToPlaylist} onClick={() => void addToPlaylist([song])} />
       </span>
     )}
   </div>
@@ -79,25 +79,14 @@ export function PlayerBar() {
     <footer class="player night" aria-label={words.player} data-computer={machines.value[0]?.name}>
       {isEmpty ? <Nothing /> : <Playing song={song} isDemo={isDemo} />}
       {isDemo && <SourceAnnouncement />}
-      <IconButton
-        icon="speaker"
-        class="slim"
-        label={devices.title}
-        aria-pressed={elsewhere.value !== undefined}
-        onClick={openDevices}
-      />
+      <DevicesButton class="slim" />
       <div class="player-centre">
         <Controls />
         <SeekBar />
       </div>
       <div class="player-more wide">
         {!isEmpty && <Source isDemo={isDemo} />}
-        <IconButton
-          icon="speaker"
-          label={devices.title}
-          aria-pressed={elsewhere.value !== undefined}
-          onClick={openDevices}
-        />
+        <DevicesButton />
         <IconButton
           icon="words"
           label={words.lyrics}
@@ -107,6 +96,7 @@ export function PlayerBar() {
         />
         <IconButton icon="queue" label={words.queue} aria-pressed={isQueueShown(path)} onClick={toggleQueue} />
         <SleepButton />
+        <EqualiserButton />
         <MuteButton device={volumeDevice.value} label={words.mute} />
         <VolumeSlider device={volumeDevice.value} label={words.volume} />
       </div>

@@ -6,7 +6,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { current } from '../../state/player/now.ts';
 import { playsHere } from '../../state/player/shared-queue.ts';
 import { elsewhere, speakerProblem } from '../../state/player/devices.ts';
-import { openDevices } from '../devices/open-devices.ts';
+import { openDevices } from '../devices/devices-button.tsx';
 import { devices, player as words } from '../../locales/texts.ts';
 import { Icon } from '../../components/icon.tsx';
 import { type Handover, handover, machines } from '../../api/machines.ts';

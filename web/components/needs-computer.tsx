@@ -15,17 +15,14 @@ export interface MayWorkOffline {
 
 export const lacksComputer = ({ worksOffline }: MayWorkOffline = {}): boolean => !worksOffline && !isConnected.value;
 
-/** Runs an action, or says that it needs a computer. */
+/** Runs an action, or says that it needs a computer. Keys need this, and so does a menu that was open already. */
 export const runOrExplain = (action: MayWorkOffline & { readonly act: () => unknown }): unknown =>
   lacksComputer(action) ? showToast(common.needsComputer) : action.act();
 
-/** The props of a button that needs a computer. It is never `disabled`, so that pressing it can give the reason. */
-export const needsComputer = (
-  act: () => unknown,
-  worksOffline = false,
-): { 'aria-disabled': true | undefined; onClick(): void } => ({
-  'aria-disabled': lacksComputer({ worksOffline }) || undefined,
-  onClick: () => void runOrExplain({ act, worksOffline }),
+/** The props of a button that is hidden while it lacks a computer. */
+export const needsComputer = (act: () => unknown, worksOffline = false): { hidden: boolean; onClick(): void } => ({
+  hidden: lacksComputer({ worksOffline }),
+  onClick: () => void act(),
 });
 
 /** Renders nothing while a computer is in reach. */

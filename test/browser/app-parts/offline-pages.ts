@@ -53,8 +53,10 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
   await page.getByRole('menu').waitFor();
   t.match(await page.getByRole('menuitem').allTextContents(), [/Play next/, /Add to queue/, /Like/]);
   t.strictSame(await faultsOf(page), []);
-  t.equal(await page.getByRole('menuitem', { name: /^(Remove|Start radio)/ }).count(), 0, 'what can’t work is hidden');
-  await page.keyboard.press('Escape');
+  t.equal(await page.getByRole('menuitem', { name: /^Remove|radio|Details/ }).count(), 0, 'the rest is hidden');
+  await page.locator('.menu-title').tap();
+  t.equal(await page.getByRole('button', { name: /^(Add songs|Download to|Connect to)/ }).count(), 0);
+  t.strictSame(await page.locator('.tabs a').allTextContents(), ['Home', 'Search', 'Library']);
 
   await phone.go('/songs');
   await page.locator('.library-menu').tap();
@@ -67,8 +69,8 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
   t.equal(await page.locator('#history').count(), 0, 'only local settings are offered');
   await phone.tap('Anna: settings and more');
   await page.getByRole('menu').waitFor();
-  t.equal(await page.getByRole('menuitem', { name: 'Switch person' }).count(), 0);
-  await page.keyboard.press('Escape');
+  t.strictSame(await page.getByRole('menuitem').allTextContents(), ['Settings']);
+  await page.getByRole('menuitem').tap();
   await phone.go('/alarms');
   await page.getByRole('heading', { name: 'Can’t open this offline' }).waitFor();
   await comeHome();
@@ -82,6 +84,7 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
   await page.getByRole('heading', { name: WINDOW.name, level: 1 }).waitFor();
   await phone.go('/playlists');
   await page.getByText('Nothing downloaded here').waitFor();
+  t.equal(await page.getByRole('link', { name: 'Stations' }).count(), 0);
 
   await phone.go('/settings');
   await page.getByLabel('Language').selectOption('es');

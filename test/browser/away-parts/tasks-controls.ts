@@ -12,7 +12,7 @@ export type Outcome =
   | { readonly kind: 'resumes' }
   /** The app chooses the songs. Away from home, it takes all downloads. */
   | { readonly kind: 'any' }
-  /** A computer chooses the songs. Away from home, a button says that it needs one, and a menu leaves it out. */
+  /** A computer chooses the songs. Away from home, the control is hidden. */
   | { readonly kind: 'radio' };
 
 export interface Control {

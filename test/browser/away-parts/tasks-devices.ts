@@ -2,7 +2,7 @@
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import { LISTENER } from './phone-music.ts';
 import { MIDDLE, playingOn, queueOn, read, ROOMS, updateQueue } from './tasks-house.ts';
-import { NEEDS_COMPUTER, type Scene, secondOf } from './tasks-press.ts';
+import { type Scene, secondOf } from './tasks-press.ts';
 import { isAbsentFromHome, plays, playsOnlyIn, type Rows } from './tasks-rows.ts';
 import type { Screen } from './tasks-screen.ts';
 
@@ -38,16 +38,9 @@ async function tapInDeviceSheet(screen: Screen, name: string): Promise<void> {
   await screen.tap('.devices button', name);
 }
 
-async function closeSheet(screen: Screen): Promise<void> {
-  await screen.tap('.sheet button', 'Close');
-  await screen.becomes(() => screen.has('.sheet'), false);
-}
-
-async function deviceSheetNeedsComputer({ screen }: Scene): Promise<void> {
-  await screen.tap(...DEVICE_BUTTON);
-  await screen.sees('.sheet .needs-computer', NEEDS_COMPUTER);
-  await screen.becomes(() => screen.names('.devices button'), []);
-  await closeSheet(screen);
+async function hasNoDeviceButton({ screen }: Scene): Promise<void> {
+  await screen.sees('main .player-controls');
+  await screen.becomes(() => screen.has(...DEVICE_BUTTON), false);
 }
 
 /** These follow `pauseElsewhere` with Driftwood. */
@@ -103,7 +96,7 @@ export const DEVICES: Rows = {
       await screen.becomes(() => playingOn(library, ROOMS.own), undefined);
       await screen.hears('Low Tide');
     },
-    away: deviceSheetNeedsComputer,
+    away: hasNoDeviceButton,
   },
 
   'Play anyway on a speaker that is in use': {
@@ -119,7 +112,7 @@ export const DEVICES: Rows = {
       await screen.hears('Low Tide');
       await queueOn(library, ROOMS.ben, 'Ben', 'Driftwood');
     },
-    away: deviceSheetNeedsComputer,
+    away: hasNoDeviceButton,
   },
 
   'Listen along on Home': {

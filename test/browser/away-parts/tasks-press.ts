@@ -67,7 +67,6 @@ async function check({ screen, isAway }: Scene, outcome: Outcome, title: string)
     case 'any':
       return playsQueue(screen, (queue) => (isAway ? haveSameSongs(queue, DOWNLOADED) : queue.length > 1));
     case 'radio':
-      if (isAway) return screen.sees('.toast', NEEDS_COMPUTER);
       await screen.until('the radio to open', () => screen.driver.evaluate("location.href.includes('?name=')"));
       return playsQueue(screen, (queue) => queue.length > 1);
   }

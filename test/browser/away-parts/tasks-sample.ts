@@ -2,7 +2,6 @@
 import type { Test } from 'tap';
 import { SAMPLE_TUNE } from '../../../lib/music/wav.ts';
 import type { Link } from './phone-link.ts';
-import { NEEDS_COMPUTER } from './tasks-press.ts';
 import { type Driver, Screen } from './tasks-screen.ts';
 
 const BUTTON = ['.first-steps button', 'Play test sound'] as const;
@@ -18,10 +17,7 @@ export async function runSampleTasks(t: Test, phone: Driver, link: Link): Promis
     // The browser's hint makes the page probe now, instead of after a missed keep-alive.
     await phone.evaluate("dispatchEvent(new Event('online'))");
     await screen.sees('.no-answer');
-    await screen.sees('.first-steps [aria-disabled=true]', BUTTON[1]);
-    await screen.tap(...BUTTON);
-    await screen.sees('.toast', NEEDS_COMPUTER);
-    t.equal(await phone.evaluate(AUDIO), null, `it says that it needs a computer while the link is set to ${state}`);
+    t.notOk(await screen.has(...BUTTON), `it is hidden while the link is set to ${state}`);
     link.set('pass');
     await screen.becomes(() => screen.has('.no-answer'), false);
   }

@@ -43,7 +43,8 @@ async function download({ screen, library }: Scene): Promise<void> {
 export async function runTasks(t: Test, state: State, library: Library, phone: Driver, link: Link): Promise<void> {
   const screen = new Screen(phone);
   const scene = { screen, library, isAway: state.link !== 'pass' };
-  const controlsOf = (route: string) => (CONTROLS[route] ?? []).filter((one) => !(scene.isAway && one.isOnlyAtHome));
+  const controlsOf = (route: string) =>
+    (CONTROLS[route] ?? []).filter((one) => !(scene.isAway && (one.isOnlyAtHome || one.outcome.kind === 'radio')));
   // Each task builds on the last one, so the first failure ends the run.
   const task = async (title: string, run: () => Promise<unknown>): Promise<void> => {
     await run().catch((cause) => Promise.reject(new Error(`${title}: ${cause.message}`, { cause })));

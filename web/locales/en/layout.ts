@@ -14,7 +14,6 @@ export const frame = {
   noPageMore: 'The link may be wrong, or the album or playlist may have been removed.',
   toHome: 'Go to Home',
   offline: 'You’re offline. Your downloads still play.',
-  outOfReach: 'out of reach',
   otherLibrary: 'Open the library on this Wi-Fi',
   noAnswer: 'Can’t reach any of your computers.',
   noAnswerMore: 'Check that this device is on your home Wi-Fi. Reconnecting…',

@@ -13,7 +13,6 @@ export const frame: Texts['frame'] = {
   noPageMore: 'Puede que el enlace sea incorrecto o que el álbum o la lista ya no exista.',
   toHome: 'Ir a Inicio',
   offline: 'Sin conexión. Puedes escuchar tus descargas.',
-  outOfReach: 'sin conexión',
   otherLibrary: 'Abrir la biblioteca de este wifi',
   noAnswer: 'No se puede conectar con ningún ordenador.',
   noAnswerMore: 'Comprueba que este dispositivo está conectado al wifi de casa. Reconectando…',

@@ -7,6 +7,7 @@ import { useQuery } from '../../api/use-query.ts';
 import { api, isNotFound } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { IconButton } from '../../components/controls.tsx';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { hideItem } from '../../widgets/library/hide-item.ts';
 import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
@@ -187,6 +188,7 @@ export function Genre() {
               icon="more"
               label={songMenu.moreAbout(genre.name)}
               aria-haspopup="menu"
+              hidden={lacksComputer()}
               onClick={(event) => openMenu(event, genre.name, [hideItem('genre', id)])}
             />
           )}

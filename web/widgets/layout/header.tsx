@@ -8,7 +8,7 @@ import { frame as words } from '../../locales/texts.ts';
 import { AccountButton } from '../profiles/account-button.tsx';
 import './header.css';
 import { Logo } from './logo.tsx';
-import { currentIf, isLibraryPage, LIBRARY_CHIPS, useDownloadedOnly, rememberLibraryPage, WISHLIST } from './places.ts';
+import { currentIf, hasChip, isLibraryPage, LIBRARY_CHIPS, useDownloadedOnly, rememberLibraryPage, WISHLIST } from './places.ts';
 import { isGuest } from '../../api/session.ts';
 import { useWishlist } from '../wishlist/use-wishlist.ts';
 import { TitleBar } from './title-bar.tsx';
@@ -32,6 +32,7 @@ function LibraryChips({ path }: { readonly path: string }): VNode {
         <a
           key={place}
           class="chip"
+          hidden={!hasChip(place)}
           href={isDownloadedOnly && place !== '/stations' ? `${place}?downloaded=1` : place}
           aria-current={currentIf(path === place)}
         >

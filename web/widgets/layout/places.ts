@@ -1,6 +1,7 @@
 // The pages that the navigation leads to.
 import { useLocation } from 'preact-iso';
 import { store, stored } from '../../api/stored.ts';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 import { common, frame } from '../../locales/texts.ts';
 
 export const LIBRARY_CHIPS: Readonly<Record<string, string>> = {
@@ -36,8 +37,11 @@ export function rememberLibraryPage(path: string): void {
   if (path in LIBRARY_CHIPS) store(LAST_LIBRARY_PAGE, path);
 }
 
+/** Stations are the only part of the library that can't be downloaded. */
+export const hasChip = (path: string): boolean => path in LIBRARY_CHIPS && !(path === '/stations' && lacksComputer());
+
 /** Where the Library link leads from a page. */
 export const libraryHref = (path: string): string =>
-  [path, stored(LAST_LIBRARY_PAGE)].find((place) => place !== null && place in LIBRARY_CHIPS) ?? '/albums';
+  [path, stored(LAST_LIBRARY_PAGE)].find((place) => place !== null && hasChip(place)) ?? '/albums';
 
 export const currentIf = (isHere: boolean): 'page' | undefined => (isHere ? 'page' : undefined);

@@ -24,9 +24,7 @@ const link = (href: string, icon: IconName, name: string, isHere: boolean): VNod
 );
 
 const countOn = (): string =>
-  lacksComputer()
-    ? words.outOfReach
-    : words.on(computers.value.filter(({ isOnline }) => isOnline).length, computers.value.length);
+  words.on(computers.value.filter(({ isOnline }) => isOnline).length, computers.value.length);
 
 export function Sidebar(): VNode {
   const { path } = useLocation();
@@ -44,12 +42,15 @@ export function Sidebar(): VNode {
         {link('/search', 'search', common.search, path === '/search')}
         {link(libraryHref(path), 'album', words.library, isInLibrary(path) && path !== '/liked')}
         {!isGuest.value && link('/liked', 'heart', common.likedPage, path === '/liked')}
-        {party.value.queue !== null && link('/party', 'spark', partyWords.title, isAt(path, '/party'))}
+        {party.value.queue !== null &&
+          !lacksComputer() &&
+          link('/party', 'spark', partyWords.title, isAt(path, '/party'))}
       </nav>
       <SidebarPlaylists path={path} />
       <a
         class="side-house"
         href="/house"
+        hidden={lacksComputer()}
         aria-current={currentIf(isAt(path, '/house'))}
         aria-label={`${common.housePage}, ${countOn()}`}
       >

@@ -1,12 +1,11 @@
 // The house in small: a window for each computer. A lit window is on, a yellow one makes sound.
 import { rooms, isPlayingAudio } from '../../api/rooms.ts';
-import { lacksComputer } from '../../components/needs-computer.tsx';
 
 const WIDTH = 124;
 const HEIGHT = 54;
 
 export function SmallHouse() {
-  const all = lacksComputer() ? [] : rooms.value;
+  const all = rooms.value;
   const columns = all.length > 16 ? 6 : all.length > 6 ? 4 : 2;
   const rows = Math.max(3, Math.ceil(all.length / columns));
   const [width, height] = [WIDTH / columns, HEIGHT / rows];

@@ -4,6 +4,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { keepScrolling } from '../../components/keep-scrolling.ts';
 import { Icon } from '../../components/icon.tsx';
+import { lacksComputer } from '../../components/needs-computer.tsx';
 import { withQuery } from '../../components/navigate.ts';
 import { common, frame as words } from '../../locales/texts.ts';
 import { currentAddress, relative } from '../../storage/address.ts';
@@ -69,7 +70,7 @@ export function Tabs(): VNode {
       {link('home', '/', <Icon name="home" />, common.home)}
       {link('search', withQuery('/search', { q: searched.value || undefined }), <Icon name="search" />, common.search)}
       {link('library', libraryHref(path), <Icon name="album" />, words.library)}
-      {link('house', '/house', <SmallHouse />, common.housePage)}
+      {!lacksComputer() && link('house', '/house', <SmallHouse />, common.housePage)}
     </nav>
   );
 }

@@ -9,9 +9,8 @@ import { clock } from '../../locales/format.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import './details-sheet.css';
 import { Button } from '../../components/controls.tsx';
-import { runOrExplain } from '../../components/needs-computer.tsx';
 import { showError } from '../../components/toast.tsx';
-import type { MenuItem } from '../../components/menu.tsx';
+import { type MenuItem, usableItems } from '../../components/menu.tsx';
 import { conversion, current } from '../../state/player/now.ts';
 import { playsHere } from '../../state/player/shared-queue.ts';
 import { formatOf, Formats } from './formats.tsx';
@@ -77,8 +76,8 @@ function Facts({ title, facts }: { readonly title: string; readonly facts: reado
 
 const Actions = ({ getActions }: { readonly getActions: GetActions }): VNode => (
   <section class="song-details-actions">
-    {getActions().map((item, index) => (
-      <Button key={index} icon={item.icon} onClick={() => void Promise.resolve(runOrExplain(item)).catch(showError)}>
+    {usableItems(getActions()).map((item, index) => (
+      <Button key={index} icon={item.icon} onClick={() => void Promise.resolve(item.act()).catch(showError)}>
         {item.text}
       </Button>
     ))}

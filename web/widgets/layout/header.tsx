@@ -8,7 +8,15 @@ import { frame as words } from '../../locales/texts.ts';
 import { AccountButton } from '../profiles/account-button.tsx';
 import './header.css';
 import { Logo } from './logo.tsx';
-import { currentIf, hasChip, isLibraryPage, LIBRARY_CHIPS, useDownloadedOnly, rememberLibraryPage, WISHLIST } from './places.ts';
+import {
+  currentIf,
+  hasChip,
+  isLibraryPage,
+  LIBRARY_CHIPS,
+  useDownloadedOnly,
+  rememberLibraryPage,
+  WISHLIST,
+} from './places.ts';
 import { isGuest } from '../../api/session.ts';
 import { useWishlist } from '../wishlist/use-wishlist.ts';
 import { TitleBar } from './title-bar.tsx';

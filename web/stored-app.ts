@@ -19,9 +19,8 @@ async function start(stored: StoredPlayer): Promise<ReturnType<OpenPlayer>> {
   normalizeAddress();
   await Promise.all([loadStyle(), loadFirstTexts(), loadLaterTexts()]);
   (await import('./offline/start-away.ts')).startAway(stored);
-  await import('./state/downloads/downloads.ts');
-  // Rendering blocks this thread, so the storage reads are started first and run in the background.
-  await (await import('./state/downloads/owner.ts')).owner.peek()?.store.opened();
+  // The first page is drawn only once, with its downloads. Their audio is read in the background meanwhile.
+  await (await import('./state/downloads/downloads.ts')).downloader.peek()?.listed;
   await import('./main.tsx');
   return (await import('./offline/offer-library.ts')).offerLibrary;
 }

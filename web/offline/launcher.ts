@@ -4,6 +4,8 @@ import { storedJson } from '../api/stored.ts';
 import { type Launch, LAUNCH_KEY, ONLINE, type OpenPlayer, PLAYER_KEY, type StoredPlayer } from '../storage/launch.ts';
 
 const PATIENCE_MS = 300;
+/** A computer at home usually answers within this time, so the stored app is only compiled after it. */
+const HEAD_START_MS = 80;
 const TIMEOUT_MS = 3_000;
 
 const launch = storedJson<Launch>(LAUNCH_KEY);
@@ -37,11 +39,19 @@ const findApp = (): Promise<string | undefined> =>
     )
     .catch(() => undefined);
 
-async function openOffline(): Promise<ReturnType<OpenPlayer>> {
+type OpenStoredApp = () => ReturnType<OpenPlayer>;
+
+/** @returns a function that starts it */
+async function compileStoredApp(): Promise<OpenStoredApp> {
+  const player = storedJson<StoredPlayer>(PLAYER_KEY) as StoredPlayer;
+  const url = URL.createObjectURL(new Blob([player.script], { type: 'text/javascript' }));
+  const { default: open } = (await import(/* @vite-ignore */ url)) as { default: OpenPlayer };
+  return () => open(player);
+}
+
+async function openOffline(compiling: Promise<OpenStoredApp>): Promise<ReturnType<OpenPlayer>> {
   try {
-    const player = storedJson<StoredPlayer>(PLAYER_KEY) as StoredPlayer;
-    const url = URL.createObjectURL(new Blob([player.script], { type: 'text/javascript' }));
-    return ((await import(/* @vite-ignore */ url)) as { default: OpenPlayer }).default(player);
+    return (await compiling)();
   } catch {
     const link = Object.assign(document.createElement('a'), { href: appHere, textContent: location.host });
     document.body.replaceChildren(launch?.unreachable ?? 'Can’t reach any of your computers.', ' ', link);
@@ -53,9 +63,18 @@ const sleep = (ms: number): Promise<undefined> => new Promise((resolve) => setTi
 
 async function start(): Promise<void> {
   let finding = findApp();
-  const url = await Promise.race([finding, sleep(PATIENCE_MS)]);
+  const patience = sleep(PATIENCE_MS);
+  const quickUrl = await Promise.race([finding, sleep(HEAD_START_MS)]);
+  if (quickUrl) return location.replace(quickUrl);
+
+  const compiling = compileStoredApp();
+  // Its failure only matters if no computer answers.
+  compiling.catch(() => undefined);
+  const url = await Promise.race([finding, patience]);
   if (url) return location.replace(url);
-  for (const offer = await openOffline(); ; finding = sleep(TIMEOUT_MS).then(findApp)) offer(await finding);
+
+  const offer = await openOffline(compiling);
+  for (; ; finding = sleep(TIMEOUT_MS).then(findApp)) offer(await finding);
 }
 
 // In a frame, it is only being put into the cache.

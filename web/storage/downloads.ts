@@ -79,11 +79,6 @@ export class DownloadStore {
     this.#store = reopening(() => createStore(`downloads/${name}`, 'downloads'));
   }
 
-  /** Resolves once the database has opened or failed to. Reads that were waiting for it have started by then. */
-  opened(): Promise<void> {
-    return this.#store('readonly', () => undefined).catch(console.warn);
-  }
-
   get<Kind extends keyof Kinds>(kind: Kind, id: string): Promise<Kinds[Kind] | undefined> {
     return get([kind, id], this.#store);
   }

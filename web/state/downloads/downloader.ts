@@ -42,9 +42,22 @@ class AudioMap extends Map<string, StoredAudio> {
   }
 }
 
+/** What the store lists. It is known well before the songs' audio has been read, and so before they can play. */
+interface Contents {
+  readonly lists: readonly Download[];
+  readonly audioIds: ReadonlySet<string>;
+}
+
 export class Downloader {
+  /** Stands in for `lists` and `audio` while the store is being read. */
+  readonly contents = signal<Contents | undefined>(undefined);
   /** Undefined until the store has been read. */
   readonly lists = signal<readonly Download[] | undefined>(undefined);
+  /** Undefined until that is known. */
+  readonly hasLists = computed(() => {
+    const lists = this.lists.value ?? this.contents.value?.lists;
+    return lists && lists.length > 0;
+  });
   readonly audio = new AudioMap();
   /** When each song last failed. */
   readonly failed = new Map<string, number>();
@@ -53,6 +66,9 @@ export class Downloader {
   readonly isFull = signal(false);
   /** Whether the browser's storage fails even after it was reopened. */
   readonly isBroken = signal(false);
+  /** Resolves once the lists are known. */
+  readonly listed: Promise<void>;
+  /** Resolves once the songs can play. */
   readonly ready: Promise<void>;
   readonly owner: Owner;
   readonly #transfers = new Map<string, AbortController>();
@@ -70,7 +86,8 @@ export class Downloader {
     this.owner = owner;
     this.#tabs = new BroadcastChannel(`downloads/${owner.store.name}`);
     this.#tabs.onmessage = this.#reload;
-    this.ready = this.#open().catch(this.#reload);
+    this.listed = this.#list().catch(console.warn);
+    this.ready = this.listed.then(() => this.#open()).catch(this.#reload);
   }
 
   close(): void {
@@ -134,10 +151,17 @@ export class Downloader {
     this.version.value += 1;
   });
 
+  async #list(): Promise<void> {
+    const { store } = this.owner;
+    const [lists, ids] = await Promise.all([store.lists(), store.ids('audio')]);
+    this.contents.value = { lists, audioIds: new Set(ids) };
+  }
+
   /** Reads all records at once. Checking each song's bytes takes too long to hold up the first screen. */
   async #open(): Promise<void> {
     const { store } = this.owner;
-    const [lists, audio] = await Promise.all([store.lists(), store.all('audio')]);
+    const lists = this.contents.peek()?.lists ?? (await store.lists());
+    const audio = await store.all('audio');
     for (const [id, one] of audio) this.audio.set(id, one);
     this.lists.value ??= lists;
     void this.#dropUnreadable(audio);

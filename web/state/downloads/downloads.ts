@@ -52,7 +52,7 @@ effect(() => {
 });
 reconnections.subscribe(() => downloader.peek()?.reconnected());
 
-const hasDownloads = computed(() => downloader.value?.lists.value && downloader.value.lists.value.length > 0);
+const hasDownloads = computed(() => downloader.value?.hasLists.value);
 
 effect(() => {
   if (downloader.value?.isFull.value && hasDownloads.peek()) untracked(() => showToast(words.full));

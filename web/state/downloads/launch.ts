@@ -71,13 +71,16 @@ const playerFor = (who: Owner, app: AppScript): StoredPlayer => ({
   listener: describeListener(),
 });
 
-/** Makes the app that is already stored open for this person. */
-function saveFor(who: Owner): void {
+/** Makes the app that is already stored open for this person. @returns what is stored now */
+function saveFor(who: Owner): StoredPlayer | undefined {
   const app = storedJson<StoredPlayer>(PLAYER_KEY);
-  if (!app || owner.peek() !== who) return;
+  if (!app || owner.peek() !== who) return app;
   // Writing the whole script again would delay every start.
   const isCurrent = app.store === who.store.name && JSON.stringify(app.listener) === listenerText.peek();
-  if (!isCurrent) localStorage.setItem(PLAYER_KEY, JSON.stringify(playerFor(who, app)));
+  if (isCurrent) return app;
+  const player = playerFor(who, app);
+  localStorage.setItem(PLAYER_KEY, JSON.stringify(player));
+  return player;
 }
 
 async function installApp(who: Owner): Promise<void> {
@@ -89,10 +92,10 @@ async function installApp(who: Owner): Promise<void> {
 const launchOwner = signal<Owner | undefined>(undefined);
 const listenerText = computed(() => JSON.stringify(describeListener()));
 
-function checkInstalled(): void {
+/** @param app the stored app, if the caller has just read it. Reading it takes a noticeable part of a start. */
+function checkInstalled(app: StoredPlayer | void = storedJson<StoredPlayer>(PLAYER_KEY)): void {
   const who = launchOwner.peek();
-  canOpenOffline.value =
-    who !== undefined && !hasInstallFailed && storedJson<StoredPlayer>(PLAYER_KEY)?.store === who.store.name;
+  canOpenOffline.value = who !== undefined && !hasInstallFailed && app?.store === who.store.name;
 }
 
 effect(() => {

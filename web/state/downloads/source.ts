@@ -12,6 +12,9 @@ import type { Owner } from './owner.ts';
 
 const NOT_DOWNLOADED = { error: { code: 'NOT_DOWNLOADED', message: 'this is not downloaded' } };
 
+/** Home's shelf of downloads names no songs, so it needn't wait until they can play. */
+const FIRST_SHELF = '/api/history/recent';
+
 async function respond(path: string, { store, outbox }: Owner, library: StoredLibrary): Promise<Response | undefined> {
   const [, cover, song] = /^\/api\/(?:covers\/([^/?]+)|songs\/(\w+)\/lyrics)/.exec(path) ?? [];
   const id = cover ?? song;
@@ -35,12 +38,15 @@ export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): v
   const library = computed(() => {
     const active = downloader.value;
     void active?.version.value;
-    return new StoredLibrary(active?.lists.value ?? [], (id) => active?.has(id) ?? false);
+    const lists = active?.lists.value;
+    if (lists) return new StoredLibrary(lists, (id) => active.has(id));
+    const contents = active?.contents.value;
+    return new StoredLibrary(contents?.lists ?? [], (id) => contents?.audioIds.has(id) ?? false);
   });
 
   offline.respond = async (path) => {
     const active = downloader.peek();
-    await active?.ready;
+    await (path.startsWith(FIRST_SHELF) ? active?.listed : active?.ready);
     const response = active && (await respond(path, active.owner, library.peek()).catch(console.warn));
     return response && active === downloader.peek() ? response : undefined;
   };
@@ -63,13 +69,16 @@ export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): v
 
   let previous: Downloader | undefined;
   downloader.subscribe((active) => {
-    if (previous?.lists.peek()?.length) ownerChanges.value += 1;
+    if (previous?.hasLists.peek()) ownerChanges.value += 1;
     previous = active;
     // Likes, hidden songs and pins were requested before this store could answer.
     if (!isConnected.peek() || active?.owner.outbox.all().length) userDataChanged();
   });
 
-  library.subscribe((now) => (downloaded.value = now));
+  effect(() => {
+    const isRead = downloader.value?.lists.value !== undefined;
+    downloaded.value = isRead ? library.value : { songs: new Map(), pages: library.value.pages };
+  });
 
   effect(() => {
     const isUsed = !isConnected.value && library.value.lists.size > 0;

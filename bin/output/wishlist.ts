@@ -1,5 +1,6 @@
 // Formats a wishlist, for `wishlist` and `import`.
-import { NOTABLE_SHARE, TOP_ALBUMS, type WishlistJson } from '../../lib/api/wishlist.ts';
+import type { WishlistJson } from '../../lib/api/wishlist.ts';
+import { NOTABLE_SHARE, TOP_ALBUMS } from '../../lib/user-data/wishlist-summary.ts';
 import { type Column, type Look, table } from './table.ts';
 import { plural, printable } from './text.ts';
 

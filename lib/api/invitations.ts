@@ -3,7 +3,8 @@ import { count, personName, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, extend, type Infer, input, object, oneOf, orNull, string } from './schema.ts';
 import { LoginSchema } from './session.ts';
-import { accountChoices, password, RANKS } from './users.ts';
+import { accountChoices, password } from './users.ts';
+import { RANKS } from '../user-data/ranks.ts';
 
 const InvitationSchema = object({
   id: text,

@@ -3,7 +3,7 @@ import { PROFILE_CHARACTERS_MAX } from '../limits.ts';
 import { count, OkSchema, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, extend, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
-import { RANKS } from './users.ts';
+import { RANKS } from '../user-data/ranks.ts';
 
 const UserSchema = object({ name: text, rank: oneOf(RANKS) });
 

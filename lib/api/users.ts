@@ -1,10 +1,8 @@
 // People: profiles, and on a closed network their accounts and app passwords.
+import { RANKS } from '../user-data/ranks.ts';
 import { acknowledged, count, personName, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, flag, type Infer, input, integer, object, oneOf, orNull, string } from './schema.ts';
-
-/** Guests listen, members also change what the house has made, owners also manage people and machines. */
-export const RANKS = ['guest', 'member', 'owner'] as const;
 
 export const LABEL_CHARACTERS_MAX = 64;
 const DAYS_MAX = 3_650;

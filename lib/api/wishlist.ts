@@ -4,11 +4,6 @@ import { count, id, paging, profile, text, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, number, object, string } from './schema.ts';
 
-/** The number of albums in `shareWithTopTen`, and in an import's summary. */
-export const TOP_ALBUMS = 10;
-/** The `unknownAlbumShare` from which another export is worth suggesting. */
-export const NOTABLE_SHARE = 0.05;
-
 const q = string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to search for in artists, albums and titles' });
 const share = number({ minimum: 0 });
 

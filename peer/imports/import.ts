@@ -1,7 +1,7 @@
 // One import: collects files, matches their songs, and previews or writes the result in the background.
 import { setImmediate } from 'node:timers/promises';
 import type { ImportJson } from '../../lib/api/imports.ts';
-import { TOP_ALBUMS } from '../../lib/api/wishlist.ts';
+import { TOP_ALBUMS } from '../../lib/user-data/wishlist-summary.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { randomId, type SongId } from '../../lib/ids.ts';
 import { importCounts } from '../../lib/user-data/import-counts.ts';

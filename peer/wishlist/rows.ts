@@ -1,5 +1,6 @@
 // Turns releases into the rows of a wishlist, and ranks them by what a purchase would bring.
-import { TOP_ALBUMS, type WishlistAlbumJson } from '../../lib/api/wishlist.ts';
+import type { WishlistAlbumJson } from '../../lib/api/wishlist.ts';
+import { TOP_ALBUMS } from '../../lib/user-data/wishlist-summary.ts';
 import { groupBy } from '../../lib/collections/group-by.ts';
 import { remembering } from '../../lib/collections/remembering.ts';
 import { contentId } from '../../lib/ids.ts';

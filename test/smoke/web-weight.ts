@@ -34,6 +34,11 @@ t.test(
   },
 );
 
+t.test('the app carries no declarations of routes, which only its types need', async (t) => {
+  const withSchemas = all.filter((name) => /\bmaxLength:[^}]*\bdescription:/.test(read(name)));
+  t.same(withSchemas, []);
+});
+
 t.test('another language adds one script to the first page, which stays below 120 kB', async (t) => {
   const languages = texts.filter((name) => /^texts-\w+-first-/.test(name));
   t.ok(languages.length > 0);

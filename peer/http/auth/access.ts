@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
 import { LRUCache } from 'lru-cache';
 import type { Audience } from '../../../lib/api/route.ts';
-import { RANKS } from '../../../lib/api/users.ts';
+import { RANKS } from '../../../lib/user-data/ranks.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { hex } from '../../../lib/ids.ts';
 import {

@@ -11,7 +11,8 @@
 //
 // One machine writes `account`, once. Everything that changes has a register of its own. Names stand beside passwords
 // and removals for the event log alone.
-import { LABEL_CHARACTERS_MAX, RANKS } from '../../../lib/api/users.ts';
+import { LABEL_CHARACTERS_MAX } from '../../../lib/api/users.ts';
+import { RANKS } from '../../../lib/user-data/ranks.ts';
 import { checker } from '../../../lib/check.ts';
 import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { PASSWORD_HASH_BYTES } from '../../../lib/crypto/passwords.ts';

@@ -2,7 +2,7 @@
 //
 // `app-day/<invitation>/invite` -> [hash 32, network hash, name, profile, earlier accounts, rank, guest days or 0,
 //                                   owner's account, expiry wall ms, …]; deleted when it is used or revoked
-import { RANKS } from '../../../lib/api/users.ts';
+import { RANKS } from '../../../lib/user-data/ranks.ts';
 import { checker } from '../../../lib/check.ts';
 import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { isHalfId } from '../../../lib/ids.ts';

@@ -1,6 +1,7 @@
 // The headline and rows of a wishlist, for its own page and for the preview of an import.
 import type { VNode } from 'preact';
-import { NOTABLE_SHARE, TOP_ALBUMS, type WishlistAlbumJson, type WishlistJson } from '../../../lib/api/wishlist.ts';
+import type { WishlistAlbumJson, WishlistJson } from '../../../lib/api/wishlist.ts';
+import { NOTABLE_SHARE, TOP_ALBUMS } from '../../../lib/user-data/wishlist-summary.ts';
 import { Icon } from '../../components/icon.tsx';
 import { number, percent } from '../../locales/format.ts';
 import { imports, wishlist as words } from '../../locales/later-texts.ts';

@@ -68,9 +68,8 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
   await page.locator('#language').waitFor();
   t.equal(await page.locator('#history').count(), 0, 'only local settings are offered');
   await phone.tap('Anna: settings and more');
-  await page.getByRole('menu').waitFor();
-  t.strictSame(await page.getByRole('menuitem').allTextContents(), ['Settings']);
-  await page.getByRole('menuitem').tap();
+  await toast(page, NEEDS_COMPUTER);
+  t.equal(await page.getByRole('menu').count(), 0, 'a menu with nothing left says why instead of opening');
   await phone.go('/alarms');
   await page.getByRole('heading', { name: 'Can’t open this offline' }).waitFor();
   await comeHome();

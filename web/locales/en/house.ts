@@ -38,7 +38,7 @@ export const house = {
   someSafe: (safe: number, songs: number): string =>
     `${number(safe)} of ${common.songs(songs)} ${plural(safe, { one: 'is', other: 'are' })} safe.`,
   reliesOn: (name: string, since: Moment): string => `This includes ${name}, which has been off since ${since.text}.`,
-  trash: 'Recently deleted',
+  trash: 'Trash',
   uploads: 'Add music',
   on: ({ on, off, unreachable }: Counts): string =>
     off + unreachable === 0

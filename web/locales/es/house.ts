@@ -31,7 +31,7 @@ export const house: Texts['house'] = {
   someSafe: (safe, songs) =>
     `${number(safe)} de ${common.songs(songs)} ${plural(safe, { one: 'está', other: 'están' })} a salvo.`,
   reliesOn: (name, since) => `Esto incluye ${name}, que está apagado desde ${withArticle(since)}.`,
-  trash: 'Eliminado recientemente',
+  trash: 'Papelera',
   uploads: 'Añadir música',
   on: ({ on, off, unreachable }) =>
     off + unreachable === 0

@@ -40,7 +40,13 @@ const RETIRED: readonly Rule[] = [
     es: /\b(este ordenador|máquinas?)\b/i,
     except: ['thisComputer.title', 'thisComputer.cancelRetiring'],
   },
-  { use: 'device or speaker', en: /this browser|network speaker/i, es: /este navegador|altavo(z|ces) de red/i },
+  {
+    use: 'device or speaker',
+    en: /this browser|network speaker/i,
+    es: /este navegador|altavo(z|ces) de red/i,
+    // It is the browser that lacks these features, not the device.
+    except: ['settings.unsupported'],
+  },
   { use: 'music folder', en: /\binbox/i, es: /(bandeja|carpeta) de entrada|buzón/i },
   {
     use: 'copy or safe',

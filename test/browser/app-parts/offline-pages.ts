@@ -64,6 +64,9 @@ void tap.test('offline, pages show what plays and what needs a computer', withCh
   t.strictSame(await page.getByRole('menuitemcheckbox').allTextContents(), ['Downloaded', 'Liked']);
   await page.keyboard.press('Escape');
 
+  await phone.go('/settings');
+  await page.locator('#language').waitFor();
+  t.equal(await page.locator('#history').count(), 0, 'only local settings are offered');
   await phone.tap('Anna: settings and more');
   await toast(page, NEEDS_COMPUTER);
   t.equal(await page.getByRole('menu').count(), 0, 'a menu with nothing left says why instead of opening');

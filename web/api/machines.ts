@@ -121,6 +121,8 @@ export function markUnresponsive(url: string): void {
   silent.add(url);
 }
 
+export const isUnresponsive = (url: string): boolean => silent.has(url);
+
 /** Notes that a machine answers. It is used from now on if the one in use does not answer. */
 function answered(machine: Machine): void {
   silent.delete(machine.url);

@@ -2,7 +2,7 @@
 // when they are locked. Songs follow each other with a short gap.
 import { prepare } from '../../../lib/api/request.ts';
 import { ApiError, readApiError, urlOf } from '../../api/client.ts';
-import { isAtOwnAddress, machines, markUnresponsive } from '../../api/machines.ts';
+import { isAtOwnAddress, isUnresponsive, markUnresponsive } from '../../api/machines.ts';
 import { Amplifier } from './amplifier.ts';
 import type { Bitrates } from './bitrates.ts';
 import { fetchAudio, needsConversion, storedAudioOf } from './conversion.ts';
@@ -111,8 +111,7 @@ export class ElementBackend implements Backend {
       this.#become('playing');
     });
     on('waiting', () => {
-      const hasRunOut = audio.readyState > 0 && !audio.src.startsWith('blob:');
-      if (hasRunOut && this.#song && storedAudioOf(this.#song)) this.#restart(this.position);
+      if (this.#shouldSwitch()) void this.#goOn({ isStalled: true });
       else if (this.#isWanted) this.#become('waiting');
     });
     // The headphones were pulled, a call came in, or a key of the keyboard paused the element.
@@ -294,15 +293,30 @@ export class ElementBackend implements Backend {
     });
   }
 
-  /** Notices that nothing more is heard. */
+  /** The address of the computer that sends the song. After a failover, that isn't the one that the page uses. */
+  get #sender(): string | undefined {
+    const { src } = this.#audio;
+    return src.startsWith('http') ? new URL(src).origin : undefined;
+  }
+
+  /** Whether the element has played all that it has, and waiting for its computer is pointless. */
+  #shouldSwitch(): boolean {
+    const { readyState, HAVE_FUTURE_DATA } = this.#audio;
+    const sender = this.#sender;
+    if (!this.#song || sender === undefined || readyState === 0 || readyState >= HAVE_FUTURE_DATA) return false;
+    const hasAsked = this.#moved.time === Infinity || this.#silences > 0;
+    return storedAudioOf(this.#song) !== undefined || (isUnresponsive(sender) && !hasAsked);
+  }
+
+  /** Notices that nothing more is heard. When a connection breaks, WebKit sends neither `error` nor `waiting`. */
   #look(): void {
     const { currentTime } = this.#audio;
-    if (!this.#isWanted || currentTime !== this.#moved.at) {
+    if (this.#isWanted && this.#shouldSwitch()) void this.#goOn({ isStalled: true });
+    else if (!this.#isWanted || currentTime !== this.#moved.at) {
       if (this.#isWanted && this.#audio.readyState > 2) this.#attempts = this.#stalls = this.#silences = 0;
       this.#moved = { at: currentTime, time: performance.now() };
     } else if (performance.now() - this.#moved.time > SILENCE_MS * (1 + this.#stalls)) {
-      const [machine] = machines.peek();
-      if (machine && !this.#audio.src.startsWith('blob:')) markUnresponsive(machine.url);
+      if (this.#sender !== undefined) markUnresponsive(this.#sender);
       void this.#goOn({ isStalled: true });
     }
   }

@@ -1,5 +1,6 @@
 // Toasts, shown one at a time, with an optional Undo button.
 import { signal } from '@preact/signals';
+import type { VNode } from 'preact';
 import { common } from '../locales/texts.ts';
 import { ApiError } from '../api/client.ts';
 import { errorMessage } from './error-message.ts';
@@ -7,8 +8,11 @@ import { NoResponseError } from '../api/machines.ts';
 import { Button } from './controls.tsx';
 import './toast.css';
 
+/** A message with a link is a node. */
+type Message = string | VNode;
+
 interface Toast {
-  readonly text: string;
+  readonly text: Message;
   readonly undo?: () => unknown;
 }
 
@@ -18,9 +22,9 @@ const toast = signal<Toast | null>(null);
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 /** Messages that wait until nothing else is shown. */
-const waiting: string[] = [];
+const waiting: Message[] = [];
 
-export function showToast(text: string, undo?: () => unknown): void {
+export function showToast(text: Message, undo?: () => unknown): void {
   clearTimeout(timer);
   toast.value = undo === undefined ? { text } : { text, undo };
   timer = setTimeout(end, SHOWN_MS);
@@ -34,7 +38,7 @@ function end(): void {
 
 /** Shows a toast that the user didn't trigger. It waits its turn, because the current one may be the only way to
  *  undo something. */
-export function queueToast(text: string): void {
+export function queueToast(text: Message): void {
   waiting.push(text);
   if (toast.value === null) end();
 }

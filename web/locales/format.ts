@@ -1,7 +1,7 @@
 // Formats numbers, times and dates in the language of the page.
 import { once } from '../../lib/once.ts';
 import { language } from './language.ts';
-import { intlFor } from './shared/intl.ts';
+import { intlFor, type Moment } from './shared/intl.ts';
 
 const { locale, number } = intlFor(language);
 export { number };
@@ -69,12 +69,6 @@ export const timeOrDate = (atMs: number): string =>
 const isToday = (atMs: number): boolean => new Date(atMs).toDateString() === new Date().toDateString();
 
 export const timeOrDay = (atMs: number): string => (isToday(atMs) ? timeOfDay(atMs) : day(atMs));
-
-/** A time today, or else a date. A sentence needs different words before each. */
-export interface Moment {
-  readonly text: string;
-  readonly isTime: boolean;
-}
 
 export const moment = (atMs: number): Moment =>
   isToday(atMs) ? { text: timeOfDay(atMs), isTime: true } : { text: date(atMs), isTime: false };

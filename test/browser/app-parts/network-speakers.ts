@@ -50,7 +50,8 @@ appTest('network speakers are chosen, muted and hidden', async (t, watch) => {
 
   await button('Rename or hide Bedroom TV').click();
   await button('Hide this speaker').click();
-  await page.locator('.toast', { hasText: 'Bedroom TV is hidden' }).waitFor();
+  const toast = page.locator('.toast', { hasText: 'Bedroom TV is hidden' });
+  t.equal(await toast.getByRole('link', { name: 'Speakers' }).getAttribute('href'), '/house#network-speakers');
   await page.goto(`${peer.httpUrl}/house#network-speakers`);
   await button('Unhide Bedroom TV').click();
   await button('Unhide Bedroom TV').waitFor({ state: 'detached' });

@@ -66,13 +66,7 @@ const RETIRED: readonly Rule[] = [
     // Music on this device, and the system's Downloads folder.
     except: ['downloads', 'common', 'frame.offline', 'picker.places'],
   },
-  {
-    use: 'trash',
-    en: /\brecovery\b|recently deleted/i,
-    es: /recuperación|eliminad[oa]s recientemente/i,
-    // The link on House says what the trash holds.
-    except: ['house.trash'],
-  },
+  { use: 'trash', en: /\brecovery\b|recently deleted/i, es: /recuperación|eliminad[oa]s recientemente/i },
   {
     use: 'a link to the computer’s page',
     en: /computer(’s)? login|login link|device that manages|shared address|join code|trusted network|backup file|coordinator/i,

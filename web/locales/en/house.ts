@@ -1,6 +1,6 @@
 // Texts of the House page.
 import type { StatusJson } from '../../../lib/api/status.ts';
-import type { Moment } from '../format.ts';
+import type { Moment } from '../shared/intl.ts';
 import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 

@@ -85,7 +85,7 @@ export const apps = {
   noServer: 'App can’t find the server?',
   noServerMore: (address: string): string =>
     `Some phones can’t open addresses that end in .local. Use ${address} instead. The app will then only work while that computer is online.`,
-  none: 'Each app needs its own password, which is only shown once. Create one in Settings, then scan its QR code with your phone. Guests can ask an owner for one.',
+  none: 'Each app needs its own password, which is only shown once. [Create one], then scan its QR code with your phone. Guests can ask an owner for one.',
 };
 
 export const computer = {

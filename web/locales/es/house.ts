@@ -1,5 +1,5 @@
 import type { Texts } from '../en/types.ts';
-import type { Moment } from '../format.ts';
+import type { Moment } from '../shared/intl.ts';
 import { common } from './common.ts';
 import { number, plural } from './intl.ts';
 

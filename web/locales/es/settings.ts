@@ -87,7 +87,7 @@ export const apps: Texts['apps'] = {
   noServer: '¿La aplicación no encuentra el servidor?',
   noServerMore: (address) =>
     `Algunos móviles no pueden abrir direcciones terminadas en .local. Usa ${address} en su lugar. En ese caso, la aplicación solo funcionará mientras ese ordenador esté en línea.`,
-  none: 'Cada aplicación necesita su propia contraseña, que solo se muestra una vez. Créala en Ajustes y escanea su código QR con el móvil. Los invitados pueden pedírsela a un propietario.',
+  none: 'Cada aplicación necesita su propia contraseña, que solo se muestra una vez. [Créala] y escanea su código QR con el móvil. Los invitados pueden pedírsela a un propietario.',
 };
 
 export const computer: Texts['computer'] = {

@@ -4,6 +4,12 @@
 /** A text for each plural category that the language has. A missing category uses `other`. */
 type PluralForms = Partial<Record<Intl.LDMLPluralRule, string>> & { readonly other: string };
 
+/** A time today, or else a date. A sentence needs different words before each. */
+export interface Moment {
+  readonly text: string;
+  readonly isTime: boolean;
+}
+
 interface LanguageIntl {
   /** The browser's regional variant of the language, such as 'en-GB', if it has one. */
   readonly locale: string;

@@ -19,7 +19,7 @@ import { finishFirstRun } from '../../state/first-run.ts';
 import { FolderList, ScanProgress } from '../../widgets/setup/folder-list.tsx';
 import { HomeRestoreCard } from '../../widgets/recovery/restore-card.tsx';
 import { UnreadableFoldersNotice } from '../../widgets/setup/unreadable-folders.tsx';
-import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
+import { SettingsLink, withLink } from '../../widgets/settings/settings-link.tsx';
 import { StartAtLogin } from '../../widgets/this-computer/start-at-login.tsx';
 import { UploadLink } from '../../widgets/library/upload-link.tsx';
 import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
@@ -106,7 +106,7 @@ const MoreMusic = (): VNode => (
       <a href="/restore">{words.ways.restore}</a>
     </p>
     <ScanProgress />
-    {session.value?.open && <p>{words.isOpen}</p>}
+    {session.value?.open && <p>{withLink(words.isOpen, 'people')}</p>}
   </div>
 );
 
@@ -117,7 +117,7 @@ function WaysIn(): VNode {
       <div class="first-way">
         <b>{words.inFiles}</b>
         <span class="soft">
-          {words.folderMore} {session.value?.open && words.isOpen}
+          {words.folderMore} {session.value?.open && withLink(words.isOpen, 'people')}
         </span>
         <LoginGate needs="machine" to="folders">
           <FolderList>

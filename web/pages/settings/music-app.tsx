@@ -8,6 +8,7 @@ import { QrCode } from '../../components/forms/qr-code.tsx';
 import './music-app.css';
 import { apps as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
+import { withLink } from '../../widgets/settings/settings-link.tsx';
 
 /** On an open network, all apps have one password. */
 function houseLogin(): AppLogin | undefined {
@@ -27,7 +28,7 @@ export function MusicApp() {
       </p>
       <h1>{words.guideTitle}</h1>
       {login === undefined ? (
-        <p class="guide-about">{words.none}</p>
+        <p class="guide-about">{withLink(words.none, 'apps')}</p>
       ) : (
         <div class="guide">
           <div>

@@ -24,6 +24,7 @@ import { refreshDevices, canSync, devices, nameOfDevice, setLatency, volumeOf } 
 import { sectionAddress } from '../../state/settings-sections.ts';
 import './devices.css';
 import { VolumeSlider } from './volume-slider.tsx';
+import { withLink } from '../settings/settings-link.tsx';
 
 /** Time that a slow loudspeaker needs. */
 const LATE_MS_MAX = 500;
@@ -87,7 +88,7 @@ async function hide(device: DeviceJson): Promise<void> {
     api('POST /api/devices/:id', { params: { id: device.id }, body: { isHidden } });
   await setHidden(true);
   closeSheet();
-  showToast(words.isHidden(nameOfDevice(device)), () => setHidden(false));
+  showToast(withLink(words.isHidden(nameOfDevice(device)), 'network-speakers'), () => setHidden(false));
 }
 
 function Row({ device }: { readonly device: DeviceJson }) {

@@ -14,6 +14,7 @@ import { uploadersOf } from '../../state/uploads/uploaders.ts';
 import { isWanted } from './choice.ts';
 import { firstVisit, type Known, learnAlbums, learnTroubles } from './known.ts';
 import { folders as folderWords, notices as words } from '../../locales/later-texts.ts';
+import { withLink } from '../settings/settings-link.tsx';
 
 const STORED = 'notices';
 const STORED_LEFT_OUT = 'noticed-left-out';
@@ -83,7 +84,7 @@ function tellLeftOut(): void {
   const leftOut = status.value?.trash?.leftOut;
   if (!leftOut || !session.value?.owner || leftOut.atMs <= Number(stored(STORED_LEFT_OUT))) return;
   store(STORED_LEFT_OUT, String(leftOut.atMs));
-  queueToast(folderWords.newlyLeftOut(leftOut.songs));
+  queueToast(withLink(folderWords.newlyLeftOut(leftOut.songs), 'music'));
 }
 
 const look = oneAtATime(async () => {

@@ -11,3 +11,16 @@ export function SettingsLink({ section, text }: { readonly section: string; read
     </a>
   );
 }
+
+/** A text whose last part in square brackets links to a section. Names before it may have brackets of their own. */
+export function withLink(text: string, section: string): VNode {
+  const start = text.lastIndexOf('[');
+  const end = text.lastIndexOf(']');
+  return (
+    <>
+      {text.slice(0, start)}
+      <SettingsLink section={section} text={text.slice(start + 1, end)} />
+      {text.slice(end + 1)}
+    </>
+  );
+}

@@ -20,7 +20,7 @@ export const devicePicker = {
   rename: (device: string): string => `Rename ${device}`,
   renameOrHide: (device: string): string => `Rename or hide ${device}`,
   hide: 'Hide this speaker',
-  isHidden: (device: string): string => `${device} is hidden. You can unhide it in House > Speakers.`,
+  isHidden: (device: string): string => `${device} is hidden. You can unhide it in [Speakers].`,
   noSync: 'UPnP, DLNA and Google Cast speakers can’t play in sync with other rooms.',
   networkSpeakers: 'Speakers',
   networkSpeakersMore:

@@ -40,7 +40,7 @@ export const devicePicker: Texts['devicePicker'] = {
   rename: (device) => `Cambiar el nombre de ${device}`,
   renameOrHide: (device) => `Cambiar el nombre u ocultar ${device}`,
   hide: 'Ocultar este altavoz',
-  isHidden: (device) => `Se ha ocultado ${device}. Puedes volver a mostrarlo en Casa > Altavoces.`,
+  isHidden: (device) => `Se ha ocultado ${device}. Puedes volver a mostrarlo en [Altavoces].`,
   noSync: 'Los altavoces UPnP, DLNA y Google Cast no pueden sonar sincronizados con otras habitaciones.',
   networkSpeakers: 'Altavoces',
   networkSpeakersMore:

@@ -15,7 +15,7 @@ const STEP_HZ = 100;
 const PART_STARTS = { start: 0, 'first half': 8, 'second half': 60 };
 const SECONDS = 120;
 
-export type Title = keyof typeof TONES;
+type Title = keyof typeof TONES;
 type Part = keyof typeof PART_STARTS;
 
 const WINDOW_SECONDS = 0.2;

@@ -103,6 +103,8 @@ export class ElementBackend implements Backend {
     const on = (name: string, react: () => void): void => audio.addEventListener(name, () => this.#song && react());
     on('loadedmetadata', () => {
       const at = this.#wanted() ?? this.#startAt;
+      // WebKitGTK sometimes finds no length for a song, and can fall silent if it is then asked to seek.
+      if (isWebKit() && audio.duration < 1) return;
       if (at > 0 && (!this.#stream || isWebKit())) audio.currentTime = at;
     });
     on('playing', () => {
@@ -308,13 +310,14 @@ export class ElementBackend implements Backend {
     return storedAudioOf(this.#song) !== undefined || (isUnresponsive(sender) && !hasAsked);
   }
 
-  /** Notices that nothing more is heard. When a connection breaks, WebKit sends neither `error` nor `waiting`. */
+  /** Notices that nothing more is heard. When a connection breaks, WebKit may send neither `error` nor `waiting`. */
   #look(): void {
     const { currentTime } = this.#audio;
-    if (this.#isWanted && this.#shouldSwitch()) void this.#goOn({ isStalled: true });
-    else if (!this.#isWanted || currentTime !== this.#moved.at) {
+    if (!this.#isWanted || currentTime !== this.#moved.at) {
       if (this.#isWanted && this.#audio.readyState > 2) this.#attempts = this.#stalls = this.#silences = 0;
       this.#moved = { at: currentTime, time: performance.now() };
+    } else if (this.#shouldSwitch()) {
+      void this.#goOn({ isStalled: true });
     } else if (performance.now() - this.#moved.time > SILENCE_MS * (1 + this.#stalls)) {
       if (this.#sender !== undefined) markUnresponsive(this.#sender);
       void this.#goOn({ isStalled: true });

@@ -18,7 +18,6 @@ class QuietAudio extends EventTarget {
   readonly HAVE_FUTURE_DATA = 3;
   readyState = 0;
   currentTime = 0;
-  duration = 200;
   #src = '';
 
   get src(): string {
@@ -116,16 +115,6 @@ t.test('an element that is low on data but still playing is left alone', async (
   audio.currentTime += 1;
   await pass(CHECK_MS);
   t.same(askedForSong, []);
-});
-
-t.test('WebKit is not asked to seek in a song for which it found no length', async (t) => {
-  const { audio, pass, killKitchen } = await startSong(t);
-  await killKitchen();
-  audio.readyState = HAVE_CURRENT_DATA;
-  await pass(2 * CHECK_MS);
-  audio.duration = 0;
-  audio.load();
-  t.match(audio, { src: ATTIC, currentTime: 0 });
 });
 
 t.test('a computer that is only slow gets time to deliver', async (t) => {

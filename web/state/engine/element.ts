@@ -103,8 +103,6 @@ export class ElementBackend implements Backend {
     const on = (name: string, react: () => void): void => audio.addEventListener(name, () => this.#song && react());
     on('loadedmetadata', () => {
       const at = this.#wanted() ?? this.#startAt;
-      // WebKitGTK sometimes finds no length for a song, and can fall silent if it is then asked to seek.
-      if (isWebKit() && audio.duration < 1) return;
       if (at > 0 && (!this.#stream || isWebKit())) audio.currentTime = at;
     });
     on('playing', () => {

@@ -207,5 +207,19 @@ appTest('once there are songs, the first page has the name and Play on a small s
   const { y, height } = (await phone.getByRole('button', { name: 'Play my music' }).boundingBox())!;
   t.ok(y + height < (await phone.locator('.player').boundingBox())!.y);
   t.ok((await phone.getByRole('textbox', { name: 'Your name' }).boundingBox())!.y < y);
-  t.equal(await phone.locator('.first-more a').count(), 4);
+  t.equal(await phone.locator('.first-more > :first-child a').count(), 4);
+  t.equal(await phone.getByRole('link', { name: 'make your house private' }).getAttribute('href'), '/house#people');
+
+  await phone.locator('.first-more a').first().click();
+  await phone.locator('#folders').waitFor();
+  await phone.goBack();
+  await t.resolves(phone.getByRole('button', { name: 'Play my music' }).waitFor(), 'the setup waits for a new folder');
+
+  await phone.getByRole('link', { name: 'make your house private' }).click();
+  const addDevice = phone.getByRole('button', { name: 'Add a phone or computer' });
+  for (const time of ['first', 'second']) {
+    await phone.getByRole('link', { name: /show them the QR code/ }).click();
+    await t.resolves(phone.locator('#add .setting-body').waitFor(), `a link expands its section the ${time} time`);
+    await addDevice.click();
+  }
 });

@@ -23,7 +23,7 @@ appTest(
     t.equal(await page.getByText('No songs have been found').count(), 0);
 
     await writeFile(join(folders.music, 'Morning.wav'), wav({ seconds: 1 }));
-    await page.locator('.first > div > button.main').click();
+    await page.getByRole('button', { name: 'Go to my library' }).click();
     await report.getByRole('button', { name: 'Dismiss' }).click();
     await report.waitFor({ state: 'detached' });
 

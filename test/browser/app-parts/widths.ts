@@ -44,3 +44,14 @@ for (const locale of ['en', 'es'])
     }
     t.strictSame(overflowing, []);
   });
+
+appTest('the rows of Songs grow when the window becomes narrow', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW]);
+  const page = await watch.open();
+  await visit(page, `${peer.httpUrl}/songs`, 'Anna');
+  const row = page.locator('.song', { hasText: 'Kettle' });
+  const wide = (await row.boundingBox())!.height;
+  await page.setViewportSize({ width: 360, height: 640 });
+  await drawn(page);
+  t.ok((await row.boundingBox())!.height > wide);
+});

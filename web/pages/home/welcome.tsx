@@ -28,6 +28,7 @@ import { folders as folderWords, imports, restore, welcome as words, wishlist } 
 import { access } from '../../locales/texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 import { currentAddress } from '../../storage/address.ts';
+import { THIS_COMPUTER } from '../../state/settings-sections.ts';
 
 /** A dark house. The lit windows are the computers that are on. */
 const DarkHouse = ({ lit }: { readonly lit: number }): VNode => (
@@ -152,6 +153,9 @@ function WaysIn(): VNode {
   );
 }
 
+/** Someone who goes to add a music folder hasn't finished the setup, and comes back. */
+const SETUP_PAGES = ['/', THIS_COMPUTER];
+
 export function Welcome(): VNode {
   const online = computers.value.filter(({ isOnline }) => isOnline).length;
   const songs = status.value?.catalog.songs ?? 0;
@@ -161,7 +165,9 @@ export function Welcome(): VNode {
   // Opening another page also ends the setup, once there is music. Home also hides this page while the library is being
   // indexed, as it is after joining a network, and that must not end it.
   useEffect(
-    () => () => void (currentAddress().pathname !== '/' && status.peek()?.catalog.songs && finishFirstRun()),
+    () => () => {
+      if (!SETUP_PAGES.includes(currentAddress().pathname) && status.peek()?.catalog.songs) finishFirstRun();
+    },
     [],
   );
   return (

@@ -171,7 +171,7 @@ function OpenHouse(): VNode {
       {!session.value?.owner && (
         <div class="line wrap soft">
           {goPrivate.wantPrivate}
-          <LoginGate needs="owner" to="network" />
+          <LoginGate needs="owner" to="privacy" />
         </div>
       )}
     </>

@@ -15,6 +15,7 @@ import { common } from '../../locales/texts.ts';
 import { EntryLine } from '../../widgets/log/entry.tsx';
 import { CHOICES, type Choice, kindsOf } from '../../widgets/log/kinds.ts';
 import { LogEvents } from './log-events.ts';
+import { isNarrow } from '../../components/media-query.ts';
 import './log.css';
 
 const ROW_PIXELS = 48;
@@ -134,7 +135,7 @@ export function Log() {
   const chosen = query as Chosen;
   const choose = (change: Chosen): void => route(withQuery(path, { ...chosen, ...change }), true);
   const events = useEvents(chosen);
-  const rowPixels = matchMedia('(max-width: 700px)').matches ? PHONE_ROW_PIXELS : ROW_PIXELS;
+  const rowPixels = isNarrow.value ? PHONE_ROW_PIXELS : ROW_PIXELS;
   const { top, box } = useStillRows(events, rowPixels);
   const isEmpty = events.total.value === 0;
   const isNarrowed = [chosen.kind, chosen.person, chosen.computer].some((choice) => choice !== undefined);

@@ -34,12 +34,13 @@ import { playsHere } from '../../state/player/shared-queue.ts';
 import { followSwipe } from '../../components/swipe.ts';
 import { isAutoplayed, placeInSource } from '../../state/player/queue.ts';
 import { SongLyrics } from './song-lyrics.tsx';
+import { matches } from '../../components/media-query.ts';
 
 /** A phone shows one of these at a time, and a larger screen shows all three. */
 type View = 'cover' | 'lyrics' | 'queue';
 
 /** The same screens as in phone.css. */
-const phone = matchMedia('(max-width: 700px), (max-height: 500px) and (pointer: coarse)');
+const isPhone = matches('(max-width: 700px), (max-height: 500px) and (pointer: coarse)');
 
 /** In the demo, names the other computers that could continue the song. */
 function Safety({ song }: { readonly song: SongJson }) {
@@ -159,7 +160,7 @@ export function Playing() {
     );
   }
   const view = song.isStation && chosen === 'lyrics' ? 'cover' : chosen;
-  const areLyricsOpen = view === 'lyrics' || (view === 'cover' && !phone.matches);
+  const areLyricsOpen = view === 'lyrics' || (view === 'cover' && !isPhone.value);
   const light = coverColor(song.cover, song.album || song.title);
   const isCentred = song.isStation || !(chapters || hasLyrics);
   function close(): void {

@@ -50,6 +50,7 @@ import {
 } from '../../widgets/library/filters.ts';
 import type { MenuItem } from '../../components/menu.tsx';
 import type { VNode } from 'preact';
+import { isNarrow } from '../../components/media-query.ts';
 
 const ROW_PIXELS = 34;
 const PHONE_ROW_PIXELS = 56;
@@ -180,7 +181,7 @@ function Bar({ total }: { readonly total: number }): VNode {
 export function Songs() {
   const top = useSignal(0);
   const table = useRef<HTMLDivElement>(null);
-  const isPhone = matchMedia('(max-width: 700px)').matches;
+  const isPhone = isNarrow.value;
   const rowPixels = isPhone ? PHONE_ROW_PIXELS : ROW_PIXELS;
   const list = pages.value;
   const total = list.total.value;

@@ -9,6 +9,7 @@ import { SettingsLink } from '../settings/settings-link.tsx';
 const SECTIONS = {
   scrobbling: 'logins',
   restore: 'logins',
+  privacy: 'logins',
   folders: 'folders',
   inbox: 'folders',
   network: 'network',

@@ -8,14 +8,13 @@ import { lazyModule } from '../../components/lazy-module.ts';
 import { goBack, navigate } from '../../components/navigate.ts';
 import { player as words } from '../../locales/texts.ts';
 import { currentAddress } from '../../storage/address.ts';
+import { matches } from '../../components/media-query.ts';
 
 const STORED = 'queue panel';
 const load = lazyModule(() => import('./queue-list.tsx'));
 const QueueList = lazy(() => load().then((module) => module.QueueList));
 
-const wide = matchMedia('(min-width: 1100px)');
-const isWide = signal(wide.matches);
-wide.addEventListener('change', () => (isWide.value = wide.matches));
+const isWide = matches('(min-width: 1100px)');
 
 const isOpen = signal(stored(STORED) === 'open');
 

@@ -4,9 +4,13 @@ import { sectionAddress } from '../../state/settings-sections.ts';
 
 export function SettingsLink({ section, text }: { readonly section: string; readonly text: string }): VNode {
   // The router ignores a link to its current address. A bare fragment won't do, because over plain HTTP it names the page.
-  const scrollToSection = (): void => document.getElementById(section)?.scrollIntoView();
+  const showSection = (): void => {
+    const element = document.getElementById(section);
+    element?.querySelector<HTMLElement>('.setting-opener[aria-expanded=false]')?.click();
+    element?.scrollIntoView();
+  };
   return (
-    <a href={sectionAddress(section)} onClick={scrollToSection}>
+    <a href={sectionAddress(section)} onClick={showSection}>
       {text}
     </a>
   );

@@ -68,7 +68,8 @@ appTest('Now playing is one screen that keeps its controls in every view', async
     }
   }
   t.equal(await phone.locator('.source, .playing-page :is(.lit-window, .rating)').count(), 0, 'it is only about music');
-  await button(phone, player.addToPlaylist).tap();
+  await phone.getByRole('button', { name: /^More options for Concerto/ }).tap();
+  await phone.getByRole('menuitem', { name: songMenu.addToPlaylist }).tap();
   await phone.getByRole('dialog').getByText('Chill').waitFor();
 });
 

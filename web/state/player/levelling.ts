@@ -12,7 +12,7 @@ import { downloaded } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { stored } from '../../api/stored.ts';
 import type { Queue } from './queue.ts';
-import { shown } from './shared-queue.ts';
+import { isSame, queues, shown } from './shared-queue.ts';
 
 /** The library changes constantly during a scan, so the whole page is fetched far less often. */
 const SOON_REST_MS = 1_000;
@@ -61,6 +61,8 @@ export function followMeasurements(queue: () => Queue, isSounding: () => boolean
       const { entries, index, before } = queue();
       const wanted = limit === undefined ? entries : entries.slice(index, index + limit);
       if (!isLevelled.peek() || !isConnected.peek() || !wanted.some(({ song }) => lacksLoudness(song))) return;
+      // A queue that is still on its way to the computer comes back with the latest values.
+      if (!queues.peek().some((one) => isSame(one, shown.peek()))) return;
       const query = limit === undefined ? {} : { offset: before + index, limit };
       // Playback reports its own failures, and the next change brings another try.
       const page = await api('GET /api/queues/:person/:id/entries', { params: shown.peek(), query }).catch(() => null);

@@ -56,7 +56,7 @@ appTest('a rebuild that a restart interrupts is offered again, and brings everyt
   await page.goto(`${restarted.peer.httpUrl}/house`);
   await page.getByRole('heading', { name: 'There’s more to restore.' }).waitFor();
   for (const within of [card, dialog]) await press(within, 'Restore');
-  await page.getByText(`Restored ${left} of ${left} songs`).waitFor();
+  await page.getByText(`Restored ${left} of ${left} files`).waitFor();
   await page.reload();
   await page.getByRole('heading', { name: 'Who are you?' }).waitFor();
   t.strictSame(await faultsOf(page), []);

@@ -23,7 +23,9 @@ const clippedTexts = (page: Page): Promise<string[]> =>
         frame = frame.parentElement;
       const box = frame.getBoundingClientRect();
       const isForScreenReaders = box.width <= 1;
-      const isShelf = styleOf(frame).overflowX === 'auto' && frame.querySelector('.cover, .arched-window');
+      // Covers scroll sideways, and so do the library's chips once the wishlist has one.
+      const isShelf =
+        styleOf(frame).overflowX === 'auto' && frame.querySelector('.cover, .arched-window, .chip[href="/wishlist"]');
       if (isForScreenReaders || isShelf) return [];
       const isClamped = styleOf(frame).webkitLineClamp !== 'none';
       return [...element.childNodes].flatMap((node) => {

@@ -73,7 +73,7 @@ async function takeHouse(browser, device) {
   const ines = await playingPage(browser, { ...device, address });
   await ines.locator('.side a[href="/house"]').click();
   // Only the demo has this panel, and it would push the house out of the picture.
-  await ines.locator('.demo').evaluate((panel) => (panel.style.display = 'none'));
+  await ines.locator('.demo').evaluate((panel) => panel.remove());
   // Skips songs that are already on this machine, because they show no transfer.
   for (let songs = 0; songs < SONGS_TRIED && (await ines.locator('.wires.broad g').count()) === 0; songs += 1) {
     await ines.locator('.player').getByRole('button', { name: 'Next', exact: true }).click();

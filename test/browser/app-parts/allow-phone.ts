@@ -52,7 +52,7 @@ appTest('in an open house, a phone scans a code, puts back an album and adds a b
   await dialog.getByText(logins.numeric('study')).waitFor();
   await phone.goto(await scan());
 
-  await phone.getByRole('link', { name: 'Trash' }).tap();
+  await phone.getByRole('link', { name: 'Trash', exact: true }).tap();
   await button(phone, recovery.putBackNamed(DELUXE.album)).tap();
   await phone.getByText(recovery.wasPutBack(5, 0)).waitFor();
   t.strictSame(await hashesIn(folders.music), original);

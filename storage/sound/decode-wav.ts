@@ -29,7 +29,11 @@ export function wavFields(
 ): Readonly<Record<'format' | 'channels' | 'samplesPerSecond' | 'bits', number>> | undefined {
   let at = prefix.indexOf('WAVE') + 4;
   const isFormat = (): boolean => prefix.toString('latin1', at, at + 4) === 'fmt ';
-  while (at + 24 <= prefix.byteLength && !isFormat()) at += 8 + prefix.readUInt32LE(at + 4);
+  while (at + 24 <= prefix.byteLength && !isFormat()) {
+    const size = prefix.readUInt32LE(at + 4);
+    // A chunk of odd size is followed by a padding byte, which its size doesn't count.
+    at += 8 + size + (size % 2);
+  }
   if (at + 24 > prefix.byteLength) return undefined;
   const told = prefix.readUInt16LE(at + 8);
   const format = told === EXTENSIBLE && at + 34 <= prefix.byteLength ? prefix.readUInt16LE(at + 32) : told;

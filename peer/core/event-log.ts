@@ -113,7 +113,8 @@ export class EventLogApi {
   }
 }
 
-/** Facts of an event. Those of playlists also say who put a song there, whether it was moved, and whether rules choose the songs. */
+/** The facts of an event. For playlists, they also say who added a song, whether it was moved, and whether rules choose
+ *  the songs. */
 function factsOf(operation: Pick<Operation, 'key' | 'value'>): EventFacts {
   const facts = describeEvent(operation);
   const { value } = operation;

@@ -1,4 +1,4 @@
-// Returns the focus to the link that was followed, when Back leads to its page again. The page is rendered anew, so its
+// Returns the focus to the link that was followed, when Back leads to its page. The page is rendered again, so its
 // history entry keeps the link's address and position.
 
 interface FollowedLink {

@@ -4,7 +4,7 @@ import { useLocation } from 'preact-iso';
 import { useLinkedId } from '../components/forms/linked-section.ts';
 
 export const THIS_COMPUTER = '/house/this-computer';
-/** Where a computer's settings were up to release 0.7. */
+/** The address of a computer's settings up to release 0.7. */
 export const FORMER_ADVANCED = '/settings/advanced';
 
 const SECTIONS: Readonly<Record<string, readonly string[]>> = {

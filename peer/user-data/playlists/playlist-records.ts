@@ -141,6 +141,8 @@ export function withMoveMark<Of extends ItemRecord>(item: Of, isMove: boolean): 
   return { ...item, rest: [called, adder, track, filePosition, isMove ? item.position : null, ...more] };
 }
 
+/** Whether a person moved the item to its present position. Older releases keep the mark when they change a position,
+ *  so it has to match. The fourth field is the followed file's mark, which wins. */
 export const hasMoveMark = ({ position, rest }: ItemRecord): boolean => rest[4] === position && rest[3] !== position;
 
 // --- songs that nobody has yet

@@ -1,4 +1,4 @@
-// Which sections and controls each kind of visitor gets for managing the house and the computer that serves the page.
+// Tests the sections and controls that each kind of visitor gets, in House and on the serving computer's page.
 import type { Page } from 'playwright-core';
 import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';

@@ -1,4 +1,4 @@
-// What the journeys need of a browser engine. Both engines take WebDriver's commands, each over its own transport.
+// The interface of a browser engine for the journeys. Both take WebDriver's commands, each over its own transport.
 
 export interface Driver {
   /** Starts loading an address, without waiting for it. */
@@ -14,7 +14,7 @@ export interface Driver {
 
 export interface Engine {
   readonly name: string;
-  /** What has to be installed first, in the form of tap's `skip` option. */
+  /** The reason to skip this engine, which names the missing packages, or false. */
   readonly skip: false | string;
   /** Whether the app shows its phone layout, and plays through an <audio> element. */
   readonly isIphone: boolean;

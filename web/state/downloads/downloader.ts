@@ -42,7 +42,7 @@ class AudioMap extends Map<string, StoredAudio> {
   }
 }
 
-/** What the store lists. It is known well before the songs' audio has been read, and so before they can play. */
+/** The store's lists and song ids. They are read well before the audio, and so before the songs can play. */
 interface Contents {
   readonly lists: readonly Download[];
   readonly audioIds: ReadonlySet<string>;

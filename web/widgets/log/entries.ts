@@ -25,8 +25,8 @@ const COMMAND_MS = 2_000;
 
 const timeOf = ({ at }: EventJson): number => (at === null ? 0 : Date.parse(at));
 
-/** Finds out what was there before. A playlist and its songs keep the time of their creation for ever, and imports bring
- *  old times too. So an old time doesn't prove an edit, but it isn't the time of the event either.
+/** Pairs each event with the previous one about the same thing. Playlists and their songs keep their creation time
+ *  forever, and imports bring old times too. So an old time doesn't prove an edit, and isn't the event's time either.
  *  @param events the latest first */
 export function readAll(
   events: readonly EventJson[],

@@ -36,7 +36,8 @@ const listening = (icon: IconName, text: string): EventFormat => ({
   sentence: (group) => say(text, { who: who(group[0].event), what: songsIn(group) }),
 });
 
-/** Somebody marks songs, albums or artists, or takes the mark back. Hiding a computer only filters one person's library. */
+/** The format for marking songs, albums or artists, and for undoing that. Hiding a computer is left out, because it
+ *  only affects one person. */
 const marking = (icon: IconName, text: (event: EventJson) => string, undone: string): EventFormat => ({
   icon,
   together: ({ event }) =>

@@ -1,4 +1,4 @@
-// Who may open a computer's settings, and at which address.
+// The permission to open a computer's settings, and their address.
 import { computed } from '@preact/signals';
 import { machines } from '../../api/machines.ts';
 import { isGuest, session } from '../../api/session.ts';

@@ -3,6 +3,7 @@
 import { encode } from '../../../lib/codec.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
+import type { ListFormat } from '../../../lib/records/values.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { readable } from './merge.ts';
 import { elementsOf } from './privacy-choice.ts';
@@ -39,3 +40,11 @@ export function withElement(operation: Operation, index: number, change: (elemen
   const next = change(elements[index]);
   return next === elements[index] ? operation : { ...operation, value: encode(elements.toSpliced(index, 1, next)) };
 }
+
+/** Replaces one field of a value. It keeps all others as they are, even if they are damaged or from a newer version. */
+export const withField = <Name>(
+  operation: Operation,
+  format: Pick<ListFormat<never, Name>, 'positionOf'>,
+  name: NoInfer<Name>,
+  change: (element: unknown) => unknown,
+): Operation => withElement(operation, format.positionOf(name), change);

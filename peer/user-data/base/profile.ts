@@ -5,6 +5,8 @@ import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
+import { checked, type Codec } from '../../../lib/records/codecs.ts';
+import type { KeyPart } from '../../../lib/records/keys.ts';
 import { comparable, PARTY_PROFILE, typedName } from '../../../lib/typed-names.ts';
 
 export type Profile = string & { readonly __brand: 'Profile' };
@@ -66,6 +68,12 @@ export function parseProfilePart(part: string | undefined): Profile | undefined 
     return undefined; // a broken escape
   }
 }
+
+/** A person in a register's key. */
+export const profileInKey: KeyPart<Profile> = { write: profilePart, read: parseProfilePart };
+
+/** A person in a register's value, or in a line of a backup. */
+export const profileField: Codec<Profile> = checked(checkProfile);
 
 export const profileKey = (profile: Profile): string => `profile/${profilePart(profile)}`;
 

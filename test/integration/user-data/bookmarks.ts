@@ -4,7 +4,7 @@ import { decode, encode } from '../../../lib/codec.ts';
 import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import { isDecided, isEvent } from '../../../lib/protocol/kinds.ts';
-import { bookmarkKey } from '../../../peer/user-data/bookmark.ts';
+import { BOOKMARK_KEY } from '../../../peer/user-data/bookmark.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
 import { peopleInMemory } from '../../fixtures/people.ts';
@@ -15,7 +15,7 @@ import { until } from '../../lab/until.ts';
 const ANNA = profileNamed('Anna');
 const [MP3, FLAC] = [contentId<SongId>('mp3'), contentId<SongId>('flac')];
 const [ATTIC, HALL] = [contentId<PeerId>('attic'), contentId<PeerId>('hall')];
-const KEY = bookmarkKey({ profile: ANNA.profile, song: MP3 });
+const KEY = BOOKMARK_KEY.of({ profile: ANNA.profile, song: MP3 });
 const options = { knowsSong: () => true, onError: (error: unknown) => t.error(error) };
 
 t.test('the last write wins, including a removal, and unreadable values are ignored', async (t) => {

@@ -6,7 +6,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Clock } from '../../lib/time.ts';
-import { FollowedFiles } from '../imports/followed-files.ts';
+import { FollowedFiles } from '../features/imports/followed-files.ts';
 import type { PlaylistFiles } from '../library/playlist-files.ts';
 import type { People } from '../user-data/user-data.ts';
 import { firstSync } from './networks/first-sync.ts';

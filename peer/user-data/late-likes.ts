@@ -1,5 +1,5 @@
 // Late likes: imported likes of songs that the library doesn't have yet. Each becomes an ordinary like when its song
-// arrives (peer/imports/late-resolver.ts), and is then deleted. A deletion by any computer is permanent, so the like
+// arrives (peer/features/imports/late-resolver.ts), and is then deleted. A deletion by any computer is permanent, so the like
 // doesn't come back after the person removes it. Importing it again takes a key that is derived from the deleted one.
 //
 // `late-like/<profile>/<hash of the song's names>` -> [liked-at wall ms, artist, title, album, length in ms, …]

@@ -18,7 +18,7 @@ export async function addFolder(
   { addFile, givenFiles }: FolderOptions,
 ): Promise<OmittedFiles> {
   // The readers and their libraries are only loaded when they are needed.
-  const { kindOfExport } = await import('../../../peer/imports/read-export.ts');
+  const { kindOfExport } = await import('../../../peer/features/imports/read-export.ts');
   const files = [];
   for (const path of folder.files) files.push({ path, ...(await kindOfExport({ path, name: path })) });
   const hasServiceExport = files.some(({ isFromService }) => isFromService);

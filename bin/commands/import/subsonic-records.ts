@@ -6,8 +6,8 @@ import {
   IMPORT_SERVER_DATES_MAX,
   IMPORT_SERVER_ITEMS_MAX,
 } from '../../../lib/limits.ts';
-import { RECORDS_FILE_HEADER } from '../../../peer/imports/readers/records-file.ts';
-import type { ImportedSong, ImportRecord } from '../../../peer/imports/readers/records.ts';
+import { RECORDS_FILE_HEADER } from '../../../peer/features/imports/readers/records-file.ts';
+import type { ImportedSong, ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { isPlaceholder } from '../../../peer/user-data/playlists/files/untagged.ts';
 import type { Progress } from '../../output/progress-line.ts';
 import { formatBytes, plural } from '../../output/text.ts';

@@ -9,7 +9,7 @@ import { Shutdown } from '../../../lib/async/shutdown.ts';
 import type { NetworkCache } from '../../../storage/cache/network-cache.ts';
 import type { EventLog } from '../../../storage/event-log.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
-import { LateResolver } from '../../imports/late-resolver.ts';
+import { LateResolver } from '../../features/imports/late-resolver.ts';
 import { matchSongs } from '../../library/playlist-files.ts';
 import type { SongLyrics } from '../../lookup/song-lyrics.ts';
 import { Successions } from '../../library/successions.ts';

@@ -4,7 +4,7 @@ import type { AlarmJson, alarmRoutes } from '../../../lib/api/alarms.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { DeviceId } from '../../../lib/ids.ts';
 import { ALARM_DEFAULTS } from '../../../lib/playback/alarm-defaults.ts';
-import { musicOf } from '../../alarms/music.ts';
+import { musicOf } from '../../features/alarms/music.ts';
 import type { Core } from '../../core/core.ts';
 import { isTimeZone } from '../../user-data/alarms/alarm.ts';
 import { wasMissed } from '../../user-data/alarms/ring.ts';

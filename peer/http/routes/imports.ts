@@ -1,6 +1,6 @@
 // Routes for imports from other programs.
 import type { importRoutes } from '../../../lib/api/imports.ts';
-import type { Import } from '../../imports/import.ts';
+import type { Import } from '../../features/imports/import.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { viewerOf } from '../auth/viewers.ts';
 import type { Handlers, RouteCall } from '../route.ts';

@@ -3,9 +3,9 @@ import type { ImportedJson, playlistFileRoutes } from '../../../lib/api/imports.
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
 import { fullPath } from '../../core/this-computer/folder-browser.ts';
-import { folderName } from '../../imports/following/folders.ts';
-import type { Followed } from '../../imports/start-following.ts';
-import { copyOf, isFollowable } from '../../imports/following/file-ref.ts';
+import { folderName } from '../../features/imports/following/folders.ts';
+import type { Followed } from '../../features/imports/start-following.ts';
+import { copyOf, isFollowable } from '../../features/imports/following/file-ref.ts';
 import { calledBy, describedSong, nameOf } from '../../user-data/playlists/files/entries.ts';
 import { readPlaylistFile } from '../../user-data/playlists/files/read.ts';
 import { readNsp } from '../../user-data/playlists/smart/nsp.ts';

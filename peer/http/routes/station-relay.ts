@@ -5,7 +5,7 @@ import type { stationRelayRoutes } from '../../../lib/api/station-relay.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { STATION_OUTAGE_MS_MAX } from '../../../lib/limits.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
-import { ICY_INTERVAL, withIcyBlocks } from '../../stations/titles.ts';
+import { ICY_INTERVAL, withIcyBlocks } from '../../features/stations/titles.ts';
 import { goneSignal } from '../audio.ts';
 import { queuesFor } from '../auth/device-access.ts';
 import { viewerOf } from '../auth/viewers.ts';

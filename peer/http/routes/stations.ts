@@ -1,7 +1,7 @@
 // Routes for the house's internet radio stations.
 import type { stationRoutes } from '../../../lib/api/stations.ts';
-import { searchDirectory } from '../../stations/directory.ts';
-import { importStations, saveStation } from '../../stations/manage.ts';
+import { searchDirectory } from '../../features/stations/directory.ts';
+import { importStations, saveStation } from '../../features/stations/manage.ts';
 import { isOwner } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 

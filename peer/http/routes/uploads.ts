@@ -1,6 +1,6 @@
 // Routes for adding music.
 import type { uploadRoutes } from '../../../lib/api/uploads.ts';
-import type { UploadRef } from '../../uploads/requests.ts';
+import type { UploadRef } from '../../features/uploads/requests.ts';
 import { type Caller, isOwner, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 

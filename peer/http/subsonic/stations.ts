@@ -1,7 +1,7 @@
 // Calls for internet radio stations. Apps connect to a station themselves, and can't add a local address. Many can't
 // read an M3U or PLS playlist, so those stations are relayed.
 import type { SongId } from '../../../lib/ids.ts';
-import { saveStation } from '../../stations/manage.ts';
+import { saveStation } from '../../features/stations/manage.ts';
 import { noSuchStation, type Station } from '../../user-data/stations/station.ts';
 import { isHttps } from '../auth/proxy.ts';
 import { sendStation } from '../routes/station-relay.ts';

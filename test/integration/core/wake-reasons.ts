@@ -7,7 +7,7 @@ import type { WakeReason } from '../../../lib/pace.ts';
 import { systemClock } from '../../../lib/time.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
-import { fetchAhead } from '../../../peer/alarms/music.ts';
+import { fetchAhead } from '../../../peer/features/alarms/music.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { withMusic } from '../../fixtures/backup-disks.ts';
 import { joined } from '../../fixtures/closed-house.ts';

@@ -4,7 +4,7 @@ import t from 'tap';
 import { importText } from '../../../bin/output/import.ts';
 import { lookOf } from '../../../bin/output/table.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
-import { Import } from '../../../peer/imports/import.ts';
+import { Import } from '../../../peer/features/imports/import.ts';
 import { writeAlbum } from '../../fixtures/album-files.ts';
 import { computer } from '../../fixtures/computer.ts';
 

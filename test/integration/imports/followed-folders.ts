@@ -4,8 +4,8 @@ import { chmodSync, cpSync, mkdirSync, readFileSync, renameSync, rmSync, symlink
 import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
-import { nameHash, pathHash } from '../../../peer/imports/following/file-ref.ts';
-import { inNaturalOrder } from '../../../peer/imports/following/path-order.ts';
+import { nameHash, pathHash } from '../../../peer/features/imports/following/file-ref.ts';
+import { inNaturalOrder } from '../../../peer/features/imports/following/path-order.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import t from 'tap';
 import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
-import { RECORDS_FILE_HEADER } from '../../../peer/imports/readers/records-file.ts';
+import { RECORDS_FILE_HEADER } from '../../../peer/features/imports/readers/records-file.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { commandHouse } from '../../fixtures/command-house.ts';
 import { carryOut, type Ended } from '../../fixtures/command.ts';

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
-import type { FormatRecord, ImportRecord } from '../../../peer/imports/readers/records.ts';
+import type { FormatRecord, ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { type Exports, runImport } from '../../fixtures/imports.ts';

@@ -1,7 +1,7 @@
 // A long history that is imported before most of its music.
 import { isDeepStrictEqual } from 'node:util';
 import t from 'tap';
-import type { ImportRecord } from '../../../peer/imports/readers/records.ts';
+import type { ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { effort, seeded } from '../../fixtures/effort.ts';
 import { importingComputer } from '../../fixtures/importing-computer.ts';
 import { file } from '../../fixtures/library.ts';

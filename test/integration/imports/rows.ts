@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
-import { RECORDS_FILE_HEADER } from '../../../peer/imports/readers/records-file.ts';
+import { RECORDS_FILE_HEADER } from '../../../peer/features/imports/readers/records-file.ts';
 import { commandHouse } from '../../fixtures/command-house.ts';
 
 const timeOf = (i: number): string => `2021-03-${10 + i} 18:00`;

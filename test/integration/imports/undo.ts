@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
 import type { PastImportJson, UndoneImportJson } from '../../../lib/api/imports.ts';
 import type { SongId } from '../../../lib/ids.ts';
-import type { ImportRecord } from '../../../peer/imports/readers/records.ts';
+import type { ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';

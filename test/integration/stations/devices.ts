@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import t from 'tap';
 import { stationAsSong } from '../../../lib/playback/station-id.ts';
 import { createMedia } from '../../../peer/speakers/renderer-media.ts';
-import { saveStation } from '../../../peer/stations/manage.ts';
+import { saveStation } from '../../../peer/features/stations/manage.ts';
 import { MockRenderer } from '../../fixtures/renderer.ts';
 import { head, stationServer, TEST_INTERNET } from '../../fixtures/station-server.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';

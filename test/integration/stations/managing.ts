@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { Client } from '../../../bin/client.ts';
 import { STATION_PLAYLIST_BYTES_MAX } from '../../../lib/limits.ts';
-import { stationsIn } from '../../../peer/stations/station-file.ts';
+import { stationsIn } from '../../../peer/features/stations/station-file.ts';
 import { linesOf } from '../../fixtures/backups.ts';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { quickly } from '../../fixtures/command.ts';

@@ -4,7 +4,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
 import t, { type Test } from 'tap';
 import { Internet } from '../../../peer/internet/internet.ts';
-import { searchDirectory } from '../../../peer/stations/directory.ts';
+import { searchDirectory } from '../../../peer/features/stations/directory.ts';
 import { file, redirect, stationServer, TEST_INTERNET } from '../../fixtures/station-server.ts';
 
 const json = (value: unknown) => file('application/json', JSON.stringify(value));

@@ -6,8 +6,8 @@ import t, { type Test } from 'tap';
 import { NamedFolder } from '../../../peer/recovery/named-folder.ts';
 import { Problems } from '../../../peer/recovery/problems.ts';
 import { describeFile } from '../../fixtures/description.ts';
-import type { Result } from '../../../peer/uploads/records.ts';
-import { carryOut } from '../../../peer/uploads/store.ts';
+import type { Result } from '../../../peer/features/uploads/records.ts';
+import { carryOut } from '../../../peer/features/uploads/store.ts';
 import { moveCache, moveCaches } from '../../../storage/cache/move-caches.ts';
 import { saveFile } from '../../../storage/files/durable.ts';
 

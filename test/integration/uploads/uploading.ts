@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import t from 'tap';
 import { UPLOAD_IDLE_MS } from '../../../lib/api/upload-limits.ts';
 import type { UploadJson } from '../../../lib/api/uploads.ts';
-import { STAGING } from '../../../peer/uploads/disk.ts';
+import { STAGING } from '../../../peer/features/uploads/disk.ts';
 import { flac, mp3, wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';

@@ -11,7 +11,7 @@ import { NETWORK_HASH_BYTES } from '../../../lib/crypto/network-key.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { browse } from '../../../peer/core/this-computer/folder-browser.ts';
 import { registerPage } from '../../../peer/http/server/page.ts';
-import { FollowableFiles } from '../../../peer/imports/following/files.ts';
+import { FollowableFiles } from '../../../peer/features/imports/following/files.ts';
 import { pathsIn } from '../../../peer/recovery/disk/backup-contents.ts';
 import type { Listing } from '../../../storage/scanner/folders/folder.ts';
 import { Scanner } from '../../../storage/scanner/scanner.ts';

@@ -35,7 +35,7 @@ export const DATA_RULES: readonly Mutation[] = [
   {
     name: 'undo-ignores-other-computers',
     why: "An undo removes a song that another computer's upload relies on.",
-    patches: [{ file: 'peer/uploads/undo-plan.js', find: ', ...knownElsewhere', replace: '' }],
+    patches: [{ file: 'peer/features/uploads/undo-plan.js', find: ', ...knownElsewhere', replace: '' }],
     trace: { file: 'uploads/undo-plan', claim: 'an undo leaves a song that an upload to another computer relies on' },
   },
   {
@@ -43,7 +43,7 @@ export const DATA_RULES: readonly Mutation[] = [
     why: 'A playlist follows a file that is still being written.',
     patches: [
       {
-        file: 'peer/imports/following/follower.js',
+        file: 'peer/features/imports/following/follower.js',
         find: 'file?.source.content === source.content && file.mtimeMs === mtimeMs',
         replace: 'file',
       },

@@ -19,13 +19,17 @@ export const TRASH_FAULTS: readonly Mutation[] = [
   {
     name: 'undo-removes-changed-files',
     why: 'Undoing an upload treats a file that was edited since as its own.',
-    patches: [{ file: 'peer/uploads/undo-plan.js', find: '(await hashOfFile(path)) === file.sha256', replace: 'true' }],
+    patches: [
+      { file: 'peer/features/uploads/undo-plan.js', find: '(await hashOfFile(path)) === file.sha256', replace: 'true' },
+    ],
     trace: { file: 'uploads/undo', claim: 'files that were there, have changed' },
   },
   {
     name: 'undo-keeps-nothing',
     why: 'Undoing an upload removes its files without keeping them first.',
-    patches: [{ file: 'peer/uploads/undone.js', find: 'await this.#files.keep(upload, files, signal);', replace: '' }],
+    patches: [
+      { file: 'peer/features/uploads/undone.js', find: 'await this.#files.keep(upload, files, signal);', replace: '' },
+    ],
     trace: { file: 'uploads/undo', claim: 'the only files of an upload wait in the trash' },
   },
   {

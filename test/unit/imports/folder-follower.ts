@@ -2,9 +2,9 @@
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
-import { FollowableFiles } from '../../../peer/imports/following/files.ts';
-import { FolderFollower } from '../../../peer/imports/following/folder-follower.ts';
-import { readFolder } from '../../../peer/imports/following/folders.ts';
+import { FollowableFiles } from '../../../peer/features/imports/following/files.ts';
+import { FolderFollower } from '../../../peer/features/imports/following/folder-follower.ts';
+import { readFolder } from '../../../peer/features/imports/following/folders.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { ANNAS_PLAYLIST, annasThings } from '../../fixtures/people.ts';

@@ -1,7 +1,7 @@
 // Playlist entries whose music arrives after their import, and the dates of imported entries.
 import t from 'tap';
-import { withDateAdded } from '../../../peer/imports/readers/fields.ts';
-import type { ImportedSong } from '../../../peer/imports/readers/records.ts';
+import { withDateAdded } from '../../../peer/features/imports/readers/fields.ts';
+import type { ImportedSong } from '../../../peer/features/imports/readers/records.ts';
 import { anna, type ImportingComputer, importingComputer } from '../../fixtures/importing-computer.ts';
 import { audioNamed, deleteSong, file } from '../../fixtures/library.ts';
 

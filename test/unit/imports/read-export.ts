@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { readExport } from '../../../peer/imports/read-export.ts';
-import type { ImportRecord } from '../../../peer/imports/readers/records.ts';
+import { readExport } from '../../../peer/features/imports/read-export.ts';
+import type { ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { zipOf as zip } from '../../fixtures/uploading.ts';
 
 const path = join(t.testdir(), 'upload');

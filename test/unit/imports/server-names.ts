@@ -1,10 +1,10 @@
 // Imports songs and albums under the names that Navidrome gives them.
 import t from 'tap';
 import type { FileDescription } from '../../../lib/music/song.ts';
-import type { ImportedSong, ImportRecord } from '../../../peer/imports/readers/records.ts';
+import type { ImportedSong, ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { calledBy } from '../../../peer/user-data/playlists/files/entries.ts';
-import { MissingMusic } from '../../../peer/wishlist/missing-music.ts';
-import { Releases } from '../../../peer/wishlist/releases.ts';
+import { MissingMusic } from '../../../peer/features/wishlist/missing-music.ts';
+import { Releases } from '../../../peer/features/wishlist/releases.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { anna, importingComputer } from '../../fixtures/importing-computer.ts';
 

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { readExport } from '../../../peer/imports/read-export.ts';
+import { readExport } from '../../../peer/features/imports/read-export.ts';
 
 const path = join(t.testdir(), 'upload');
 

@@ -1,7 +1,7 @@
 // Imported plays and likes wait for their music, and arrive once.
 import t, { type Test } from 'tap';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
-import type { ImportRecord } from '../../../peer/imports/readers/records.ts';
+import type { ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { ownPlayTimes } from '../../../peer/user-data/imported-plays.ts';
 import { backupOf, restore } from '../../fixtures/backups.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';

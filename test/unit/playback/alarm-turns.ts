@@ -1,8 +1,8 @@
 // Whose turn it is to ring an alarm. bench/paces/alarms.ts times the result on real programs.
 import t from 'tap';
 import type { DeviceId, PeerId } from '../../../lib/ids.ts';
-import type { AlarmHost } from '../../../peer/alarms/host.ts';
-import { Ringer } from '../../../peer/alarms/ringer.ts';
+import type { AlarmHost } from '../../../peer/features/alarms/host.ts';
+import { Ringer } from '../../../peer/features/alarms/ringer.ts';
 import type { Alarm } from '../../../peer/user-data/alarms/alarm.ts';
 import type { Ring } from '../../../peer/user-data/alarms/ring.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';

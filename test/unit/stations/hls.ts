@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import t from 'tap';
 import type { InternetResponse } from '../../../peer/internet/internet.ts';
-import { hlsParts } from '../../../peer/stations/hls.ts';
+import { hlsParts } from '../../../peer/features/stations/hls.ts';
 
 const [BREAK, END] = ['#EXT-X-DISCONTINUITY', '#EXT-X-ENDLIST'];
 const from = (sequence: number) => `#EXT-X-MEDIA-SEQUENCE:${sequence}`;

@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import t from 'tap';
-import { watchOggComments, withoutIcyBlocks } from '../../../peer/stations/titles.ts';
+import { watchOggComments, withoutIcyBlocks } from '../../../peer/features/stations/titles.ts';
 import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
 import { oggFlac, opus } from '../../fixtures/audio.ts';
 import { encodeText } from '../../fixtures/code-pages.ts';

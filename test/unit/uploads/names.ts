@@ -5,11 +5,11 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import t from 'tap';
-import type { Examined } from '../../../peer/uploads/examine.ts';
-import { layOut } from '../../../peer/uploads/layout.ts';
-import { stagedPaths } from '../../../peer/uploads/names.ts';
-import type { Result } from '../../../peer/uploads/records.ts';
-import { carryOut } from '../../../peer/uploads/store.ts';
+import type { Examined } from '../../../peer/features/uploads/examine.ts';
+import { layOut } from '../../../peer/features/uploads/layout.ts';
+import { stagedPaths } from '../../../peer/features/uploads/names.ts';
+import type { Result } from '../../../peer/features/uploads/records.ts';
+import { carryOut } from '../../../peer/features/uploads/store.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import '../../fixtures/effort.ts';
 

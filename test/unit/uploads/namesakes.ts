@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { NO_DETAILS } from '../../../lib/music/file-details.ts';
 import type { FileDescription, Tags } from '../../../lib/music/song.ts';
-import type { Examined } from '../../../peer/uploads/examine.ts';
-import { layOut } from '../../../peer/uploads/layout.ts';
+import type { Examined } from '../../../peer/features/uploads/examine.ts';
+import { layOut } from '../../../peer/features/uploads/layout.ts';
 import { describeFile } from '../../fixtures/description.ts';
 
 interface Disc extends Partial<Tags> {

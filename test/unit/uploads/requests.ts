@@ -7,7 +7,7 @@ import { done } from '../../../peer/recovery/outcome.ts';
 import type { Paths } from '../../../peer/transport/paths.ts';
 import { guarded, type Method } from '../../../peer/transport/requests/declared.ts';
 import type { Handler } from '../../../peer/transport/stream/connection.ts';
-import { handlersOf, type Receiver, remoteReceiver } from '../../../peer/uploads/requests.ts';
+import { handlersOf, type Receiver, remoteReceiver } from '../../../peer/features/uploads/requests.ts';
 
 const PEER = 'aa'.repeat(16) as PeerId;
 const FILE = 'bb'.repeat(16) as FileId;

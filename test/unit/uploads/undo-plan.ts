@@ -4,8 +4,8 @@ import { mkdirSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { contentId, type FileId, type SongId } from '../../../lib/ids.ts';
-import type { Result, UploadRecord } from '../../../peer/uploads/records.ts';
-import { filesToRemove } from '../../../peer/uploads/undo-plan.ts';
+import type { Result, UploadRecord } from '../../../peer/features/uploads/records.ts';
+import { filesToRemove } from '../../../peer/features/uploads/undo-plan.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const HERON = 'Reeds/Heron.mp3';

@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { unzip } from '../../../peer/uploads/unzip.ts';
+import { unzip } from '../../../peer/features/uploads/unzip.ts';
 import { encodeText } from '../../fixtures/code-pages.ts';
 import { zipOf, type ZipOptions } from '../../fixtures/uploading.ts';
 

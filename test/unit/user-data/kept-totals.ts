@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import t, { type Test } from 'tap';
 import { randomId, type SongId } from '../../../lib/ids.ts';
 import { importCounts } from '../../../lib/user-data/import-counts.ts';
-import { Undo } from '../../../peer/imports/undo.ts';
+import { Undo } from '../../../peer/features/imports/undo.ts';
 import { PlaylistTotals } from '../../../peer/library/playlist-totals.ts';
 import { CooccurrenceModel } from '../../../peer/recommendations/cooccurrence-model.ts';
 import { archiveOf } from '../../../peer/recommendations/sittings.ts';

@@ -5,8 +5,8 @@ import { contentId, type SongId } from '../../../lib/ids.ts';
 import { wishlistCsv } from '../../../lib/user-data/wishlist-csv.ts';
 import type { Entry } from '../../../peer/user-data/imports/entries.ts';
 import type { Profile } from '../../../peer/user-data/base/profile.ts';
-import { MissingMusic, type Ranking } from '../../../peer/wishlist/missing-music.ts';
-import { rankingCache, wishlistPage } from '../../../peer/wishlist/wishlists.ts';
+import { MissingMusic, type Ranking } from '../../../peer/features/wishlist/missing-music.ts';
+import { rankingCache, wishlistPage } from '../../../peer/features/wishlist/wishlists.ts';
 
 const START = Date.UTC(2020, 0);
 const tagsOf = (title: string, album: string, artist = 'Ida Wren') => ({ artist, title, album, durationMs: 0 });

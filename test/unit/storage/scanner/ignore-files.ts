@@ -4,7 +4,7 @@ import { relative } from 'node:path';
 import t, { type Test } from 'tap';
 import { DOT_FOLDER_LISTINGS_MAX, IGNORE_FILE_BYTES_MAX } from '../../../../lib/limits.ts';
 import { systemClock } from '../../../../lib/time.ts';
-import { Places } from '../../../../peer/uploads/places.ts';
+import { Places } from '../../../../peer/features/uploads/places.ts';
 import { ENTRIES_WITHOUT_WORKER } from '../../../../storage/scanner/folders/folder-lister.ts';
 import { isSharedWith } from '../../../../storage/scanner/folders/is-shared.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';

@@ -1,0 +1,176 @@
+// The records of an import's files, in a form that takes little memory: each song is described once, and a play is
+// two numbers.
+import { PeerError } from '../../../lib/errors.ts';
+import { IMPORT_PLAYLISTS_MAX, IMPORT_PLAYS_MAX, IMPORT_SONGS_MAX } from '../../../lib/limits.ts';
+import type { Millis, WallClock } from '../../../lib/time.ts';
+import { LEFT_OUT_REASONS, type LeftOutReason } from '../../../lib/user-data/import-counts.ts';
+import type { FileRef } from './following/file-ref.ts';
+import type { FormatRecord, ImportedSong, ImportRecord } from './readers/records.ts';
+
+/** A song and all that the files say about it. */
+export interface Collected {
+  readonly song: ImportedSong;
+  /** How many records mention it. */
+  mentions: number;
+  likedAt?: WallClock;
+  hiddenAt?: WallClock;
+  addedAt?: WallClock;
+  rating?: number;
+  playCount?: { readonly count: number; readonly lastAt: WallClock | undefined };
+  /** For each format: the start and the length of each play, in turn. */
+  plays?: Map<string, (WallClock | Millis)[]>;
+  /** How much later Spotify logged some of the plays, by format and start: see `delayKey`. */
+  delays?: Map<string, Millis>;
+}
+
+export interface CollectedPlaylist {
+  readonly name: string;
+  readonly description: string;
+  readonly format: string;
+  readonly isPrivate: boolean;
+  readonly file?: FileRef | undefined;
+  /** Keys of `songs`. */
+  readonly songs: readonly string[];
+  readonly datesAdded: readonly (WallClock | undefined)[];
+}
+
+export type NamedMark = Extract<ImportRecord, { type: 'likeAlbum' | 'likeArtist' | 'rateAlbum' }>;
+
+export const delayKey = (format: string, at: WallClock): string => `${at} ${format}`;
+
+export const keyOf = ({ id, path, artist, title, album, durationMs }: ImportedSong): string =>
+  [id, path, artist, title, album, durationMs].join('\n');
+
+function checkCount(count: number, most: number, what: string): void {
+  if (count > most)
+    throw new PeerError(
+      'TOO_LARGE',
+      `one import can have at most ${most.toLocaleString('en')} ${what}; import fewer files at a time`,
+    );
+}
+
+export class Collection {
+  readonly songs = new Map<string, Collected>();
+  playlists: CollectedPlaylist[] = [];
+  readonly namedMarks: NamedMark[] = [];
+  readonly podcasts = new Set<string>();
+  readonly leftOut = Object.fromEntries(LEFT_OUT_REASONS.map((reason) => [reason, 0])) as Record<LeftOutReason, number>;
+  droppedDates = 0;
+  /** Plays and playlist entries. */
+  #entries = 0;
+
+  /** @param now stands in for the time of a like or a hiding that the file doesn't give
+   *  @throws PeerError TOO_LARGE */
+  add({ format, record }: FormatRecord, now: WallClock): void {
+    switch (record.type) {
+      case 'playlist': {
+        const { name, description = '', isPrivate = false, file, songs } = record;
+        this.playlists.push({
+          name,
+          description,
+          format,
+          isPrivate,
+          file,
+          songs: songs.map((song) => this.#mention(song)[0]),
+          datesAdded: songs.map(({ addedAt }) => addedAt && Math.min(addedAt, now)),
+        });
+        this.#entries += songs.length;
+        break;
+      }
+      case 'leftOut':
+        this.leftOut[record.reason] += 1;
+        break;
+      case 'droppedDate':
+        this.droppedDates += 1;
+        break;
+      case 'podcast':
+        checkCount(this.podcasts.add(record.name).size, IMPORT_SONGS_MAX, 'podcasts');
+        break;
+      case 'likeAlbum':
+      case 'likeArtist':
+      case 'rateAlbum':
+        this.namedMarks.push(record);
+        break;
+      case 'like':
+      case 'hide':
+        this.#mention(record.song)[1][record.type === 'like' ? 'likedAt' : 'hiddenAt'] = Math.min(
+          record.at ?? now,
+          now,
+        );
+        break;
+      case 'dateAdded':
+        if (record.at <= now) this.#mention(record.song)[1].addedAt = record.at;
+        break;
+      case 'rating':
+        this.#mention(record.song)[1].rating = record.rating;
+        break;
+      case 'playCount': {
+        const { count, lastAt } = record;
+        this.#mention(record.song)[1].playCount = {
+          count,
+          lastAt: lastAt !== undefined && lastAt <= now ? lastAt : undefined,
+        };
+        this.#entries += count;
+        break;
+      }
+      case 'play': {
+        if (record.at > now) {
+          this.leftOut.future += 1;
+          break;
+        }
+        const [, collected] = this.#mention(record.song);
+        if (record.delayMs) (collected.delays ??= new Map()).set(delayKey(format, record.at), record.delayMs);
+        playsIn(collected, format).push(record.at, record.listenedMs ?? record.song.durationMs ?? 0);
+        this.#entries += 1;
+      }
+    }
+    this.#check();
+  }
+
+  /** Takes over the records of another file, all or none. @throws PeerError TOO_LARGE */
+  merge(other: Collection): void {
+    checkCount(this.podcasts.size + other.podcasts.size, IMPORT_SONGS_MAX, 'podcasts');
+    const fresh = [...other.songs.keys()].filter((key) => !this.songs.has(key)).length;
+    this.#check(fresh + other.namedMarks.length, other.#entries, other.playlists.length);
+    for (const [key, { plays = [], delays = [], mentions, ...facts }] of other.songs) {
+      const known: Collected = Object.assign(this.songs.get(key) ?? { mentions: 0 }, facts);
+      known.mentions += mentions;
+      for (const [format, times] of plays) for (const time of times) playsIn(known, format).push(time);
+      for (const [play, delayMs] of delays) (known.delays ??= new Map()).set(play, delayMs);
+      this.songs.set(key, known);
+    }
+    for (const playlist of other.playlists) this.playlists.push(playlist);
+    for (const mark of other.namedMarks) this.namedMarks.push(mark);
+    for (const name of other.podcasts) this.podcasts.add(name);
+    for (const reason of LEFT_OUT_REASONS) this.leftOut[reason] += other.leftOut[reason];
+    this.droppedDates += other.droppedDates;
+    this.#entries += other.#entries;
+  }
+
+  /** Whether something is known only from Spotify's short history, with a followed podcast as its artist. */
+  isEpisode({ song, mentions, plays }: Collected): boolean {
+    return plays?.get('Spotify history')?.length === 2 * mentions && this.podcasts.has(song.artist ?? '');
+  }
+
+  #mention(song: ImportedSong): [string, Collected] {
+    // Untagged songs on a server may differ only in size.
+    const key = song.sizeBytes ? `${keyOf(song)}\n${song.sizeBytes}` : keyOf(song);
+    const collected = this.songs.get(key) ?? { song, mentions: 0 };
+    this.songs.set(key, collected);
+    collected.mentions += 1;
+    return [key, collected];
+  }
+
+  #check(songs = 0, entries = 0, playlists = 0): void {
+    checkCount(this.songs.size + this.namedMarks.length + songs, IMPORT_SONGS_MAX, 'songs');
+    checkCount(this.#entries + entries, IMPORT_PLAYS_MAX, 'plays and playlist entries');
+    checkCount(this.playlists.length + playlists, IMPORT_PLAYLISTS_MAX, 'playlists');
+  }
+}
+
+function playsIn(collected: Collected, format: string): number[] {
+  collected.plays ??= new Map();
+  const plays = collected.plays.get(format) ?? [];
+  collected.plays.set(format, plays);
+  return plays;
+}

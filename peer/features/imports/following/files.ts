@@ -1,0 +1,126 @@
+// Finds and reads the playlist files in this computer's music folders that playlists can follow.
+import { basename, dirname } from 'node:path';
+import { codeOf, PeerError } from '../../../../lib/errors.ts';
+import { contentId } from '../../../../lib/ids.ts';
+import { pathOnDisk } from '../../../../lib/system/path-bytes.ts';
+import type { FileProblem } from '../../../../lib/user-data/file-problems.ts';
+import { stat } from '../../../../storage/gate/fs.ts';
+import { withGate } from '../../../../storage/gate/gates.ts';
+import { isAudioExtension } from '../../../../storage/scanner/formats/formats.ts';
+import {
+  type Listings,
+  listingsBelow,
+  namesBeside,
+  playlistsIn,
+  readPlaylistBytes,
+} from '../../../library/playlist-search.ts';
+import { calledBy } from '../../../user-data/playlists/files/entries.ts';
+import { textOf } from '../../../user-data/playlists/files/file-text.ts';
+import { type PlaylistFile, readPlaylistFile } from '../../../user-data/playlists/files/read.ts';
+import type { FileSource } from '../../../user-data/playlists/follow-records.ts';
+import { contentHash, isFollowable, nameHash } from './file-ref.ts';
+
+export interface FollowableFilesOptions {
+  /** The real paths of the music folders. */
+  readonly roots: () => Promise<readonly string[]>;
+  /** Keeps other computers from guessing a path from its hash. */
+  readonly secret: () => string;
+}
+
+export interface ReadFile extends PlaylistFile {
+  readonly path: string;
+  readonly source: FileSource;
+  readonly mtimeMs: number;
+  readonly bytes: Uint8Array;
+  readonly describe: typeof calledBy;
+  /** A folder may have more songs than these while it is being scanned, or while a part of it is unreadable. */
+  readonly isPartial?: boolean;
+}
+
+/** File systems without stable inode numbers count up from 1, so small numbers identify no folder. */
+const TELLING_INODE_MIN = 65_536n;
+
+/** Whether a file ends in the middle of a line or an element, or in the zeros of space that was only reserved. */
+function isCutOff(text: string): boolean {
+  if (text.endsWith('\0')) return true;
+  if (/^\s*</.test(text)) return !/<\/(?:[\w.-]+:)?(?:playlist|smil)\s*>/i.test(text);
+  const last = text.slice(Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r')) + 1).trim();
+  if (last.startsWith('#')) return /^#EXTINF/i.test(last);
+  const isOtherLine = /\.cue$|^(?:(?!file:)\w+:\/\/|(?:title\d+|length\d+|numberofentries|version)\s*=)/i.test(last);
+  return last !== '' && !isOtherLine && !isAudioExtension(/\.([\w+]+)"?$/.exec(last)?.[1] ?? '');
+}
+
+/** A file that has gone since the last search has no problem yet, because the next search may find that it moved. */
+export function problemFrom(error: unknown): FileProblem | null {
+  const code = codeOf(error);
+  if (code === 'ENOENT') return null;
+  if (code === 'TOO_LARGE') return 'tooLarge';
+  return code === 'BAD_USAGE' ? 'incomplete' : 'unreadable';
+}
+
+export async function placeOf(folder: string, name: string): Promise<string | null> {
+  const { ino, birthtimeMs } = await withGate(folder, () => stat(pathOnDisk(folder), { bigint: true }));
+  const isTelling = birthtimeMs > 0n || ino >= TELLING_INODE_MIN;
+  return isTelling ? contentId('follow', `${ino} ${birthtimeMs} ${name}`) : null;
+}
+
+export class FollowableFiles {
+  readonly #options: FollowableFilesOptions;
+  /** The files that the last search found, by their readers. */
+  #paths = new Map<string, string>();
+  /** By music folder. */
+  #listings = new Map<string, Listings>();
+
+  constructor(options: FollowableFilesOptions) {
+    this.#options = options;
+  }
+
+  get paths(): readonly string[] {
+    return [...this.#paths.values()];
+  }
+
+  pathOf(reader: string): string | undefined {
+    return this.#paths.get(reader);
+  }
+
+  readerOf(path: string): string {
+    return contentId('follow', JSON.stringify([this.#options.secret(), path]));
+  }
+
+  /** Whether a music folder was unreadable or bare in the last search, as it is while its disk is unplugged. */
+  get isAnyFolderAway(): boolean {
+    return [...this.#listings.values()].some((listings) => listings.size <= 1 && playlistsIn(listings).length === 0);
+  }
+
+  /** @param changed the folders to list again, besides new ones. Default: all. */
+  async search(changed?: readonly string[]): Promise<void> {
+    const listings = new Map<string, Listings>();
+    for (const root of await this.#options.roots()) {
+      const unchanged = changed && this.#listings.get(root);
+      for (const folder of changed ?? []) if (!unchanged?.delete(folder)) unchanged?.delete(dirname(folder));
+      listings.set(root, await withGate(root, () => listingsBelow(root, unchanged)).catch(() => new Map()));
+    }
+    const readers = new Map(Array.from(this.#paths, ([reader, path]) => [path, reader]));
+    const paths = [...listings.values()].flatMap(playlistsIn).filter(isFollowable);
+    this.#listings = listings;
+    this.#paths = new Map(paths.map((path) => [readers.get(path) ?? this.readerOf(path), path]));
+  }
+
+  /** @throws PeerError if it is no complete playlist, or the file system's error */
+  async read(path: string): Promise<ReadFile> {
+    const name = basename(path);
+    const { bytes, mtimeMs } = await readPlaylistBytes(path);
+    const file = readPlaylistFile(bytes, path, await namesBeside(path));
+    if (file.entries.length === 0) throw new PeerError('BAD_USAGE', `${name} contains no songs`);
+    if (isCutOff(textOf(bytes)))
+      throw new PeerError('BAD_USAGE', `${name} looks incomplete; save it again, with a line break at its end`);
+    const place = await placeOf(dirname(path), nameHash(path));
+    const source = { reader: this.readerOf(path), name: nameHash(path), place, content: contentHash(path, bytes) };
+    return { ...file, path, source, bytes, mtimeMs, describe: calledBy };
+  }
+
+  /** Undefined if the file is gone, unreadable, incomplete or on a disk that doesn't respond. */
+  tryRead(path: string): Promise<ReadFile | undefined> {
+    return this.read(path).catch(() => undefined);
+  }
+}

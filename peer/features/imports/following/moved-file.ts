@@ -1,0 +1,44 @@
+// Recognises a playlist's file under another name or in another folder.
+import { contentId, type PlaylistId, type SongId } from '../../../../lib/ids.ts';
+import type { People } from '../../../user-data/user-data.ts';
+import type { ReadFile } from './files.ts';
+
+export interface Candidate {
+  readonly file: ReadFile;
+  readonly songs: readonly (SongId | undefined)[];
+}
+
+export const hasSameBytes = ({ playlists }: People, id: PlaylistId, { bytes }: ReadFile): boolean =>
+  playlists.following.sourcesOf(id).some(({ name, content }) => contentId(name, bytes) === content);
+
+/** Many albums have a playlist.m3u that lists 01.flac, 02.flac and so on, so equal bytes are not enough. */
+export function isExactCopy(people: People, id: PlaylistId, { file, songs }: Candidate): boolean {
+  const recordings = people.recordings();
+  const agrees = (song: SongId | undefined, i: number): boolean =>
+    !song || !songs[i] || recordings.idOf(song) === recordings.idOf(songs[i]);
+  return hasSameBytes(people, id, file) && people.playlists.following.songsOf(id, file.entries).every(agrees);
+}
+
+/** Whether the file keeps most of the playlist's songs, and at most doubles them. */
+export function isEditedCopy(people: People, id: PlaylistId, { songs }: Candidate): boolean {
+  const recordings = people.recordings();
+  const listed = new Set(songs.map((song) => song && recordings.idOf(song)));
+  const items = people.playlists.items(id);
+  const kept = items.filter(({ track }) => listed.has(recordings.idOf(track))).length;
+  return 2 * kept > items.length && 2 * kept >= songs.length;
+}
+
+export function lacksSongsOf(people: People, id: PlaylistId, songs: Candidate['songs']): boolean {
+  const recordings = people.recordings();
+  const listed = new Set(songs.map((song) => song && recordings.idOf(song)));
+  return people.playlists.items(id).some(({ track }) => !listed.has(recordings.idOf(track)));
+}
+
+/** Undefined unless one candidate fits better than all others. */
+export function movedFile(people: People, id: PlaylistId, candidates: readonly Candidate[]): string | undefined {
+  const exact = candidates.filter((one) => isExactCopy(people, id, one));
+  const fitting = exact.length > 0 ? exact : candidates.filter((one) => isEditedCopy(people, id, one));
+  const names = people.playlists.following.sourcesOf(id).map(({ name }) => name);
+  const best = fitting.length > 1 ? fitting.filter(({ file }) => names.includes(file.source.name)) : fitting;
+  return best.length === 1 ? best[0]?.file.path : undefined;
+}

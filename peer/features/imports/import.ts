@@ -1,0 +1,243 @@
+// One import: collects files, matches their songs, and previews or writes the result in the background.
+import { setImmediate } from 'node:timers/promises';
+import type { ImportJson } from '../../../lib/api/imports.ts';
+import { TOP_ALBUMS } from '../../../lib/user-data/wishlist-summary.ts';
+import { messageOf, PeerError } from '../../../lib/errors.ts';
+import { randomId, type SongId } from '../../../lib/ids.ts';
+import { importCounts } from '../../../lib/user-data/import-counts.ts';
+import { tidy } from '../../../lib/music/playlist-syntax.ts';
+import type { SerialQueue } from '../../../lib/async/serial-queue.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import { Batches } from '../../user-data/imports/batches.ts';
+import type { Entry } from '../../user-data/imports/entries.ts';
+import { ImportedPlays } from '../../user-data/imported-plays.ts';
+import { partChanges } from '../../user-data/imports/past-imports.ts';
+import { artistsByName } from '../../user-data/playlists/files/artist-names.ts';
+import type { PlaylistEntry } from '../../user-data/playlists/files/entries.ts';
+import type { NamedProfile } from '../../user-data/base/profile.ts';
+import { markOwnedAlbums } from '../wishlist/owned-albums.ts';
+import { missingItems, readMissingMusic, wishlistPage } from '../wishlist/wishlists.ts';
+import { repeatsAlbum } from './album-playlists.ts';
+import { Collection } from './collected.ts';
+import { followLists } from './follow-step.ts';
+import type { FollowedFiles } from './followed-files.ts';
+import { Plan } from './plan.ts';
+import type { FormatRecord } from './readers/records.ts';
+import type { PlanOptions, Step } from './step.ts';
+import { addingTo } from './wishlist-steps.ts';
+
+export interface ImportOptions {
+  /** Waits until the whole library is known, since a song that is not would count as missing. */
+  readonly target: () => Promise<Pick<PlanOptions, 'people' | 'library'>>;
+  readonly match: (songs: readonly PlaylistEntry[]) => Promise<readonly (SongId | undefined)[]>;
+  readonly follow: FollowedFiles['follow'];
+  readonly isScanning: () => boolean;
+  readonly wall: () => WallClock;
+  readonly queue: SerialQueue;
+}
+
+/** The matcher goes through this computer's paths once for each batch. */
+const MATCHED_AT_ONCE = 5_000;
+/** Steps of a plan before other work gets its turn: a few milliseconds. */
+const STEPS_PER_TURN = 100;
+/** Every part of an import's record repeats these file names. */
+const FILES_NAMED = 3;
+const FILE_NAME_CHARACTERS = 100;
+
+export class Import {
+  readonly id: string = randomId();
+  readonly who: NamedProfile;
+  readonly #options: ImportOptions;
+  #collection = new Collection();
+  readonly #albumFiles = new Set<string>();
+  /** Kept from the preview, which took most of the time, unless a scan was still adding songs. */
+  #matches: Map<string, SongId> | undefined;
+  #status: Omit<ImportJson, 'id' | 'profile'> = {
+    state: 'open',
+    files: [],
+    done: 0,
+    total: 0,
+    summary: null,
+    error: null,
+    acknowledged: null,
+  };
+
+  constructor(who: NamedProfile, options: ImportOptions) {
+    this.who = who;
+    this.#options = options;
+  }
+
+  toJson(): ImportJson {
+    return { id: this.id, profile: this.who.name, ...this.#status };
+  }
+
+  /** Adds all of a file's records, or none of them. @throws PeerError */
+  async add(name: string, records: AsyncIterable<FormatRecord>): Promise<void> {
+    const file = new Collection();
+    const formats = new Set<string>();
+    const guesses = new Map<string, FormatRecord>();
+    const now = Math.round(this.#options.wall());
+    let count = 0;
+    for await (const record of records) {
+      file.add(record, now);
+      if (['leftOut', 'droppedDate', 'podcast'].includes(record.record.type)) continue;
+      formats.add(record.format);
+      if (record.guessedFile !== undefined) guesses.set(record.guessedFile, record);
+      count += 1;
+    }
+    const guessed = Array.from(guesses, ([inner, { format, headings }]) => ({ name: tidy(inner), format, headings }));
+    this.#checkIdle();
+    this.#collection.merge(file);
+    this.#matches = undefined;
+    this.#set({
+      state: 'open',
+      summary: null,
+      files: [
+        ...this.#status.files,
+        { name, formats: [...formats], records: count, ...(guessed.length > 0 && { guessed }) },
+      ],
+    });
+  }
+
+  /** @param options.follows whether playlist files in music folders are followed instead of copied
+   *  @throws PeerError BAD_USAGE */
+  start({
+    isPreview,
+    follows = false,
+  }: {
+    readonly isPreview: boolean;
+    readonly follows?: boolean | undefined;
+  }): ImportJson {
+    this.#checkIdle();
+    this.#set({ state: 'matching', done: 0, total: this.#collection.songs.size, summary: null, error: null });
+    this.#options.queue
+      .run(async () => {
+        const { people } = await this.#options.target();
+        await people.imports.inTurn(this.who.profile, () => this.#run({ isPreview, follows }));
+      })
+      .catch((error: unknown) => this.#set({ state: 'failed', error: messageOf(error) }));
+    return this.toJson();
+  }
+
+  #set(change: Partial<ImportJson>): void {
+    this.#status = { ...this.#status, ...change };
+  }
+
+  #checkIdle(): void {
+    const { state } = this.#status;
+    if (state === 'done') throw new PeerError('BAD_USAGE', 'this import is finished; start a new one');
+    if (state === 'matching' || state === 'writing') throw new PeerError('BAD_USAGE', 'this import is still running');
+  }
+
+  async #match(): Promise<Map<string, SongId>> {
+    const matches = new Map<string, SongId>();
+    const all = [...this.#collection.songs];
+    for (let first = 0; first < all.length; first += MATCHED_AT_ONCE) {
+      const some = all.slice(first, first + MATCHED_AT_ONCE);
+      const found = await this.#options.match(some.map(([, { song }]) => (song.id ? {} : song)));
+      for (const [i, [key, { song }]] of some.entries()) {
+        const id = song.id ?? found[i];
+        if (id) matches.set(key, id);
+      }
+      this.#set({ done: first + some.length });
+    }
+    return matches;
+  }
+
+  /** Only the files found in music folders have paths, so one that a person has chosen is always imported. */
+  #leaveOutAlbums(matches: ReadonlyMap<string, SongId>, library: PlanOptions['library']): void {
+    const collection = this.#collection;
+    for (const { file, songs } of collection.playlists) {
+      if (file?.path === undefined) continue;
+      const entries = songs.map((key) => ({ path: collection.songs.get(key)?.song.path, song: matches.get(key) }));
+      if (repeatsAlbum(file.path, entries, library)) this.#albumFiles.add(file.path);
+    }
+    collection.playlists = collection.playlists.filter(({ file }) => !this.#albumFiles.has(file?.path ?? ''));
+  }
+
+  async #run({ isPreview, follows }: { readonly isPreview: boolean; readonly follows: boolean }): Promise<void> {
+    const wasScanning = this.#options.isScanning();
+    const { people, library } = await this.#options.target();
+    const matches = this.#matches ?? (await this.#match());
+    const scanning = wasScanning || this.#options.isScanning();
+    this.#matches = scanning ? undefined : matches;
+    this.#leaveOutAlbums(matches, library);
+    const { profile } = this.who;
+    const { files } = this.#status;
+    const header = {
+      id: this.id,
+      profile,
+      atMs: Math.round(this.#options.wall()),
+      files: files.slice(0, FILES_NAMED).map(({ name }) => name.slice(0, FILE_NAME_CHARACTERS).toWellFormed()),
+      fileCount: files.length,
+      formats: [...new Set(files.flatMap(({ formats }) => formats))],
+      clearedAt: people.plays.historyOf(profile).clearedAt,
+    };
+    const parts = await people.imports.partsOf(profile);
+    const plays = await ImportedPlays.read(people, profile, parts);
+    const artistsByKey = await artistsByName(library);
+    const [collection, { follow }] = [this.#collection, this.#options];
+    const followed = follows ? await followLists({ people, collection }, { who: this.who, follow }) : [];
+    const playlistFiles = collection.playlists.filter(({ file }) => file).length;
+    const options = { people, library, artistsByKey, header, collection, matches, parts, plays, followed };
+    const plan = new Plan(options);
+    const missing = await readMissingMusic(people, profile, await missingItems(people, profile));
+    const steps = addingTo(missing, plan.steps(), header);
+    const acknowledged = await (isPreview ? this.#preview(steps) : this.#write(plan, steps, options));
+    const wishlist = wishlistPage(await missing.rank(), people.wishlist.dismissedBy(profile), { limit: TOP_ALBUMS });
+    this.#set({
+      state: isPreview ? 'previewed' : 'done',
+      done: this.#status.total,
+      summary: {
+        ...plan.summary(),
+        wishlist: await markOwnedAlbums(wishlist, library),
+        scanning,
+        ...(collection.droppedDates > 0 && { droppedDates: collection.droppedDates }),
+        ...(playlistFiles > 0 && { playlistFiles }),
+        ...(this.#albumFiles.size > 0 && { albumPlaylists: this.#albumFiles.size }),
+        ...(follows && { followed: followed.length }),
+      },
+      acknowledged,
+    });
+    if (!isPreview) [this.#collection, this.#matches] = [new Collection(), undefined];
+  }
+
+  async #preview(steps: Iterable<Step>): Promise<null> {
+    let done = 0;
+    for (const { entries } of steps)
+      if (++done % STEPS_PER_TURN === 0 || entries[0]?.type === 'playlist') await setImmediate();
+    return null;
+  }
+
+  async #write(
+    plan: Plan,
+    steps: Iterable<Step>,
+    { people, header, collection }: PlanOptions,
+  ): Promise<Acknowledgement | null> {
+    // A song takes a step to choose among its versions, one for its marks and plays, and one for a date added.
+    const songSteps = [...collection.songs.values()].reduce((sum, { addedAt }) => sum + (addedAt ? 3 : 2), 0);
+    const total = collection.playlists.length + songSteps + collection.namedMarks.length;
+    this.#set({ state: 'writing', done: 0, total });
+    const { writer } = people.imports;
+    const pending: Entry[] = [];
+    let recorded = importCounts();
+    const batches = new Batches(writer, () => {
+      const before = recorded;
+      recorded = plan.added();
+      const added = importCounts((name) => recorded[name] - before[name]);
+      return partChanges({ ...header, added }, pending.splice(0));
+    });
+    await batches.add(writer.introduce(this.who));
+    await batches.flush();
+    for (const { changes, entries } of steps) {
+      for (const entry of entries) pending.push(entry);
+      await batches.add(changes);
+      // A new playlist's register names the logical time at which it is written, so nothing may be pending before it.
+      if (entries[0]?.type === 'playlist') await (changes.length > 0 ? batches.flush() : setImmediate());
+      this.#set({ done: Math.min(this.#status.done + 1, total) });
+    }
+    await batches.flush();
+    return batches.acknowledged;
+  }
+}

@@ -1,0 +1,54 @@
+// Fits the songs of a newer export into the playlist that an earlier import created.
+import type { ItemId, SongId } from '../../../lib/ids.ts';
+import type { ItemRecord, PlaylistRecord } from '../../user-data/playlists/playlist-backup.ts';
+import type { Item } from '../../user-data/playlists/playlist.ts';
+import { positionsBetween } from '../../user-data/playlists/position.ts';
+import type { People } from '../../user-data/user-data.ts';
+import { counter } from './step.ts';
+
+type Playlists = People['playlists'];
+type Entry = { readonly id: ItemId; readonly song: SongId };
+
+/** Finds the index of each listed item in the playlist: by its id, or else by its recording. */
+function indexesOf(listed: readonly Entry[], present: readonly Entry[], playlists: Playlists): (number | undefined)[] {
+  const keysOf = (items: readonly Entry[], others: readonly Entry[]): string[] => {
+    const sharedIds = new Set(others.map(({ id }) => id));
+    const count = counter();
+    return items.map(({ id, song }) => {
+      if (sharedIds.has(id)) return id;
+      const recording = playlists.recordingOf(song);
+      return `${recording} ${count(recording)}`;
+    });
+  };
+  const indexes = new Map(keysOf(present, listed).map((key, index) => [key, index]));
+  return keysOf(listed, present).map((key) => indexes.get(key));
+}
+
+/** Puts each new song before the song that follows it in the export, or at the end. The existing songs don't move. */
+export function placeItems(
+  record: PlaylistRecord,
+  playlists: Playlists,
+): { items: ItemRecord[]; alreadyThere: Item[] } {
+  const present = playlists.items(record.id);
+  if (present.length === 0) return { items: [...record.items], alreadyThere: [] };
+  const indexes = indexesOf(record.items, present, playlists);
+  const items: ItemRecord[] = [];
+  const waiting: ItemRecord[] = [];
+  const placeBefore = (index: number): void => {
+    const [before, after] = [present[index - 1]?.position ?? null, present[index]?.position ?? null];
+    const positions = positionsBetween(before, after, waiting.length);
+    items.push(...waiting.splice(0).map((item, i) => ({ ...item, position: positions?.[i] ?? item.position })));
+  };
+  for (const [i, item] of record.items.entries()) {
+    const index = indexes[i];
+    if (index === undefined) {
+      waiting.push(item);
+    } else {
+      placeBefore(index);
+      items.push(item);
+    }
+  }
+  placeBefore(present.length);
+  const found = new Set(indexes);
+  return { items, alreadyThere: present.filter((_, index) => found.has(index)) };
+}

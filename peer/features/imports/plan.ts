@@ -1,0 +1,233 @@
+// Turns an import's matched records into changes to the library, and counts what they would add.
+import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import {
+  forEachImportCount,
+  type ImportCount,
+  type ImportCounts,
+  importCounts,
+  LEFT_OUT_REASONS,
+  type LeftOutReason,
+  type Tally,
+} from '../../../lib/user-data/import-counts.ts';
+import { plainName } from '../../../lib/music/names.ts';
+import { parse } from '../../user-data/base/backup.ts';
+import { combinePlays } from '../../user-data/imports/combine-plays.ts';
+import type { MarkEntry, PlayEntry } from '../../user-data/imports/entries.ts';
+import { MARK_COUNTS, MARK_TYPES, markChange } from '../../user-data/imported-marks.ts';
+import { encodeLateLike, storedTags, whole } from '../../user-data/late-likes.ts';
+import { calledBy } from '../../user-data/playlists/files/entries.ts';
+import { isGenericTitle } from '../../user-data/playlists/files/store-title.ts';
+import type { CalledSong } from '../../user-data/playlists/playlist-records.ts';
+import type { Collected, NamedMark } from './collected.ts';
+import { dateSteps } from './dates-added.ts';
+import { albumsNamed, artistsNamed } from './named-things.ts';
+import { amongVersions, MARK_FIELDS, type MarkType, type Version } from './other-versions.ts';
+import { playEntries, waitingPlayEntries } from './play-entries.ts';
+import { PlaylistPlan } from './playlist-plan.ts';
+import { counter, NO_STEP, type PlanOptions, type Step } from './step.ts';
+
+const MISSING_LISTED = 1_000;
+
+/** The imported data of each recording, and the id to store it under. */
+type ByRecording = Map<SongId, { readonly song: SongId; readonly all: Collected[] }>;
+
+export class Plan {
+  readonly #options: PlanOptions;
+  readonly #playlists: PlaylistPlan;
+  readonly #tallies: Record<ImportCount, Tally>;
+  readonly #missing = new Map<string, CalledSong & { times: number; readonly all: Collected[] }>();
+  readonly #leftOut: Record<LeftOutReason, number>;
+  readonly #hidden: ReadonlySet<SongId>;
+  readonly #timesMarked = counter();
+  #newLateLikes = 0;
+
+  constructor(options: PlanOptions) {
+    this.#options = options;
+    this.#leftOut = { ...options.collection.leftOut };
+    this.#playlists = new PlaylistPlan(options);
+    this.#hidden = new Set(options.people.hidden.songsOf(options.header.profile));
+    this.#tallies = {
+      ...forEachImportCount(() => ({ added: 0, known: 0, missing: 0 })),
+      playlists: this.#playlists.playlists,
+      playlistSongs: this.#playlists.songs,
+    };
+  }
+
+  /** Yields one playlist, song, album or artist at a time. */
+  *steps(): Generator<Step> {
+    const { collection, matches } = this.#options;
+    yield* this.#playlists.steps();
+    const matched: ByRecording = new Map();
+    const missingByArtist = new Map<string | undefined, Collected[]>();
+    for (const [key, collected] of collection.songs) {
+      const song = matches.get(key);
+      if (song === undefined && collection.isEpisode(collected)) {
+        this.#leftOut.notMusic += collected.mentions;
+        continue;
+      }
+      if (song === undefined) {
+        this.#countMissing(collected);
+        const { artist } = collected.song;
+        if (!missingByArtist.get(artist)?.push(collected)) missingByArtist.set(artist, [collected]);
+        yield this.#lateLike(collected);
+        continue;
+      }
+      this.#assign(matched, song, collected);
+    }
+    const recordings = yield* this.#amongVersions(matched);
+    for (const { song, all } of recordings.values()) {
+      const steps = [...this.#marks(song, all), this.#plays(song, all)];
+      yield { changes: steps.flatMap(({ changes }) => changes), entries: steps.flatMap(({ entries }) => entries) };
+    }
+    // An artist's songs stay together, so that a new album changes few parts of the record.
+    for (const collected of [...missingByArtist.values()].flat())
+      yield { changes: [], entries: [...waitingPlayEntries(collected)] };
+    for (const { title, all } of this.#missing.values()) {
+      const entries = all.map((one) => [...playEntries('' as SongId, one)]);
+      // Each album's "Intro" has its own play count.
+      const songs = all.some((one) => one.playCount) && isGenericTitle(title) ? entries : [entries.flat()];
+      for (const one of songs) this.#tallies.plays.missing += this.#countPlays(one);
+      yield NO_STEP;
+    }
+    for (const mark of collection.namedMarks) yield this.#namedMark(mark);
+    yield* dateSteps(this.#options, this.#tallies.dates);
+  }
+
+  /** The additions of the steps so far. */
+  added(): ImportCounts {
+    return importCounts((name) => this.#tallies[name].added + (name === 'likes' ? this.#newLateLikes : 0));
+  }
+
+  /** Complete once all steps were taken. */
+  summary(): Omit<ImportSummaryJson, 'scanning'> {
+    const missing = this.#missing;
+    const listed = [...missing.values()].sort((a, b) => b.times - a.times).slice(0, MISSING_LISTED);
+    return {
+      ...this.#tallies,
+      lateLikes: this.#newLateLikes,
+      latePlaylistSongs: this.#playlists.lateSongs,
+      leftOut: LEFT_OUT_REASONS.map((reason) => ({ reason, count: this.#leftOut[reason] })).filter((one) => one.count),
+      playsBeforeClear: 0,
+      arePlaylistsPrivate: this.#playlists.arePrivate,
+      missingSongs: missing.size,
+      missing: listed.map(({ artist, title, album, times }) => ({ artist, title, album, times })),
+    };
+  }
+
+  #assign(to: ByRecording, song: SongId, collected: Collected): void {
+    const { recordings } = this.#options.library;
+    const id = recordings.idOf(song);
+    if (!to.get(id)?.all.push(collected)) to.set(id, { song: recordings.idToStore(song), all: [collected] });
+  }
+
+  *#amongVersions(matched: ByRecording): Generator<Step, ByRecording> {
+    const { library, plays } = this.#options;
+    const versionOf = (song: SongId): Version => ({
+      song,
+      hasMark: (type) => this.#hasMark(type, song),
+      times: plays.timesOf(song),
+      matched: matched.get(library.recordings.idOf(song))?.all ?? [],
+    });
+    const assigned: ByRecording = new Map();
+    for (const { song, all } of matched.values()) {
+      const others = library.recordings.variantsOf(song).map(versionOf);
+      const own = others.length > 0 ? versionOf(song) : undefined;
+      for (const collected of all)
+        for (const [id, part] of own ? amongVersions(collected, own, others) : [[song, collected] as const])
+          this.#assign(assigned, id, part);
+      yield NO_STEP;
+    }
+    return assigned;
+  }
+
+  #countMissing(collected: Collected): void {
+    const { song, mentions, likedAt, hiddenAt, rating } = collected;
+    const called = calledBy(song);
+    const name = plainName(`${called.artist} - ${called.title}`);
+    const { album = '', times = 0, all = [] } = this.#missing.get(name) ?? {};
+    all.push(collected);
+    this.#missing.set(name, { ...called, album: album || called.album, times: times + mentions, all });
+    const tallies = this.#tallies;
+    tallies.likes.missing += Number(likedAt !== undefined);
+    tallies.hidden.missing += Number(hiddenAt !== undefined);
+    tallies.ratings.missing += Number(rating !== undefined);
+  }
+
+  /** Counts the different plays of one song, and notes the rest as repeats. */
+  #countPlays(entries: readonly PlayEntry[]): number {
+    const listed = entries.map((entry) => ({ entry, from: this.#options.header }));
+    const rows = entries.reduce((sum, one) => sum + (one.type === 'plays' ? one.times.length / 2 : one.count), 0);
+    const { length } = combinePlays(listed, []);
+    this.#leftOut.repeated += rows - length;
+    return length;
+  }
+
+  #lateLike({ song, likedAt }: Collected): Step {
+    if (likedAt === undefined) return NO_STEP;
+    const { people, header } = this.#options;
+    const [tags, at] = [storedTags(calledBy(song)), whole(likedAt)];
+    const { key, isWaiting } = people.lateLikes.slotOf(header.profile, tags);
+    if (this.#timesMarked(key) > 0) return NO_STEP;
+    this.#newLateLikes += Number(!isWaiting);
+    return {
+      changes: isWaiting ? [] : [{ key, value: encodeLateLike({ song: tags, at }) }],
+      entries: [{ type: 'lateLike', tags, at, isOwned: !isWaiting }],
+    };
+  }
+
+  /** What the person has set here already stays as it is. */
+  #mark(mark: Omit<MarkEntry, 'isOwned'>, isKnown: boolean): Step {
+    this.#tallies[MARK_COUNTS[mark.type]][isKnown ? 'known' : 'added'] += 1;
+    const entry = { ...mark, value: whole(mark.value), isOwned: !isKnown };
+    return { changes: isKnown ? [] : [markChange(this.#options.header.profile, entry)], entries: [entry] };
+  }
+
+  #hasMark(type: MarkType, id: string): boolean {
+    const { people, library, header } = this.#options;
+    if (type === 'hidden') return this.#hidden.has(library.recordings.idOf(id as SongId));
+    return (type === 'star' ? people.stars.at : people.ratings.ratingOf)(header.profile, id) !== undefined;
+  }
+
+  *#marks(id: SongId, all: readonly Collected[]): Generator<Step> {
+    for (const type of MARK_TYPES) {
+      const values = all.flatMap((one) => one[MARK_FIELDS[type]] ?? []);
+      // A file without dates gives the time of the import, so the earliest is the real one.
+      const [value] = type === 'rating' ? values : values.sort((a, b) => a - b);
+      if (value !== undefined) yield this.#mark({ type, what: 'song', id, name: '', value }, this.#hasMark(type, id));
+    }
+  }
+
+  #namedMark(mark: NamedMark): Step {
+    const options = this.#options;
+    const [type, value] =
+      mark.type === 'rateAlbum' ? (['rating', mark.rating] as const) : (['star', options.header.atMs] as const);
+    const [what, name, all] =
+      mark.type === 'likeArtist'
+        ? (['artist', mark.artist, artistsNamed(mark.artist, options)] as const)
+        : (['album', mark.album, albumsNamed(mark, options)] as const);
+    const marked = all.find(({ id }) => this.#hasMark(type, id));
+    const found = marked ?? all.at(0);
+    if (found === undefined) {
+      this.#tallies[MARK_COUNTS[type]].missing += 1;
+      const names = { artist: parse.label(mark.artist), ...(what === 'album' && { album: parse.label(name) }) };
+      return type === 'star' ? { changes: [], entries: [{ type: 'waitingLike', ...names }] } : NO_STEP;
+    }
+    if (this.#timesMarked(`${type} ${found.id}`) > 0) return NO_STEP;
+    return this.#mark({ type, what, id: found.id, name, value }, marked !== undefined);
+  }
+
+  #plays(song: SongId, all: readonly Collected[]): Step {
+    const { plays, header } = this.#options;
+    const entries = all.flatMap((one) => [...playEntries(song, one)]);
+    if (entries.length === 0) return NO_STEP;
+    const listed = entries.map((entry) => ({ entry, from: header }));
+    const { changes, gain, datedGain } = plays.add(song, listed);
+    const offered = this.#countPlays(entries);
+    // A play that gives a date to one from a play count is new, although the total stays the same.
+    const added = Math.min(offered, Math.max(0, gain, datedGain));
+    this.#tallies.plays.added += added;
+    this.#tallies.plays.known += offered - added;
+    return { changes, entries };
+  }
+}

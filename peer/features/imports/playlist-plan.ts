@@ -1,0 +1,241 @@
+// Works out which playlists an import creates, and which it adds to.
+import type { ItemId, PlaylistId, SongId } from '../../../lib/ids.ts';
+import type { Tally } from '../../../lib/user-data/import-counts.ts';
+import {
+  PLAYLIST_COMMENT_CHARACTERS_MAX,
+  PLAYLIST_ITEMS_MAX,
+  PLAYLIST_NAME_CHARACTERS_MAX,
+} from '../../../lib/limits.ts';
+import { tidy } from '../../../lib/music/playlist-syntax.ts';
+import { comparable } from '../../../lib/typed-names.ts';
+import { importedId, restoredId } from '../../user-data/playlists/derived-ids.ts';
+import { calledBy } from '../../user-data/playlists/files/entries.ts';
+import { type ItemRecord, mergePlaylist, type PlaylistRecord } from '../../user-data/playlists/playlist-backup.ts';
+import { calledItem, calledSongOf, decodeItem, parseItemKey } from '../../user-data/playlists/playlist-records.ts';
+import type { Playlist } from '../../user-data/playlists/playlist.ts';
+import { type Position, positionsBetween } from '../../user-data/playlists/position.ts';
+import { type CollectedPlaylist, keyOf } from './collected.ts';
+import { nameHash } from './following/file-ref.ts';
+import { placeItems } from './place-items.ts';
+import { halfId, itemEntries, itemFingerprint, playlistFingerprint, recordedPlaylists } from './recorded-playlists.ts';
+import { type EntryIds, SameNamePlaylists } from './same-playlist.ts';
+import { counter, NO_STEP, type PlanOptions, type Step } from './step.ts';
+
+/** Groups playlists by name. A list that is too long for one playlist continues in another. */
+function byName(playlists: readonly CollectedPlaylist[]): Map<string, CollectedPlaylist[]> {
+  const groups = new Map<string, CollectedPlaylist[]>();
+  for (const playlist of playlists)
+    for (let part = 0; part === 0 || part * PLAYLIST_ITEMS_MAX < playlist.songs.length; part += 1) {
+      const suffix = part === 0 ? '' : ` (${part + 1})`;
+      const name =
+        (tidy(playlist.name.slice(0, PLAYLIST_NAME_CHARACTERS_MAX - suffix.length)) || 'Imported playlist') + suffix;
+      const group = groups.get(name) ?? [];
+      groups.set(name, group);
+      group.push({
+        ...playlist,
+        songs: playlist.songs.slice(part * PLAYLIST_ITEMS_MAX, (part + 1) * PLAYLIST_ITEMS_MAX),
+        datesAdded: playlist.datesAdded.slice(part * PLAYLIST_ITEMS_MAX, (part + 1) * PLAYLIST_ITEMS_MAX),
+      });
+    }
+  return groups;
+}
+
+function appended(items: readonly ItemRecord[], more: readonly ItemRecord[]): ItemRecord[] {
+  const positions = positionsBetween(items.at(-1)?.position ?? null, null, more.length) ?? [];
+  return [...items, ...more.map((item, i) => ({ ...item, position: positions[i] as Position }))];
+}
+
+const sourceOf = (format: string): string =>
+  format === 'Exportify' ? 'Spotify' : (/^(Spotify|iTunes|Subsonic)/.exec(format)?.[0] ?? 'imported');
+
+export class PlaylistPlan {
+  readonly playlists: Tally = { added: 0, known: 0, missing: 0 };
+  readonly songs: Tally = { added: 0, known: 0, missing: 0 };
+  /** New entries whose songs the library doesn't have. */
+  lateSongs = 0;
+  /** With accounts, someone's playlists are not shown to the others unasked. */
+  readonly arePrivate: boolean;
+  readonly #options: PlanOptions;
+  readonly #takenNames: Set<string>;
+  readonly #suffixes = counter();
+  /** The playlists of earlier imports, by their names in the exports. */
+  readonly #recorded = new Map<string, Set<PlaylistId>>();
+  /** The person's playlists that follow a file, by name. */
+  readonly #following = new Map<string, PlaylistId[]>();
+  /** The items that earlier imports recorded, each as its playlist's id followed by its fingerprint. */
+  readonly #fingerprints = new Set<string>();
+
+  constructor(options: PlanOptions) {
+    const { people, header, parts } = options;
+    this.#options = options;
+    this.arePrivate = people.accounts.all().length > 0;
+    this.#takenNames = new Set(people.playlists.all(header.profile).map(({ shownName }) => comparable(shownName)));
+    const listNames = new Map(
+      options.collection.playlists.map(({ name, file }) => [file?.path ? nameHash(file.path) : file?.copy?.name, name]),
+    );
+    for (const { id, name: ownName } of people.playlists.all(header.profile).filter(({ isFollowing }) => isFollowing)) {
+      // A playlist keeps its name when its file is renamed.
+      const fileNames = people.playlists.following.sourcesOf(id).flatMap(({ name }) => listNames.get(name) ?? []);
+      for (const name of [ownName, ...fileNames])
+        if (!this.#following.get(name)?.push(id)) this.#following.set(name, [id]);
+    }
+    for (const { playlist, entries, items } of recordedPlaylists(people, header.profile, parts).flat()) {
+      for (const fingerprint of items.keys()) this.#fingerprints.add(playlist.id + fingerprint);
+      for (const { name } of entries)
+        this.#recorded.set(name, (this.#recorded.get(name) ?? new Set<PlaylistId>()).add(playlist.id));
+    }
+  }
+
+  *steps(): Generator<Step> {
+    const { collection, followed } = this.#options;
+    for (const { entry, songs, missing } of followed) {
+      this.playlists[entry.isOwned ? 'added' : 'known'] += 1;
+      this.songs[entry.isOwned ? 'added' : 'known'] += songs;
+      this.songs.missing += missing.length;
+      if (entry.isOwned) this.lateSongs += missing.length;
+      yield { changes: [], entries: [entry] };
+    }
+    const done = new Set(followed.map(({ list }) => list));
+    for (const [name, lists] of byName(collection.playlists.filter((list) => !done.has(list))))
+      for (const record of yield* this.#playlistsNamed(name, lists)) yield this.#step(name, record);
+  }
+
+  /** Undo tells items apart by date and position. A newer export may have another song of the same day in the same
+   *  place, so that song is dated a millisecond later. */
+  #withOwnFingerprint(playlist: PlaylistId, item: ItemRecord): ItemRecord {
+    let addedAt = item.addedAtMs;
+    while (this.#fingerprints.has(playlist + itemFingerprint({ ...item, addedAt }))) addedAt += 1;
+    return { ...item, addedAtMs: addedAt };
+  }
+
+  #step(name: string, listed: PlaylistRecord): Step {
+    const { people, library } = this.#options;
+    const { items, alreadyThere } = placeItems(listed, people.playlists);
+    const record = { ...listed, items: items.map((item) => this.#withOwnFingerprint(listed.id, item)) };
+    const { changes, isNew } = mergePlaylist(record, { people, library, idOf: (song) => song, unknown: new Map() });
+    const added = changes.flatMap(({ key, value }) => {
+      const id = parseItemKey(key)?.item;
+      return value && id ? { ...decodeItem(value), id } : [];
+    });
+    this.playlists[isNew ? 'added' : 'known'] += 1;
+    this.songs.added += added.length;
+    this.songs.known += record.items.length - added.length;
+    this.songs.missing += record.items.filter(({ tags }) => tags !== undefined).length;
+    this.lateSongs += added.filter(calledSongOf).length;
+    const playlist = record.id;
+    const fingerprint = playlistFingerprint({ ...record, createdAt: record.createdAtMs });
+    return {
+      changes,
+      entries: [
+        { type: 'playlist', playlist, name, fingerprint, isPrivate: record.visibility === 'private', isOwned: isNew },
+        ...itemEntries({ playlist, isOwned: true }, added),
+        ...itemEntries({ playlist, isOwned: false }, alreadyThere),
+      ],
+    };
+  }
+
+  /** Finds earlier imports of a name. Ids derive from the name, so that every computer chooses the same ones. */
+  #earlier(name: string): { existing: Map<PlaylistId, Playlist>; wasPrivate: boolean; freeId: () => PlaylistId } {
+    const { playlists } = this.#options.people;
+    const { profile } = this.#options.header;
+    const idAt = (index: number): PlaylistId => importedId(profile, name, index);
+    const isDeleted = (id: PlaylistId): boolean => playlists.currentId(id) !== id;
+    const isUsed = (id: PlaylistId): boolean => isDeleted(id) || playlists.find(id) !== undefined;
+    const ids = new Set([...(this.#recorded.get(name) ?? []), ...(this.#following.get(name) ?? [])]);
+    let [used, wasPrivate] = [0, false];
+    for (; isUsed(idAt(used)); used += 1) {
+      let id = idAt(used);
+      for (; isDeleted(id); id = restoredId(id)) wasPrivate ||= !playlists.wasShared(id);
+      ids.add(id);
+    }
+    // After households have merged, a namesake's playlist may have one of these ids.
+    const own = [...ids].flatMap((id) => playlists.find(id) ?? []).filter((playlist) => playlist.profile === profile);
+    const freeId = (): PlaylistId => {
+      while (isUsed(idAt(used))) used += 1;
+      return idAt(used++);
+    };
+    return { existing: new Map(own.map((playlist) => [playlist.id, playlist])), wasPrivate, freeId };
+  }
+
+  /** Returns one record for each playlist, however many files list it. */
+  *#playlistsNamed(name: string, lists: readonly CollectedPlaylist[]): Generator<Step, Iterable<PlaylistRecord>> {
+    const { people, header } = this.#options;
+    const idsOf = ({ id, song }: { id: ItemId; song: SongId }): EntryIds => [id, people.playlists.recordingOf(song)];
+    const { existing, wasPrivate, freeId } = this.#earlier(name);
+    const namesakes = new SameNamePlaylists();
+    for (const id of existing.keys()) namesakes.add(id, people.playlists.items(id).map(idsOf));
+    const isPrivate = this.arePrivate || wasPrivate || lists.some((list) => list.isPrivate);
+    const wouldExpose = (id: PlaylistId): boolean =>
+      isPrivate && (existing.get(id)?.visibility ?? 'private') !== 'private';
+    const records = new Map<PlaylistId, PlaylistRecord>();
+    for (const list of lists) {
+      const { description, format } = list;
+      const items = this.#items(list);
+      const lackedBy = (id: PlaylistId): ItemRecord[] => items.filter((item) => !namesakes.holds(id, idsOf(item)));
+      const mayGrow = (id: PlaylistId): boolean => !wouldExpose(id) && !existing.get(id)?.isFollowing;
+      const found = namesakes.find(items.map(idsOf), (id) => mayGrow(id) || lackedBy(id).length === 0);
+      const fresh = found === undefined ? items : lackedBy(found);
+      const earlier = found && records.get(found);
+      const listed = new Set(earlier?.items.flatMap(idsOf));
+      const more = items.filter((item) => !idsOf(item).some((one) => listed.has(one)));
+      const fits = (earlier?.items.length ?? 0) + more.length <= PLAYLIST_ITEMS_MAX;
+      const id = found !== undefined && fits ? found : freeId();
+      namesakes.add(id, (id === found ? fresh : items).map(idsOf));
+      const playlist = existing.get(id);
+      records.set(
+        id,
+        earlier && fits
+          ? { ...earlier, items: appended(earlier.items, more) }
+          : {
+              type: 'playlist',
+              id,
+              profile: header.profile,
+              name: playlist?.name ?? this.#freeName(name, format),
+              createdAtMs: playlist?.createdAt ?? header.atMs,
+              visibility: playlist?.visibility ?? (isPrivate ? 'private' : 'collaborative'),
+              comment: playlist?.comment ?? description.slice(0, PLAYLIST_COMMENT_CHARACTERS_MAX).toWellFormed(),
+              cover: playlist?.cover ?? '',
+              rules: null,
+              items,
+            },
+      );
+      yield NO_STEP;
+    }
+    return records.values();
+  }
+
+  /** A name that is taken becomes "Road trip (Spotify)", then "Road trip (Spotify 2)". */
+  #freeName(wanted: string, format: string): string {
+    let name = wanted;
+    while (this.#takenNames.has(comparable(name))) {
+      const number = this.#suffixes(`${wanted}\n${sourceOf(format)}`) + 1;
+      const suffix = ` (${sourceOf(format)}${number > 1 ? ` ${number}` : ''})`;
+      name = tidy(wanted.slice(0, PLAYLIST_NAME_CHARACTERS_MAX - suffix.length)) + suffix;
+    }
+    this.#takenNames.add(comparable(name));
+    return name;
+  }
+
+  #items({ songs: keys, datesAdded, format }: CollectedPlaylist): ItemRecord[] {
+    const { collection, matches, library, header } = this.#options;
+    const positions = positionsBetween(null, null, keys.length) ?? [];
+    const repeats = counter();
+    return keys.map((key, i) => {
+      // Release 0.3 read these files without their albums, and an entry must keep the id that it got then.
+      const idKey = keyOf({ ...collection.songs.get(key)?.song, ...(format === 'TuneMyMusic' && { album: '' }) });
+      const item = {
+        id: halfId<ItemId>(idKey, String(repeats(idKey))),
+        position: positions[i] as Position,
+        addedAtMs: datesAdded[i] ?? header.atMs,
+        addedBy: header.profile,
+      };
+      const track = matches.get(key);
+      if (track === undefined) {
+        const tags = calledBy(collection.songs.get(key)?.song ?? {});
+        return { ...item, song: calledItem(tags).song, tags };
+      }
+      const song = library.recordings.idToStore(track);
+      return { ...item, song, track: song === track ? undefined : track };
+    });
+  }
+}

@@ -1,0 +1,84 @@
+// What every reader gets and provides, and how a file's bytes become text.
+import type { TableHeadings } from '../../../../lib/api/imports.ts';
+import { messageOf, PeerError } from '../../../../lib/errors.ts';
+import type { WallClock } from '../../../../lib/time.ts';
+import { utf16OrderOf } from '../../../../storage/scanner/tags/plain-text.ts';
+import { textOf } from '../../../user-data/playlists/files/file-text.ts';
+import type { ImportRecord } from './records.ts';
+
+/** An uploaded file, or one file of an uploaded archive. */
+export interface Source {
+  /** Without folders. */
+  readonly name: string;
+  /** Each call starts at the beginning. */
+  bytes(): AsyncIterable<Buffer>;
+}
+
+/** What the files of one upload share. */
+export interface Upload {
+  readonly isArchive: boolean;
+  /** ListenBrainz's loved recordings, by id, that are waiting for a listen to give their names. */
+  readonly loved: Map<string, { readonly at: WallClock | undefined; isNamed: boolean }>;
+}
+
+export interface Fit {
+  /** Whether the table has the necessary columns, but isn't as the format's own program writes it. */
+  readonly isGuess: boolean;
+  /** Set if the format would misread the table, which is then read by its headings alone. */
+  readonly isLookalike?: boolean;
+  /** Set if no known program writes such a table, so that a person may have typed it. */
+  readonly mayBeTyped?: boolean;
+}
+
+export interface Reader {
+  readonly format: string;
+  /** @param head the first few thousand characters */
+  recognises(head: string, name: string): boolean;
+  /** For a recognised table: how well it fits the format, and which columns are read. */
+  fitOf?(head: string): (Fit & { readonly headings: TableHeadings | undefined }) | undefined;
+  /** Errors need not name the file: `errorInFile` adds that. */
+  read(source: Source, upload: Upload): AsyncIterable<ImportRecord>;
+}
+
+const HEAD_CHARACTERS = 16_384;
+/** Bytes below this one are never part of a longer character, in UTF-8 or in the Asian code pages. */
+const FIRST_TRAILING_BYTE = 0x30;
+const LINE_FEED = 0x0a;
+
+/** Decodes a file piece by piece. Pieces end with a line where possible, since code pages are guessed from lines. */
+export async function* textIn(source: Source): AsyncGenerator<string> {
+  let utf16: InstanceType<typeof TextDecoder> | undefined;
+  let rest: Buffer | undefined;
+  for await (const chunk of source.bytes()) {
+    const order = rest === undefined ? utf16OrderOf(chunk) : undefined;
+    if (order !== undefined) utf16 = new TextDecoder(`utf-16${order}`);
+    rest ??= Buffer.alloc(0);
+    if (utf16 !== undefined) {
+      yield utf16.decode(chunk, { stream: true });
+      continue;
+    }
+    const end =
+      chunk.lastIndexOf(LINE_FEED) + 1 || chunk.findLastIndex((byte) => byte < FIRST_TRAILING_BYTE) + 1 || chunk.length;
+    yield textOf(Buffer.concat([rest, chunk.subarray(0, end)]));
+    rest = chunk.subarray(end);
+  }
+  if (rest?.length) yield textOf(rest);
+}
+
+export async function headOf(source: Source): Promise<string> {
+  let head = '';
+  for await (const text of textIn(source)) {
+    head += text;
+    if (head.length >= HEAD_CHARACTERS) break;
+  }
+  return head.slice(0, HEAD_CHARACTERS);
+}
+
+/** Turns any failure while reading a file into an error that names it. */
+export function errorInFile(file: string, error: unknown): PeerError {
+  if (error instanceof PeerError) return new PeerError(error.code, `can't import ${file}: ${error.message}`);
+  const [reason = ''] = messageOf(error).split('\n');
+  return new PeerError('BAD_FILE', `${file} is damaged or incomplete (${reason.slice(0, 100)}); export it again`, {
+    cause: error,
+  });
+}

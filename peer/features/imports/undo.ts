@@ -1,0 +1,234 @@
+// Undoes an import. What the person has changed since stays, and what another import contains passes to that one. The
+// record is deleted last, so an interrupted undo can be repeated.
+import type { UndoneImportJson } from '../../../lib/api/imports.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { importCounts } from '../../../lib/user-data/import-counts.ts';
+import { profilePart } from '../../user-data/base/profile.ts';
+import { Batches } from '../../user-data/imports/batches.ts';
+import type { Entry, MarkEntry, PlaylistEntry } from '../../user-data/imports/entries.ts';
+import {
+  isStillOwned,
+  MARK_COUNTS,
+  MARK_TYPES,
+  markChange,
+  readMarks,
+  type StoredMarks,
+} from '../../user-data/imported-marks.ts';
+import { ImportedPlays } from '../../user-data/imported-plays.ts';
+import { partChanges, partKey, type PastImport, type StoredPart } from '../../user-data/imports/past-imports.ts';
+import { lateLikeId } from '../../user-data/late-likes.ts';
+import type { People } from '../../user-data/user-data.ts';
+import { undoneDates } from './dates-added.ts';
+import type { ImportOptions } from './import.ts';
+import {
+  itemEntries,
+  itemFingerprint,
+  playlistFingerprint,
+  type RecordedPlaylist,
+  recordedPlaylists,
+} from './recorded-playlists.ts';
+
+export interface UndoOptions extends Pick<ImportOptions, 'match'> {
+  readonly people: People;
+  readonly past: PastImport;
+  /** The records of all the person's imports. */
+  readonly parts: readonly StoredPart[];
+}
+
+interface Recorded<Of> {
+  readonly entry: Of;
+  readonly from: StoredPart;
+}
+
+export class Undo {
+  readonly #options: UndoOptions;
+  readonly #batches: Batches;
+  readonly #removed = importCounts();
+  readonly #keptPlaylists: string[] = [];
+  /** Entries that the next batch adds to the records of other imports. */
+  readonly #handedOver = new Map<string, { readonly to: PastImport; readonly entries: Entry[] }>();
+
+  constructor(options: UndoOptions) {
+    this.#options = options;
+    this.#batches = new Batches(options.people.imports.writer, () => {
+      const all = [...this.#handedOver.values()];
+      this.#handedOver.clear();
+      return all.flatMap(({ to, entries }) => partChanges({ ...to, added: importCounts() }, entries));
+    });
+  }
+
+  /** Removes what the import added, but not its record. */
+  async removeData(): Promise<void> {
+    const { people, past, parts } = this.#options;
+    const { id, profile } = past;
+    const { writer } = people.imports;
+    for (const recorded of recordedPlaylists(people, profile, parts)) await this.#playlist(recorded);
+    // This takes turns with the person's own likes and ratings.
+    for (const type of MARK_TYPES) await writer.inTurn(`${type} ${profile}`, () => this.#marks(type));
+    for (const { changes, gain } of (await ImportedPlays.read(people, profile, parts)).undo(id)) {
+      await this.#batches.add(changes);
+      this.#removed.plays += Math.max(0, -gain);
+    }
+    const own = parts.filter((part) => part.id === id);
+    for await (const changes of undoneDates(people, own)) {
+      await this.#batches.add(changes);
+      this.#removed.dates += 1;
+    }
+    await this.#batches.flush();
+  }
+
+  async run(): Promise<UndoneImportJson> {
+    const { people, past, parts } = this.#options;
+    const { id, profile } = past;
+    await this.removeData();
+    const own = parts.filter((part) => part.id === id);
+    await this.#batches.add(own.map((part) => ({ key: partKey(part), value: null })));
+    await this.#batches.flush();
+    return {
+      id,
+      profile: people.imports.writer.nameOf(profile),
+      removed: this.#removed,
+      keptPlaylists: this.#keptPlaylists,
+      acknowledged: this.#batches.acknowledged ?? 'replicated',
+    };
+  }
+
+  #handOver(to: PastImport, entries: readonly Entry[]): void {
+    if (entries.length === 0) return;
+    const pending = this.#handedOver.get(to.id) ?? { to, entries: [] };
+    pending.entries.push(...entries);
+    this.#handedOver.set(to.id, pending);
+  }
+
+  #entries<Type extends Entry['type']>(type: Type): Recorded<Entry & { type: Type }>[] {
+    return this.#options.parts.flatMap((from) =>
+      from.entries.flatMap((entry) => (entry.type === type ? { entry: entry as Entry & { type: Type }, from } : [])),
+    );
+  }
+
+  /** This import's entries, each with its heir: the entry about the same thing in the oldest other import. */
+  #withHeirs<Of>(all: readonly Recorded<Of>[], keyOf: (entry: Of) => string) {
+    const { id } = this.#options.past;
+    const others = all.filter(({ from }) => from.id !== id).sort((a, b) => b.from.atMs - a.from.atMs);
+    const heirs = new Map(others.map((other) => [keyOf(other.entry), other]));
+    return all.filter(({ from }) => from.id === id).map((own) => ({ ...own, heir: heirs.get(keyOf(own.entry)) }));
+  }
+
+  async #playlist(recorded: readonly RecordedPlaylist[]): Promise<void> {
+    const { people, past } = this.#options;
+    const own = recorded.find(({ from }) => from.id === past.id);
+    const playlist = own && people.playlists.find(own.playlist.id);
+    if (!own || !playlist) return;
+    // Imports that didn't know of each other may each have created it.
+    const creations = own.entries.filter(({ isOwned }) => isOwned);
+    const unchanged = creations.find(({ fingerprint }) => fingerprint === playlistFingerprint(playlist));
+    const created = unchanged ?? creations[0];
+    if (playlist.isFollowing) return this.#following({ ...own, playlist }, recorded, unchanged);
+    const present = people.playlists.items(playlist.id);
+    let removed = present.filter((item) => own.items.get(itemFingerprint(item)));
+    const heirs = recorded.filter((other) => other !== own);
+    for (const { from, entries, items, itemIds } of heirs) {
+      const of = { playlist: (entries[0] as PlaylistEntry).playlist, isOwned: true };
+      const shared = new Set(removed.filter((item) => itemIds.has(item.id) || items.has(itemFingerprint(item))));
+      removed = removed.filter((item) => !shared.has(item));
+      this.#handOver(from, [...(created ? [{ ...created, ...of }] : []), ...itemEntries(of, [...shared])]);
+    }
+    this.#removed.playlistSongs += removed.length;
+    if (created && heirs.length === 0) {
+      const isSharedSince = created.isPrivate && playlist.visibility !== 'private';
+      if (removed.length === present.length && unchanged && !isSharedSince) {
+        await people.playlists.delete(playlist.id, { profile: past.profile, name: playlist.owner });
+        this.#removed.playlists += 1;
+        return;
+      }
+      this.#keptPlaylists.push(playlist.shownName);
+    }
+    const ids = removed.map(({ id }) => id);
+    if (ids.length > 0) await people.playlists.remove(playlist.id, ids);
+  }
+
+  /** A file chooses these songs, so none is removed. The playlist is deleted if the import created it, and detached if
+   *  the import converted it. */
+  async #following(
+    { playlist, entries, from }: RecordedPlaylist,
+    recorded: readonly RecordedPlaylist[],
+    unchanged: PlaylistEntry | undefined,
+  ): Promise<void> {
+    const { playlists } = this.#options.people;
+    const heirs = recorded.filter((other) => other.from.id !== from.id);
+    const isStarter = entries.some(({ startedFollowing }) => startedFollowing);
+    const created = entries.find(({ isOwned }) => isOwned);
+    const laterHeirs = heirs.filter((heir) => heir.from.atMs > from.atMs);
+    if (laterHeirs.length > 0) {
+      // A playlist that was converted since is no longer the import's own.
+      for (const heir of isStarter ? laterHeirs : []) this.#handOver(heir.from, entries);
+    } else if (isStarter && unchanged && !(unchanged.isPrivate && playlist.visibility !== 'private')) {
+      await playlists.delete(playlist.id, { profile: playlist.profile, name: playlist.owner });
+      this.#removed.playlists += 1;
+      this.#removed.playlistSongs += playlist.songs;
+    } else {
+      if (isStarter) await playlists.following.detach(playlist.id);
+      if (created) this.#keptPlaylists.push(playlist.shownName);
+    }
+  }
+
+  async #marks(type: MarkEntry['type']): Promise<void> {
+    const { people, past } = this.#options;
+    const marks = await readMarks(people.imports.writer, past.profile, [type]);
+    const all = [...this.#entries(type), ...(type === 'star' ? await this.#arrivedLikes(marks) : [])];
+    const thingOf = ({ what, id }: MarkEntry): string =>
+      what === 'song' ? people.recordings().idOf(id as SongId) : (people.imports.writer.albumOrArtist(id)?.id ?? id);
+    const [done, removed] = [new Set<string>(), new Set<string>()];
+    for (const { entry, from, heir } of this.#withHeirs<MarkEntry>(all, thingOf)) {
+      if (done.has(entry.id) || !isStillOwned(entry, from.lamport, marks)) continue;
+      done.add(entry.id);
+      // A like keeps its place in the list, but a rating becomes the other import's.
+      const next = heir && type === 'rating' ? { ...entry, value: heir.entry.value } : entry;
+      const change = markChange(past.profile, next);
+      if (heir) {
+        this.#handOver(heir.from, [next]);
+        await this.#batches.add(next.value === entry.value ? [] : [change]);
+      } else {
+        removed.add(thingOf(entry));
+        await this.#batches.add([{ key: change.key, value: null }]);
+      }
+    }
+    this.#removed[MARK_COUNTS[type]] += removed.size;
+    if (type === 'star') await this.#waitingLikes();
+    await this.#batches.flush();
+  }
+
+  /** The late likes whose songs have arrived, as entries about ordinary likes. */
+  async #arrivedLikes(marks: StoredMarks): Promise<Recorded<MarkEntry>[]> {
+    const { people, past, match } = this.#options;
+    const late = this.#entries('lateLike');
+    if (late.length === 0) return [];
+    const songs = await match(late.map(({ entry }) => entry.tags));
+    // A late like's star is written directly after its deletion. Any later one is the person's own.
+    const deletions = new Set<string>();
+    for await (const operations of people.imports.writer.registers(`late-like/${profilePart(past.profile)}/`))
+      for (const { key, value, lamport } of operations) if (value === null) deletions.add(`${key} ${lamport}`);
+    return late.flatMap(({ entry: { tags, at, isOwned }, from }, i) =>
+      (songs[i] ? people.recordings().storedIds(songs[i]) : []).map((id) => {
+        const entry = { type: 'star', what: 'song', id, name: '', value: at, isOwned } as const;
+        const likedAt = marks(entry)?.lamport ?? 0;
+        const { deletedKeys } = people.lateLikes.slotOf(past.profile, tags);
+        const isUntouched = deletedKeys.some((key) => deletions.has(`${key} ${likedAt - 1}`));
+        return { entry, from: isUntouched ? { ...from, lamport: likedAt + 1 } : from };
+      }),
+    );
+  }
+
+  async #waitingLikes(): Promise<void> {
+    const { people, past } = this.#options;
+    const done = new Set<string>();
+    for (const { entry, heir } of this.#withHeirs(this.#entries('lateLike'), ({ tags }) => lateLikeId(tags))) {
+      const { key, isWaiting } = people.lateLikes.slotOf(past.profile, entry.tags);
+      if (!entry.isOwned || !isWaiting || done.has(key)) continue;
+      done.add(key);
+      if (heir) this.#handOver(heir.from, [entry]);
+      else this.#removed.likes += 1;
+      await this.#batches.add(heir ? [] : [{ key, value: null }]);
+    }
+  }
+}

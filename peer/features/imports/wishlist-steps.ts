@@ -1,0 +1,18 @@
+// Lets an import show the wishlist as it will be afterwards, even in a preview.
+import { calledSongOf, decodeItem, parseItemKey } from '../../user-data/playlists/playlist-records.ts';
+import type { MissingMusic } from '../wishlist/missing-music.ts';
+import type { PlanOptions, Step } from './step.ts';
+
+/** Passes the steps on, and adds what they would store to `music`. */
+export function* addingTo(music: MissingMusic, steps: Iterable<Step>, header: PlanOptions['header']): Generator<Step> {
+  for (const step of steps) {
+    const { entries, changes } = step;
+    music.addEntries(entries, header);
+    for (const entry of entries) if (entry.type === 'lateLike') music.addSong(entry.tags, 'like');
+    for (const { key, value } of entries[0]?.type === 'playlist' ? changes : []) {
+      const tags = value && parseItemKey(key) && calledSongOf(decodeItem(value));
+      if (tags) music.addSong(tags, 'playlist');
+    }
+    yield step;
+  }
+}

@@ -1,0 +1,83 @@
+// Adds and edits stations. A local address is only ever allowed here, for an owner who has entered it.
+import type { Output } from '../../../lib/api/request.ts';
+import { messageOf, PeerError } from '../../../lib/errors.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { STATION_NAME_CHARACTERS_MAX, STATIONS_MAX } from '../../../lib/limits.ts';
+import { tidy } from '../../../lib/music/playlist-syntax.ts';
+import { type Internet, parseUrl } from '../../internet/internet.ts';
+import { noSuchStation, type Station, type StationActions, stationIdOf } from '../../user-data/stations/station.ts';
+import { stationsIn } from './station-file.ts';
+
+interface Host {
+  readonly internet: Internet;
+  people<T>(use: (people: { readonly stations: StationActions }) => T | Promise<T>): Promise<T>;
+}
+
+type Details = Pick<Station, 'homePage' | 'name' | 'url'>;
+type Entered = { readonly [Key in keyof Details | 'id']?: Station[Key] | undefined };
+
+function addressOf(text: string): string {
+  const { href, username, password } = parseUrl(text);
+  if (username || password) throw new PeerError('BAD_USAGE', "addresses with a user name or password aren't supported");
+  return href;
+}
+
+/** @throws PeerError BAD_USAGE */
+export function checkDetails({ name = '', url = '', homePage = '' }: Entered): Details {
+  const tidied = tidy(tidy(name).slice(0, STATION_NAME_CHARACTERS_MAX));
+  if (!tidied) throw new PeerError('BAD_USAGE', 'enter a name for the station');
+  return { name: tidied, url: addressOf(url), homePage: homePage.trim() && addressOf(homePage) };
+}
+
+function newId(stations: StationActions, url: string, pending = 0): SongId {
+  if (stations.count() + pending >= STATIONS_MAX)
+    throw new PeerError('TOO_LARGE', `there can be at most ${STATIONS_MAX} stations; remove some first`);
+  let id = stationIdOf(url);
+  // An edited station keeps the id of its first address.
+  while (stations.get(id)) id = stationIdOf(id);
+  return id;
+}
+
+/** Edits the station with the id, or else the one at the address, or else adds one. */
+export async function saveStation(
+  host: Host,
+  entered: Entered,
+  { mayBeLocal = false } = {},
+): Promise<Output<'POST /api/stations'>> {
+  const edited = await host.people(({ stations }) =>
+    entered.id === undefined ? undefined : (stations.get(entered.id) ?? noSuchStation()),
+  );
+  const url = addressOf(entered.url ?? edited?.url ?? '');
+  // An owner who only renames a station hasn't approved its address.
+  const keepsAddress = edited?.url === url;
+  const refusal = keepsAddress ? undefined : await host.internet.refusalOf(new URL(url));
+  if (refusal && !mayBeLocal) throw refusal;
+  const isLocal = keepsAddress ? edited.isLocal : refusal !== undefined;
+  return host.people(async ({ stations }) => {
+    const twin = stations.at(url);
+    if (edited && twin && !keepsAddress) throw new PeerError('BAD_USAGE', `${twin.name} already has this address`);
+    const before = edited ?? twin;
+    const { name = before?.name, homePage = before?.homePage } = entered;
+    const id = before?.id ?? newId(stations, url);
+    const station = { ...before, ...checkDetails({ name, url, homePage }), id, isLocal };
+    return { id, acknowledged: await stations.save(station) };
+  });
+}
+
+/** Looks up no names. The relay refuses any that turn out to be local. */
+export const importStations = (host: Host, file: Uint8Array): Promise<Output<'POST /api/stations/import'>> =>
+  host.people(async ({ stations }) => {
+    const added = new Map<string, Station>();
+    const refused: { name: string; reason: string }[] = [];
+    let existing = 0;
+    for (const entry of stationsIn(file)) {
+      try {
+        const { url, ...details } = checkDetails(entry);
+        if (added.has(url) || stations.at(url)) existing += 1;
+        else added.set(url, { ...details, url, id: newId(stations, url, added.size), isLocal: false });
+      } catch (error) {
+        refused.push({ name: entry.name, reason: messageOf(error) });
+      }
+    }
+    return { added: added.size, existing, refused, acknowledged: await stations.save(...added.values()) };
+  });

@@ -1,0 +1,82 @@
+// Finds out what each uploaded file is. Audio is read by the scanner's own worker.
+import { extname, posix } from 'node:path';
+import type { UploadResultJson } from '../../../lib/api/uploads.ts';
+import { PICTURE_BYTES_MAX } from '../../../lib/limits.ts';
+import { coverId, lyricsId } from '../../../lib/music/sidecars.ts';
+import type { FileDescription } from '../../../lib/music/song.ts';
+import { PICTURE } from '../../../lib/pictures/picture-type.ts';
+import { AudioNames, readSheet, withoutFolders } from '../../../storage/scanner/cue/folder-sheets.ts';
+import { LYRICS } from '../../../storage/scanner/folders/folder.ts';
+import { isAudioExtension } from '../../../storage/scanner/formats/formats.ts';
+import { unsupportedFormatOf } from '../../../storage/scanner/formats/unsupported.ts';
+import { AWAY, ScanPool } from '../../../storage/scanner/pool.ts';
+import { readUpTo } from '../../../storage/scanner/tags/beside-music.ts';
+import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
+import { inboxMissing } from './disk.ts';
+import type { StagedFile } from './unzip.ts';
+
+/** Booklets and the logs of CD rippers. */
+const DOCUMENT = /\.(?:pdf|log|nfo)$/i;
+
+export interface Examined extends StagedFile {
+  readonly kind: UploadResultJson['kind'];
+  readonly refusal?: 'not-music' | 'bad-audio';
+  readonly audio?: { readonly description: FileDescription; readonly tracks: readonly FileDescription[] };
+  readonly companion?: string | undefined;
+  /** For a cue sheet, the songs that it names. */
+  readonly songs?: readonly Song[];
+}
+
+export type Song = Examined & Required<Pick<Examined, 'audio'>>;
+
+export const isSong = (file: Examined): file is Song => file.audio !== undefined;
+export const folderOf = ({ path }: StagedFile): string => posix.dirname(path);
+
+async function examineOne(file: StagedFile, pool: ScanPool, tagEncoding: CodePage | undefined): Promise<Examined> {
+  const { path, staged } = file;
+  if (/\.cue$/i.test(staged)) return { ...file, kind: 'cue' };
+  if (DOCUMENT.test(staged)) return { ...file, kind: 'other' };
+  if (PICTURE.test(staged) || LYRICS.test(staged)) {
+    const [kind, idOf] = PICTURE.test(staged) ? (['cover', coverId] as const) : (['lyrics', lyricsId] as const);
+    const bytes = await readUpTo(staged, PICTURE_BYTES_MAX);
+    return { ...file, kind, companion: bytes && idOf(bytes) };
+  }
+  // For untagged songs, an archive's name says as much as a folder's, unless it has folders of its own.
+  const name = path.replace(/\.zip(?=\/[^/]*$)/i, '').replace(/^.*\.zip\//i, '');
+  const [scanned] = (await pool.run([{ path: staged, name, tagEncoding }])).results;
+  if (scanned && 'error' in scanned && scanned.error === AWAY.error) throw inboxMissing();
+  if (scanned && 'description' in scanned)
+    return { ...file, kind: 'song', audio: { description: scanned.description, tracks: scanned.cue?.tracks ?? [] } };
+  const isAudio = isAudioExtension(extname(staged).slice(1)) || unsupportedFormatOf(staged) !== undefined;
+  return isAudio ? { ...file, kind: 'song', refusal: 'bad-audio' } : { ...file, kind: 'other', refusal: 'not-music' };
+}
+
+async function songsOfSheet(sheet: Examined, all: readonly Song[], tagEncoding: CodePage | undefined): Promise<Song[]> {
+  const beside = all.filter((song) => folderOf(song) === folderOf(sheet));
+  const names = new AudioNames(beside.map(({ path }) => posix.basename(path)));
+  const { files = [] } = (await readSheet(sheet.staged, tagEncoding).catch(() => undefined)) ?? {};
+  const namesakes = files.length === 1 ? names.find(posix.parse(sheet.path).name) : undefined;
+  const found = new Set(files.flatMap(({ name }) => names.find(withoutFolders(name)) ?? namesakes ?? []));
+  return beside.filter(({ path }) => found.has(posix.basename(path)));
+}
+
+export async function examine(
+  files: readonly StagedFile[],
+  tagEncoding: CodePage | undefined,
+  signal: AbortSignal,
+): Promise<Examined[]> {
+  const pool = new ScanPool({ workersMax: 1 });
+  const examined: Examined[] = [];
+  try {
+    for (const file of files) {
+      signal.throwIfAborted();
+      examined.push(await examineOne(file, pool, tagEncoding));
+    }
+  } finally {
+    await pool.close();
+  }
+  const songs = examined.filter(isSong);
+  for (const [i, file] of examined.entries())
+    if (file.kind === 'cue') examined[i] = { ...file, songs: await songsOfSheet(file, songs, tagEncoding) };
+  return examined;
+}

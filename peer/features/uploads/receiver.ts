@@ -1,0 +1,243 @@
+// Answers requests about this computer's inbox, from its own API and from other computers.
+import { randomBytes, timingSafeEqual } from 'node:crypto';
+import type { OfferedFile, UploadJson, UploadsJson } from '../../../lib/api/uploads.ts';
+import { storeOf } from '../../../lib/crypto/network-key.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { type FileId, hex, ID_BYTES, type PeerId, type SongId } from '../../../lib/ids.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
+import { CompanionFiles } from '../../../storage/files/companion-files.ts';
+import { isDiskFault, probe } from '../../../storage/gate/presence.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import { silentAmong } from '../../copies/holders/roll-call.ts';
+import { type Outcome, stoppedBy } from '../../recovery/outcome.ts';
+import { isSharedIn } from '../../recovery/writable-folder.ts';
+import { verifyRemoteFile } from '../../verification/remote-file.ts';
+import { verifyHere } from '../../verification/verify-request.ts';
+import type { UploadHost } from './host.ts';
+import type { Inbox } from './inbox.ts';
+import type { Result, UploadRecord } from './records.ts';
+import { type Action, type KeptSong, type Receiver, remoteReceiver, type Undoer, type UploadRef } from './requests.ts';
+import { type Check, Safety } from './safety.ts';
+import type { Piece } from './staging.ts';
+import { isAdded, knownSongsOf, othersAmong } from './undo-plan.ts';
+import type { UndoneUploads } from './undone.ts';
+
+export interface ReceiverOptions {
+  readonly host: UploadHost;
+  readonly inbox: () => Promise<Inbox>;
+  readonly undone: UndoneUploads;
+  readonly signal: AbortSignal;
+  /** Asks the other computers for their `knownSongs`. */
+  readonly knownElsewhere: Receiver['knownSongs'];
+  readonly onChanged: () => void;
+}
+
+const isSameKey = (one: string, other: string): boolean =>
+  Buffer.byteLength(one) === Buffer.byteLength(other) && timingSafeEqual(Buffer.from(one), Buffer.from(other));
+
+function albumsOf(results: readonly Result[], library: Library): UploadJson['albums'] {
+  const albums = new Map<string, UploadJson['albums'][number]>();
+  for (const { json, audio } of results) {
+    if (!audio) continue;
+    const album = library.song(json.songId as SongId)?.album?.of;
+    const key = album?.id ?? `${audio.albumArtist}\n${audio.album}`;
+    const songs = (albums.get(key)?.songs ?? 0) + audio.tracks;
+    albums.set(key, {
+      id: album?.id ?? null,
+      title: album?.name ?? audio.album,
+      artist: album?.facts.artist ?? audio.albumArtist,
+      songs,
+    });
+  }
+  return [...albums.values()];
+}
+
+export class LocalReceiver implements Receiver {
+  readonly #host: UploadHost;
+  readonly #inbox: () => Promise<Inbox>;
+  readonly #signal: AbortSignal;
+  readonly #options: ReceiverOptions;
+  /** Keyed by an upload's results, so that an undo, which replaces them, invalidates earlier verification. */
+  readonly #safeties = new WeakMap<readonly Result[], Safety>();
+  /** Keeps the pieces of a file in the order in which they arrived. */
+  readonly #lookups = new SerialQueue();
+
+  constructor(options: ReceiverOptions) {
+    this.#options = options;
+    this.#host = options.host;
+    this.#inbox = options.inbox;
+    this.#signal = options.signal;
+  }
+
+  async list(): Promise<UploadsJson> {
+    const { core } = this.#host;
+    const [inbox, network] = [await this.#inbox(), await this.#network()];
+    const recent: UploadsJson['recent'][number][] = [];
+    for (const { id, person, atMs, results, ...record } of inbox.records.values()) {
+      if (record.state !== 'done' || !this.#host.areOneHouse(record.network, network)) continue;
+      const added = results.filter(isAdded);
+      const albums = albumsOf(added, await (await core.session()).catalog.library());
+      const songs = albums.reduce((sum, album) => sum + album.songs, 0);
+      const canUndo = record.root !== undefined;
+      if (songs > 0) recent.push({ id, profile: (await core.person(person)).name, atMs, songs, albums, canUndo });
+    }
+    if (!(await this.accepts())) return { inboxes: [], recent };
+    const { quotaLeft, diskLeft, isMissing } = await inbox.space();
+    const freeBytes = isMissing ? 0 : Math.max(0, Math.floor(Math.min(quotaLeft, diskLeft)));
+    return { inboxes: [{ id: core.id, name: core.name, freeBytes, isMissing }], recent };
+  }
+
+  /** An inbox that is no longer shared takes no uploads, because they would never reach the library. */
+  async accepts(): Promise<boolean> {
+    const { path } = (await this.#inbox()).setting;
+    if (path === null) return false;
+    // A disk that fails can't show whether it is shared, and its uploads are refused with the real cause.
+    return (await probe(path).catch(isDiskFault)) || isSharedIn(path, this.#host.musicFolders());
+  }
+
+  async offer(person: string, offered: readonly OfferedFile[], mayCreate: boolean): Promise<UploadJson | null> {
+    const inbox = await this.#inbox();
+    const files = offered.map(({ path, bytes, modifiedMs = 0 }) => ({ path, bytes, modifiedMs }));
+    const offer = {
+      id: this.#host.core.id + hex(randomBytes(ID_BYTES)),
+      network: await this.#network(),
+      person,
+      files,
+      undoKey: hex(randomBytes(ID_BYTES)),
+    };
+    const record = mayCreate ? await inbox.create(offer) : inbox.unfinished(offer);
+    // The undo key is safe to return: resuming requires the files' exact times, which only the uploader knows.
+    return record ? { ...(await this.#toJson(record)), ...(record.undoKey && { undoKey: record.undoKey }) } : null;
+  }
+
+  async act(upload: UploadRef, action: Action): Promise<UploadJson> {
+    const [inbox, record] = [await this.#inbox(), await this.#find(upload)];
+    if (action === 'finish') inbox.finish(record);
+    if (action === 'cancel') await inbox.cancel(record);
+    return this.#toJson(record);
+  }
+
+  async append(upload: UploadRef, piece: Piece): Promise<number> {
+    const record = await this.#lookups.run(() => this.#find(upload));
+    return (await this.#inbox()).append(record, piece);
+  }
+
+  async hasCompanion(id: string, file: FileId, isCopy: boolean): Promise<boolean> {
+    const { core, music } = this.#host;
+    const beside = isCopy ? undefined : await new CompanionFiles(music.files).read(id, file);
+    const { cache, sharing } = await core.session();
+    return Boolean(beside ?? (await sharing.storedSongs.readSidecar(id)) ?? (await cache.companions.read(id)));
+  }
+
+  async changed(): Promise<null> {
+    this.#options.onChanged();
+    return null;
+  }
+
+  async undo(id: string, { isOwner, profile, undoKey }: Undoer): Promise<Outcome> {
+    const { core } = this.#host;
+    const record = await this.#find({ id, caller: null });
+    const isUploader =
+      profile === (await core.person(record.person)).profile ||
+      (undoKey !== null && record.undoKey !== undefined && isSameKey(undoKey, record.undoKey));
+    if (!isOwner && !isUploader)
+      throw new PeerError(
+        'FORBIDDEN',
+        profile === null
+          ? "only the browser that uploaded it, or a computer's login, can undo an upload"
+          : 'only the person who uploaded it, or an owner, can undo an upload',
+      );
+    const known = await this.#options.knownElsewhere(record.person, record.atMs);
+    return this.#options.undone.undo(record, known).catch((error: unknown) => stoppedBy(error, core.name));
+  }
+
+  kept(): Promise<KeptSong[]> {
+    return this.#options.undone.songs();
+  }
+
+  discard(songs: readonly SongId[]): Promise<void> {
+    return this.#options.undone.discard(songs);
+  }
+
+  async knownSongs(person: string, sinceMs: number): Promise<FileId[]> {
+    const later = [...(await this.#inbox()).records.values()].filter(({ atMs }) => atMs >= sinceMs);
+    return knownSongsOf(othersAmong(later, person));
+  }
+
+  async #network(): Promise<string> {
+    return storeOf((await this.#host.core.session()).network);
+  }
+
+  async #find({ id, caller }: UploadRef): Promise<UploadRecord> {
+    const record = (await this.#inbox()).records.get(id);
+    if (!record || !this.#host.areOneHouse(record.network, await this.#network()))
+      throw new PeerError('NOT_FOUND', 'there is no such upload');
+    if (caller !== null && caller !== (await this.#host.core.person(record.person)).profile)
+      throw new PeerError('FORBIDDEN', "that is somebody else's upload");
+    return record;
+  }
+
+  async verify(check: Check): Promise<boolean> {
+    const { peer, description, companion, isOriginal } = check;
+    const { core, music } = this.#host;
+    const pace = (): void => this.#signal.throwIfAborted();
+    pace();
+    const { neighbours, cachedCopies } = await core.session();
+    const isHere = peer === core.id;
+    if (companion)
+      return (isHere ? this : remoteReceiver(peer, neighbours.paths)).hasCompanion(
+        companion,
+        description.file,
+        !isOriginal,
+      );
+    const stores = { files: music.files, originals: music.originals, cache: cachedCopies };
+    const answer = isHere
+      ? verifyHere(stores, { payload: description.payload, file: description.file, isCopy: !isOriginal }, pace)
+      : verifyRemoteFile(check, neighbours.paths, this.#signal);
+    return (await answer) === 'intact';
+  }
+
+  async #toJson(record: UploadRecord): Promise<UploadJson> {
+    const { core, clock } = this.#host;
+    const [inbox, session] = [await this.#inbox(), await core.session()];
+    const { catalog, members } = session;
+    const { id, state, error } = record;
+    const files = record.files.map(({ path, bytes }, i) => ({
+      path,
+      bytes,
+      receivedBytes: inbox.receivedBytes(record, i),
+    }));
+    const results = state === 'done' ? record.results : [];
+    const safety =
+      this.#safeties.get(results) ?? new Safety({ clock, nameOf: core.nameOf, verify: (check) => this.verify(check) });
+    if (state === 'done') this.#safeties.set(results, safety);
+    const computers = new Set([core.id, ...members.online()].filter((peer) => !catalog.leaves(peer)));
+    const reportAmong = (peers: ReadonlySet<PeerId>): ReturnType<Safety['report']> =>
+      safety.report(results, {
+        catalog,
+        computers: peers,
+        present: session.places.present,
+        backsUp: session.backupDisks.roomBytes > 0 ? core.id : undefined,
+        keepsCopies: session.copies.wanted > 1,
+        verifiesCompanions: (peer) => peer === core.id || members.supports(peer, 'verification'),
+      });
+    let report = await reportAmong(computers);
+    if (report.mayDelete !== 'nothing') {
+      // A computer may have been unplugged since its files were verified.
+      const others = report.holders.flatMap((holder) => (holder.id === core.id ? [] : (holder.id as PeerId)));
+      const silent = await silentAmong(others, members);
+      if (silent.size > 0) report = await reportAmong(new Set([...computers].filter((peer) => !silent.has(peer))));
+    }
+    return {
+      id,
+      profile: (await core.person(record.person)).name,
+      inbox: { id: core.id, name: core.name },
+      state,
+      error,
+      files,
+      albums: albumsOf(results, await catalog.library()),
+      ...report,
+      ...(results.some(({ undone }) => undone) && { isUndone: true, mayDelete: 'nothing', isCopying: false }),
+    };
+  }
+}

@@ -1,0 +1,140 @@
+// Has the computers that hold an upload's files read them back, and says what the uploader may delete.
+import type { UploadJson } from '../../../lib/api/uploads.ts';
+import type { FileId, PeerId } from '../../../lib/ids.ts';
+import { companionsOf } from '../../../lib/music/sidecars.ts';
+import type { Clock } from '../../../lib/time.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Holders, SongFile } from '../../../storage/library/song-view.ts';
+import { isProtected, type View } from '../../copies/protection/rule.ts';
+import type { RemoteFile } from '../../verification/remote-file.ts';
+import type { Result } from './records.ts';
+
+/** Files are read again for somebody who returns to the report after this long. */
+const FRESH_MS = 120_000;
+/** Without progress for this long, no more copies are expected. */
+const STALLED_MS = 180_000;
+
+export interface Check extends RemoteFile {
+  /** The cover or lyrics to read instead of the audio file. */
+  readonly companion?: string | undefined;
+}
+
+export interface SafetyOptions {
+  readonly clock: Clock;
+  readonly nameOf: (peer: PeerId) => string;
+  readonly verify: (check: Check) => Promise<boolean>;
+}
+
+export interface House {
+  readonly catalog: Pick<Catalog, 'encoding'>;
+  /** Online computers that are not leaving. */
+  readonly computers: ReadonlySet<PeerId>;
+  readonly present: View;
+  /** This computer, if it copies its own songs to a backup disk. */
+  readonly backsUp: PeerId | undefined;
+  /** With a target of one copy, cached songs may be evicted at any time. */
+  readonly keepsCopies: boolean;
+  /** Older releases can't be asked about covers and lyrics. */
+  readonly verifiesCompanions: (peer: PeerId) => boolean;
+}
+
+const keyOf = ({ peer, description, companion, isOriginal }: Check): string =>
+  `${peer} ${companion ?? description.file} ${isOriginal}`;
+
+const holdersOf = (checks: readonly Check[]): Holders => ({
+  owners: checks.flatMap(({ peer, isOriginal }) => (isOriginal ? peer : [])),
+  copiers: checks.flatMap(({ peer, isOriginal }) => (isOriginal ? [] : peer)),
+});
+
+export class Safety {
+  readonly #options: SafetyOptions;
+  #intact = new Set<string>();
+  #askedAt = -Infinity;
+  #progressAt = 0;
+  #isWorking = false;
+
+  constructor(options: SafetyOptions) {
+    this.#options = options;
+  }
+
+  /** Reports what is verified so far, and starts verifying the rest. */
+  async report(
+    results: readonly Result[],
+    { catalog, computers, present, backsUp, keepsCopies, verifiesCompanions }: House,
+  ): Promise<Pick<UploadJson, 'results' | 'songs' | 'holders' | 'mayDelete' | 'isCopying'>> {
+    const now = this.#options.clock.now();
+    if (now - this.#askedAt > FRESH_MS) [this.#intact, this.#progressAt] = [new Set(), now];
+    this.#askedAt = now;
+    // The songs of an album may be copied to different computers, and each takes the cover along.
+    const held = new Map<FileId | string | undefined, (SongFile & Holders)[]>();
+    for (const { audio } of results) {
+      const song = audio && (await catalog.encoding(audio.song));
+      const file = song?.files.find(({ description }) => description.file === audio?.file);
+      if (!song || !file) continue;
+      const copies = song.copies.get(file.description.payload) ?? [];
+      const copiers = copies.flatMap(({ peer, files }) => (files.includes(file.description.file) ? peer : []));
+      for (const id of [file.description.file, ...companionsOf(file.description.details)]) {
+        if (!held.has(id)) held.set(id, []);
+        held.get(id)?.push({ ...file, copiers });
+      }
+    }
+    const rows = results.map(({ json, audio, companion }) => {
+      const files = held.get(audio?.file ?? companion) ?? [];
+      const checks = [...computers].flatMap((peer): Check[] => {
+        if (companion && !verifiesCompanions(peer)) return [];
+        const keepsSpares = keepsCopies || peer === backsUp;
+        const original = files.find(({ owners }) => owners.includes(peer));
+        const spare = files.find(({ copiers }) => keepsSpares && copiers.includes(peer));
+        return [
+          ...(original ? [{ peer, description: original.description, isOriginal: true, companion }] : []),
+          ...(spare ? [{ peer, description: spare.description, isOriginal: false, companion }] : []),
+        ];
+      });
+      const passed = checks.filter((check) => this.#intact.has(keyOf(check)));
+      return { json, audio, checks, passed, isSafe: isProtected(holdersOf(passed), present) };
+    });
+    // A file that a computer has lost and fetched again has to be read again.
+    const current = new Set(rows.flatMap(({ checks }) => checks.map(keyOf)));
+    for (const key of this.#intact) if (!current.has(key)) this.#intact.delete(key);
+    void this.#verify(rows.flatMap(({ checks }) => checks));
+
+    const songs = rows.filter(({ audio }) => audio);
+    const count = (id: PeerId, list: 'checks' | 'passed'): number =>
+      songs.filter((song) => song[list].some(({ peer }) => peer === id)).length;
+    const areSongsSafe = songs.length > 0 && songs.every(({ isSafe, json }) => isSafe && !json.isLibraryFile);
+    const takers = [...computers].filter((peer) => (keepsCopies && computers.size > 1) || peer === backsUp);
+    const expectsSpare = ({ owners }: Holders): boolean =>
+      owners.length === 0 ? takers.length > 0 : isProtected({ owners, copiers: takers }, present);
+    const mayImprove = ({ audio, checks, isSafe }: (typeof rows)[number]): boolean =>
+      !isSafe && (isProtected(holdersOf(checks), present) || (audio !== undefined && expectsSpare(holdersOf(checks))));
+    return {
+      results: rows.map(({ json, passed, isSafe }) => ({
+        ...json,
+        verified: isSafe ? Math.max(2, new Set(passed.map(({ peer }) => peer)).size) : Math.min(1, passed.length),
+      })),
+      songs: songs.length,
+      holders: [...computers]
+        .map((id) => ({
+          id,
+          name: this.#options.nameOf(id),
+          songs: count(id, 'checks'),
+          verified: count(id, 'passed'),
+        }))
+        .filter((holder) => holder.songs > 0),
+      mayDelete: !areSongsSafe ? 'nothing' : rows.every(({ isSafe }) => isSafe) ? 'everything' : 'songs',
+      isCopying: now - this.#progressAt < STALLED_MS && rows.some(mayImprove),
+    };
+  }
+
+  async #verify(checks: readonly Check[]): Promise<void> {
+    if (this.#isWorking) return;
+    this.#isWorking = true;
+    const intact = this.#intact;
+    for (const check of checks) {
+      if (intact.has(keyOf(check)) || !(await this.#options.verify(check).catch(() => false))) continue;
+      intact.add(keyOf(check));
+      this.#progressAt = this.#options.clock.now();
+    }
+    this.#isWorking = false;
+  }
+}

@@ -1,0 +1,236 @@
+// Uploads as the API sees them: chooses an inbox, and passes each request to its computer.
+import { homedir } from 'node:os';
+import { join, sep } from 'node:path';
+import { UPLOADS_KEPT_MAX } from '../../../lib/api/upload-limits.ts';
+import type { InboxSettingJson, OfferedFile, UploadJson, UploadsJson } from '../../../lib/api/uploads.ts';
+import { command } from '../../../lib/system/command.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { ID_BYTES, type PeerId } from '../../../lib/ids.ts';
+import { PIECE_BYTES_MAX } from '../../../lib/limits.ts';
+import { hasBackupName } from '../../../storage/disks/backup-root.ts';
+import { mkdir, realpath } from '../../../storage/gate/fs.ts';
+import { LongRequests } from '../../recovery/long-requests.ts';
+import { type Outcome, shownName, stoppedBy } from '../../recovery/outcome.ts';
+import { isSharedIn, isWithin, withTypedFolders, writableFolder } from '../../recovery/writable-folder.ts';
+import { STAGING } from './disk.ts';
+import type { UploadHost } from './host.ts';
+import { Inbox } from './inbox.ts';
+import { LocalReceiver } from './receiver.ts';
+import {
+  type Action,
+  handlersOf,
+  inboxOffline,
+  type Receiver,
+  remoteReceiver,
+  type Undoer,
+  type UploadRef,
+} from './requests.ts';
+import { TrashedUploads } from './trashed.ts';
+import { UndoneUploads } from './undone.ts';
+
+/** Pieces on their way to the inbox's disk. A megabyte fills a 100 Mbit/s link with a round trip of 80 ms. */
+const PIECES_UNDER_WAY_MAX = 8;
+
+/** Regroups a body into pieces that fit a frame. If the body is cut, the bytes before the cut are still passed on. */
+async function* piecesOf(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let [piece, filled] = [Buffer.allocUnsafe(PIECE_BYTES_MAX), 0];
+  try {
+    for await (const bytes of body) {
+      for (let at = 0; at < bytes.length;) {
+        const copied = bytes.copy(piece, filled, at);
+        at += copied;
+        if ((filled += copied) < piece.length) continue;
+        yield piece;
+        [piece, filled] = [Buffer.allocUnsafe(PIECE_BYTES_MAX), 0];
+      }
+    }
+  } catch {
+    // The client will ask where to continue.
+  }
+  yield piece.subarray(0, filled);
+}
+
+export class MusicUploads {
+  /** The undone uploads that this computer stores. */
+  readonly undone: UndoneUploads;
+  /** The songs of undone uploads on all computers. */
+  readonly trashed: TrashedUploads;
+  readonly #undoing = new LongRequests();
+  readonly #host: UploadHost;
+  readonly #inbox: Inbox;
+  readonly #local: LocalReceiver;
+  readonly #stop = new AbortController();
+  #loaded: Promise<Inbox> | undefined;
+
+  constructor(host: UploadHost) {
+    this.#host = host;
+    const onFilesChanged = (): void => {
+      if (this.#stop.signal.aborted) return;
+      host.music.rescan();
+      this.#announce();
+    };
+    this.#inbox = new Inbox({
+      ...host,
+      library: async () => {
+        const { catalog, members } = await host.core.session();
+        return {
+          catalog,
+          isOnline: members.isOnline,
+          tagEncoding: host.tagEncoding,
+          verify: (file) => this.#local.verify(file),
+        };
+      },
+      onStored: onFilesChanged,
+    });
+    const shared = { host, inbox: () => this.#load(), signal: this.#stop.signal };
+    this.undone = new UndoneUploads({ ...shared, onChange: onFilesChanged });
+    this.trashed = new TrashedUploads(host, (peer) => this.#receiverOf(peer));
+    this.#local = new LocalReceiver({
+      ...shared,
+      undone: this.undone,
+      knownElsewhere: async (person, sinceMs) =>
+        (await this.#askAll(async (one) => (one === this.#local ? [] : one.knownSongs(person, sinceMs)))).flat(),
+      onChanged: () => {
+        this.trashed.refresh();
+        host.core.emit('catalog');
+      },
+    });
+  }
+
+  start(): void {
+    const report = (error: unknown): void => void (this.#stop.signal.aborted || this.#host.onError(error));
+    void this.undone.sweep().then(() => this.#stop.signal.aborted || this.trashed.refresh());
+    // Emptying the trash is announced as a change of the cache.
+    this.#host.core.onEvent(({ kind }) => void (kind === 'cache' && this.undone.dropOverdue().catch(report)));
+  }
+
+  stop(): Promise<void> {
+    this.#stop.abort();
+    return this.#inbox.stop();
+  }
+
+  handlers(): ReturnType<typeof handlersOf> {
+    return handlersOf(this.#local);
+  }
+
+  async setting(): Promise<InboxSettingJson> {
+    const { usedBytes, isMissing } = await (await this.#load()).space();
+    const { path, quotaBytes } = this.#inbox.setting;
+    const music = this.#host.musicFolders().find((folder) => !folder.split(sep).some(hasBackupName));
+    const suggestedPath = path ?? join(music ?? join(homedir(), 'Music'), 'Uploads');
+    const isOn = isMissing || (await this.#local.accepts());
+    return { path: isOn ? path : null, suggestedPath, quotaBytes, usedBytes, isMissing };
+  }
+
+  /** @throws PeerError BAD_USAGE */
+  async change(typed: string | null, quotaBytes: number | undefined): Promise<InboxSettingJson> {
+    const inbox = await this.#load();
+    const path = typed === null ? null : await withTypedFolders([typed], () => this.#prepare(typed));
+    if (path !== null && !(await isSharedIn(path, this.#host.musicFolders()))) await this.#host.core.folders.add(path);
+    await inbox.change({ path, quotaBytes: quotaBytes ?? inbox.setting.quotaBytes });
+    this.#announce();
+    return this.setting();
+  }
+
+  /** @returns the real path */
+  async #prepare(typed: string): Promise<string> {
+    const backups = (await this.#host.core.session()).backupDisks.connected.map(({ root }) => root);
+    if (await isWithin(typed, backups))
+      throw new PeerError('BAD_USAGE', 'that folder is inside a backup; choose another folder', {
+        reason: 'insideBackup',
+      });
+    const folder = await writableFolder(typed);
+    if (await isWithin(homedir(), [folder]))
+      throw new PeerError('BAD_USAGE', 'that would share your whole home folder; choose a folder inside it', {
+        reason: 'wholeHome',
+      });
+    await mkdir(join(folder, STAGING), { recursive: true });
+    return realpath(folder);
+  }
+
+  async list(): Promise<UploadsJson> {
+    const lists = await this.#askAll((receiver) => receiver.list());
+    return {
+      inboxes: lists.flatMap(({ inboxes }) => inboxes).sort((a, b) => b.freeBytes - a.freeBytes),
+      recent: lists
+        .flatMap(({ recent }) => recent)
+        .sort((a, b) => b.atMs - a.atMs)
+        .slice(0, UPLOADS_KEPT_MAX),
+    };
+  }
+
+  async create(person: string, files: readonly OfferedFile[], chosen: PeerId | undefined): Promise<UploadJson> {
+    const found = await this.#askAll((receiver) => receiver.offer(person, files, false));
+    const unfinished = found.find((upload) => upload && upload.inbox.id === (chosen ?? upload.inbox.id));
+    if (unfinished) return unfinished;
+    const inbox = (await this.list()).inboxes.find(({ id }) => id === (chosen ?? id));
+    const upload = inbox && (await (await this.#receiverOf(inbox.id)).offer(person, files, true));
+    if (upload) return upload;
+    const why = chosen ? 'that computer is offline or accepts no uploads' : 'no online computer accepts uploads';
+    throw new PeerError(
+      'NO_INBOX',
+      `${why}; to choose a music folder for uploads, run: ${command()} folders inbox DIR`,
+    );
+  }
+
+  async act(upload: UploadRef, action: Action): Promise<UploadJson> {
+    return (await this.#receiverOf(upload.id)).act(upload, action);
+  }
+
+  /** @throws PeerError FORBIDDEN, NOT_FOUND */
+  undo(id: string, undoer: Undoer): Promise<Outcome> {
+    return this.#undoing.run([id, undoer], async () => {
+      const { core } = this.#host;
+      const [{ members }, peer] = [await core.session(), id.slice(0, 2 * ID_BYTES) as PeerId];
+      return this.#receiverOf(id)
+        .then((receiver) => receiver.undo(id, undoer))
+        .catch((error: unknown) => stoppedBy(error, shownName(members, peer)))
+        .finally(() => this.trashed.refresh());
+    });
+  }
+
+  /** @returns how much of the file the inbox has */
+  async append(
+    upload: UploadRef,
+    { index, offset }: { readonly index: number; readonly offset: number },
+    body: AsyncIterable<Buffer>,
+  ): Promise<number> {
+    const receiver = await this.#receiverOf(upload.id);
+    const underWay: Promise<number>[] = [];
+    for await (const bytes of piecesOf(body)) {
+      if (underWay.length === PIECES_UNDER_WAY_MAX) await underWay.shift();
+      const written = receiver.append(upload, { index, offset, bytes });
+      written.catch(() => undefined); // awaited in its turn
+      underWay.push(written);
+      offset += bytes.length;
+    }
+    return Math.max(...(await Promise.all(underWay)));
+  }
+
+  #load(): Promise<Inbox> {
+    return (this.#loaded ??= this.#inbox.load().then(() => this.#inbox));
+  }
+
+  /** @param id of a computer, or of an upload, which starts with that of its computer */
+  async #receiverOf(id: string): Promise<Receiver> {
+    const { core } = this.#host;
+    const peer = id.slice(0, 2 * ID_BYTES) as PeerId;
+    if (this.#stop.signal.aborted) throw inboxOffline();
+    if (peer === core.id) return this.#local;
+    const { members, neighbours } = await core.session();
+    if (members.isOnline(peer)) return remoteReceiver(peer, neighbours.paths);
+    throw members.knows(peer) ? inboxOffline() : new PeerError('NOT_FOUND', 'there is no such upload');
+  }
+
+  /** Leaves out computers that don't answer, which includes older releases. */
+  async #askAll<T>(ask: (receiver: Receiver) => Promise<T>): Promise<T[]> {
+    const { core } = this.#host;
+    const peers = new Set([core.id, ...(await core.session()).members.online()]);
+    const answers = await Promise.allSettled([...peers].map((peer) => this.#receiverOf(peer).then(ask)));
+    return answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
+  }
+
+  #announce(): void {
+    this.#askAll((receiver) => receiver.changed()).catch(this.#host.onError);
+  }
+}

@@ -1,0 +1,26 @@
+// Marks the rows of a wishlist whose album is in the library, so that nobody buys it twice.
+import type { WishlistAlbumJson, WishlistJson } from '../../../lib/api/wishlist.ts';
+import { remembering } from '../../../lib/collections/remembering.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import { artistsByName, keysOf } from '../../user-data/playlists/files/artist-names.ts';
+import { matchName } from '../../user-data/playlists/files/match-name.ts';
+import { plainAlbum } from '../../user-data/playlists/files/store-title.ts';
+
+export async function markOwnedAlbums(list: WishlistJson, library: Library): Promise<WishlistJson> {
+  const artistsOf = await artistsByName(library);
+  const keyOf = remembering((album) => matchName(plainAlbum(album)));
+  const albumsBy = remembering((name) => {
+    const all = artistsOf(name).flatMap(({ songs, albums }) => [
+      ...[...songs].flatMap((song) => song.album?.of ?? []),
+      ...albums.keys(),
+    ]);
+    return new Map(all.map((album) => [keyOf(album.name), album.id]));
+  });
+  const marked = (row: WishlistAlbumJson): WishlistAlbumJson => {
+    const credits = [row.artist, ...(row.artists ?? []).map(({ name }) => name)];
+    const names = row.album === '' ? [] : credits.flatMap((credit) => [...keysOf(credit)]);
+    const libraryAlbum = names.map((name) => albumsBy(name).get(keyOf(row.album))).find(Boolean);
+    return libraryAlbum ? { ...row, libraryAlbum } : row;
+  };
+  return { ...list, albums: list.albums.map(marked) };
+}

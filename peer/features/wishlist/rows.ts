@@ -1,0 +1,144 @@
+// Turns releases into the rows of a wishlist, and ranks them by what a purchase would bring.
+import type { WishlistAlbumJson } from '../../../lib/api/wishlist.ts';
+import { TOP_ALBUMS } from '../../../lib/user-data/wishlist-summary.ts';
+import { groupBy } from '../../../lib/collections/group-by.ts';
+import { remembering } from '../../../lib/collections/remembering.ts';
+import { contentId } from '../../../lib/ids.ts';
+import { VARIOUS_ARTISTS, withoutGuests } from '../../../storage/library/names.ts';
+import { matchName } from '../../user-data/playlists/files/match-name.ts';
+import { plainTitle } from '../../user-data/playlists/files/store-title.ts';
+import { byText, plainer, type Release, type Song, songIn } from './releases.ts';
+
+interface Row {
+  readonly ids: readonly string[];
+  readonly releases: readonly Release[];
+  readonly songs: Map<string, Song>;
+  readonly isDismissed: boolean;
+}
+type Artist = { readonly id: string; readonly name: string };
+
+export interface Rows {
+  readonly wanted: readonly WishlistAlbumJson[];
+  readonly unwanted: readonly WishlistAlbumJson[];
+}
+
+const SONGS_LISTED = 50;
+/** An artist with more of a joined album's songs is its artist, and the others are guests. */
+const MAIN_ARTIST_SHARE = 2 / 3;
+
+export const playsOf = (all: Iterable<{ readonly plays: number }>): number =>
+  [...all].reduce((sum, { plays }) => sum + plays, 0);
+
+/** A credit without its guests, then the first name if it is a list. "Earth, Wind & Fire" is one name. */
+export function artistsIn(credit: string): Artist[] {
+  const main = withoutGuests(credit).replace(/;.*/, '');
+  const names = /&| and /i.test(main) ? [main] : [main, main.replace(/,.*/, '')];
+  // "Not wanted" is stored with these ids, so the way they are derived must not change.
+  return [...new Set(names)].map((name) => ({ id: contentId('unwanted artist', matchName(name)), name }));
+}
+
+function addSong({ songs }: Row, key: string, { title, plays, liked, playlistEntries }: Song): void {
+  const song = songIn(songs, key, title);
+  song.plays += plays;
+  song.liked ||= liked;
+  song.playlistEntries += playlistEntries;
+}
+
+function rowOf(ids: readonly string[], releases: readonly Release[], isDismissed: boolean): Row {
+  const row: Row = { ids, releases, songs: new Map(), isDismissed };
+  for (const { songs } of releases) for (const [key, song] of songs) addSong(row, key, song);
+  return row;
+}
+
+const isSingle = ({ songs, releases }: Row): boolean =>
+  [...songs.values()].every(({ title }) => matchName(plainTitle(title)) === matchName(releases[0]?.album ?? ''));
+
+/** Moves each song to the row that covers the most plays. A dismissed row keeps its songs, and only takes singles. */
+function creditSongs(rows: readonly Row[]): void {
+  const places = rows.flatMap((row) => Array.from(row.songs, ([key, song]) => ({ row, key, song, plays: song.plays })));
+  const bySong = groupBy(places, ({ key }) => key);
+  const totalOf = remembering((key) => playsOf(bySong.get(key) ?? []));
+  const claimOf = remembering((row: Row) => ({
+    row,
+    order: isSingle(row) ? 2 + Number(row.isDismissed) : Number(row.isDismissed),
+    covered: [...row.songs.keys()].reduce((sum, key) => sum + totalOf(key), 0),
+    size: row.songs.size,
+    plays: playsOf(row.songs.values()),
+  }));
+  for (const shared of bySong.values()) {
+    if (shared.length === 1) continue;
+    const [best] = shared
+      .map(({ row }) => claimOf(row))
+      .sort((a, b) => a.order - b.order || b.covered - a.covered || b.size - a.size || b.plays - a.plays);
+    for (const { row, key, song } of shared) {
+      if (!best || row === best.row || row.isDismissed) continue;
+      addSong(best.row, key, song);
+      row.songs.delete(key);
+    }
+  }
+}
+
+function albumArtist(releases: readonly Release[]): string {
+  if (releases.every(({ album, artistKey }) => album === '' || artistKey === releases[0]?.artistKey))
+    return releases.map(({ artist }) => artist).reduce(plainer);
+  const total = releases.reduce((sum, { songs }) => sum + songs.size, 0);
+  return releases.find(({ songs }) => songs.size > MAIN_ARTIST_SHARE * total)?.artist ?? VARIOUS_ARTISTS;
+}
+
+function toJson({ ids: [id = '', ...otherIds], releases, songs: all }: Row, artists: Artist[]): WishlistAlbumJson {
+  const songs = [...all.values()]
+    .filter(({ plays, liked, playlistEntries }) => liked || plays + playlistEntries > 0)
+    .sort((a, b) => b.plays - a.plays || byText(a.title, b.title));
+  return {
+    id,
+    ...(otherIds.length > 0 && { otherIds }),
+    artist: albumArtist(releases),
+    artists: [...new Map(artists.map((one) => [one.id, one])).values()].filter(({ name }) => name !== ''),
+    album: releases.map(({ album }) => album).reduce(plainer),
+    liked: releases.some(({ liked }) => liked),
+    plays: playsOf(songs),
+    likes: songs.filter(({ liked }) => liked).length,
+    playlistEntries: songs.reduce((sum, { playlistEntries }) => sum + playlistEntries, 0),
+    songCount: songs.length,
+    songs: songs.slice(0, SONGS_LISTED),
+  };
+}
+
+const marksOf = (row: WishlistAlbumJson): number => Number(row.liked) + row.likes + row.playlistEntries;
+const bestFirst = (a: WishlistAlbumJson, b: WishlistAlbumJson): number =>
+  b.plays - a.plays || marksOf(b) - marksOf(a) || byText(a.artist, b.artist) || byText(a.album, b.album);
+
+export const topAlbums = (rows: readonly WishlistAlbumJson[]): WishlistAlbumJson[] =>
+  rows.filter(({ album, plays }) => album !== '' && plays > 0).slice(0, TOP_ALBUMS);
+
+export function rankRows(albums: readonly (readonly Release[])[], dismissedIds: ReadonlySet<string>): Rows {
+  const artistsOf = remembering(artistsIn);
+  const dismissedArtist = ({ artist }: Release) => artistsOf(artist).find(({ id }) => dismissedIds.has(id));
+  const rows = albums.flatMap((releases) => {
+    const [ids, kept] = [releases.map(({ id }) => id), releases.filter((one) => !dismissedArtist(one))];
+    const isDismissed = ids.some((id) => dismissedIds.has(id));
+    return kept.length > 0 ? rowOf(ids, kept, isDismissed) : [];
+  });
+  creditSongs(rows);
+
+  const withAlbums = new Set(albums.flat().flatMap(({ artist, album }) => (album === '' ? [] : matchName(artist))));
+  // A liked artist needs no row beside their albums, and nobody can shop for a song without an artist or an album.
+  const isUseful = ({ artist, album, liked, songCount }: WishlistAlbumJson): boolean =>
+    artist + album !== '' && (songCount > 0 || (liked && (album !== '' || !withAlbums.has(matchName(artist)))));
+  const wanted: WishlistAlbumJson[] = [];
+  const unwanted: WishlistAlbumJson[] = [];
+  for (const row of rows) {
+    const artists = row.releases.flatMap(({ artist }) => artistsOf(artist).slice(0, 1));
+    const json = toJson(row, artists);
+    if (isUseful(json)) (row.isDismissed ? unwanted : wanted).push(json);
+  }
+  for (const releases of groupBy(albums.flat(), (one) => dismissedArtist(one)?.id).values()) {
+    const artist = dismissedArtist(releases[0]);
+    if (!artist) continue;
+    const json = toJson(rowOf([artist.id], releases, true), [artist]);
+    unwanted.push({ ...json, artist: artist.name, album: '', liked: false, wholeArtist: true });
+  }
+  wanted.sort(bestFirst);
+  // An artist's row may stand for many albums, so the top albums go before it.
+  return { wanted: [...new Set([...topAlbums(wanted), ...wanted])], unwanted: unwanted.sort(bestFirst) };
+}

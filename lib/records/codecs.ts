@@ -36,6 +36,8 @@ export function failingAs<T>(code: ErrorCode, decode: () => T): T {
 /** A value that is written as it is, and checked when it is read. */
 export const checked = <T>(decode: (wire: unknown) => T): Codec<T> => ({ encode: (value) => value, decode });
 
+/** A field that accepts anything, because its reader ignores it or has a rule of its own. */
+export const unchecked: Codec<unknown> = checked((wire) => wire);
 export const nothing: Codec<null> = checked(() => null);
 /** Refuses anything but true and false. */
 export const boolean: Codec<boolean> = checked((wire) =>
@@ -86,6 +88,18 @@ export const optional = <T>(codec: Codec<T>): Codec<T | undefined> => ({
   decode: (wire) => (wire === undefined || wire === null ? undefined : codec.decode(wire)),
 });
 
+/** Like `optional`, but a damaged field also reads as undefined, so that it never hides its record. */
+export const lenient = <T>(codec: Codec<T>): Codec<T | undefined> => ({
+  encode: (value) => (value === undefined ? null : codec.encode(value)),
+  decode(wire) {
+    try {
+      return codec.decode(wire);
+    } catch {
+      return undefined;
+    }
+  },
+});
+
 /** A field that older releases don't write. */
 export const withDefault = <T>(codec: Codec<T>, fallback: T): Codec<T> => ({
   encode: (value) => codec.encode(value),
@@ -99,6 +113,15 @@ export const list = <T>(codec: Codec<T>, { least = 0, most = Infinity } = {}): C
   decode(wire) {
     const items = check.list(wire, least);
     return items.length > most ? check.fail('too many items') : items.map((item) => codec.decode(item));
+  },
+});
+
+/** A map that is written as a list of pairs. */
+export const pairs = <Key, Value>(keys: Codec<Key>, values: Codec<Value>): Codec<ReadonlyMap<Key, Value>> => ({
+  encode: (map) => Array.from(map, ([key, value]) => [keys.encode(key), values.encode(value)]),
+  decode(wire) {
+    const rows = check.list(wire).map((row) => check.list(row, 2));
+    return new Map(rows.map(([key, value]) => [keys.decode(key), values.decode(value)]));
   },
 });
 

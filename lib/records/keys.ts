@@ -9,6 +9,8 @@ export interface KeyPart<T> {
 
 export interface KeyFormat<Parts> {
   readonly of: (parts: Parts) => string;
+  /** What all keys with these first parts begin with, including the slash after them. */
+  readonly prefix: (firstParts: Partial<Parts>) => string;
   /** @returns undefined for a key of another form, which a newer version may know */
   readonly parse: (key: string) => Parts | undefined;
 }
@@ -21,20 +23,38 @@ export const textPart = <T extends string>(isValid: (text: string) => boolean): 
   read: (text) => (isValid(text) ? (text as T) : undefined),
 });
 
+export const anyTextPart: KeyPart<string> = textPart(() => true);
 export const idPart = <T extends string>(): KeyPart<T> => textPart(isId);
 export const halfIdPart = <T extends string>(): KeyPart<T> => textPart(isHalfId);
 export const oneOfPart = <T extends string>(values: readonly T[]): KeyPart<T> =>
   textPart((text) => values.includes(text as T));
 
+/** @param ending a fixed last part, which tells this key from others of the same register */
 export function defineKey<Parts extends object>(
   register: string,
   parts: { readonly [Name in keyof Parts]: KeyPart<Parts[Name]> },
+  { ending }: { readonly ending?: string } = {},
 ): KeyFormat<Readonly<Parts>> {
   const entries = Object.entries(parts) as [keyof Parts, KeyPart<Parts[keyof Parts]>][];
+  const end = ending === undefined ? '' : `/${ending}`;
   return {
-    of: (values) => [register, ...entries.map(([name, part]) => part.write(values[name]))].join('/'),
+    of(values) {
+      let key = register;
+      for (const [name, part] of entries) key += `/${part.write(values[name])}`;
+      return key + end;
+    },
+    prefix(values) {
+      let prefix = `${register}/`;
+      for (const [name, part] of entries) {
+        const value = values[name];
+        if (value === undefined) break;
+        prefix += `${part.write(value as Parts[keyof Parts])}/`;
+      }
+      return prefix;
+    },
     parse(key) {
       const texts = key.split('/');
+      if (ending !== undefined && texts.pop() !== ending) return undefined;
       if (texts[0] !== register || texts.length !== entries.length + 1) return undefined;
       const values = {} as Parts;
       let position = 1;

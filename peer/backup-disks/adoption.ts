@@ -13,7 +13,7 @@ import type { Staged } from '../../storage/backup-disk/writer.ts';
 import { ignoreUnlessAway } from '../../storage/disks/away.ts';
 import { readSmallFile } from '../../storage/files/read-verified.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { pathsIn, SIDECAR, TOP_FOLDER } from '../recovery/disk/backup-contents.ts';
+import { pathsIn, SIDECAR, TOP_FOLDER } from '../recovery/disk/backup-paths.ts';
 import { repeatedStepIn } from '../recovery/nesting.ts';
 import { inMusic, pathKey } from './disk-paths.ts';
 import { MISSING, type Placement, type Workbench } from './placer.ts';

@@ -13,7 +13,7 @@ import { ignoreUnlessAway } from '../../storage/disks/away.ts';
 import { readVerified } from '../../storage/files/read-verified.ts';
 import { lstat, readdir } from '../../storage/gate/fs.ts';
 import { isAudioName, isSkippedName } from '../../storage/scanner/folders/folder.ts';
-import { pathsIn } from '../recovery/disk/backup-contents.ts';
+import { pathsIn } from '../recovery/disk/backup-paths.ts';
 import { restoredLibraries } from '../recovery/disk/restored-libraries.ts';
 import type { FinderOptions } from './finder-options.ts';
 

@@ -11,7 +11,7 @@ import type { Library } from '../../storage/library/library.ts';
 import { readAt } from '../../storage/open-files.ts';
 import type { Trash } from '../copies/trash/trash.ts';
 import { Nesting } from '../recovery/nesting.ts';
-import { judgeOf, liveFilesOf, longerSongsOf, newStates } from './deletions.ts';
+import { DeletionJudge, liveFilesOf, longerSongsOf, newStates } from './deletions.ts';
 import type { Workbench } from './placer.ts';
 import * as plan from './tidy-plan.ts';
 
@@ -35,8 +35,9 @@ export class Tidier {
     const longerSongs = (entry: IndexedSong): SongId[] => longerSongsOf(entry, library);
     // A song that has grown isn't new to the disk, so it counts against a mass deletion.
     for (const song of this.#index.songs.flatMap(longerSongs)) this.#earlierSongs.add(song);
-    const judge = judgeOf(this.#index, library, this.#trash, await Nesting.on(backup.root));
-    const verdicts = new Map(this.#index.songs.map((entry) => [entry, judge(entry)]));
+    const nesting = await Nesting.on(backup.root);
+    const judge = new DeletionJudge({ index: this.#index, library, trash: this.#trash, nesting });
+    const verdicts = new Map(this.#index.songs.map((entry) => [entry, judge.verdictOn(entry)]));
     const emptied = [...verdicts.keys()].filter((entry) => verdicts.get(entry) === 'emptied');
     await this.#removeSongs(emptied);
     for (const entry of emptied) verdicts.delete(entry);

@@ -1,11 +1,16 @@
 // Lists what a backup of ordinary files can restore, by comparing its index with its folders.
+//
+// 1. `songs` offers the songs in the index, each with its name, its sidecars and the copies to try, the best first.
+// 2. `unlisted` offers the files that the index doesn't mention, which are all of them if the index is lost.
+//
+// The *versions* of a song are the entries with its audio. Its *twins* also have its tags, and so are the same file.
+//
+// Several rules undo *nesting*. While a backup was shared as music, release 0.6 backed it up into itself again and
+// again. Each round put the same *step*, such as `spotify-peer backup/Music/`, before every path, until the files were
+// too deep to be scanned and passed for deleted.
 import { join, posix } from 'node:path';
 import { groupBy } from '../../../lib/collections/group-by.ts';
-import { codeOf } from '../../../lib/errors.ts';
-import { PICTURE_BYTES_MAX } from '../../../lib/limits.ts';
-import { isCompanion } from '../../../lib/music/sidecars.ts';
 import { sizeOf } from '../../../lib/music/song.ts';
-import { foldedPath } from '../../../storage/backup-disk/backup-index.ts';
 import {
   type IndexedSidecar,
   type IndexedSong,
@@ -14,215 +19,203 @@ import {
   isTagsOnly,
 } from '../../../storage/backup-disk/entry.ts';
 import { IndexFile } from '../../../storage/backup-disk/index-file.ts';
-import { DELETED, MUSIC, OLD_TAGS, OURS } from '../../../storage/backup-disk/layout.ts';
+import { DELETED, MUSIC } from '../../../storage/backup-disk/layout.ts';
 import { isPath } from '../../../storage/cache/file-name.ts';
-import { ignoreUnlessAway, readFromDisk } from '../../../storage/disks/away.ts';
-import {
-  layoutAsItIs,
-  readSmallFile,
-  readVerified,
-  type SongParts,
-  statRegular,
-  unavailable,
-} from '../../../storage/files/read-verified.ts';
-import { entriesOf } from '../../../storage/gate/entries.ts';
-import { findLayout } from '../../../storage/scanner/formats/layout.ts';
-import { withSource } from '../../../storage/scanner/loaded-source.ts';
+import { ignoreUnlessAway } from '../../../storage/disks/away.ts';
+import { statRegular } from '../../../storage/files/read-verified.ts';
 import { isAudioName, isSkippedName, LITTER } from '../../../storage/scanner/folders/folder.ts';
-import { type DiskCopy, type DiskFile, type DiskSidecar, type FindCopy } from './disk-file.ts';
 import { Nesting, repeatedStepIn, unnest } from '../nesting.ts';
+import { rewrittenCopies, unverifiedCopy, verifiedCopies, verifiedSidecarCopies } from './backup-copies.ts';
+import { BackupPaths, SIDECAR, TOP_FOLDER } from './backup-paths.ts';
+import type { DiskFile, DiskSidecar, FindCopy } from './disk-file.ts';
 
-export const SIDECAR = /\.(?:jpe?g|png|webp|gif|avif|bmp|lrc|txt|cue)$/i;
-export const TOP_FOLDER = new RegExp(`^(?:${MUSIC}|${DELETED}(?:/[^/]+)?)/(?=.)`);
-/** FAT stores local time, so its files seem to change by a multiple of this in another time zone. */
-const TIME_ZONE_STEP_MS = 15 * 60_000;
+/** Undefined if a file wasn't nested. Empty if the backup's Music folder was itself shared, which added no prefix. */
+type NestingStep = string | undefined;
 
-/** Yields regular files, without following links. A folder that can't be read is yielded with its slash. */
-export async function* pathsIn(root: string, folder = ''): AsyncGenerator<string> {
-  const whole = join(root, folder, '.');
-  const entries = await readFromDisk(whole, () => entriesOf(whole)).catch((error: unknown) => {
-    ignoreUnlessAway(error);
-    return codeOf(error) === 'ENOTDIR' ? [] : undefined;
-  });
-  if (!entries) yield folder;
-  for (const entry of entries ?? []) {
-    const path = folder + entry.name;
-    const isWanted = path === OURS || [MUSIC, DELETED, OLD_TAGS].some((top) => `${path}/`.startsWith(`${top}/`));
-    if (!isWanted || entry.isSymbolicLink()) continue;
-    if (entry.isFile()) yield path;
-    else yield* pathsIn(root, `${path}/`);
-  }
+/** What one entry of the index would restore. */
+interface Candidate {
+  /** The id of its contents, which its twins share. */
+  readonly file: string;
+  readonly song: DiskFile;
+  readonly hasNestedPath: boolean;
 }
 
-async function copyAsItIs(path: string, signal: AbortSignal): Promise<DiskCopy> {
-  const [layout, start] = [await layoutAsItIs(path, signal), [path, 0] as const];
-  return { layout, open: () => readVerified({ prefix: start, audio: start, suffix: start }, layout, signal) };
+/** The path to restore a file under. An index is untrusted, so that must stay inside the target and suit the kind of file. */
+function safeNameOf(entry: IndexEntry): string {
+  const isSong = entry.kind === 'song';
+  const isSafe = (name: string): boolean => isPath(name) && (isSong ? isAudioName(name) : SIDECAR.test(name));
+  if (isSafe(entry.name)) return entry.name;
+  // The path on the disk is the next best, although it may have a number or replaced characters.
+  const nameOnDisk = entry.path.replace(TOP_FOLDER, '');
+  if (isSafe(nameOnDisk)) return nameOnDisk;
+  return `Untitled ${entry.key}.${isSong ? 'audio' : 'txt'}`;
 }
 
-/** Hashes a file's audio, wherever its tags have moved it. @returns undefined if it has none @throws DiskAway */
-export async function payloadIn(path: string, signal: AbortSignal): Promise<string | undefined> {
-  const layout = await withSource(path, async (source) => findLayout(source)).catch(ignoreUnlessAway);
-  return layout && (await layoutAsItIs(path, signal, layout.payload).catch(ignoreUnlessAway))?.payload;
+/** Whether a better entry stands for this one, so that a restore leaves it out. */
+function isSuperseded(entry: IndexedSong, twins: readonly IndexedSong[]): boolean {
+  // The backup also has the file with its later tags.
+  if (entry.state === 'retagged') return true;
+  // When someone edits a file on the disk, the library's file is written again beside it.
+  return entry.fault === 'edited' && twins.some(({ fault }) => !fault);
 }
 
-/** An index is untrusted, so a name must stay inside the target and suit its kind of file. */
-function nameOf(entry: IndexEntry): string {
-  const suits = (name: string): boolean => (entry.kind === 'song' ? isAudioName(name) : SIDECAR.test(name));
-  const safe = [entry.name, entry.path.replace(TOP_FOLDER, '')].find((name) => isPath(name) && suits(name));
-  return safe ?? `Untitled ${entry.key}.${entry.kind === 'song' ? 'audio' : 'txt'}`;
+/** A deleted song is only restored on request. */
+function countsAsDeleted(entry: IndexedSong, step: NestingStep): boolean {
+  if (isInMusic(entry)) return false;
+  // Nobody has deleted a nested file. Earlier tags that are kept without their audio are no such file.
+  const wasLostByNesting = step !== undefined && !isTagsOnly(entry);
+  return !wasLostByNesting;
 }
 
-const contentOf = (entry: IndexEntry): string => (entry.kind === 'song' ? entry.payload : entry.content);
+/** Offers a file once for each of its names, but doesn't repeat it for each round of nesting. */
+function withoutDuplicates(candidates: readonly Candidate[]): DiskFile[] {
+  const byFileAndName = new Map<string, DiskFile>();
+  const currentFiles = new Set<string>();
+  const offer = ({ file, song }: Candidate): void => {
+    const key = `${file} ${song.name}`;
+    // A file that was deleted and has returned has two entries. The deleted one must not hide the current one.
+    const rival = byFileAndName.get(key);
+    if (!rival || rival.isDeleted) byFileAndName.set(key, song);
+    if (!song.isDeleted) currentFiles.add(file);
+  };
+
+  for (const candidate of candidates) if (!candidate.hasNestedPath) offer(candidate);
+
+  // A nested file is only needed if nothing else restores it. Some rounds also numbered it, as in "Name (2)", so the
+  // shortest name is the one that it had before.
+  const nested = candidates.filter(({ hasNestedPath }) => hasNestedPath);
+  nested.sort((a, b) => a.song.name.length - b.song.name.length);
+  for (const candidate of nested) if (!currentFiles.has(candidate.file)) offer(candidate);
+
+  return [...byFileAndName.values()];
+}
+
+/** Whether a path is hidden, in a system's own folder, or a file such as Thumbs.db. */
+const isLeftBySystem = (path: string): boolean =>
+  path.split('/').some(isSkippedName) || LITTER.test(posix.basename(path));
 
 export class BackupContents {
-  readonly #root: string;
+  readonly #paths: BackupPaths;
   readonly #nesting: Nesting;
-  readonly #entries: ReadonlyMap<string, IndexEntry>;
+  readonly #byKey: ReadonlyMap<string, IndexEntry>;
+  /** Songs by their audio, and sidecars by their contents. */
   readonly #byContent: ReadonlyMap<string, IndexEntry[]>;
-  /** By their folded paths, because a disk may list a name in another case or Unicode form than it was given. */
-  readonly #paths: ReadonlyMap<string, string[]>;
 
-  private constructor(root: string, entries: readonly IndexEntry[], paths: readonly string[], nesting: Nesting) {
+  private constructor(paths: BackupPaths, entries: readonly IndexEntry[], nesting: Nesting) {
+    this.#paths = paths;
     this.#nesting = nesting;
-    this.#root = root;
-    this.#entries = new Map(entries.map((entry) => [entry.key, entry]));
-    this.#byContent = groupBy(entries, contentOf);
-    this.#paths = groupBy(paths, foldedPath);
+    this.#byKey = new Map(entries.map((entry) => [entry.key, entry]));
+    this.#byContent = groupBy(entries, (entry) => (entry.kind === 'song' ? entry.payload : entry.content));
   }
 
   /** @throws DiskAway */
   static async of(root: string): Promise<BackupContents> {
-    const paths: string[] = [];
-    for await (const path of pathsIn(root)) paths.push(path);
-    return new BackupContents(root, await new IndexFile(root).read(), paths, await Nesting.on(root));
+    const paths = await BackupPaths.of(root);
+    const entries = await new IndexFile(root).read();
+    const nesting = await Nesting.on(root);
+    return new BackupContents(paths, entries, nesting);
   }
 
+  /** The versions of a song, in any state. */
   songsWith(payload: string): IndexedSong[] {
-    return (this.#byContent.get(payload) ?? []).filter((entry) => entry.kind === 'song');
+    return this.#entriesWith(payload).filter((entry) => entry.kind === 'song');
   }
 
-  /** @param sparesOf returns further copies of a file */
+  /** @param sparesOf returns further copies of a file, such as those in an older format on the same disk */
   songs(sparesOf: (file: string) => FindCopy[]): DiskFile[] {
-    const songs = new Map<string, DiskFile>();
-    const nested: [file: string, DiskFile][] = [];
-    const current = new Set<string>();
-    const add = (file: string, song: DiskFile): void => {
-      const key = `${file} ${song.name}`;
-      if (songs.get(key)?.isDeleted !== false) songs.set(key, song);
-      if (!song.isDeleted) current.add(file);
-    };
-    for (const entry of this.#entries.values()) {
-      if (entry.kind !== 'song' || entry.state === 'retagged') continue;
+    const candidates: Candidate[] = [];
+    for (const entry of this.#byKey.values()) {
+      if (entry.kind !== 'song') continue;
       const twins = this.songsWith(entry.payload).filter(({ file }) => file === entry.file);
-      if (entry.fault === 'edited' && twins.some(({ fault }) => !fault)) continue;
-      const twinNames = twins.flatMap(({ names }) => names);
-      const step = entry.names[0] && this.#nesting.stepOf(entry.names[0], twinNames);
-      const name = unnest(nameOf(entry), step);
-      const song: DiskFile = {
-        song: entry.song,
-        name,
-        names: entry.names,
-        changedMs: entry.names[0]?.changedMs || entry.mtimeMs,
-        siblings: this.songsWith(entry.payload).flatMap((other) =>
-          other.file !== entry.file && isInMusic(other) ? other.file : [],
-        ),
-        dateAdded: [entry.file, entry.addedMs ?? 0],
-        bytes: sizeOf(entry),
-        isSong: true,
-        isDeleted: !isInMusic(entry) && (step === undefined || isTagsOnly(entry)),
-        untilMs: entry.state === 'current' ? undefined : (entry.sinceMs ?? 0),
-        isInPlace: Boolean(step) || posix.dirname(entry.path) === posix.dirname(`${MUSIC}/${name}`),
-        copies: () => [...this.#intactCopies(entry, twins), ...sparesOf(entry.file), ...this.#editedCopies(twins)],
-        sidecars: () =>
-          entry.sidecars
-            .map((key) => this.#entries.get(key))
-            .flatMap((sidecar) => (sidecar?.kind === 'sidecar' ? this.#sidecar(sidecar, step) : [])),
-      };
-      if (step) nested.push([entry.file, song]);
-      else add(entry.file, song);
+      if (!isSuperseded(entry, twins)) candidates.push(this.#candidateOf(entry, twins, sparesOf));
     }
-    // Nesting multiplied files, and numbered some of them.
-    for (const [file, song] of nested.sort(([, a], [, b]) => a.name.length - b.name.length))
-      if (!current.has(file)) add(file, song);
-    return [...songs.values()];
+    return withoutDuplicates(candidates);
   }
 
-  /** The files that the index doesn't list, apart from those that systems leave behind. */
+  /** The files that the index doesn't list. Nothing can verify them, but they may be all that is left of a song. */
   async *unlisted(): AsyncGenerator<DiskFile & { unlistedAt: string }> {
-    const listed = new Set([...this.#entries.values()].flatMap((entry) => this.#placesOf(entry)));
-    for (const path of [...this.#paths.values()].flat()) {
-      const whole = join(this.#root, path);
-      if (listed.has(whole) || path.split('/').some(isSkippedName) || LITTER.test(posix.basename(path))) continue;
-      const stats = await statRegular(whole).catch(ignoreUnlessAway);
+    const listed = new Set([...this.#byKey.values()].flatMap((entry) => this.#paths.placesOf(entry)));
+    for (const path of this.#paths.all()) {
+      const fullPath = join(this.#paths.root, path);
+      if (listed.has(fullPath) || isLeftBySystem(path)) continue;
+      const stats = await statRegular(fullPath).catch(ignoreUnlessAway);
+      const isUnreadableFolder = path.endsWith('/');
       const name = path.replace(TOP_FOLDER, '');
-      const step = path.endsWith('/') ? undefined : repeatedStepIn(name);
+      // Without an entry, only the repetition in a path reveals nesting.
+      const step = isUnreadableFolder ? undefined : repeatedStepIn(name);
       yield {
         song: path,
-        unlistedAt: whole,
+        unlistedAt: fullPath,
         name: unnest(name, step),
         names: [],
         changedMs: stats?.mtimeMs ?? 0,
         bytes: stats?.size ?? 0,
         // An unreadable folder counts as a song, so that the restore doesn't pass for complete.
-        isSong: isAudioName(path) || path.endsWith('/'),
+        isSong: isAudioName(path) || isUnreadableFolder,
+        // Nobody has deleted a nested file, even if it is in the Deleted folder.
         isDeleted: path.startsWith(DELETED) && !step,
-        copies: () => [async (signal) => ({ ...(await copyAsItIs(whole, signal)), doubt: 'unlisted' })],
+        copies: () => [(signal) => unverifiedCopy(fullPath, 'unlisted', signal)],
       };
     }
   }
 
-  #placesOf({ path, movingTo }: IndexEntry): string[] {
-    return (movingTo ? [path, movingTo] : [path]).flatMap((wanted) => {
-      const alike = this.#paths.get(foldedPath(wanted)) ?? [];
-      return (alike.includes(wanted) ? [wanted] : alike).map((found) => join(this.#root, found));
-    });
+  #entriesWith(content: string): IndexEntry[] {
+    return this.#byContent.get(content) ?? [];
   }
 
-  /** Each twin's tags are tried with its own audio, and then the song's tags with that of any other version. */
-  #intactCopies(song: IndexedSong, twins: readonly IndexedSong[]): FindCopy[] {
-    const copy = (tags: IndexedSong, path: string, audio: SongParts['audio']): FindCopy => {
-      const suffixAt = song.prefixBytes + (isTagsOnly(tags) ? 0 : song.payloadBytes);
-      const parts: SongParts = { prefix: [path, 0], audio, suffix: [path, suffixAt] };
-      return async (signal) => ({ layout: song, open: () => readVerified(parts, song, signal) });
+  #candidateOf(entry: IndexedSong, twins: readonly IndexedSong[], sparesOf: (file: string) => FindCopy[]): Candidate {
+    const step = this.#nestingStepOf(entry, twins);
+    const hasNestedPath = Boolean(step);
+    const name = unnest(safeNameOf(entry), step);
+    const siblings = this.songsWith(entry.payload).filter((other) => other.file !== entry.file && isInMusic(other));
+    const isInTrueFolder = posix.dirname(entry.path) === posix.dirname(`${MUSIC}/${name}`);
+    const song: DiskFile = {
+      song: entry.song,
+      name,
+      names: entry.names,
+      // The time of the original, or else that of the copy on the disk.
+      changedMs: entry.names[0]?.changedMs || entry.mtimeMs,
+      siblings: siblings.map(({ file }) => file),
+      dateAdded: [entry.file, entry.addedMs ?? 0],
+      bytes: sizeOf(entry),
+      isSong: true,
+      isDeleted: countsAsDeleted(entry, step),
+      // Of several files with one name, the one that was current last gets that name.
+      untilMs: entry.state === 'current' ? undefined : (entry.sinceMs ?? 0),
+      // Such a song keeps its folder when two albums want the same one. A nested song returns to the one that it had.
+      isInPlace: hasNestedPath || isInTrueFolder,
+      // Every copy that can be verified comes before any that can't.
+      copies: () => [
+        ...verifiedCopies(entry, { twins, versions: this.songsWith(entry.payload) }, this.#paths),
+        ...sparesOf(entry.file),
+        ...rewrittenCopies(twins, this.#paths),
+      ],
+      sidecars: () => this.#sidecarsOf(entry).map((sidecar) => this.#restorableSidecar(sidecar, step)),
     };
-    const audioOf = (entry: IndexedSong): SongParts['audio'][] =>
-      isTagsOnly(entry) ? [] : this.#placesOf(entry).map((path) => [path, entry.prefixBytes]);
-    const others = this.songsWith(song.payload).filter((entry) => entry !== song);
-    return [
-      ...twins.flatMap((twin) => audioOf(twin).map((audio) => copy(twin, audio[0], audio))),
-      ...this.#placesOf(song).flatMap((path) => others.flatMap(audioOf).map((audio) => copy(song, path, audio))),
-    ];
+    return { file: entry.file, song, hasNestedPath };
   }
 
-  /** A file that kept its time has rotted. One that was rewritten is only called edited if its audio is intact. */
-  #editedCopies(entries: readonly IndexEntry[]): FindCopy[] {
-    const copy =
-      (entry: IndexEntry, path: string): FindCopy =>
-      async (signal) => {
-        const shiftMs = Math.trunc((await statRegular(path)).mtimeMs - entry.mtimeMs);
-        const isRewritten = entry.fault
-          ? entry.fault === 'edited'
-          : !entry.movingTo && shiftMs % TIME_ZONE_STEP_MS !== 0;
-        if (!isRewritten || isTagsOnly(entry)) throw unavailable();
-        const hasItsAudio = entry.kind === 'song' && (await payloadIn(path, signal)) === entry.payload;
-        return { ...(await copyAsItIs(path, signal)), doubt: hasItsAudio ? 'edited' : 'changed' };
-      };
-    return entries.flatMap((entry) => this.#placesOf(entry).map((path) => copy(entry, path)));
+  /** A shallow path may not repeat its step often enough to show it, so the names of deeper twins help. */
+  #nestingStepOf(entry: IndexedSong, twins: readonly IndexedSong[]): NestingStep {
+    const [name] = entry.names;
+    const namesOfTwins = twins.flatMap(({ names }) => names);
+    return name && this.#nesting.stepOf(name, namesOfTwins);
   }
 
-  #sidecar(entry: IndexedSidecar, step: string | undefined): DiskSidecar {
-    const copy =
-      (path: string): FindCopy =>
-      async (signal) => {
-        const bytes = await readSmallFile(path, PICTURE_BYTES_MAX);
-        if (!isCompanion(entry.content, bytes)) throw unavailable();
-        return { layout: await layoutAsItIs(path, signal), open: () => [bytes] };
-      };
-    const twins = this.#byContent.get(entry.content) ?? [];
+  /** Skips any key that a damaged index doesn't have a sidecar for. */
+  #sidecarsOf(song: IndexedSong): IndexedSidecar[] {
+    return song.sidecars.map((key) => this.#byKey.get(key)).filter((entry) => entry?.kind === 'sidecar');
+  }
+
+  /** @param step that of its song, with which it was nested */
+  #restorableSidecar(entry: IndexedSidecar, step: NestingStep): DiskSidecar {
     return {
-      name: unnest(nameOf(entry), step),
+      name: unnest(safeNameOf(entry), step),
       changedMs: entry.mtimeMs,
-      copies: () => [...twins.flatMap((twin) => this.#placesOf(twin)).map(copy), ...this.#editedCopies([entry])],
+      copies: () => [
+        ...verifiedSidecarCopies(entry, this.#entriesWith(entry.content), this.#paths),
+        ...rewrittenCopies([entry], this.#paths),
+      ],
     };
   }
 }

@@ -8,7 +8,7 @@ import { isReachable } from '../../../storage/files/durable.ts';
 import { realpath } from '../../../storage/gate/fs.ts';
 import { isPresent, probe } from '../../../storage/gate/presence.ts';
 import { withPaths } from '../destinations.ts';
-import { payloadIn } from './backup-contents.ts';
+import { payloadIn } from './backup-copies.ts';
 import { type DiskFile, type DiskSidecar, fromAny } from './disk-file.ts';
 import { countDeleted, filesOf, pathsFor } from './house-files.ts';
 import { chooseHouse, type DiskHouse } from './houses.ts';

@@ -14,7 +14,7 @@ import { lstat, readdir, stat } from '../../../storage/gate/fs.ts';
 import { withGate } from '../../../storage/gate/gates.ts';
 import { isAudioName } from '../../../storage/scanner/folders/folder.ts';
 import { DiskContents, unreadableDisk } from '../disk-contents.ts';
-import { pathsIn } from './backup-contents.ts';
+import { pathsIn } from './backup-paths.ts';
 
 export interface DiskHouse {
   /** Its library id, or the hash of its network's key if it has only caches. */

@@ -16,7 +16,7 @@ import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { watchBranches } from '../../fixtures/records/branches.ts';
 import { earlier, needsHistory, type Untyped } from '../../fixtures/records/earlier.ts';
 
-const PATHS = ['peer/recovery/disk/backup-contents.ts'];
+const PATHS = ['contents', 'copies', 'paths'].map((name) => `peer/recovery/disk/backup-${name}.ts`);
 const WRITTEN_MS = 1_700_000_000_000;
 const HEADER_BYTES = 44;
 const NESTED = 'spotify-peer backup/Music/';
@@ -174,6 +174,6 @@ t.test('a restore is offered the same files, and the same copies in the same ord
     t.strictSame(await offersOf(now, root), await offersOf(before, root), `backup ${number}`);
     cleanUp?.();
   }
-  // This fallback for a sidecar's twins only satisfies the compiler.
-  t.strictSame(await unreached(), ['?? []', '?? []'], 'the backups reach every other branch of both versions');
+  // The earlier code's fallback for a sidecar's twins only satisfied the compiler.
+  t.strictSame(await unreached(), ['?? []'], 'the backups reach every other branch of both versions');
 });

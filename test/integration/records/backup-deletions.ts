@@ -91,8 +91,11 @@ t.test('every file gets the same verdict and the same new state', needsHistory, 
     before: decisionsWith(before, ({ index, library, trash, nesting }) =>
       before.judgeOf(index, library, trash, nesting),
     ),
-    now: decisionsWith(now, ({ index, library, trash, nesting }) => now.judgeOf(index, library, trash, nesting)),
+    now: decisionsWith(now, (sources) => {
+      const judge = new now.DeletionJudge(sources);
+      return (entry: IndexedSong) => judge.verdictOn(entry);
+    }),
   });
-  // This fallback in `longerSongsOf` only satisfies the compiler.
-  t.strictSame(await unreached(), ['?? []', '?? []'], 'the situations reach every other branch of both versions');
+  // This fallback in the earlier `longerSongsOf` only satisfied the compiler.
+  t.strictSame(await unreached(), ['?? []'], 'the situations reach every other branch of both versions');
 });

@@ -12,7 +12,7 @@ import { systemClock } from '../../../lib/time.ts';
 import { browse } from '../../../peer/core/this-computer/folder-browser.ts';
 import { registerPage } from '../../../peer/http/server/page.ts';
 import { FollowableFiles } from '../../../peer/features/imports/following/files.ts';
-import { pathsIn } from '../../../peer/recovery/disk/backup-contents.ts';
+import { pathsIn } from '../../../peer/recovery/disk/backup-paths.ts';
 import type { Listing } from '../../../storage/scanner/folders/folder.ts';
 import { Scanner } from '../../../storage/scanner/scanner.ts';
 import { wav } from '../../fixtures/audio.ts';

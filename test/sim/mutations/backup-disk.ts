@@ -36,7 +36,11 @@ export const BACKUP_DISK: readonly Mutation[] = [
     name: 'backup-evicted-without-database',
     why: 'After the database is lost, the songs on the backup disk are evicted.',
     patches: [
-      { file: 'peer/backup-disks/deletions.js', find: "isReplaced ? 'deleted' : 'stays'", replace: "'emptied'" },
+      {
+        file: 'peer/backup-disks/deletions.js',
+        find: "this.#isOverwritten(entry) ? 'deleted' : 'stays'",
+        replace: "'emptied'",
+      },
     ],
     trace: { file: 'recovery/music-on-disk', claim: 'a lost database evicts nothing from the disk' },
   },

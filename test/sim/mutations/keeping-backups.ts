@@ -9,7 +9,7 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
   {
     name: 'unknown-song-deleted',
     why: 'After the database is lost, the songs on the disk count as deleted.',
-    patches: [{ file: DELETIONS, find: "isReplaced ? 'deleted' : 'stays'", replace: "'deleted'" }],
+    patches: [{ file: DELETIONS, find: "this.#isOverwritten(entry) ? 'deleted' : 'stays'", replace: "'deleted'" }],
     trace: { file: 'backup-disks/deletions', claim: 'only a deletion record or a successor' },
   },
   {
@@ -44,7 +44,7 @@ export const KEEPING_BACKUPS: readonly Mutation[] = [
   {
     name: 'fragment-emptied',
     why: 'The disk loses the beginning of a song before it has the whole.',
-    patches: [{ file: DELETIONS, find: 'longer.length > 0', replace: 'false' }],
+    patches: [{ file: DELETIONS, find: 'longerSongs.length > 0', replace: 'false' }],
     trace: { file: 'backup-disks/deletions', claim: 'a fragment stands in for the song that it grew into' },
   },
   {

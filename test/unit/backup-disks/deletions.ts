@@ -1,6 +1,6 @@
 // Which songs of a backup count as deleted, and when a deletion is too large to be trusted.
 import t from 'tap';
-import { judgeOf, longerSongsOf, newStates, type Verdict } from '../../../peer/backup-disks/deletions.ts';
+import { DeletionJudge, longerSongsOf, newStates, type Verdict } from '../../../peer/backup-disks/deletions.ts';
 import { outgrown, partToKeep } from '../../../peer/backup-disks/tidy-plan.ts';
 import { Nesting } from '../../../peer/recovery/nesting.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
@@ -34,15 +34,13 @@ t.test('only a deletion record or a successor makes a file leave', async (t) => 
       filesOf: (song: string) => (live?.startsWith(song) ? [{ origin: owner, description: { file: live } }] : []),
       deletedFilesOf: () => records.map((_, goneAtMs) => ({ file: 'a1', goneAtMs })),
     };
-    const judge = judgeOf(
+    const judge = new DeletionJudge({
       index,
-      { holders } as never,
-      {
-        isEmptied: ({ goneAtMs }) => records[goneAtMs] === 'emptied',
-      },
-      new Nesting([]),
-    );
-    t.equal(judge(stored('a1')), verdict, title);
+      library: { holders } as never,
+      trash: { isEmptied: ({ goneAtMs }) => records[goneAtMs] === 'emptied' },
+      nesting: new Nesting([]),
+    });
+    t.equal(judge.verdictOn(stored('a1')), verdict, title);
   }
 });
 
@@ -70,15 +68,13 @@ t.test('a fragment stands in for the song that it grew into, until that is on th
     ['another computer deleted the short file', { live: 'c', deleted: 'a', beside }, 'deleted'],
   ];
   for (const [title, { emptied = '', beside: others = [], ...songs }, verdict] of cases) {
-    const judge = judgeOf(
-      indexOf(stored('a1'), ...others),
-      afterGrowth(songs),
-      {
-        isEmptied: ({ song }) => emptied.includes(song),
-      },
-      new Nesting([]),
-    );
-    t.equal(judge(stored('a1')), verdict, title);
+    const judge = new DeletionJudge({
+      index: indexOf(stored('a1'), ...others),
+      library: afterGrowth(songs),
+      trash: { isEmptied: ({ song }) => emptied.includes(song) },
+      nesting: new Nesting([]),
+    });
+    t.equal(judge.verdictOn(stored('a1')), verdict, title);
   }
 });
 

@@ -1,34 +1,34 @@
 // Whether a person keeps their listening private, and whether explicit songs are off for them. Each setting has its own
 // register, so that a computer that changes one while it is out of reach can't undo another. base/privacy-choice.ts
-// describes the rest of each value, and how they are merged.
-//
-// `privacy/<profile>` -> [listening is private, …]
-// `privacy/<profile>/explicit-off` -> [the person has turned explicit songs off, …]
-// `privacy/<profile>/explicit-locked` -> [an owner has turned them off, …]
+// declares their values, and merges them.
+import { defineKey, oneOfPart } from '../../lib/records/keys.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { setWithin } from './base/merge.ts';
 import { unchanged } from './base/move.ts';
 import { type Choices, concession, encodeChoice, mergeChoices } from './base/privacy-choice.ts';
-import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
+import { type NamedProfile, type Profile, profileInKey } from './base/profile.ts';
 
-const EXPLICIT_SETTINGS = ['explicit-off', 'explicit-locked'] as const;
+const EXPLICIT_SETTINGS = [
+  // The person has turned explicit songs off.
+  'explicit-off',
+  // An owner has turned them off.
+  'explicit-locked',
+] as const;
 type ExplicitSetting = (typeof EXPLICIT_SETTINGS)[number];
 type Setting = 'listening' | ExplicitSetting;
 type Settings = Map<Profile, Map<Setting, Choices>>;
 
 export const SWITCH_SCALE = [false, true] as const;
 
-const keyOf = (profile: Profile, setting: Setting): string =>
-  `privacy/${profilePart(profile)}${setting === 'listening' ? '' : `/${setting}`}`;
+const LISTENING_KEY = defineKey('privacy', { profile: profileInKey });
+const EXPLICIT_KEY = defineKey('privacy', { profile: profileInKey, setting: oneOfPart(EXPLICIT_SETTINGS) });
 
-export function parsePrivacyKey(key: string): { profile: Profile; setting?: ExplicitSetting } | undefined {
-  const [register, part, ...more] = key.split('/');
-  const profile = register === 'privacy' ? parseProfilePart(part) : undefined;
-  if (more.length === 0) return profile && { profile };
-  const setting = EXPLICIT_SETTINGS.find((name) => name === more.join('/'));
-  return profile && setting && { profile, setting };
-}
+const keyOf = (profile: Profile, setting: Setting): string =>
+  setting === 'listening' ? LISTENING_KEY.of({ profile }) : EXPLICIT_KEY.of({ profile, setting });
+
+export const parsePrivacyKey = (key: string): { profile: Profile; setting?: ExplicitSetting } | undefined =>
+  LISTENING_KEY.parse(key) ?? EXPLICIT_KEY.parse(key);
 
 export const isSet = (all: Settings, profile: Profile, setting: Setting): boolean =>
   all.get(profile)?.get(setting)?.winner.level === 1;

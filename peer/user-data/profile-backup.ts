@@ -2,34 +2,55 @@
 import { codeOf } from '../../lib/errors.ts';
 import { contentId } from '../../lib/ids.ts';
 import { PROFILE_FINGERPRINTS_MAX, PROFILE_NAMES_MAX } from '../../lib/limits.ts';
+import * as codec from '../../lib/records/codecs.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import type { Change } from '../replication/transaction.ts';
 import type { accounts } from './accounts/account-registers.ts';
 import type { Account } from './accounts/account.ts';
-import { type Backup, type MergeContext, parse } from './base/backup.ts';
+import { defineLine, tagField } from './base/backup-line.ts';
+import type { Backup, MergeContext } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
-import { encodeProfile, type NamedProfile, profileKey, profileNamed } from './base/profile.ts';
+import { type NamedProfile, PROFILE, PROFILE_KEY, profileNamed } from './base/profile.ts';
 import { type Identity, identityOf } from './base/identity.ts';
 import type { plays } from './play.ts';
 import type { privacy } from './privacy.ts';
 import type { profiles } from './profiles.ts';
 
-type SavedIdentity = Omit<Identity, 'received'>;
+const nameField = codec.checked((wire) => profileNamed(tagField.decode(wire)).name);
 
-interface ProfileRecord {
-  readonly type: 'profile';
+const laterNamesField = codec.checked<readonly string[]>((wire) =>
+  codec.list(nameField).decode(codec.check.list(wire).slice(-PROFILE_NAMES_MAX)),
+);
+
+const fingerprintsField = codec.checked<readonly string[]>((wire) =>
+  codec
+    .list(codec.hexId<string>())
+    .decode(wire ?? [])
+    .slice(0, PROFILE_FINGERPRINTS_MAX),
+);
+
+const identityField = codec.object({
+  created: fingerprintsField,
+  confirmed: fingerprintsField,
+  restored: fingerprintsField,
+});
+
+const PROFILE_LINE = defineLine('profile', {
   /** The first name, because other records refer to it, and release 0.3 knows no other. */
-  readonly name: string;
+  name: nameField,
   /** The names taken by renaming, ending with the current one. */
-  readonly laterNames?: readonly string[] | undefined;
-  readonly fingerprint?: string | undefined;
-  readonly identity?: SavedIdentity | undefined;
+  laterNames: codec.optional(laterNamesField),
+  fingerprint: codec.optional(codec.hexId<string>()),
+  identity: codec.optional(identityField),
+  privateListening: codec.boolean,
+  usedForRecommendations: codec.boolean,
+  explicitOff: codec.optional(codec.boolean),
+  explicitLocked: codec.optional(codec.boolean),
+});
+
+interface ProfileRecord extends codec.Decoded<typeof PROFILE_LINE> {
   /** Records whose backup the profile got. Never saved. */
   readonly links?: readonly Change[] | undefined;
-  readonly privateListening: boolean;
-  readonly usedForRecommendations: boolean;
-  readonly explicitOff?: boolean | undefined;
-  readonly explicitLocked?: boolean | undefined;
 }
 
 interface People {
@@ -42,19 +63,9 @@ interface People {
 /** Tells an account from a namesake's, and reveals nothing about it. */
 export const fingerprintOf = ({ id }: Account): string => contentId('fingerprint', id);
 
-const parseName = (value: unknown): string => profileNamed(parse.tag(value)).name;
-
-function eachList<List>(
-  { created, confirmed, restored }: Readonly<Record<keyof SavedIdentity, List>>,
-  read: (list: List) => readonly string[],
-): SavedIdentity {
-  const bounded = (list: List): readonly string[] => read(list).slice(0, PROFILE_FINGERPRINTS_MAX);
+function savedIdentity({ created, confirmed, restored }: Identity): codec.Decoded<typeof identityField> {
+  const bounded = (list: readonly string[]): readonly string[] => list.slice(0, PROFILE_FINGERPRINTS_MAX);
   return { created: bounded(created), confirmed: bounded(confirmed), restored: bounded(restored) };
-}
-
-function parseIdentity(value: unknown): SavedIdentity {
-  const { created, confirmed, restored } = parse.object(value);
-  return eachList({ created, confirmed, restored }, (list) => parse.list(list ?? []).map(parse.id<string>));
 }
 
 /** Repeats a person's renames, unless they have taken a name that the backup doesn't know. */
@@ -77,21 +88,7 @@ async function restoreNames(who: NamedProfile, names: readonly string[], context
 }
 
 export const profileBackup: Backup<People, ProfileRecord> = {
-  parsers: {
-    profile: (line) => ({
-      type: 'profile',
-      name: parseName(line['name']),
-      laterNames: parse.optional(line['laterNames'], (names) =>
-        parse.list(names).slice(-PROFILE_NAMES_MAX).map(parseName),
-      ),
-      fingerprint: parse.optional(line['fingerprint'], parse.id),
-      identity: parse.optional(line['identity'], parseIdentity),
-      privateListening: parse.flag(line['privateListening']),
-      usedForRecommendations: parse.flag(line['usedForRecommendations']),
-      explicitOff: parse.optional(line['explicitOff'], parse.flag),
-      explicitLocked: parse.optional(line['explicitLocked'], parse.flag),
-    }),
-  },
+  parsers: { profile: PROFILE_LINE.decode },
   async *export({ people, store }) {
     const fingerprints = new Map(people.accounts.all().map((account) => [account.profile, fingerprintOf(account)]));
     for (const { profile } of people.profiles.all()) {
@@ -101,7 +98,7 @@ export const profileBackup: Backup<People, ProfileRecord> = {
         name,
         laterNames: laterNames.length > 0 ? laterNames : undefined,
         fingerprint: fingerprints.get(profile),
-        identity: eachList(await identityOf(profile, store), (list) => list),
+        identity: savedIdentity(await identityOf(profile, store)),
         privateListening: people.privacy.isListeningPrivate(profile),
         usedForRecommendations: people.plays.historyOf(profile).counts,
         explicitOff: people.privacy.has(profile, 'explicit-off') || undefined,
@@ -138,7 +135,9 @@ export const profileBackup: Backup<People, ProfileRecord> = {
     // A damaged database may have kept a person's playlists but lost their name.
     const exists =
       people.profiles.isUsed(who.profile) && people.profiles.all().some(({ profile }) => profile === who.profile);
-    return exists ? links : [{ key: profileKey(who.profile), value: encodeProfile(name) }, ...links];
+    return exists
+      ? links
+      : [{ key: PROFILE_KEY.of({ profile: who.profile }), value: PROFILE.encode({ name }) }, ...links];
   },
   isPrivate: ({ privateListening }) => privateListening,
 };

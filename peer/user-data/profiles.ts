@@ -1,25 +1,20 @@
 // The list of all profiles and their names, as a kind of user data. base/aliases.ts describes renames.
-//
-// `profile/<profile>` -> [first name as typed, true if it was taken off the list of people, …]
-import { encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { Value } from '../../lib/protocol/operation.ts';
 import { comparable, folded, UNNAMED_PROFILE } from '../../lib/typed-names.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import { aliasChange, type AliasKey, Claims, decodeAlias, parseAliasKey } from './base/aliases.ts';
+import { ALIAS_KEY, aliasChange, type AliasKey, Claims, decodeAlias } from './base/aliases.ts';
 import type { StoredNames } from './base/directory.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { newest, setOrDelete } from './base/merge.ts';
 import { unchanged } from './base/move.ts';
-import { elementsOf } from './base/privacy-choice.ts';
 import {
   decodeProfile,
   type NamedProfile,
   PARTY,
-  parseProfileKey,
   type Profile,
-  profileKey,
+  PROFILE_KEY,
   profileNamed,
+  UNLISTED_PROFILE,
 } from './base/profile.ts';
 import type { Writer } from './base/writer.ts';
 import { PROFILE_NAMES_MAX } from '../../lib/limits.ts';
@@ -51,33 +46,29 @@ function rename(writer: Writer, who: NamedProfile, typed: string): Promise<Ackno
   });
 }
 
-const isUnlisting = (value: Value): boolean => elementsOf(value)[1] === true;
-
 /** Takes a name off the list until it is used again. Nothing is deleted, because anyone in an open house may do this.
  *  @throws PeerError BAD_USAGE, NOT_FOUND */
 async function unlist(writer: Writer, { profile, name }: NamedProfile): Promise<Acknowledgement> {
   if (SHARED.includes(profile)) throw new PeerError('BAD_USAGE', `${name} is shared by everyone and cannot be removed`);
   const firstName = writer.directory.firstNameOf(profile);
   if (firstName === undefined) throw new PeerError('NOT_FOUND', `there is no person named ${name}`);
-  return writer.write([{ key: profileKey(profile), value: encode([firstName, true]) }]);
+  const value = UNLISTED_PROFILE.encode({ name: firstName, isUnlisted: true });
+  return writer.write([{ key: PROFILE_KEY.of({ profile }), value }]);
 }
 
 export const profiles = defineKind({
   registers: {
     profile: defineRegister<StoredNames, { readonly profile: Profile }>({
-      parts: (key) => {
-        const profile = parseProfileKey(key);
-        return profile && { profile };
-      },
+      parts: PROFILE_KEY.parse,
       move: unchanged,
       put: ({ firstNames, unlisted }, { profile }, winners) => {
         setOrDelete(firstNames, profile, newest(winners, (value) => decodeProfile(profile, value))?.record);
-        if (newest(winners, isUnlisting)?.record) unlisted.add(profile);
+        if (newest(winners, UNLISTED_PROFILE.decode)?.record.isUnlisted) unlisted.add(profile);
         else unlisted.delete(profile);
       },
       facts: (value, { profile }) => ({
         profileName: decodeProfile(profile, value),
-        ...(isUnlisting(value) && { unlisted: true }),
+        ...(UNLISTED_PROFILE.decode(value).isUnlisted && { unlisted: true }),
       }),
       sentence: {
         needs: ['profile'],
@@ -86,7 +77,7 @@ export const profiles = defineKind({
       },
     }),
     alias: defineRegister<StoredNames, AliasKey>({
-      parts: parseAliasKey,
+      parts: ALIAS_KEY.parse,
       move: unchanged,
       put: ({ claims }, key, winners) => claims.put(key, winners),
       facts: (value, { alias }) => ({ profileName: decodeAlias(alias, value).name }),

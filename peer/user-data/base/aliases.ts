@@ -1,50 +1,44 @@
 // The names that people take by renaming. Keys contain a person's first name, and only their origin may rewrite them, so
 // all data stays under that profile and each later name is a claim that is resolved on reading.
-//
-// `alias/<profile>/<new name in lower case>` -> [name as typed, logical time of the first claim, …]
-import { checker } from '../../../lib/check.ts';
-import { decodeTuple, encode } from '../../../lib/codec.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { defineKey, type PartsOf } from '../../../lib/records/keys.ts';
+import { defineValue } from '../../../lib/records/values.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { newest, readable, setWithin, type Winners } from './merge.ts';
-import { decodeProfile, parseProfilePart, type Profile, profileNamed, profilePart } from './profile.ts';
+import { checkOwnName, type Profile, profileInKey, profileNamed, typedNameField } from './profile.ts';
 
-export interface AliasKey {
-  readonly profile: Profile;
+export const ALIAS_KEY = defineKey('alias', {
+  profile: profileInKey,
   /** The claimed name in lower case. */
-  readonly alias: Profile;
-}
+  alias: profileInKey,
+});
 
-export interface AliasRecord {
-  readonly name: string;
-  /** The earliest claim to a name wins. */
-  readonly claimedAt: Lamport;
-}
+const ALIAS = defineValue({
+  name: typedNameField,
+  /** The logical time of the person's first claim to this name. The earliest claim wins. */
+  claimedAt: codec.count,
+});
+
+export type AliasKey = PartsOf<typeof ALIAS_KEY>;
+type AliasRecord = codec.Decoded<typeof ALIAS>;
 
 export interface Claim extends AliasKey, AliasRecord {
   /** When the person last chose this name. */
   readonly lamport: Lamport;
 }
 
-const check = checker('BAD_OPERATION');
-
-export const aliasChange = (profile: Profile, { name, claimedAt }: AliasRecord): Change => ({
-  key: `alias/${profilePart(profile)}/${profilePart(profileNamed(name).profile)}`,
-  value: encode([name, claimedAt]),
+export const aliasChange = (profile: Profile, record: AliasRecord): Change => ({
+  key: ALIAS_KEY.of({ profile, alias: profileNamed(record.name).profile }),
+  value: ALIAS.encode(record),
 });
 
-export function parseAliasKey(key: string): AliasKey | undefined {
-  const [kind, first, second, more] = key.split('/');
-  if (kind !== 'alias' || more !== undefined) return undefined;
-  const [profile, alias] = [parseProfilePart(first), parseProfilePart(second)];
-  return profile && alias && { profile, alias };
-}
-
-/** @throws PeerError BAD_OPERATION */
+/** @throws PeerError BAD_OPERATION, also if the name is not the one in its key */
 export function decodeAlias(alias: Profile, value: Value): AliasRecord {
-  const [, claimedAt] = decodeTuple(value, 2);
-  return { name: decodeProfile(alias, value), claimedAt: check.count(claimedAt) };
+  const record = ALIAS.decode(value);
+  checkOwnName(alias, record.name);
+  return record;
 }
 
 /** All claims of a network, including those that lost. */

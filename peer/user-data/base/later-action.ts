@@ -1,20 +1,26 @@
 // Merges a register so that a person's later action wins. An action replaces all those that its computer had seen, so
 // clocks only decide between actions made apart. Writes without a time, such as imports, keep their logical order.
 //
-// `<key>/at` -> [wall ms or null, [[origin 16, logical time of an action seen], …], original or null, …]
-// original   -> [logical time, value or null]: the computer's own action, if the write only repeats the winner
-//
-// The time has its own register because a removal has no value. It describes only its computer's very next write.
-// Sharing the key's beginning makes older releases guard and move it with the rest of the person's listening.
-import { checker } from '../../../lib/check.ts';
-import { encode } from '../../../lib/codec.ts';
-import { idToBytes, type PeerId } from '../../../lib/ids.ts';
+// The time has its own register, `<key>/at`, because a removal has no value. It describes only its computer's very next
+// write. Sharing the key's beginning makes older releases guard and move it with the rest of the person's listening.
+import type { PeerId } from '../../../lib/ids.ts';
 import { PRIVACY_WRITERS_MAX } from '../../../lib/limits.ts';
 import { compareStamps, type Operation, type Value } from '../../../lib/protocol/operation.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { defineValue } from '../../../lib/records/values.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { readable, type Winners } from './merge.ts';
-import { elementsOf } from './privacy-choice.ts';
+
+const ACTION_TIME = defineValue({
+  at: codec.nullable(codec.count),
+  /** The actions that its computer had seen. */
+  seen: codec.list(codec.tuple({ origin: codec.binaryId<PeerId>(), lamport: codec.count })),
+  /** The computer's own action, if the write only repeats the winner. */
+  original: codec.nullable(codec.tuple({ lamport: codec.count, value: codec.nullable(codec.bytes) })),
+});
+
+type Original = codec.Decoded<typeof ACTION_TIME>['original'];
 
 interface Timing {
   readonly at?: WallClock | undefined;
@@ -25,7 +31,6 @@ type Action = Operation & Timing;
 type Read = (value: Value) => unknown;
 
 const TIME_SUFFIX = '/at';
-const check = checker('BAD_OPERATION');
 const latestFirst = (a: Operation, b: Operation): number => compareStamps(b, a);
 
 /** The key that a time belongs to. Any other key is returned as it is. */
@@ -36,16 +41,9 @@ const writesIn = (winners: Winners): Operation[] =>
   winners.filter(({ key }) => !key.endsWith(TIME_SUFFIX)).sort(latestFirst);
 
 function decodeAction(write: Operation, time: Value): Action {
-  const [at, rows, original] = elementsOf(time);
-  const seen = check.list(rows).map((row) => {
-    const [origin, lamport] = check.list(row, 2);
-    return { origin: check.id<PeerId>(origin), lamport: check.count(lamport) };
-  });
-  const action = { ...write, seen, at: at === null ? undefined : check.count(at) };
-  if (original === null) return action;
-  const [lamport, value] = check.list(original, 2);
-  if (value !== null && !(value instanceof Uint8Array)) check.fail('a value');
-  return { ...action, lamport: Math.min(check.count(lamport), write.lamport), value: value as Value | null };
+  const { at, seen, original } = ACTION_TIME.decode(time);
+  const action = { ...write, seen, at: at ?? undefined };
+  return original ? { ...action, lamport: Math.min(original.lamport, write.lamport), value: original.value } : action;
 }
 
 /** Each computer's action, the latest in logical time first. @param winners those of a key and of its time */
@@ -74,9 +72,9 @@ export function laterAction(winners: Winners, read: Read): Action | undefined {
   return winner;
 }
 
-function withTime(change: Change, { at, seen = [] }: Timing, original: readonly unknown[] | null): Change[] {
-  const rows = seen.map(({ origin, lamport }) => [idToBytes(origin), lamport]);
-  return [{ key: change.key + TIME_SUFFIX, value: encode([at ?? null, rows, original]) }, change];
+function withTime(change: Change, { at, seen = [] }: Timing, original: Original): Change[] {
+  const value = ACTION_TIME.encode({ at: at ?? null, seen: [...seen], original });
+  return [{ key: change.key + TIME_SUFFIX, value }, change];
 }
 
 /** The writes for a new action. If there are too many others to list, it goes without a time, and so replaces them. */
@@ -103,5 +101,5 @@ export function rewrite(winners: Winners, winner: Action, self: PeerId): Change[
   // After a change of key, this computer's own action may have yet to return, and a write would erase it.
   if (!written || !own) return [];
   if (written.lamport !== own.lamport && isSame(written, winner)) return [];
-  return withTime({ key: winner.key, value: winner.value }, own, [own.lamport, own.value]);
+  return withTime({ key: winner.key, value: winner.value }, own, { lamport: own.lamport, value: own.value });
 }

@@ -1,18 +1,39 @@
 // Merges a privacy setting so that the stricter of two choices wins unless the other was made knowing of it. Logical time
 // alone would let the busier computer win.
 //
-// value  -> [setting, a field of the register's own or null, choice, …]
-// choice -> [author 16, level of `setting`, chosen level, logical time of the choice or null, [[origin 16, time], …]]
-//
-// The list names the choices that the author had seen. Releases up to 0.4.0 write no choice, but copy that of the value
-// they replace, so a choice only counts if its author and level match. A value without one replaces all earlier ones.
-import { checker } from '../../../lib/check.ts';
-import { decodeTuple, encode } from '../../../lib/codec.ts';
-import { idToBytes, type PeerId } from '../../../lib/ids.ts';
+// Releases up to 0.4.0 write no choice, but copy that of the value they replace, so a choice only counts if its author
+// and level match. A value without one replaces all earlier ones.
+import { decodeTuple } from '../../../lib/codec.ts';
+import type { PeerId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { PRIVACY_WRITERS_MAX } from '../../../lib/limits.ts';
 import { compareStamps, type Operation, type Stamp, type Value } from '../../../lib/protocol/operation.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { defineOpenValue } from '../../../lib/records/values.ts';
 import { readable, type Winners } from './merge.ts';
+
+const CHOICE = codec.tuple({
+  author: codec.binaryId<PeerId>(),
+  /** The level of the value's `setting`. It differs from the chosen level after a concession. */
+  shownLevel: codec.unchecked,
+  level: codec.count,
+  /** The logical time of the choice, or null if that is the time of the write. */
+  chosenAt: codec.nullable(codec.count),
+  /** The logical time of each computer's choice that the author had seen. */
+  seen: codec.pairs(codec.binaryId<PeerId>(), codec.count),
+});
+
+const PRIVACY_SETTING = defineOpenValue(
+  {
+    setting: codec.unchecked,
+    /** A field that each register may use in its own way. */
+    note: codec.unchecked,
+    choice: codec.lenient(CHOICE),
+  },
+  { least: 1 },
+);
+
+type StoredSetting = codec.Decoded<typeof PRIVACY_SETTING>;
 
 /** The values of a setting, from the default to the strictest. A level is an index into it. */
 export type Scale = readonly unknown[];
@@ -20,7 +41,7 @@ export type Scale = readonly unknown[];
 interface Choice extends Stamp {
   readonly level: number;
   readonly seen?: ReadonlyMap<PeerId, Lamport>;
-  readonly elements: readonly unknown[];
+  readonly stored: StoredSetting;
 }
 
 export interface Choices {
@@ -29,37 +50,21 @@ export interface Choices {
   readonly all: readonly Choice[];
 }
 
-const check = checker('BAD_OPERATION');
-
 export const elementsOf = (value: Value): unknown[] => decodeTuple(value, 1);
 
 /** A value from a newer version may restrict access in some way, so the safe reading is the strictest. */
 const levelOf = (scale: Scale, setting: unknown): number =>
   scale.includes(setting) ? scale.indexOf(setting) : scale.length - 1;
 
-function decodeChoice(value: Value) {
-  const [author, shown, level, at, rows] = check.list(elementsOf(value)[2], 5);
-  const pairs = check.list(rows).map((row) => check.list(row, 2));
-  return {
-    author: check.id<PeerId>(author),
-    shown,
-    level: check.count(level),
-    at: at === null ? Infinity : check.count(at),
-    seen: new Map(pairs.map(([origin, time]) => [check.id<PeerId>(origin), check.count(time)])),
-  };
-}
-
-const rowsOf = (seen: ReadonlyMap<PeerId, Lamport>): unknown[] =>
-  Array.from(seen, ([origin, time]) => [idToBytes(origin), time]);
-
 function choiceIn({ value, origin, lamport, epoch, seq }: Operation, scale: Scale): Choice | undefined {
-  const elements = value ? readable(value, elementsOf) : [scale[0]];
-  if (!elements) return undefined;
-  const plain = { origin, lamport, epoch, seq, elements, level: levelOf(scale, elements[0]) };
-  const stored = value && readable(value, decodeChoice);
-  if (stored?.author !== origin || stored.shown !== plain.level) return plain;
-  const level = Math.min(stored.level, scale.length - 1);
-  return { ...plain, level, lamport: Math.min(stored.at, lamport), seen: stored.seen };
+  const byDefault = { setting: scale[0], note: undefined, choice: undefined, rest: [] };
+  const stored = value ? readable(value, PRIVACY_SETTING.decode) : byDefault;
+  if (!stored) return undefined;
+  const plain = { origin, lamport, epoch, seq, stored, level: levelOf(scale, stored.setting) };
+  const { choice } = stored;
+  if (choice?.author !== origin || choice.shownLevel !== plain.level) return plain;
+  const level = Math.min(choice.level, scale.length - 1);
+  return { ...plain, level, lamport: Math.min(choice.chosenAt ?? lamport, lamport), seen: choice.seen };
 }
 
 export function mergeChoices(winners: Winners, scale: Scale): Choices | undefined {
@@ -80,7 +85,6 @@ interface NewChoice {
   readonly self: PeerId;
   readonly scale: Scale;
   readonly setting: unknown;
-  /** The register's own second field. */
   readonly note?: unknown;
 }
 
@@ -88,8 +92,9 @@ interface NewChoice {
 export function encodeChoice(known: Choices | undefined, { self, scale, setting, note = null }: NewChoice): Value {
   const seen = new Map(known?.all.toReversed().map(({ origin, lamport }) => [origin, lamport]));
   const level = levelOf(scale, setting);
-  const choice = seen.size > PRIVACY_WRITERS_MAX ? null : [idToBytes(self), level, level, null, rowsOf(seen)];
-  return encode([setting, note, choice, ...(known?.winner.elements.slice(3) ?? [])]);
+  const choice =
+    seen.size > PRIVACY_WRITERS_MAX ? undefined : { author: self, shownLevel: level, level, chosenAt: null, seen };
+  return PRIVACY_SETTING.encode({ setting, note, choice, rest: known?.winner.stored.rest ?? [] });
 }
 
 /** Releases up to 0.4.0 follow the latest write. If that is this computer's and it has lost, this is the value that shows
@@ -98,7 +103,7 @@ export function concession(known: Choices | undefined, self: PeerId, scale: Scal
   const latest = known?.all[0];
   if (!known || latest?.origin !== self || !latest.seen) return undefined;
   const { level } = known.winner;
-  if (levelOf(scale, latest.elements[0]) === level) return undefined;
-  const choice = [idToBytes(self), level, latest.level, latest.lamport, rowsOf(latest.seen)];
-  return encode(latest.elements.with(0, scale[level]).with(2, choice));
+  if (levelOf(scale, latest.stored.setting) === level) return undefined;
+  const choice = { author: self, shownLevel: level, level: latest.level, chosenAt: latest.lamport, seen: latest.seen };
+  return PRIVACY_SETTING.encode({ ...latest.stored, setting: scale[level], choice });
 }

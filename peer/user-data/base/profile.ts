@@ -1,12 +1,11 @@
 // Profiles: the people who listen, on a network without passwords. A profile is identified by its first name in lower case.
 // So if two machines that cannot reach each other both create 'Anna', there is one profile afterwards.
 import { checker } from '../../../lib/check.ts';
-import { decodeTuple, encode } from '../../../lib/codec.ts';
-import { PeerError } from '../../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
-import { checked, type Codec } from '../../../lib/records/codecs.ts';
-import type { KeyPart } from '../../../lib/records/keys.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { defineKey, type KeyPart } from '../../../lib/records/keys.ts';
+import { defineValue } from '../../../lib/records/values.ts';
 import { comparable, PARTY_PROFILE, typedName } from '../../../lib/typed-names.ts';
 
 export type Profile = string & { readonly __brand: 'Profile' };
@@ -73,27 +72,37 @@ export function parseProfilePart(part: string | undefined): Profile | undefined 
 export const profileInKey: KeyPart<Profile> = { write: profilePart, read: parseProfilePart };
 
 /** A person in a register's value, or in a line of a backup. */
-export const profileField: Codec<Profile> = checked(checkProfile);
+export const profileField: codec.Codec<Profile> = codec.checked(checkProfile);
 
-export const profileKey = (profile: Profile): string => `profile/${profilePart(profile)}`;
+/** A name as its owner typed it, in the tidy form that `profileNamed` gives it. */
+export const typedNameField: codec.Codec<string> = codec.checked((wire) => {
+  const text = check.text(wire, PROFILE_CHARACTERS_MAX);
+  return isTidyName(text) ? text : check.fail('a name');
+});
 
-export function parseProfileKey(key: string): Profile | undefined {
-  const [kind, part, more] = key.split('/');
-  return kind === 'profile' && more === undefined ? parseProfilePart(part) : undefined;
-}
-
-export const encodeProfile = (name: string): Value => encode([name]);
-
-/** The name of a profile as its owner typed it.
- *  @throws PeerError BAD_OPERATION, also when the name belongs to another profile: nobody may be shown under that */
-export function decodeProfile(profile: Profile, value: Value): string {
-  const [name] = decodeTuple(value, 1);
-  const text = check.text(name, PROFILE_CHARACTERS_MAX);
+function isTidyName(text: string): boolean {
   try {
-    const named = profileNamed(text);
-    if (named.profile === profile && named.name === text) return text;
-  } catch (cause) {
-    throw new PeerError('BAD_OPERATION', 'malformed: a name', { cause });
+    return profileNamed(text).name === text;
+  } catch {
+    return false;
   }
-  return check.fail('a name of another profile');
 }
+
+/** Nobody may be shown under the name of another profile. @throws PeerError BAD_OPERATION */
+export const checkOwnName = (profile: Profile, name: string): string =>
+  profileNamed(name).profile === profile ? name : check.fail('a name of another profile');
+
+export const PROFILE_KEY = defineKey('profile', { profile: profileInKey });
+
+/** A person's first name. The two variants below use the second field differently, and count even without a name. */
+export const PROFILE = defineValue({ name: typedNameField });
+
+/** A profile that was taken off the list of people. */
+export const UNLISTED_PROFILE = defineValue({ name: codec.unchecked, isUnlisted: codec.flag }, { least: 1 });
+
+/** A profile that a move has created, with the fingerprint that the person had before (identity.ts). */
+export const MOVED_PROFILE = defineValue({ name: codec.unchecked, fingerprint: codec.lenient(codec.hexId<string>()) });
+
+/** The first name of a profile. @throws PeerError BAD_OPERATION */
+export const decodeProfile = (profile: Profile, value: Value): string =>
+  checkOwnName(profile, PROFILE.decode(value).name);

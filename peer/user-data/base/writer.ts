@@ -13,7 +13,7 @@ import type { DeletionTime } from '../../../storage/stores/seen-deletions.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
 import type { Directory } from './directory.ts';
-import { encodeProfile, type NamedProfile, PARTY, type Profile, profileKey } from './profile.ts';
+import { type NamedProfile, PARTY, PROFILE, type Profile, PROFILE_KEY } from './profile.ts';
 import type { SongRelations } from './song-relations.ts';
 
 /** When this computer saw playlists being deleted. */
@@ -223,11 +223,11 @@ export class Writer {
    *  @throws PeerError BAD_USAGE, EXISTS for a new name that looks like another */
   introduce({ profile, name }: NamedProfile): readonly Change[] {
     if (this.directory.isUnlisted(profile))
-      return [{ key: profileKey(profile), value: encodeProfile(this.directory.firstNameOf(profile) ?? profile) }];
+      return [{ key: PROFILE_KEY.of({ profile }), value: PROFILE.encode({ name: this.directory.firstNameOf(profile) ?? profile }) }];
     if (profile === PARTY.profile || this.directory.isRegistered(profile)) return [];
     this.directory.checkDistinct(profile);
     // A rename can arrive before the profile that it belongs to.
-    return [{ key: profileKey(profile), value: encodeProfile(comparable(name) === profile ? name : profile) }];
+    return [{ key: PROFILE_KEY.of({ profile }), value: PROFILE.encode({ name: comparable(name) === profile ? name : profile }) }];
   }
 
   /** Refuses unknown song ids, so that a typing error does not reach everybody's playlists.

@@ -68,13 +68,13 @@ export const detailRegister = <Data extends AllDetails>(name: keyof Details): Re
 function visibilityOf(all: AllDetails, playlist: PlaylistId): Visibility {
   let laxest: Visibility = 'collaborative';
   for (let id: PlaylistId | undefined = playlist; id !== undefined; id = all.earlierIds.get(id)) {
-    const stored = all.visibility.get(id)?.winner;
-    if (stored === undefined) continue;
-    const chosen = VISIBILITY_SCALE[stored.level];
+    const winner = all.visibility.get(id)?.winner;
+    if (winner === undefined) continue;
+    const chosen = VISIBILITY_SCALE[winner.level];
     if (chosen === 'collaborative') break;
     if (chosen !== 'visible') return 'private';
     laxest = 'visible';
-    if (stored.elements[1] !== RESTORED) break;
+    if (winner.stored.note !== RESTORED) break;
   }
   return laxest;
 }

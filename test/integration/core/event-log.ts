@@ -35,7 +35,7 @@ import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import { encodePlay } from '../../../peer/user-data/play.ts';
 import { encodeItem, encodePlaylist } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { type Position, positionsBetween } from '../../../peer/user-data/playlists/position.ts';
-import { encodeProfile, profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { PROFILE, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { encodeSession } from '../../../peer/user-data/queues/session-record.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
@@ -498,7 +498,7 @@ t.test('an event is told by the parts of its key and by its value, and what is n
   t.match(facts(`rating/anna/song/${id}`, encodeMark({ number: 4, rest: [] })), { rating: 4, at: null });
   const album = `star/anna/album/al-${id}`;
   t.match(facts(album, encodeMark({ number: 1, rest: ['Kind of Blue'] })), { what: 'album', id: `al-${id}`, album: 'Kind of Blue' });
-  t.match(facts('profile/anna', encodeProfile('Anna')), { profile: 'anna', profileName: 'Anna' });
+  t.match(facts('profile/anna', PROFILE.encode({ name: 'Anna' })), { profile: 'anna', profileName: 'Anna' });
   const anna = profileNamed('Anna').profile;
   t.match(facts(`playlist/${id}`, encodePlaylist({ profile: anna, name: 'Road trip', born: 7, createdAt: 2_000, rest: [] })), { playlist: id, profile: 'anna', playlistName: 'Road trip', born: 7, at: '1970-01-01T00:00:02.000Z' });
   const [position] = positionsBetween(null, null, 1) as [Position];

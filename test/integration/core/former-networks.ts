@@ -11,7 +11,7 @@ import { FormerNetworks } from '../../../peer/core/networks/former.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import { encodePlay, playKey } from '../../../peer/user-data/play.ts';
 import { encodePlaylist, GONE, goneKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
-import { encodeProfile, profileKey, profileNamed, profilePart } from '../../../peer/user-data/base/profile.ts';
+import { PROFILE, PROFILE_KEY, profileNamed, profilePart } from '../../../peer/user-data/base/profile.ts';
 import { encodeChoice } from '../../../peer/user-data/base/privacy-choice.ts';
 import { SWITCH_SCALE } from '../../../peer/user-data/privacy.ts';
 import { Replica } from '../../../peer/replication/replica.ts';
@@ -30,7 +30,7 @@ const [OPEN, CLOSED] = ['0a0a0a0a', '0b0b0b0b'];
 const KEYS = { open: OPEN };
 
 const { profile } = profileNamed('Nora');
-const PROFILE: Change = { key: profileKey(profile), value: encodeProfile('Nora') };
+const NORA_PROFILE: Change = { key: PROFILE_KEY.of({ profile }), value: PROFILE.encode({ name: 'Nora' }) };
 const SONG = 'f'.repeat(32) as SongId;
 const LIST = 'e'.repeat(32) as PlaylistId;
 const star = (song: string = SONG, starred = true): Change => ({
@@ -135,7 +135,13 @@ const said = (operations: readonly Operation[]): string[] =>
 
 t.test('a network that gets another key takes everything along, at no cost and once', async (t) => {
   const disk = await Disk.make(t);
-  await disk.write(OPEN, HOUSE, [ANN, [PROFILE, playlist(), star()]], [ME, holdings(3)], [BEN, [star(SONG, false)]]);
+  await disk.write(
+    OPEN,
+    HOUSE,
+    [ANN, [NORA_PROFILE, playlist(), star()]],
+    [ME, holdings(3)],
+    [BEN, [star(SONG, false)]],
+  );
   const before = await disk.held(OPEN);
   const written: string[] = [];
   for (let i = 0; i < 2; i++) {
@@ -167,12 +173,12 @@ for (const [from, to] of [
 async function killed(t: Test, { from, to }: Move): Promise<void> {
   const MANY = 2_500; // more than is merged in memory
   const fill = async (disk: Disk): Promise<void> => {
-    await disk.write(OPEN, HOUSE, [ANN, [PROFILE, playlist(), star()]], [BEN, holdings(MANY)]);
+    await disk.write(OPEN, HOUSE, [ANN, [NORA_PROFILE, playlist(), star()]], [BEN, holdings(MANY)]);
     // it was closed while this machine was off, and somebody deleted the playlist there
     await disk.write(
       CLOSED,
       HOUSE,
-      [ANN, [PROFILE]],
+      [ANN, [NORA_PROFILE]],
       [ME, holdings(MANY + 1)],
       [CAT, [{ key: goneKey(LIST), value: GONE }, ...holdings(100)]],
     );
@@ -228,7 +234,7 @@ t.test(
     await disk.write(
       OPEN,
       OTHER,
-      [ANN, [PROFILE, playlist(), star(), play]],
+      [ANN, [NORA_PROFILE, playlist(), star(), play]],
       [BEN, [...holdings(3), star(SONG, false), { key: COPIES_SETTING, value: encodeCopies(5) }]],
     );
     await disk.write(CLOSED, HOUSE, [CAT, [...holdings(2)]]);
@@ -295,7 +301,10 @@ t.test('private data is held back from a computer that joined the open house but
   const closedAgain = '0c0c0c0c';
   const account = { key: 'account/1234567890abcdef', value: Buffer.from('Anna') };
   const value = encodeChoice(undefined, { self: ME, scale: SWITCH_SCALE, setting: true });
-  await disk.write(CLOSED, HOUSE, [ME, [account, PROFILE, star(), { key: `privacy/${profilePart(profile)}`, value }]]);
+  await disk.write(CLOSED, HOUSE, [
+    ME,
+    [account, NORA_PROFILE, star(), { key: `privacy/${profilePart(profile)}`, value }],
+  ]);
   await disk.former.merge({ from: CLOSED, to: OPEN }, KEYS);
   const atRisk = async () => (await disk.former.ofOneNetwork(closedAgain, OPEN)).flatMap((state) => state.atRisk);
   await disk.former.merge({ from: OPEN, to: closedAgain }, KEYS);

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
-import { encodeProfile, profileKey, profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { PROFILE, PROFILE_KEY, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { asMachine, browserOf, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
 import { carryOut } from '../../fixtures/command.ts';
 import { eventually } from '../../fixtures/listener.ts';
@@ -37,7 +37,9 @@ t.test('names with joiners stay usable, and so do lookalikes that are already st
   t.equal((await asMachine(peer, '/api/profiles/rename', { from: names[1], to: 'علیرضا' })).status, 200);
 
   const { profile, name } = profileNamed('Fred\u200b');
-  await (await peer.core.session()).replica.write([{ key: profileKey(profile), value: encodeProfile(name) }]);
+  await (
+    await peer.core.session()
+  ).replica.write([{ key: PROFILE_KEY.of({ profile }), value: PROFILE.encode({ name }) }]);
   t.strictSame([await use(name), await use('Fred', 'Another')], [undefined, undefined]);
 });
 
@@ -67,7 +69,9 @@ t.test('an open house removes a mistyped name without losing any data', async (t
 t.test('a removed name stays off the list when the house goes private', async (t) => {
   const peer = await startPeerOf(t, await home(t));
   const { replica } = await peer.core.session();
-  await replica.write([{ key: profileKey(profileNamed('Anan').profile), value: encodeProfile('Anan') }]);
+  await replica.write([
+    { key: PROFILE_KEY.of({ profile: profileNamed('Anan').profile }), value: PROFILE.encode({ name: 'Anan' }) },
+  ]);
   t.match(await asMachine(peer, '/api/profiles/remove', { name: 'Anan' }), { status: 200 });
   await asMachine(peer, '/api/network/close', { owner: { name: 'Anna', password: PASSWORD } });
   t.strictSame(await namesOn(peer), ['Anna']);

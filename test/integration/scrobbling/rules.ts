@@ -3,7 +3,7 @@ import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
-import { profileKey } from '../../../peer/user-data/base/profile.ts';
+import { PROFILE_KEY } from '../../../peer/user-data/base/profile.ts';
 import { linesOf } from '../../fixtures/backups.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { addPeople, asMachine, closedPeer } from '../../fixtures/closed-house.ts';
@@ -223,7 +223,9 @@ t.test('changing a queue that has synced before its profile creates no namesake'
   const names = () => peer.core.people(({ profiles }) => profiles.all().map(({ name }) => name));
   await peer.core.remote.change(owner, { songs: [idOf('One')], playing: true });
   t.strictSame(await names(), [profile]);
-  await (await peer.core.session()).replica.write([{ key: profileKey(owner.who.profile), value: null }]);
+  await (
+    await peer.core.session()
+  ).replica.write([{ key: PROFILE_KEY.of({ profile: owner.who.profile }), value: null }]);
   await peer.core.remote.release(owner.device);
   t.strictSame(await names(), []);
 });

@@ -19,7 +19,7 @@ import { mergeItem, mergePlaylist } from '../../../peer/user-data/playlists/play
 import { shownNames } from '../../../peer/user-data/playlists/playlist-names.ts';
 import { decodeItem, decodePlaylist, encodeItem, encodePlaylist, itemKey, parseItemKey, parsePlaylistKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { isPosition, type Position, positionsBetween } from '../../../peer/user-data/playlists/position.ts';
-import { decodeProfile, encodeProfile, parseProfileKey, type Profile, profileKey, profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { decodeProfile, PROFILE, type Profile, PROFILE_KEY, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { queueKey, queues } from '../../../peer/user-data/queues/queues.ts';
 import { decodeSession, encodeSession } from '../../../peer/user-data/queues/session-record.ts';
 import { checkRating } from '../../../peer/user-data/rating.ts';
@@ -156,8 +156,8 @@ t.test('every profile has one form in keys, which is read back, parts no key and
     fc.property(anyName, (text) => {
       const { profile } = profileNamed(text);
       const again = profileNamed(profile);
-      const key = profileKey(profile);
-      return again.profile === profile && again.name === profile && parseProfileKey(key) === profile && key.split('/').length === 2 && !key.includes('\0');
+      const key = PROFILE_KEY.of({ profile });
+      return again.profile === profile && again.name === profile && PROFILE_KEY.parse(key)?.profile === profile && key.split('/').length === 2 && !key.includes('\0');
     }),
     { numRuns: effort({ short: 750, long: 30_000 }), seed: 7 },
   );
@@ -168,7 +168,7 @@ t.test('every profile has one form in keys, which is read back, parts no key and
     }
   }
   for (const key of ['profile/Anna', 'profile/an%6ea', 'profile/%2f', 'profile/%', 'profile/a%20b', 'profile/', 'profile/a/b', 'profile/🎵', `profile/${'x'.repeat(33)}`]) {
-    t.equal(parseProfileKey(key), undefined, `${key} is no key of ours`);
+    t.equal(PROFILE_KEY.parse(key)?.profile, undefined, `${key} is no key of ours`);
   }
 });
 
@@ -202,12 +202,12 @@ t.test('values are read back with what a newer version added, and junk is refuse
   t.same(decodeMark(encodeMark({ number: 1e12, rest })), { number: 1e12, rest });
   t.same(decodeMark(encodeMark({ number: 4, rest }), checkRating), { number: 4, rest });
   t.same(decodePlay(encodePlay({ at: 1e12, listenedMs: 3 })), { at: 1e12, listenedMs: 3 });
-  t.equal(decodeProfile(NORA, encodeProfile('NORA')), 'NORA');
+  t.equal(decodeProfile(NORA, PROFILE.encode({ name: 'NORA' })), 'NORA');
   const longest = { ...session, songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX }, () => ONE), rest: [] };
   t.ok(encodeSession(longest).byteLength < VALUE_BYTES_MAX - 1_024, 'the longest queue leaves room');
   const bad = { code: 'BAD_OPERATION' };
-  t.throws(() => decodeProfile(NORA, encodeProfile('Anna')), bad, 'nobody is shown under another name');
-  t.throws(() => decodeProfile(NORA, encodeProfile(' nora')), bad);
+  t.throws(() => decodeProfile(NORA, PROFILE.encode({ name: 'Anna' })), bad, 'nobody is shown under another name');
+  t.throws(() => decodeProfile(NORA, PROFILE.encode({ name: ' nora' })), bad);
   for (const wrong of [{ profile: 'Nora' as Profile }, { name: '' }, { name: ' x' }, { name: 'x'.repeat(200) }, { born: -1 }, { createdAt: Number.NaN }]) t.throws(() => decodePlaylist(encodePlaylist({ ...playlist, ...wrong })), bad);
   for (const wrong of ['', 'a', '!', 'a0!', 'a00', 'b0', `A${'0'.repeat(26)}`, 'a0'.padEnd(POSITION_CHARACTERS_MAX + 1, '1'), 'é0']) t.throws(() => decodeItem(encodeItem({ ...item, position: position(wrong) })), bad, wrong.slice(0, 30));
   for (const wrong of [{ index: 2 }, { index: -1 }, { playing: 1 as never }, { songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX + 1 }, () => ONE) }]) t.throws(() => decodeSession(encodeSession({ ...session, ...wrong })), bad);
@@ -290,7 +290,7 @@ const anyWrite: fc.Arbitrary<Omit<Written, 'lamport'>> = fc
     const song = songId(digit);
     const thing = [{ what: 'song', id: song }, { what: 'album', id: `al-${song}` }, { what: 'artist', id: `ar-${song}` }][number % 3] as Thing;
     const [key, value] = {
-      profile: [profileKey(profile), encodeProfile(number > 2 ? profile : profile.toUpperCase())],
+      profile: [PROFILE_KEY.of({ profile }), PROFILE.encode({ name: number > 2 ? profile : profile.toUpperCase() })],
       playlist: [playlistKey(playlistId(digit)), encodePlaylist({ profile, name, born: number, createdAt: number, rest })],
       item: [itemKey(playlistId(digit), itemId(other)), encodeItem({ song: songId(String(number)), position: position(place), addedAt: number, rest })],
       star: [markKey('star', { profile, ...thing }), encodeMark({ number, rest })],

@@ -3,7 +3,7 @@
 import type { PeerId } from '../../../../lib/ids.ts';
 import type { Operation } from '../../../../lib/protocol/operation.ts';
 import type { OperationStore } from '../../../../storage/operation-store.ts';
-import { type Profile, profilePart } from '../../../user-data/base/profile.ts';
+import { type Profile, PROFILE_KEY } from '../../../user-data/base/profile.ts';
 import { privateDataOf } from '../../../user-data/private-data.ts';
 import { readPeople, winnersByKey } from './stored-people.ts';
 import { privacySettingsIn } from './strictest.ts';
@@ -38,8 +38,8 @@ export async function peopleAtRisk(former: State, later: readonly State[]): Prom
  *  @param owners the people with private data, who may never have changed a setting */
 async function wasOpenedAs(former: State, { store }: State, owners: ReadonlySet<Profile>): Promise<boolean> {
   const settings = [...(await privacySettingsIn(former.store)).values()].flatMap(({ winners }) => winners);
-  const profiles = await winnersByKey(former.store, 'profile/');
-  const originals = [...settings, ...[...owners].flatMap((one) => profiles.get(`profile/${profilePart(one)}`) ?? [])];
+  const profiles = await winnersByKey(former.store, PROFILE_KEY.prefix({}));
+  const originals = [...settings, ...[...owners].flatMap((profile) => profiles.get(PROFILE_KEY.of({ profile })) ?? [])];
   const copies = await store.held(originals);
   return originals.some(({ lamport, epoch }, i) => copies[i]?.lamport === lamport && copies[i].epoch !== epoch);
 }

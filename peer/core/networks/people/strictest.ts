@@ -12,7 +12,7 @@ import { VISIBILITY_SCALE } from '../../../user-data/playlists/playlist-details.
 import { parsePrivacyKey, SWITCH_SCALE } from '../../../user-data/privacy.ts';
 import { type Registers, winnersByKey } from './stored-people.ts';
 
-/** The registers whose first element is a privacy setting, with its values from the default to the strictest. */
+/** The registers whose first field is a privacy setting, with its values from the default to the strictest. */
 const LEVELS: ReadonlyMap<string, Scale> = new Map<string, Scale>([
   ['privacy', SWITCH_SCALE],
   ['history', [true, false]],
@@ -66,5 +66,5 @@ function valueAt(level: number, key: string, winners: Winners, self: PeerId): Va
   if (history) return encodeHistory({ ...history, counts: false });
   const scale = LEVELS.get(kindOf(key)) ?? [];
   const known = mergeChoices(winners, scale);
-  return encodeChoice(known, { self, scale, setting: scale[level] ?? scale.at(-1), note: known?.winner.elements[1] });
+  return encodeChoice(known, { self, scale, setting: scale[level] ?? scale.at(-1), note: known?.winner.stored.note });
 }

@@ -29,7 +29,8 @@ export const halfIdPart = <T extends string>(): KeyPart<T> => textPart(isHalfId)
 export const oneOfPart = <T extends string>(values: readonly T[]): KeyPart<T> =>
   textPart((text) => values.includes(text as T));
 
-/** @param ending a fixed last part, which tells this key from others of the same register */
+/** @param register its name, or a fixed beginning such as `holding/sound`
+ *  @param ending a fixed last part, which tells this key from others of the same register */
 export function defineKey<Parts extends object>(
   register: string,
   parts: { readonly [Name in keyof Parts]: KeyPart<Parts[Name]> },
@@ -53,9 +54,10 @@ export function defineKey<Parts extends object>(
       return prefix;
     },
     parse(key) {
-      const texts = key.split('/');
+      if (!key.startsWith(register)) return undefined;
+      const texts = key.slice(register.length).split('/');
       if (ending !== undefined && texts.pop() !== ending) return undefined;
-      if (texts[0] !== register || texts.length !== entries.length + 1) return undefined;
+      if (texts[0] !== '' || texts.length !== entries.length + 1) return undefined;
       const values = {} as Parts;
       let position = 1;
       for (const [name, part] of entries) {

@@ -1,5 +1,6 @@
 // Declares the value of a register: a CBOR list whose elements have names. Fields may only be added at the end.
-import { decodeValue, encode } from '../codec.ts';
+import { decode, encode } from '../codec.ts';
+import { VALUE_BYTES_MAX } from '../limits.ts';
 import type { Value } from '../protocol/operation.ts';
 import { type Codec, failingAs, type FieldCodecs, tuple } from './codecs.ts';
 
@@ -30,19 +31,20 @@ export interface OpenFormat<T, Later> extends ListFormat<Readonly<T> & WithRest,
 }
 
 /** A value of any shape, such as a single number or a list of records. */
-export const valueOf = <T>(codec: Codec<T>): ValueFormat<T> => ({
+export const valueOf = <T>(codec: Codec<T>, { bytesMax = VALUE_BYTES_MAX } = {}): ValueFormat<T> => ({
   encode: (record) => encode(codec.encode(record)),
-  decode: (value) => failingAs('BAD_OPERATION', () => codec.decode(decodeValue(value))),
+  decode: (value) => failingAs('BAD_OPERATION', () => codec.decode(decode(value, { bytesMax, code: 'BAD_OPERATION' }))),
 });
 
 /** A value that is always written anew, so that the fields of a newer version are ignored.
- *  @param least refuses a shorter list, even if the missing fields would accept that */
+ *  @param least refuses a shorter list, even if the missing fields would accept that
+ *  @param bytesMax refuses a larger value, including any newer fields */
 export function defineValue<T extends object>(
   fields: FieldCodecs<T>,
-  { least = 0 } = {},
+  { least = 0, bytesMax = VALUE_BYTES_MAX } = {},
 ): ListFormat<Readonly<T>, keyof T> {
   const names = Object.keys(fields) as (keyof T)[];
-  return { ...valueOf(tuple(fields, { least })), positionOf: (name) => names.indexOf(name) };
+  return { ...valueOf(tuple(fields, { least }), { bytesMax }), positionOf: (name) => names.indexOf(name) };
 }
 
 /** A value that several releases may edit in turn, so that an edit must keep the fields that it doesn't know.

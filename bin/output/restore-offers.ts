@@ -1,19 +1,19 @@
 // Prints the songs and user data that only a connected backup has, with the commands that restore them.
 import type { RestoreDiskJson, RestoreDisksJson } from '../../lib/api/restore-offers.ts';
+import { OFFERED_COUNTS } from '../../lib/user-data/kinds.ts';
 import type { Client } from '../client.ts';
 import { program } from '../program.ts';
 import { plural, quoted } from './text.ts';
 
 /** Empty if nothing is missing. */
-export function missingText({ songs, playlists, playlistSongs, likes, plays }: RestoreDiskJson['missing']): string {
-  const counts = Object.entries({
-    song: songs,
-    playlist: playlists,
-    'playlist item': playlistSongs,
-    like: likes,
-    play: plays,
-  });
-  return new Intl.ListFormat('en-GB').format(counts.flatMap(([what, count]) => (count > 0 ? plural(count, what) : [])));
+export function missingText(missing: RestoreDiskJson['missing']): string {
+  const counts = [{ name: 'songs', one: 'song', many: 'songs' } as const, ...OFFERED_COUNTS];
+  const phrases = counts
+    .filter(({ name }) => missing[name] > 0)
+    .map(({ name, one, many }) =>
+      name === 'playlistSongs' ? plural(missing[name], 'playlist item') : plural(missing[name], one, many),
+    );
+  return new Intl.ListFormat('en-GB').format(phrases);
 }
 
 /** Without their accounts, people's private playlists would be open to the whole house. */

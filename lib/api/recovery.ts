@@ -1,6 +1,6 @@
 // Recovering from accidents: recently deleted songs, restoring and verifying files, and backups of user data.
 import { forEachReason, RESTORE_SKIPS } from '../user-data/restore-skips.ts';
-import { forEachCount } from '../user-data/kinds.ts';
+import { forEachCount, RESTORE_COUNTS } from '../user-data/kinds.ts';
 import {
   BACKUP_INLINE_BYTES_MAX,
   QUERY_CHARACTERS_MAX,
@@ -184,7 +184,7 @@ const RestorePreviewSchema = object({
 });
 export type RestorePreviewJson = Infer<typeof RestorePreviewSchema>;
 
-const AddedSchema = object(forEachCount(count));
+const AddedSchema = object(forEachCount(RESTORE_COUNTS, () => count));
 export type AddedJson = Infer<typeof AddedSchema>;
 
 export const MergedSchema = object({

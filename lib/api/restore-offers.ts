@@ -1,4 +1,5 @@
 // Routes that list the connected backups, and dismiss their offers to restore.
+import { forEachCount, OFFERED_COUNTS } from '../user-data/kinds.ts';
 import { count, diskPath, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, nullable, object } from './schema.ts';
@@ -11,7 +12,7 @@ const RestoreDiskSchema = object({
   songs: count,
   bytes: count,
   missing: {
-    ...object({ songs: count, bytes: count, playlists: count, playlistSongs: count, likes: count, plays: count }),
+    ...object({ songs: count, bytes: count, ...forEachCount(OFFERED_COUNTS, () => count) }),
     description: 'What the library never had. `playlistSongs` only counts additions to playlists that it has.',
   },
   backup: { ...nullable(text), description: 'The backup of user data to restore' },

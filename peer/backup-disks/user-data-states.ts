@@ -5,13 +5,11 @@ import type { Lamport } from '../../lib/lamport.ts';
 import { isGoneKey } from '../../lib/music/song.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
-import { type KindDeclaration, registersWhere, USER_DATA_KINDS } from '../../lib/user-data/kinds.ts';
+import { registersWhere } from '../../lib/user-data/kinds.ts';
 import type { Replica } from '../replication/replica.ts';
 import type { DiskReport } from './disk-record.ts';
 
-/** These change by themselves while people listen, so a disk would never be up to date if they counted. */
-const MAY_WAIT: KindDeclaration[] = [USER_DATA_KINDS.plays, USER_DATA_KINDS.bookmarks, USER_DATA_KINDS.lookup];
-const EDITED = new Set(registersWhere((kind) => 'counts' in kind.backup && !MAY_WAIT.includes(kind)));
+const EDITED = new Set(registersWhere(({ backup }) => 'outdatesDisks' in backup && backup.outdatesDisks));
 /** These only borrow the prefix of deleted playlists. */
 const BOOKKEEPING = /^gone\/(series|trash)\b/;
 

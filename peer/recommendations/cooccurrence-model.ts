@@ -13,12 +13,12 @@ import { type Evidence, Cooccurrence } from './cooccurrence.ts';
 
 /** Plays of one person that the main thread sorts itself, in about 2 ms. */
 const RECENT_PLAYS_MAX = 2_000;
-/** Frequent kinds of registers that change neither likes nor playlists. */
-const FREQUENT_REGISTERS: readonly string[] = ['play', 'skip', 'bookmark', 'placement'];
+/** Plays and skips change neither likes nor playlists, and the sittings keep track of plays themselves. */
+const FREQUENT_REGISTERS: readonly string[] = ['play', 'skip'];
 
 function mayChangeModel({ key }: Operation): boolean {
   const kind = declarationOf(kindOf(key));
-  return kind !== undefined && kind.event !== 'playing' && !FREQUENT_REGISTERS.includes(kindOf(key));
+  return kind !== undefined && kind.songLists !== 'keep' && !FREQUENT_REGISTERS.includes(kindOf(key));
 }
 
 type PeopleHere = Pick<People, 'playlists' | 'plays' | 'privacy' | 'stars' | 'profiles' | 'recordings' | 'settled'>;

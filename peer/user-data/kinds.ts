@@ -10,7 +10,7 @@ import { devices } from './device.ts';
 import { hidden } from './hidden.ts';
 import { importBackup, undeletedPlayBackup } from './import-backup.ts';
 import { pastImports } from './imports/past-imports.ts';
-import type { ActionsOf, Kind, Register } from './base/kind.ts';
+import type { ActionsOf, Kind, Register, UsesStoredIds } from './base/kind.ts';
 import { lateLikeBackup } from './late-like-backup.ts';
 import { lateLikes } from './late-likes.ts';
 import { lookup, lookupBackup } from './lookup.ts';
@@ -30,6 +30,11 @@ import { stars } from './star.ts';
 import { stationBackup } from './stations/station-backup.ts';
 import { stations } from './stations/station.ts';
 import { wishlist, wishlistBackup } from './wishlist.ts';
+
+type Implementation<Name extends KindName> = Kind<unknown, unknown, RegisterOf<Name>> &
+  (Name extends KindWith<{ followsAlbumRenames: true }> ? UsesStoredIds : unknown);
+
+export type KindTable = { readonly [Name in KindName]: Implementation<Name> };
 
 export const KINDS = {
   profiles,
@@ -53,7 +58,7 @@ export const KINDS = {
   party,
   devices,
   accounts,
-} satisfies { readonly [Name in KindName]: Kind<unknown, unknown, RegisterOf<Name>> };
+} satisfies KindTable;
 
 /** Commands and queries of every kind. */
 export type Actions = { readonly [Name in KindName]: ActionsOf<(typeof KINDS)[Name]> };

@@ -15,12 +15,13 @@ import { compareStamps, type Operation, type Value } from '../../lib/protocol/op
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { winnersByKey } from './base/backup.ts';
-import { defineKind, defineRegister, type Facts, type Kind, type Said } from './base/kind.ts';
+import { defineRegister, type Facts, type Kind, type Said, type UsesStoredIds } from './base/kind.ts';
 import { actionKeyOf, laterAction, misleadsOlderReleases, rewrite, timedChanges } from './base/later-action.ts';
 import { setWithin, type Stamped, type Winners } from './base/merge.ts';
 import type { Move } from './base/move.ts';
 import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 import { allIdsOf } from './base/song-relations.ts';
+import type { StoredIds } from './base/stored-ids.ts';
 import type { Writer } from './base/writer.ts';
 
 export interface Thing {
@@ -126,11 +127,13 @@ export class Marks {
   readonly #kind: MarkKind<unknown>;
   readonly #writer: Writer;
   readonly #marks: () => AllMarks;
+  readonly #ids: StoredIds;
 
-  constructor(kind: MarkKind<unknown>, writer: Writer, marks: () => AllMarks) {
+  constructor(kind: MarkKind<unknown>, writer: Writer, marks: () => AllMarks, ids: StoredIds) {
     this.#kind = kind;
     this.#writer = writer;
     this.#marks = marks;
+    this.#ids = ids;
   }
 
   /** The mark of a thing. A song has that of its recording, and an album keeps its mark when edits change its id.
@@ -210,8 +213,7 @@ export class Marks {
   }
 
   #hasChangedSince(at: WallClock, { profile, what, id }: Marked): boolean {
-    const ids = what === 'song' ? this.#writer.recordings.storedIds(id as SongId) : this.#albumOrArtistIds(id);
-    return ids.some((each) => {
+    return this.#ids.all(id).some((each) => {
       const winner = laterAction(this.#winnersOf(markKey(this.#kind.kind, { profile, what, id: each })), decodeMark);
       // A like from an import or an older release has no time, but it has a date.
       const changedAt = winner?.at ?? (winner?.value ? decodeMark(winner.value).number : 0);
@@ -225,27 +227,20 @@ export class Marks {
       return id === thing.id ? thing : { ...thing, id };
     }
     if (ONLY_HIDDEN.has(thing.what)) return { ...thing, id: this.currentId(thing) };
-    const { id, name } = this.#writer.albumOrArtist(thing.id) ?? thing;
+    const { id, name } = this.#ids.albumOrArtist(thing.id) ?? thing;
     // Albums that were merged may each have a mark, and the list must agree with `get` about which one counts.
     return { ...(this.get(profile, id) ?? thing), id, name };
-  }
-
-  /** All ids of an album or artist, starting with the current one. A client may still use a former id. */
-  #albumOrArtistIds(id: string): readonly string[] {
-    if (id.startsWith(PREFIXES.genre)) return [id];
-    const current = this.#writer.albumOrArtist(id)?.id ?? id;
-    return [current, ...this.#writer.formerAlbums(current)];
   }
 
   /** The marks under all ids of a thing, starting with the one that counts. */
   #stored(profile: Profile, id: string, storedIds?: readonly SongId[]): readonly MarkedThing[] {
     const marks = this.#marks().things.get(profile);
     if (marks === undefined) return [];
-    const isSong = storedIds !== undefined || isId(id);
-    const ids = isSong ? (storedIds ?? this.#writer.recordings.storedIds(id as SongId)) : this.#albumOrArtistIds(id);
+    const ids = storedIds ?? this.#ids.all(id);
     // Every entry of a list is looked up here, and few have a mark.
     if (!ids.some((each) => marks.has(each))) return [];
     const found = ids.flatMap((each) => marks.get(each) ?? []);
+    const isSong = storedIds !== undefined || isId(id);
     return isSong ? found.sort(latestFirst) : found;
   }
 
@@ -308,9 +303,12 @@ async function thingInEvent({ what, id = '', ...facts }: Record<string, string>,
   return what === 'computer' ? `computer ${names.peer(id)}` : `${what} ${facts[what ?? ''] ?? id.slice(0, 11)}`;
 }
 
-export function defineMarks<Actions>(kind: MarkKind<Actions>): Kind<AllMarks, Actions & Pick<Marks, 'concede'>> {
+export function defineMarks<Actions>(
+  kind: MarkKind<Actions>,
+): Kind<AllMarks, Actions & Pick<Marks, 'concede'>> & UsesStoredIds {
   const read = (value: Value): Mark => decodeMark(value, kind.check);
-  return defineKind({
+  return {
+    usesStoredIds: true,
     registers: {
       [kind.kind]: defineRegister<AllMarks, Marked>({
         parts: (key) => {
@@ -343,9 +341,9 @@ export function defineMarks<Actions>(kind: MarkKind<Actions>): Kind<AllMarks, Ac
       }),
     },
     empty: (): AllMarks => ({ things: new Map(), winners: new Map(), toRewrite: new Map() }),
-    actions: (writer, all) => {
-      const marks = new Marks(kind, writer, all);
+    actions: (writer, all, ids) => {
+      const marks = new Marks(kind, writer, all, ids);
       return { ...kind.actions(marks), concede: () => marks.concede() };
     },
-  });
+  };
 }

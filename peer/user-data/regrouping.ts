@@ -11,6 +11,9 @@ import type { People } from './user-data.ts';
 /** A check reads everybody's likes, and a scan changes the catalog many times a second. */
 const CHECK_MS: Millis = 1_000;
 
+/** The kinds that the digests below read. */
+export const REGROUPED_KINDS = ['stars', 'hidden'] as const;
+
 export interface RegroupingOptions {
   readonly people: People;
   readonly tasks: Tasks;

@@ -9,7 +9,7 @@ import { kindOf } from '../../lib/protocol/kinds.ts';
 import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
-import type { KindName } from '../../lib/user-data/kinds.ts';
+import { type KindName, USER_DATA_KINDS } from '../../lib/user-data/kinds.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { RegisterChange } from '../replication/transaction.ts';
 import { firstAccountName } from './accounts/account-names.ts';
@@ -19,6 +19,7 @@ import { type Actions, KINDS, REGISTERS } from './kinds.ts';
 import type { Kind } from './base/kind.ts';
 import type { Winners } from './base/merge.ts';
 import { type SongRelations, UNRELATED } from './base/song-relations.ts';
+import { StoredIds } from './base/stored-ids.ts';
 import type { Summaries } from './summaries.ts';
 import { Writer, type WriterOptions } from './base/writer.ts';
 import { avoidsExplicit, isSet } from './privacy.ts';
@@ -99,7 +100,10 @@ export function openPeople(options: PeopleOptions): People {
     avoidsExplicit: (profile) => avoidsExplicit(index.shown.privacy, profile),
   });
   const actions = Object.fromEntries(
-    kinds.map(([name, kind]) => [name, kind.actions(writer, () => index.shown[name])]),
+    kinds.map(([name, kind]) => {
+      const ids = new StoredIds(writer, USER_DATA_KINDS[name]);
+      return [name, kind.actions(writer, () => index.shown[name], ids)];
+    }),
   ) as Actions;
   return Object.assign(index, actions);
 }

@@ -1,7 +1,7 @@
 // Decides which changes of user data one subscriber is told about. It follows the rules in viewer.ts.
 import type { UserDataChange } from '../../lib/api/events.ts';
 import { HTTP_EVENT_CHANGES_MAX } from '../../lib/limits.ts';
-import { PROFILE_TOPICS } from '../../lib/user-data/kinds.ts';
+import { USER_DATA_KINDS } from '../../lib/user-data/kinds.ts';
 import type { Profile } from './base/profile.ts';
 import type { Playlist } from './playlists/playlist.ts';
 import { sourcesOf } from './playlists/smart/sources.ts';
@@ -72,13 +72,7 @@ function mayHaveOtherSongs({ rules, profile: owner }: Playlist, changes: readonl
   return changes.some(({ kind, profile = owner }) => {
     if (kind === 'playlists') return playlists.length > 0;
     return (
-      usesListening &&
-      kind !== 'alarms' &&
-      kind !== 'bookmarks' &&
-      kind !== 'placements' &&
-      kind !== 'wishlist' &&
-      profile === owner &&
-      PROFILE_TOPICS.some((topic) => topic === kind)
+      usesListening && profile === owner && kind !== 'smartSongs' && USER_DATA_KINDS[kind].songLists === 'announce'
     );
   });
 }

@@ -15,7 +15,7 @@ import { openPeople, type People } from '../../user-data/user-data.ts';
 import { DeletionWatcher } from '../../user-data/playlists/deletion-watcher.ts';
 import { playlistKey } from '../../user-data/playlists/playlist-records.ts';
 import { SmartLists } from '../../user-data/smart-lists.ts';
-import { Regrouping } from '../../user-data/regrouping.ts';
+import { REGROUPED_KINDS, Regrouping } from '../../user-data/regrouping.ts';
 import { Summaries } from '../../user-data/summaries.ts';
 import { FeatureRegister } from '../../replication/feature-register.ts';
 import { recordDeletedPlaylists, recordDeletions } from '../compat/missing-deletion-records.ts';
@@ -38,6 +38,17 @@ export interface Views {
 
 /** These kinds change with every player command, and no list depends on them. */
 const isPlaybackState = (kind: KindName): boolean => USER_DATA_KINDS[kind].event === 'playing';
+
+/** The kinds that write a winning value again, because older releases merge them differently. */
+type ConcedingKind = { [Name in KindName]: People[Name] extends { concede(): unknown } ? Name : never }[KindName];
+
+const CONCESSION_FAILURES: Readonly<Record<ConcedingKind, string>> = {
+  privacy: 'cannot pass on a privacy setting',
+  playlists: 'cannot pass on a privacy setting',
+  stars: 'cannot pass on a like or rating',
+  ratings: 'cannot pass on a like or rating',
+  hidden: 'cannot pass on a like or rating',
+};
 
 /** Call this before any other part subscribes to the replica, because those read the views when they are notified. */
 export function openViews(context: SessionContext & MemberParts, later: () => { readonly roles: Duties }): Views {
@@ -103,20 +114,16 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
       if (kinds.has('lookup')) shownCovers.update();
       if (kinds.has('accounts') && people.accounts.all().length > 0)
         privacySupport.announce().catch(trouble('cannot announce support for privacy settings'));
-      for (const kind of ['privacy', 'playlists'] as const)
-        if (kinds.has(kind)) people[kind].concede().catch(trouble('cannot pass on a privacy setting'));
-      for (const kind of ['stars', 'ratings', 'hidden'] as const)
-        if (kinds.has(kind)) people[kind].concede().catch(trouble('cannot pass on a like or rating'));
+      for (const [kind, failure] of Object.entries(CONCESSION_FAILURES) as [ConcedingKind, string][])
+        if (kinds.has(kind)) people[kind].concede().catch(trouble(failure));
       if (kinds.has('queues') && !people.queues.isEmpty)
         queueSupport.announce().catch(trouble('cannot announce support for long queues'));
       if ([...kinds].some(isPlaybackState) || kinds.has('privacy') || kinds.has('profiles')) emit('playing');
       if ([...kinds].every(isPlaybackState) && !changes?.length) return;
-      // Bookmarks and placements change often, and no list of songs depends on them.
-      if ([...kinds].every((kind) => kind === 'bookmarks' || kind === 'placements' || isPlaybackState(kind)))
-        return emit('userData', changes);
+      if ([...kinds].every((kind) => USER_DATA_KINDS[kind].songLists === 'keep')) return emit('userData', changes);
       smartLists.changed();
       songList.userDataChanged();
-      if (kinds.has('stars') || kinds.has('hidden')) regrouping.userDataChanged();
+      if (REGROUPED_KINDS.some((kind) => kinds.has(kind))) regrouping.userDataChanged();
       emit('userData', changes);
     },
   });
@@ -124,7 +131,11 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
   const regrouping = new Regrouping({
     ...context,
     people,
-    onChange: () => emit('userData', [{ kind: 'stars' }, { kind: 'hidden' }]),
+    onChange: () =>
+      emit(
+        'userData',
+        REGROUPED_KINDS.map((kind) => ({ kind })),
+      ),
   });
   const smartLists = new SmartLists({ people, catalog, wall });
   const songList = new SongList({ catalog, people, isOnline: members.isOnline });

@@ -1,5 +1,6 @@
 // The records of a backup. Songs and covers are shared, and each kind of user data supplies its other records.
 import type { SongId } from '../../../lib/ids.ts';
+import { DECLARATIONS, offeredCountsOf } from '../../../lib/user-data/kinds.ts';
 import { type Backup, parse, parseTags, type PeopleMap, type SongTags } from '../../user-data/base/backup.ts';
 import { piecesOf } from '../../user-data/base/chosen-cover.ts';
 import { type Profile, profileNamed } from '../../user-data/base/profile.ts';
@@ -28,9 +29,19 @@ export type KindBackup = Backup<Actions, KindRecord>;
 /** Each piece of backup code once, although several kinds may share it. */
 export const KIND_BACKUPS = [...new Set(Object.values(BACKUPS))] as readonly KindBackup[];
 
+/** The backup code of the kinds that cause a restore offer. */
+export const OFFERING_BACKUPS = new Set(
+  DECLARATIONS.filter(([, kind]) => offeredCountsOf(kind).length > 0).map(
+    ([name]) => BACKUPS[name as keyof typeof BACKUPS],
+  ),
+) as ReadonlySet<KindBackup>;
+
 const BY_TYPE = new Map(KIND_BACKUPS.flatMap((backup) => Object.keys(backup.parsers).map((type) => [type, backup])));
 
 export const backupOf = ({ type }: KindRecord): KindBackup => BY_TYPE.get(type) as KindBackup;
+
+export const isOffering = (record: { readonly type: string }): record is KindRecord =>
+  OFFERING_BACKUPS.has(BY_TYPE.get(record.type) as KindBackup);
 
 /** Stations and lookups belong to the house, and every other record to a person. */
 const HOUSE_TYPES = ['station', 'foundCover', 'wrongCover', 'wrongLyrics'] as const;

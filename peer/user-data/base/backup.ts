@@ -6,7 +6,7 @@ import { TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { SkipReason } from '../../../lib/user-data/restore-skips.ts';
 import type { Millis } from '../../../lib/time.ts';
-import type { RestoreCount } from '../../../lib/user-data/kinds.ts';
+import type { OfferedCount, RestoreCount } from '../../../lib/user-data/kinds.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
@@ -17,7 +17,7 @@ import type { SongRelations } from './song-relations.ts';
 
 /** Each record belongs to the person in its `profile` field. A kind whose records name anyone else must supply
  *  `withPeople`, or a one-person backup would reveal them.
- *  @template People the kinds that this code uses, such as `{ bookmarks: Bookmarks }` */
+ *  @template People the kinds that this code uses, such as `{ stars: ActionsOf<typeof stars> }` */
 export type Backup<People, Saved extends { readonly type: string }, Restored = Saved> = BackupCode<
   People,
   Saved,
@@ -40,8 +40,13 @@ interface BackupCode<People, Saved extends { readonly type: string }, Restored> 
   /** Validates a line of the file, for each type of record. */
   readonly parsers: Readonly<Record<Saved['type'], (line: Fields) => Saved>>;
   readonly export: (source: BackupSource<People>) => Iterable<Saved> | AsyncIterable<Saved>;
-  /** Starts a restore. The result returns the changes that add a record, and none if the library has it already. */
+  /** Starts a restore. The result returns the changes that add a record, and none if the library has it already. The
+   *  record's own register comes last. A kind that causes a restore offer also has its merger run as a trial, whose changes
+   *  are only counted. */
   readonly merger: (context: MergeContext<People>) => Merger<Restored>;
+  /** Replaces that trial if the merger writes anything itself, or if a record holds many items. The result counts what
+   *  the house never had of a record. The merger must then leave out deleted items itself, if `onlyMissing` is set. */
+  readonly unseenCounter?: (target: MergeTarget<People>) => (record: Restored) => Partial<Record<OfferedCount, number>>;
   /** The songs whose tags the backup must include, apart from the record's `song`. */
   readonly songsIn?: (record: Restored) => readonly SongId[];
   /** The id of the picture that the backup must include; empty for none. */
@@ -73,7 +78,7 @@ export interface MergeTarget<People> {
 
 export interface MergeContext<People> extends MergeTarget<People> {
   readonly store: Pick<OperationStore, 'registers'>;
-  /** Whether to leave out the playlists, playlist songs and marks that people have deleted here. */
+  /** Whether to leave out what people have deleted here. That applies to marks, and to the kinds that cause an offer. */
   readonly onlyMissing?: boolean | undefined;
   /** The ids that the backup's playlists have in this library, once they are merged. */
   readonly playlistIds: Map<string, PlaylistId>;

@@ -4,6 +4,7 @@ import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Winners } from './merge.ts';
 import type { Move } from './move.ts';
+import type { StoredIds } from './stored-ids.ts';
 import type { Writer } from './writer.ts';
 
 export interface Kind<Data, Actions, Name extends string = string> {
@@ -15,7 +16,12 @@ export interface Kind<Data, Actions, Name extends string = string> {
    *  registers need this. `unpack` throws on bytes of another version. */
   readonly summary?: { pack(data: Data): Uint8Array; unpack(bytes: Uint8Array): Data };
   /** Commands and queries for the rest of the program. `data` returns the current data. */
-  actions(writer: Writer, data: () => Data): Actions;
+  actions(writer: Writer, data: () => Data, ids: StoredIds): Actions;
+}
+
+/** Marks a kind that finds all its data through `StoredIds`. Only such a kind can follow the renaming of albums. */
+export interface UsesStoredIds {
+  readonly usesStoredIds: true;
 }
 
 /** Infers the types of a kind, so that its file need not write them out. */

@@ -10,6 +10,7 @@ import {
   SMART_RULES_BYTES_MAX,
 } from '../../../lib/limits.ts';
 import type { WallClock } from '../../../lib/time.ts';
+import type { OfferedCount } from '../../../lib/user-data/kinds.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { type Backup, type Fields, type MergeContext, type MergeTarget, parse, parseTags } from '../base/backup.ts';
 import type { ActionsOf } from '../base/kind.ts';
@@ -200,14 +201,15 @@ function withoutDeleted(record: PlaylistRecord, people: People): PlaylistRecord 
   return { ...record, items: record.items.filter((item) => !people.playlists.isRemoved(id, item.id)) };
 }
 
-/** Returns a function that counts the songs that a playlist never had here, or says 'all' if it never existed. */
-export function unseenCounter(target: MergeTarget<People>): (saved: PlaylistRecord) => number | 'all' {
+/** Returns a function that counts a playlist that never existed here, or else the songs that it never had here. */
+function unseenCounter(target: MergeTarget<People>): (saved: PlaylistRecord) => Partial<Record<OfferedCount, number>> {
   const { people } = target;
   const withLocalId = localIdFinder(people);
   return (saved) => {
     const record = withoutDeleted(withLocalId(saved), people);
-    if (!record) return 0;
-    return people.playlists.find(firstIdOf(record, people)) ? mergePlaylist(record, target).songs : 'all';
+    if (!record) return {};
+    if (!people.playlists.find(firstIdOf(record, people))) return { playlists: 1 };
+    return { playlistSongs: mergePlaylist(record, target).songs };
   };
 }
 
@@ -269,6 +271,7 @@ export const playlistBackup: Backup<People, PlaylistRecord> = {
     }
   },
   merger: playlistMerger,
+  unseenCounter,
   withPeople: (record, map) => ({
     ...record,
     ...(map(record.profile) !== record.profile && { formerProfile: record.profile }),

@@ -3,14 +3,17 @@ import t from 'tap';
 import { isEvent, LISTENING_KINDS, QUIET_KINDS, USER_KINDS } from '../../../lib/protocol/kinds.ts';
 import {
   declareKind,
+  DECLARATIONS,
+  type KindDeclaration,
   kindsWith,
+  OFFERED_COUNTS,
   PROFILE_TOPICS,
   USER_DATA_TOPICS,
   registersWhere,
   RESTORE_COUNTS,
   USER_DATA_KINDS,
 } from '../../../lib/user-data/kinds.ts';
-import { BACKUPS, type BackupTable, KINDS } from '../../../peer/user-data/kinds.ts';
+import { BACKUPS, type BackupTable, KINDS, type KindTable } from '../../../peer/user-data/kinds.ts';
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
@@ -71,6 +74,50 @@ t.test('a restore reports the released numbers in their order', async (t) => {
   t.strictSame(among(released, names), released);
 });
 
+t.test('the kinds of 0.7 keep their rules for renames, lists of songs, moves and backup disks', async (t) => {
+  const known = [...NAMES, ...words('placements stations alarms links imports wishlist lookup')];
+  const namesWhere = (matches: (kind: KindDeclaration) => boolean): string[] =>
+    among(
+      known,
+      DECLARATIONS.flatMap(([name, kind]) => (matches(kind) ? name : [])),
+    ).sort();
+
+  t.strictSame(
+    namesWhere((kind) => kind.followsAlbumRenames),
+    words('hidden ratings stars'),
+  );
+  t.strictSame(
+    namesWhere((kind) => kind.songLists === 'keep'),
+    words('bookmarks devices party placements queues'),
+  );
+  t.strictSame(
+    namesWhere((kind) => kind.songLists === 'announce'),
+    words('hidden imports plays ratings stars'),
+  );
+  t.strictSame(
+    namesWhere((kind) => 'staysWithPrivatePlaylists' in kind && kind.staysWithPrivatePlaylists),
+    ['queues'],
+  );
+  t.strictSame(
+    namesWhere(({ backup }) => 'counts' in backup && !backup.outdatesDisks),
+    words('bookmarks lookup plays'),
+  );
+  t.strictSame(
+    namesWhere(({ backup }) => 'counts' in backup && backup.causesOffer.length > 0),
+    words('playlists plays stars'),
+  );
+  const counts = words(
+    'playlists playlistSongs likes ratings hidden stations plays skips bookmarks alarms edits settings',
+  );
+  t.strictSame(
+    among(
+      counts,
+      OFFERED_COUNTS.map(({ name }) => name),
+    ),
+    words('playlists playlistSongs likes plays'),
+  );
+});
+
 t.test('backups omit the kinds that hold secrets, and no two kinds share a type of record', async (t) => {
   const omitted = Object.keys(USER_DATA_KINDS).filter((name) => !Object.hasOwn(BACKUPS, name));
   t.strictSame(namesIn(omitted), words('accounts devices party queues'));
@@ -80,17 +127,39 @@ t.test('backups omit the kinds that hold secrets, and no two kinds share a type 
 });
 
 // The compiler checks the rest of this file: each marked line must be an error.
-const undecided = { registers: ['alarm'], event: 'none', logged: [], keepsNetworksApart: true } as const;
-const [privacy, backup] = ['listening', { counts: {} }] as const;
+const basics = {
+  registers: ['alarm'],
+  event: 'none',
+  logged: [],
+  keepsNetworksApart: true,
+  songLists: 'keep',
+} as const;
+const undecided = { ...basics, followsAlbumRenames: false } as const;
+const privacy = 'public';
+const backup = { counts: { alarms: ['alarm'] }, causesOffer: ['alarms'], outdatesDisks: true } as const;
 declareKind({ ...undecided, privacy, backup });
 // @ts-expect-error no privacy decision
 declareKind({ ...undecided, backup });
+// @ts-expect-error a person's data, without a decision about private playlists
+declareKind({ ...undecided, privacy: 'listening', backup });
+// @ts-expect-error no decision about renamed albums
+declareKind({ ...basics, privacy, backup });
 // @ts-expect-error no backup decision
 declareKind({ ...undecided, privacy });
 // @ts-expect-error omitted from backups without a reason
 declareKind({ ...undecided, privacy, backup: {} });
+// @ts-expect-error no decision about restore offers
+declareKind({ ...undecided, privacy, backup: { counts: {}, outdatesDisks: true } });
+// @ts-expect-error offers a number that it doesn't count
+declareKind({ ...undecided, privacy, backup: { ...backup, causesOffer: ['likes'] } });
 // @ts-expect-error logs a register that it doesn't have
 declareKind({ ...undecided, privacy, backup, logged: ['alarms'] });
+
+const implement = (table: KindTable): KindTable => table;
+const { usesStoredIds: _marker, ...handWritten } = KINDS.stars;
+implement(KINDS);
+// @ts-expect-error declared to follow renamed albums, but implemented without the code that does so
+implement({ ...KINDS, stars: handWritten });
 
 const { bookmarks, ...others } = BACKUPS;
 const { merger: _, ...exportOnly } = bookmarks;

@@ -1,5 +1,6 @@
 // Texts about backups, restoring a computer and damaged files.
-import type { AddedJson, RepairFailure } from '../../../lib/api/recovery.ts';
+import type { RepairFailure } from '../../../lib/api/recovery.ts';
+import { forEachCount, RESTORE_COUNTS } from '../../../lib/user-data/kinds.ts';
 import { RESTORE_SKIPS, type SkipReason } from '../../../lib/user-data/restore-skips.ts';
 import { common } from './common.ts';
 import { counted, number, plural } from './intl.ts';
@@ -36,19 +37,10 @@ export const backups = {
   merged: 'Restored from the backup:',
   nothingNew: 'Your library already has everything in that backup.',
   added: {
-    playlists: 'Playlists',
+    ...forEachCount(RESTORE_COUNTS, ({ many }) => many.charAt(0).toUpperCase() + many.slice(1)),
     playlistSongs: 'Songs in playlists',
-    likes: 'Likes',
-    ratings: 'Ratings',
     hidden: 'Hidden music',
-    plays: 'Plays',
-    skips: 'Skips',
-    stations: 'Radio stations',
-    alarms: 'Alarms',
-    bookmarks: 'Bookmarks',
-    edits: 'Edits',
-    settings: 'Privacy settings',
-  } satisfies Partial<Record<keyof AddedJson, string>>,
+  },
   unknown: (songs: number): string =>
     `Not in your library: ${common.songs(songs)}. After you add the music, restore the backup again.`,
   exposed: 'Private playlists and listening are visible to everyone until you make your house private.',

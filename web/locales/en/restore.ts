@@ -1,18 +1,16 @@
 // Texts of the Restore page, and of the card that offers a restore.
+import { forEachCount, OFFERED_COUNTS } from '../../../lib/user-data/kinds.ts';
 import { type Missing, missingList } from '../shared/missing.ts';
 import { common } from './common.ts';
 import { counted } from './intl.ts';
 
 const list = missingList('en-GB', {
   songs: common.songs,
-  playlists: counted({ one: 'playlist', other: 'playlists' }),
-  playlistSongs: counted({ one: 'playlist entry', other: 'playlist entries' }),
-  likes: counted({ one: 'like', other: 'likes' }),
-  plays: counted({ one: 'play', other: 'plays' }),
+  ...forEachCount(OFFERED_COUNTS, ({ one, many }) => counted({ one, other: many })),
 });
 
-const isOne = ({ songs, playlists, playlistSongs, likes, plays }: Missing): boolean =>
-  songs + playlists + playlistSongs + likes + plays === 1;
+const isOne = (missing: Missing): boolean =>
+  OFFERED_COUNTS.reduce((sum, { name }) => sum + missing[name], missing.songs) === 1;
 
 export const restore = {
   offer: (disk: string, missing: Missing): string =>

@@ -31,10 +31,8 @@ const fromAutomatic = (automatic: string): BackupSource => ({
 
 export function Merged({ merged }: { readonly merged: MergedJson }): VNode {
   const { added, addedOther, skipped, hadEverything, unknownSongs, exposed, people, privateAccounts } = merged;
-  // A number without a translated label gets the English name from the table of kinds.
-  const labels: Readonly<Record<string, string>> = words.added;
-  const counts = RESTORE_COUNTS.flatMap(({ name, many }) =>
-    added[name] > 0 ? `${labels[name] ?? many}: ${number(added[name])}` : [],
+  const counts = RESTORE_COUNTS.flatMap(({ name }) =>
+    added[name] > 0 ? `${words.added[name]}: ${number(added[name])}` : [],
   );
   if (counts.length === 0 && addedOther > 0) counts.push(words.addedOther(addedOther));
   const reasons = SKIP_REASONS.filter((reason) => skipped[reason] > 0);

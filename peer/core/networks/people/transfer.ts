@@ -3,7 +3,7 @@
 import type { PlaylistId, SongId } from '../../../../lib/ids.ts';
 import { kindOf } from '../../../../lib/protocol/kinds.ts';
 import type { Operation } from '../../../../lib/protocol/operation.ts';
-import { declarationOf, type KindWith } from '../../../../lib/user-data/kinds.ts';
+import { declarationOf, type KindWith, registersWhere } from '../../../../lib/user-data/kinds.ts';
 import { type Destination, subjectOf } from '../../../user-data/base/move.ts';
 import { PARTY, parseProfilePart, type Profile, profilePart } from '../../../user-data/base/profile.ts';
 import { parseCorrectionKey } from '../../../user-data/correction.ts';
@@ -33,8 +33,9 @@ export interface TransferOptions {
 
 type Rule = (operation: Operation) => Operation | undefined;
 
-/** These registers hold the names and songs of playlists, so they stay behind with a person's private ones. */
-const NAMING_PLAYLISTS: ReadonlySet<string> = new Set(['session']);
+const NAMING_PLAYLISTS: ReadonlySet<string> = new Set(
+  registersWhere((kind) => 'staysWithPrivatePlaylists' in kind && kind.staysWithPrivatePlaylists),
+);
 
 const withSubject = (operation: Operation, subject: string): Operation => ({
   ...operation,

@@ -1,0 +1,122 @@
+// Implements a kind that holds one value for each person and song, album or artist, as bookmarks do. Last write wins,
+// including removals. A thing may have values under several of its ids (see stored-ids.ts), and the newest one counts.
+import type { Lamport } from '../../../lib/lamport.ts';
+import type { KeyFormat } from '../../../lib/records/keys.ts';
+import type { ValueFormat } from '../../../lib/records/values.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import { defineRegister, type Kind, type UsesStoredIds } from './kind.ts';
+import { newest, setWithin } from './merge.ts';
+import { unchanged } from './move.ts';
+import type { NamedProfile, Profile } from './profile.ts';
+import type { StoredIds } from './stored-ids.ts';
+import type { Writer } from './writer.ts';
+
+export interface Annotation<Id, Fields> {
+  /** The song, album or artist. */
+  readonly id: Id;
+  readonly fields: Fields;
+  readonly lamport: Lamport;
+}
+
+/** By person, and by the id that each is stored under. */
+type AllAnnotations<Id, Fields> = Map<Profile, Map<string, Annotation<Id, Fields>>>;
+
+interface AnnotationsOptions<Id, Fields> {
+  readonly register: string;
+  readonly keyOf: (profile: Profile, id: string) => string;
+  readonly value: ValueFormat<Fields>;
+  readonly writer: Writer;
+  readonly all: () => AllAnnotations<Id, Fields>;
+  readonly ids: StoredIds;
+}
+
+const latestFirst = (a: Annotation<string, unknown>, b: Annotation<string, unknown>): number =>
+  b.lamport - a.lamport || (a.id < b.id ? -1 : 1);
+
+class Annotations<Id extends string, Fields extends object> {
+  readonly #options: AnnotationsOptions<Id, Fields>;
+
+  constructor(options: AnnotationsOptions<Id, Fields>) {
+    this.#options = options;
+  }
+
+  /** @param id any id of the thing */
+  get(profile: Profile, id: Id): Fields | undefined {
+    return this.#stored(profile, id)[0]?.fields;
+  }
+
+  /** A person's annotations, the latest first. Each thing is listed once, under the id that the library shows. */
+  of(profile: Profile): readonly Annotation<Id, Fields>[] {
+    const { all, ids } = this.#options;
+    const listed = new Map<Id, Annotation<Id, Fields>>();
+    for (const annotation of [...(all().get(profile)?.values() ?? [])].sort(latestFirst)) {
+      const id = ids.shown(annotation.id) as Id;
+      if (!listed.has(id)) listed.set(id, { ...annotation, id });
+    }
+    return [...listed.values()];
+  }
+
+  /** Replaces a person's annotation of a thing, under whichever ids it is stored.
+   *  @param change gets the current fields once the catalog has settled, and returns null to remove the annotation */
+  write(who: NamedProfile, id: Id, change: (before: Fields | undefined) => Fields | null): Promise<Acknowledgement> {
+    const { register, keyOf, value, writer, ids } = this.#options;
+    const { profile } = who;
+    return writer.inTurn(`${register} ${profile}`, async () => {
+      const newId = await ids.toStore(id);
+      const stored = this.#stored(profile, id);
+      const fields = change(stored[0]?.fields);
+      const replaced = stored.filter((annotation) => annotation.id !== newId);
+      // Removals go first. Otherwise two computers that each move an annotation to another id could erase both.
+      return writer.write([
+        ...(fields === null ? [] : writer.introduce(who)),
+        ...replaced.map((annotation) => ({ key: keyOf(profile, annotation.id), value: null })),
+        { key: keyOf(profile, newId), value: fields && value.encode(fields) },
+      ]);
+    });
+  }
+
+  /** The annotations under all ids of a thing, starting with the one that counts. */
+  #stored(profile: Profile, id: Id): readonly Annotation<Id, Fields>[] {
+    const own = this.#options.all().get(profile);
+    if (own === undefined) return [];
+    const ids = this.#options.ids.all(id);
+    return ids.flatMap((each) => own.get(each) ?? []).sort(latestFirst);
+  }
+}
+
+interface Formats<About, Parts, Fields> {
+  readonly register: string;
+  /** The part of the key that names the song, album or artist. The only other part is `profile`. */
+  readonly about: About;
+  readonly key: KeyFormat<Parts>;
+  /** A move to another network copies the value as it is, so it must name no person and no playlist. */
+  readonly value: ValueFormat<Fields>;
+}
+
+export function defineAnnotations<
+  About extends string,
+  Parts extends { readonly profile: Profile } & Readonly<Record<About, string>>,
+  Fields extends object,
+  Actions,
+>(
+  { register, about, key, value }: Formats<About, Parts, Fields>,
+  actions: (annotations: Annotations<Parts[About], Fields>, writer: Writer) => Actions,
+): Kind<AllAnnotations<Parts[About], Fields>, Actions> & UsesStoredIds {
+  const keyOf = (profile: Profile, id: string): string => key.of({ profile, [about]: id } as Parts);
+  return {
+    usesStoredIds: true,
+    registers: {
+      [register]: defineRegister<AllAnnotations<Parts[About], Fields>, Parts>({
+        parts: key.parse,
+        move: unchanged,
+        put: (all, parts, winners) => {
+          const id = parts[about];
+          const latest = newest(winners, value.decode);
+          setWithin(all, parts.profile, id, latest && { id, fields: latest.record, lamport: latest.lamport });
+        },
+      }),
+    },
+    empty: () => new Map(),
+    actions: (writer, all, ids) => actions(new Annotations({ register, keyOf, value, writer, all, ids }), writer),
+  };
+}

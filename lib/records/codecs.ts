@@ -100,6 +100,12 @@ export const lenient = <T>(codec: Codec<T>): Codec<T | undefined> => ({
   },
 });
 
+/** Like `optional`, but refuses a missing field. */
+export const nullAsUndefined = <T>(codec: Codec<T>): Codec<T | undefined> => ({
+  encode: (value) => (value === undefined ? null : codec.encode(value)),
+  decode: (wire) => (wire === null ? undefined : codec.decode(wire)),
+});
+
 /** A field that older releases don't write. */
 export const withDefault = <T>(codec: Codec<T>, fallback: T): Codec<T> => ({
   encode: (value) => codec.encode(value),

@@ -26,7 +26,7 @@ export interface OpenFormat<T, Later> extends ListFormat<Readonly<T> & WithRest,
   /** Replaces some later fields, and keeps all others as they are. Null clears a field, and fills any gap before it. */
   readonly withLater: <Of extends WithRest>(
     record: Of,
-    fields: { readonly [Name in keyof Later]?: Later[Name] | null },
+    fields: { readonly [Name in keyof Later]?: Later[Name] | null | undefined },
   ) => Of;
 }
 

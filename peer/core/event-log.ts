@@ -7,7 +7,7 @@ import { compareStamps, type Operation, type Stamp } from '../../lib/protocol/op
 import { stampToText } from '../../lib/protocol/stamp-text.ts';
 import type { EventFilter, EventLog } from '../../storage/event-log.ts';
 import { describeEvent, type EventFacts } from '../user-data/describe-event.ts';
-import { adderOf, decodeItem, decodePlaylist, hasMoveMark, rulesIn } from '../user-data/playlists/playlist-records.ts';
+import { adderOf, hasMoveMark, ITEM, PLAYLIST, rulesIn } from '../user-data/playlists/playlist-records.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 
@@ -120,9 +120,9 @@ function factsOf(operation: Pick<Operation, 'key' | 'value'>): EventFacts {
   const { value } = operation;
   // Without a time, the value is one of a newer version.
   if (value === null || facts['playlist'] === undefined || facts.at === null) return facts;
-  if (facts.kind === 'playlist') return rulesIn(decodePlaylist(value)) === null ? facts : { ...facts, smart: true };
+  if (facts.kind === 'playlist') return rulesIn(PLAYLIST.decode(value)) === null ? facts : { ...facts, smart: true };
   if (facts.kind !== 'item') return facts;
-  const item = decodeItem(value);
+  const item = ITEM.decode(value);
   const profile = adderOf(item);
   return { ...facts, ...(profile !== undefined && { profile }), ...(hasMoveMark(item) && { moved: true }) };
 }

@@ -9,8 +9,8 @@ import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Members } from '../../members/members.ts';
 import { recordOf } from '../../replication/deletion-records.ts';
 import type { Replica } from '../../replication/replica.ts';
-import { parseDeletionKey } from '../../user-data/playlists/deleted.ts';
-import { parsePlaylistKey } from '../../user-data/playlists/playlist-records.ts';
+import { DELETION_KEY } from '../../user-data/playlists/deleted.ts';
+import { PLAYLIST_KEY } from '../../user-data/playlists/playlist-records.ts';
 import type { People } from '../../user-data/user-data.ts';
 
 export interface DeletionWatcher {
@@ -51,10 +51,11 @@ export async function recordDeletedPlaylists(
   }: { readonly people: Pick<People, 'playlists'>; readonly replica: Pick<Replica, 'self' | 'write'> },
 ): Promise<void> {
   const deleted = changed.flatMap(
-    ({ origin, key, value }) => (value === null && origin !== replica.self ? parsePlaylistKey(key) : undefined) ?? [],
+    ({ origin, key, value }) =>
+      (value === null && origin !== replica.self ? PLAYLIST_KEY.parse(key)?.playlist : undefined) ?? [],
   );
   if (deleted.length === 0) return;
-  const recorded = new Set(changed.map(({ key }) => parseDeletionKey(key)?.playlist));
+  const recorded = new Set(changed.map(({ key }) => DELETION_KEY.parse(key)?.playlist));
   const records = deleted.flatMap((id) => (recorded.has(id) ? [] : people.playlists.recordsFor(id)));
   if (records.length > 0) await replica.write(records);
 }

@@ -13,7 +13,7 @@ import { ShownCovers } from '../../lookup/covers/shown-covers.ts';
 import { type KindName, USER_DATA_KINDS } from '../../../lib/user-data/kinds.ts';
 import { openPeople, type People } from '../../user-data/user-data.ts';
 import { DeletionWatcher } from '../../user-data/playlists/deletion-watcher.ts';
-import { playlistKey } from '../../user-data/playlists/playlist-records.ts';
+import { PLAYLIST_KEY } from '../../user-data/playlists/playlist-records.ts';
 import { SmartLists } from '../../user-data/smart-lists.ts';
 import { REGROUPED_KINDS, Regrouping } from '../../user-data/regrouping.ts';
 import { Summaries } from '../../user-data/summaries.ts';
@@ -101,7 +101,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     lamport: () => replica.clock.time,
     wall,
     deletionTimes: {
-      of: (playlist, recordedAtMs) => seenDeletions.timeOf(playlistKey(playlist), recordedAtMs),
+      of: (playlist, recordedAtMs) => seenDeletions.timeOf(PLAYLIST_KEY.of({ playlist }), recordedAtMs),
       settled: () => playlistDeletions.settled(),
     },
     open,

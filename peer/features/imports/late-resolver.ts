@@ -9,7 +9,7 @@ import type { Members } from '../../members/members.ts';
 import type { Replica } from '../../replication/replica.ts';
 import { readable } from '../../user-data/base/merge.ts';
 import type { PlaylistEntry } from '../../user-data/playlists/files/entries.ts';
-import { calledSongOf, decodeItem } from '../../user-data/playlists/playlist-records.ts';
+import { calledSongOf, ITEM } from '../../user-data/playlists/playlist-records.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { WaitingEntries } from './waiting-entries.ts';
 
@@ -59,7 +59,7 @@ export class LateResolver {
     replica.listen({
       prefix: 'item/',
       changed: (_, winners) => {
-        if (winners.some(({ value }) => value && readable(value, (item) => calledSongOf(decodeItem(item)))))
+        if (winners.some(({ value }) => value && readable(value, (item) => calledSongOf(ITEM.decode(item)))))
           this.#playlists.request();
       },
     });

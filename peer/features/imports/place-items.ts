@@ -1,6 +1,6 @@
 // Fits the songs of a newer export into the playlist that an earlier import created.
 import type { ItemId, SongId } from '../../../lib/ids.ts';
-import type { ItemRecord, PlaylistRecord } from '../../user-data/playlists/playlist-backup.ts';
+import type { SavedItem, PlaylistLine } from '../../user-data/playlists/playlist-line.ts';
 import type { Item } from '../../user-data/playlists/playlist.ts';
 import { positionsBetween } from '../../user-data/playlists/position.ts';
 import type { People } from '../../user-data/user-data.ts';
@@ -25,15 +25,12 @@ function indexesOf(listed: readonly Entry[], present: readonly Entry[], playlist
 }
 
 /** Puts each new song before the song that follows it in the export, or at the end. The existing songs don't move. */
-export function placeItems(
-  record: PlaylistRecord,
-  playlists: Playlists,
-): { items: ItemRecord[]; alreadyThere: Item[] } {
+export function placeItems(record: PlaylistLine, playlists: Playlists): { items: SavedItem[]; alreadyThere: Item[] } {
   const present = playlists.items(record.id);
   if (present.length === 0) return { items: [...record.items], alreadyThere: [] };
   const indexes = indexesOf(record.items, present, playlists);
-  const items: ItemRecord[] = [];
-  const waiting: ItemRecord[] = [];
+  const items: SavedItem[] = [];
+  const waiting: SavedItem[] = [];
   const placeBefore = (index: number): void => {
     const [before, after] = [present[index - 1]?.position ?? null, present[index]?.position ?? null];
     const positions = positionsBetween(before, after, waiting.length);

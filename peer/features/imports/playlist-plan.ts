@@ -10,8 +10,9 @@ import { tidy } from '../../../lib/music/playlist-syntax.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { importedId, restoredId } from '../../user-data/playlists/derived-ids.ts';
 import { calledBy } from '../../user-data/playlists/files/entries.ts';
-import { type ItemRecord, mergePlaylist, type PlaylistRecord } from '../../user-data/playlists/playlist-backup.ts';
-import { calledItem, calledSongOf, decodeItem, parseItemKey } from '../../user-data/playlists/playlist-records.ts';
+import { mergePlaylist } from '../../user-data/playlists/playlist-backup.ts';
+import type { SavedItem, PlaylistLine } from '../../user-data/playlists/playlist-line.ts';
+import { calledItem, calledSongOf, ITEM, ITEM_KEY } from '../../user-data/playlists/playlist-records.ts';
 import type { Playlist } from '../../user-data/playlists/playlist.ts';
 import { type Position, positionsBetween } from '../../user-data/playlists/position.ts';
 import { type CollectedPlaylist, keyOf } from './collected.ts';
@@ -40,7 +41,7 @@ function byName(playlists: readonly CollectedPlaylist[]): Map<string, CollectedP
   return groups;
 }
 
-function appended(items: readonly ItemRecord[], more: readonly ItemRecord[]): ItemRecord[] {
+function appended(items: readonly SavedItem[], more: readonly SavedItem[]): SavedItem[] {
   const positions = positionsBetween(items.at(-1)?.position ?? null, null, more.length) ?? [];
   return [...items, ...more.map((item, i) => ({ ...item, position: positions[i] as Position }))];
 }
@@ -102,20 +103,20 @@ export class PlaylistPlan {
 
   /** Undo tells items apart by date and position. A newer export may have another song of the same day in the same
    *  place, so that song is dated a millisecond later. */
-  #withOwnFingerprint(playlist: PlaylistId, item: ItemRecord): ItemRecord {
+  #withOwnFingerprint(playlist: PlaylistId, item: SavedItem): SavedItem {
     let addedAt = item.addedAtMs;
     while (this.#fingerprints.has(playlist + itemFingerprint({ ...item, addedAt }))) addedAt += 1;
     return { ...item, addedAtMs: addedAt };
   }
 
-  #step(name: string, listed: PlaylistRecord): Step {
+  #step(name: string, listed: PlaylistLine): Step {
     const { people, library } = this.#options;
     const { items, alreadyThere } = placeItems(listed, people.playlists);
     const record = { ...listed, items: items.map((item) => this.#withOwnFingerprint(listed.id, item)) };
     const { changes, isNew } = mergePlaylist(record, { people, library, idOf: (song) => song, unknown: new Map() });
     const added = changes.flatMap(({ key, value }) => {
-      const id = parseItemKey(key)?.item;
-      return value && id ? { ...decodeItem(value), id } : [];
+      const id = ITEM_KEY.parse(key)?.item;
+      return value && id ? { ...ITEM.decode(value), id } : [];
     });
     this.playlists[isNew ? 'added' : 'known'] += 1;
     this.songs.added += added.length;
@@ -158,7 +159,7 @@ export class PlaylistPlan {
   }
 
   /** Returns one record for each playlist, however many files list it. */
-  *#playlistsNamed(name: string, lists: readonly CollectedPlaylist[]): Generator<Step, Iterable<PlaylistRecord>> {
+  *#playlistsNamed(name: string, lists: readonly CollectedPlaylist[]): Generator<Step, Iterable<PlaylistLine>> {
     const { people, header } = this.#options;
     const idsOf = ({ id, song }: { id: ItemId; song: SongId }): EntryIds => [id, people.playlists.recordingOf(song)];
     const { existing, wasPrivate, freeId } = this.#earlier(name);
@@ -167,11 +168,11 @@ export class PlaylistPlan {
     const isPrivate = this.arePrivate || wasPrivate || lists.some((list) => list.isPrivate);
     const wouldExpose = (id: PlaylistId): boolean =>
       isPrivate && (existing.get(id)?.visibility ?? 'private') !== 'private';
-    const records = new Map<PlaylistId, PlaylistRecord>();
+    const records = new Map<PlaylistId, PlaylistLine>();
     for (const list of lists) {
       const { description, format } = list;
       const items = this.#items(list);
-      const lackedBy = (id: PlaylistId): ItemRecord[] => items.filter((item) => !namesakes.holds(id, idsOf(item)));
+      const lackedBy = (id: PlaylistId): SavedItem[] => items.filter((item) => !namesakes.holds(id, idsOf(item)));
       const mayGrow = (id: PlaylistId): boolean => !wouldExpose(id) && !existing.get(id)?.isFollowing;
       const found = namesakes.find(items.map(idsOf), (id) => mayGrow(id) || lackedBy(id).length === 0);
       const fresh = found === undefined ? items : lackedBy(found);
@@ -216,7 +217,7 @@ export class PlaylistPlan {
     return name;
   }
 
-  #items({ songs: keys, datesAdded, format }: CollectedPlaylist): ItemRecord[] {
+  #items({ songs: keys, datesAdded, format }: CollectedPlaylist): SavedItem[] {
     const { collection, matches, library, header } = this.#options;
     const positions = positionsBetween(null, null, keys.length) ?? [];
     const repeats = counter();

@@ -1,5 +1,5 @@
 // Lets an import show the wishlist as it will be afterwards, even in a preview.
-import { calledSongOf, decodeItem, parseItemKey } from '../../user-data/playlists/playlist-records.ts';
+import { calledSongOf, ITEM, ITEM_KEY } from '../../user-data/playlists/playlist-records.ts';
 import type { MissingMusic } from '../wishlist/missing-music.ts';
 import type { PlanOptions, Step } from './step.ts';
 
@@ -10,7 +10,7 @@ export function* addingTo(music: MissingMusic, steps: Iterable<Step>, header: Pl
     music.addEntries(entries, header);
     for (const entry of entries) if (entry.type === 'lateLike') music.addSong(entry.tags, 'like');
     for (const { key, value } of entries[0]?.type === 'playlist' ? changes : []) {
-      const tags = value && parseItemKey(key) && calledSongOf(decodeItem(value));
+      const tags = value && ITEM_KEY.parse(key) && calledSongOf(ITEM.decode(value));
       if (tags) music.addSong(tags, 'playlist');
     }
     yield step;

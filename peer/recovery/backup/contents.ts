@@ -3,12 +3,12 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { type Identity, NO_IDENTITY } from '../../user-data/base/identity.ts';
-import type { PlaylistRecord } from '../../user-data/playlists/playlist-backup.ts';
+import type { PlaylistLine } from '../../user-data/playlists/playlist-line.ts';
 import { isRedacted } from '../../user-data/stations/station-secrets.ts';
 import { type BackupFile, decodeBackup, type Header } from './file.ts';
 import { backupOf, hasOwner, type KindRecord, ownerOf, type SongRecord } from './records.ts';
 
-interface SavedPlaylist extends Pick<PlaylistRecord, 'id' | 'name' | 'createdAtMs'> {
+interface SavedPlaylist extends Pick<PlaylistLine, 'id' | 'name' | 'createdAtMs'> {
   readonly songs: number;
   readonly isPrivate: boolean;
 }

@@ -7,7 +7,7 @@ import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
 import type { SeenDeletions } from '../../../storage/stores/seen-deletions.ts';
 import type { RegisterChange } from '../../replication/transaction.ts';
-import { parseGoneKey, playlistKey } from './playlist-records.ts';
+import { GONE_PLAYLIST_KEY, PLAYLIST_KEY } from './playlist-records.ts';
 
 export interface DeletionWatcherOptions {
   readonly store: Pick<OperationStore, 'registers'>;
@@ -34,9 +34,9 @@ export class DeletionWatcher {
     for (const { before, after } of changes) {
       if (!this.#knownSince.has(after.origin))
         this.#knownSince.set(after.origin, Math.max(after.lamport, this.#options.networkTime()));
-      const gone = before === undefined && after.key.startsWith('gone/') ? parseGoneKey(after.key) : undefined;
-      if (gone && gone.item === undefined)
-        this.#checks.run(() => this.#check(gone.playlist, after)).catch(this.#options.onError);
+      const gone =
+        before === undefined && after.key.startsWith('gone/') ? GONE_PLAYLIST_KEY.parse(after.key) : undefined;
+      if (gone) this.#checks.run(() => this.#check(gone.playlist, after)).catch(this.#options.onError);
     }
   }
 
@@ -46,9 +46,9 @@ export class DeletionWatcher {
 
   async #check(playlist: PlaylistId, deletion: Operation): Promise<void> {
     const { store, seen } = this.#options;
-    for await (const versions of store.registers(`${playlistKey(playlist)}\0`)) {
+    for await (const versions of store.registers(`${PLAYLIST_KEY.of({ playlist })}\0`)) {
       if (versions.some(({ origin }) => (this.#knownSince.get(origin) ?? Infinity) < deletion.lamport))
-        seen.add(playlistKey(playlist), { isNews: true });
+        seen.add(PLAYLIST_KEY.of({ playlist }), { isNews: true });
     }
   }
 }

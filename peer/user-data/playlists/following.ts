@@ -22,12 +22,14 @@ import type { Details } from './playlist-details.ts';
 import {
   type CalledSong,
   calledSongOf,
-  encodeItem,
-  goneKey,
-  itemKey,
+  GONE_ITEM_KEY,
+  hasFileMark,
+  ITEM,
+  ITEM_KEY,
   type ItemRecord,
-  playlistKey,
+  PLAYLIST_KEY,
   type PlaylistRecord,
+  withFileMark,
 } from './playlist-records.ts';
 import { arrange } from './reorder.ts';
 import {
@@ -36,14 +38,12 @@ import {
   type FileSource,
   type FileStatus,
   type FollowRecords,
-  hasFileMark,
   type SavedFollow,
   sourceChange,
   sourceRemoval,
   statusChange,
   type StoredSource,
   UNLISTED,
-  withFileMark,
 } from './follow-records.ts';
 
 type Item = ItemRecord & { readonly id: ItemId };
@@ -167,7 +167,7 @@ export class Following {
   /** A problem is reported once, and any computer that can still read the file overrules it. */
   report(id: PlaylistId, peer: PeerId, status: FileStatus): Promise<void> {
     const { writer, data } = this.#options;
-    return writer.inTurn(playlistKey(id), async () => {
+    return writer.inTurn(PLAYLIST_KEY.of({ playlist: id }), async () => {
       const last = data().fileStatuses.get(id)?.get(peer)?.record;
       const isSame = last?.reader === status.reader && last.problem === status.problem;
       const overrules = status.problem === null && this.problemOf(id) !== undefined;
@@ -216,7 +216,7 @@ export class Following {
   /** Replaces the playlist's songs with those of a file, and keeps them so. */
   start(id: PlaylistId, { owner, created, beforeReplacing, ...reading }: Start): Promise<Acknowledgement> {
     const { writer, creation } = this.#options;
-    return writer.inTurn(playlistKey(id), async () => {
+    return writer.inTurn(PLAYLIST_KEY.of({ playlist: id }), async () => {
       await writer.settledRecordings();
       await beforeReplacing?.();
       const round = this.#roundOf(id) + Number(!this.isOn(id));
@@ -242,7 +242,7 @@ export class Following {
    *  @param sourcesBefore the playlist's sources before the file was read */
   update(id: PlaylistId, reading: Reading, sourcesBefore?: readonly FileSource[]): Promise<void> {
     const { writer, data, items } = this.#options;
-    return writer.inTurn(playlistKey(id), async () => {
+    return writer.inTurn(PLAYLIST_KEY.of({ playlist: id }), async () => {
       await writer.settledRecordings();
       const profile = data().playlists.get(id)?.profile;
       const isNews = this.isNews(id, reading.source);
@@ -266,7 +266,7 @@ export class Following {
 
   /** Makes it an ordinary playlist with the songs that it has. @throws PeerError BAD_USAGE */
   detach(id: PlaylistId): Promise<Acknowledgement> {
-    return this.#options.writer.inTurn(playlistKey(id), async () => {
+    return this.#options.writer.inTurn(PLAYLIST_KEY.of({ playlist: id }), async () => {
       if (!this.isOn(id)) throw new PeerError('BAD_USAGE', 'this playlist does not follow a file or folder');
       return this.#turnOff(id);
     });
@@ -331,11 +331,14 @@ export class Following {
       const { song, rest } = isSameSong ? item : newItem(found ?? describe(entries[i] ?? {}), owner);
       const position = (positions.get(id) ?? item?.position) as Item['position'];
       const at = item?.addedAt ?? addedAt.get(recordings.idOf(song)) ?? writer.wall();
-      return { key: itemKey(playlist, id), value: encodeItem(withFileMark({ song, position, addedAt: at, rest })) };
+      return {
+        key: ITEM_KEY.of({ playlist, item: id }),
+        value: ITEM.encode(withFileMark({ song, position, addedAt: at, rest })),
+      };
     });
     const removals = removed.flatMap((item) => [
-      { key: goneKey(playlist, item), value: UNLISTED },
-      { key: itemKey(playlist, item), value: null },
+      { key: GONE_ITEM_KEY.of({ playlist, item }), value: UNLISTED },
+      { key: ITEM_KEY.of({ playlist, item }), value: null },
     ]);
     return [...written, ...removals];
   }

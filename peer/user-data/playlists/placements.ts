@@ -1,32 +1,39 @@
 // A playlist's placement in each person's library: pinned, in a folder, or hidden. Last write wins.
 // The key has only a hash of the playlist's id, because the log of release 0.3 shows unknown keys to everyone.
-//
-// `placement/<profile>/<hash>` -> [playlist id or "others", is pinned, is hidden, folder, …]
 import { OTHERS_PLAYLISTS } from '../../../lib/api/playlists.ts';
-import { decodeValue, encode } from '../../../lib/codec.ts';
 import { contentId, type PlaylistId } from '../../../lib/ids.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import type { Value } from '../../../lib/protocol/operation.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { defineKey, idPart } from '../../../lib/records/keys.ts';
+import { defineOpenValue } from '../../../lib/records/values.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { type Backup, type Fields, parse } from '../base/backup.ts';
+import { defineLine } from '../base/backup-line.ts';
+import type { Backup } from '../base/backup.ts';
 import { defineKind, defineRegister } from '../base/kind.ts';
 import { newest, setWithin, type Stamped, readable } from '../base/merge.ts';
 import { type Move, subjectOf } from '../base/move.ts';
-import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from '../base/profile.ts';
+import { type NamedProfile, parseProfilePart, type Profile, profileField, profileInKey } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
 
 export type Placed = PlaylistId | typeof OTHERS_PLAYLISTS;
 
-interface Placement {
-  readonly playlist: Placed;
-  readonly isPinned: boolean;
-  readonly isHidden: boolean;
+const PLACEMENT_KEY = defineKey('placement', { profile: profileInKey, hash: idPart() });
+
+const playlistField = codec.hexId<PlaylistId>();
+
+const PLACEMENT_FIELDS = {
+  playlist: codec.checked((wire): Placed => (wire === OTHERS_PLAYLISTS ? wire : playlistField.decode(wire))),
+  isPinned: codec.boolean,
+  isHidden: codec.boolean,
   /** Empty for none. A folder exists for as long as it has playlists. */
-  readonly folder: string;
-  /** Fields that a newer version wrote. An edit keeps them. */
-  readonly rest?: readonly unknown[];
-}
+  folder: codec.text(PLAYLIST_NAME_CHARACTERS_MAX),
+};
+
+const PLACEMENT = defineOpenValue(PLACEMENT_FIELDS);
+const PLACEMENT_LINE = defineLine('placement', { profile: profileField, ...PLACEMENT_FIELDS });
+
+type Placement = codec.Decoded<typeof PLACEMENT>;
 
 interface Playlists {
   currentId(id: PlaylistId): PlaylistId;
@@ -36,21 +43,9 @@ type All = Map<Profile, Map<string, Stamped<Placement>>>;
 
 export const UNPLACED = { isPinned: false, isHidden: false, folder: '' } as const;
 
-const parsePlacement = ({ playlist, isPinned, isHidden, folder }: Fields): Placement => ({
-  playlist: playlist === OTHERS_PLAYLISTS ? playlist : parse.id<PlaylistId>(playlist),
-  isPinned: parse.flag(isPinned),
-  isHidden: parse.flag(isHidden),
-  folder: parse.text(folder, PLAYLIST_NAME_CHARACTERS_MAX),
-});
-
-function decodePlacement(value: Value): Placement {
-  const [playlist, isPinned, isHidden, folder, ...rest] = parse.list(decodeValue(value));
-  return { ...parsePlacement({ playlist, isPinned, isHidden, folder }), rest };
-}
-
-const placementChange = (profile: Profile, { playlist, isPinned, isHidden, folder, rest = [] }: Placement): Change => ({
-  key: `placement/${profilePart(profile)}/${contentId('placement', playlist)}`,
-  value: encode([playlist, isPinned, isHidden, folder, ...rest]),
+const placementChange = (profile: Profile, placement: Placement): Change => ({
+  key: PLACEMENT_KEY.of({ profile, hash: contentId('placement', placement.playlist) }),
+  value: PLACEMENT.encode(placement),
 });
 
 /** A playlist that returns from the trash has a new id, and keeps its place. */
@@ -86,7 +81,7 @@ class Placements {
     return this.#writer.inTurn(`placements ${who.profile}`, () => {
       const before = this.of(who.profile, playlists);
       const changes = edits.map((edit) =>
-        placementChange(who.profile, { ...UNPLACED, ...before.get(edit.playlist), ...edit }),
+        placementChange(who.profile, { ...UNPLACED, rest: [], ...before.get(edit.playlist), ...edit }),
       );
       return this.#writer.write([...this.#writer.introduce(who), ...changes]);
     });
@@ -95,7 +90,7 @@ class Placements {
 
 const movePlacement: Move = (operation, to) => {
   const profile = parseProfilePart(subjectOf(operation));
-  const placement = operation.value && readable(operation.value, decodePlacement);
+  const placement = operation.value && readable(operation.value, PLACEMENT.decode);
   if (!profile || !placement) return undefined;
   if (placement.playlist === OTHERS_PLAYLISTS) return operation;
   const playlist = to.arrivingPlaylist(placement.playlist);
@@ -105,24 +100,23 @@ const movePlacement: Move = (operation, to) => {
 export const placements = defineKind({
   registers: {
     placement: defineRegister<All, { readonly profile: Profile; readonly key: string }>({
+      // The value names the playlist, so anything may follow the profile.
       parts: (key) => {
         const profile = parseProfilePart(key.split('/')[1]);
         return profile && { profile, key };
       },
       move: movePlacement,
-      put: (all, { profile, key }, winners) => setWithin(all, profile, key, newest(winners, decodePlacement)),
+      put: (all, { profile, key }, winners) => setWithin(all, profile, key, newest(winners, PLACEMENT.decode)),
     }),
   },
   empty: (): All => new Map(),
   actions: (writer, all) => new Placements(writer, all),
 });
 
-type PlacementRecord = Omit<Placement, 'rest'> & { readonly type: 'placement'; readonly profile: Profile };
+type PlacementRecord = codec.Decoded<typeof PLACEMENT_LINE>;
 
 export const placementBackup: Backup<{ placements: Placements; playlists: Playlists }, PlacementRecord> = {
-  parsers: {
-    placement: (line) => ({ type: 'placement', profile: checkProfile(line['profile']), ...parsePlacement(line) }),
-  },
+  parsers: { placement: PLACEMENT_LINE.decode },
   *export({ people }) {
     for (const profile of people.placements.profiles())
       for (const [playlist, { isPinned, isHidden, folder }] of people.placements.of(profile, people.playlists))
@@ -136,7 +130,7 @@ export const placementBackup: Backup<{ placements: Placements; playlists: Playli
     return (record) => {
       const playlist = playlistIds.get(record.playlist) ?? current(record.playlist, people.playlists);
       const now = existing.get(record.profile)?.get(playlist);
-      if (now === undefined) return [placementChange(record.profile, { ...record, playlist })];
+      if (now === undefined) return [placementChange(record.profile, { ...record, playlist, rest: [] })];
       if (now.isPinned !== record.isPinned || now.isHidden !== record.isHidden || now.folder !== record.folder)
         skip('changedSince');
       return [];

@@ -1,99 +1,22 @@
 // Backs up playlists, and works out what a playlist in a backup adds to the library.
 import { isDeepStrictEqual } from 'node:util';
-import { VISIBILITIES, type Visibility } from '../../../lib/api/playlists.ts';
-import { encode } from '../../../lib/codec.ts';
-import { contentId, idToBytes, type ItemId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
-import {
-  BACKUP_PLAYLIST_ITEMS_MAX,
-  PLAYLIST_COMMENT_CHARACTERS_MAX,
-  PLAYLIST_ITEMS_MAX,
-  SMART_RULES_BYTES_MAX,
-} from '../../../lib/limits.ts';
-import type { WallClock } from '../../../lib/time.ts';
+import type { Visibility } from '../../../lib/api/playlists.ts';
+import { contentId, type ItemId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
+import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
 import type { OfferedCount } from '../../../lib/user-data/kinds.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { type Backup, type Fields, type MergeContext, type MergeTarget, parse, parseTags } from '../base/backup.ts';
+import type { Backup, MergeContext, MergeTarget } from '../base/backup.ts';
 import type { ActionsOf } from '../base/kind.ts';
-import { checkProfile, type Profile } from '../base/profile.ts';
-import { parseFollow, restoredFollow, type SavedFollow, withFileMark } from './follow-records.ts';
-import {
-  adderOf,
-  calledItem,
-  type CalledSong,
-  calledSongOf,
-  encodeItem,
-  itemKey,
-  pickedTrackOf,
-  playlistName,
-} from './playlist-records.ts';
+import { restoredFollow } from './follow-records.ts';
+import { PLAYLIST_LINE, type PlaylistLine, type SavedItem } from './playlist-line.ts';
+import { adderOf, calledSongOf, ITEM, ITEM_KEY, PLAYLIST, withFileMark } from './playlist-records.ts';
 import type { Item, Playlist, playlists as playlistKind } from './playlist.ts';
 import { copiedId, movedFinder, twinFinder } from './derived-ids.ts';
-import { isPosition, type Position } from './position.ts';
 import { strictest, strictestSince, visibilityByName } from './restored-visibility.ts';
-
-export interface ItemRecord {
-  readonly id: ItemId;
-  readonly song: SongId;
-  readonly position: Position;
-  readonly addedAtMs: WallClock;
-  readonly addedBy?: Profile | undefined;
-  readonly track?: SongId | undefined;
-  readonly tags?: CalledSong | undefined;
-}
-
-export interface PlaylistRecord {
-  readonly type: 'playlist';
-  readonly id: PlaylistId;
-  readonly profile: Profile;
-  readonly name: string;
-  readonly createdAtMs: WallClock;
-  readonly visibility: Visibility;
-  readonly comment: string;
-  /** Id of the picture in a cover record; empty for none. */
-  readonly cover: string;
-  readonly rules: object | null;
-  readonly items: readonly ItemRecord[];
-  readonly follows?: SavedFollow;
-  /** The profile in the file, if it is being restored to another one. Never saved. */
-  readonly formerProfile?: Profile;
-}
 
 interface People {
   readonly playlists: ActionsOf<typeof playlistKind>;
   readonly corrections: { cover(id: string): Promise<Uint8Array | null> };
-}
-
-function parseItem(value: unknown): ItemRecord {
-  const item = parse.object(value);
-  return {
-    id: parse.halfId(item['id']),
-    song: parse.id(item['song']),
-    position: isPosition(item['position']) ? item['position'] : parse.fail('a position'),
-    addedAtMs: parse.count(item['addedAtMs']),
-    addedBy: parse.optional(item['addedBy'], checkProfile),
-    track: parse.optional(item['track'], parse.id<SongId>),
-    tags: parse.optional(item['tags'], parseTags),
-  };
-}
-
-function parsePlaylist(line: Fields): PlaylistRecord {
-  const items = parse.list(line['items']);
-  const rules = parse.optional(line['rules'], parse.object) ?? null;
-  if (items.length > BACKUP_PLAYLIST_ITEMS_MAX || encode(rules).byteLength > SMART_RULES_BYTES_MAX)
-    parse.fail('too large');
-  return {
-    type: 'playlist',
-    id: parse.id(line['id']),
-    profile: checkProfile(line['profile']),
-    name: playlistName(parse.tag(line['name'])),
-    createdAtMs: parse.count(line['createdAtMs']),
-    visibility: VISIBILITIES.find((known) => known === line['visibility']) ?? 'private',
-    comment: parse.text(line['comment'], PLAYLIST_COMMENT_CHARACTERS_MAX),
-    cover: line['cover'] ? parse.id(line['cover']) : '',
-    rules,
-    items: items.map(parseItem),
-    ...(line['follows'] != null && { follows: parseFollow(line['follows']) }),
-  };
 }
 
 /** A removal is final, so an item that returns needs a new id. Every merge derives the same one. */
@@ -102,19 +25,17 @@ const usableId = (people: People, playlist: PlaylistId, item: ItemId): ItemId =>
     ? usableId(people, playlist, contentId('restored', item).slice(0, item.length) as ItemId)
     : item;
 
-function toItem(record: ItemRecord, playlist: PlaylistId, { people, idOf, unknown }: MergeTarget<People>): Item {
+function toItem(record: SavedItem, playlist: PlaylistId, { people, idOf, unknown }: MergeTarget<People>): Item {
   const song = idOf(record.song);
-  const tags = record.tags ?? unknown.get(song);
-  const track = song === record.song && record.track ? idToBytes(record.track) : null;
-  const rest = [tags ? calledItem(tags).rest[0] : null, record.addedBy ?? null, track];
-  while (rest.at(-1) === null) rest.pop();
-  return {
-    id: usableId(people, playlist, record.id),
-    song,
-    position: record.position,
-    addedAt: record.addedAtMs,
-    rest,
-  };
+  const id = usableId(people, playlist, record.id);
+  return ITEM.withLater(
+    { id, song, position: record.position, addedAt: record.addedAtMs, rest: [] },
+    {
+      called: record.tags ?? unknown.get(song),
+      adder: record.addedBy,
+      pickedTrack: song === record.song ? record.track : undefined,
+    },
+  );
 }
 
 /** The items that the playlist lacks. A song that was removed and added again is not added a second time. */
@@ -132,7 +53,7 @@ function lacking(items: readonly Item[], present: readonly Item[], { playlists }
 }
 
 /** A playlist never merges into someone else's. Imports derive ids from a name, so two homes can have the same id. */
-function firstIdOf({ id, profile, formerProfile }: PlaylistRecord, { playlists }: People): PlaylistId {
+function firstIdOf({ id, profile, formerProfile }: PlaylistLine, { playlists }: People): PlaylistId {
   const owner = (playlists.find(playlists.currentId(id)) ?? playlists.deleted(id))?.profile;
   const isOwn = owner === undefined ? formerProfile === undefined : owner === profile;
   return isOwn ? id : copiedId(id, profile);
@@ -150,7 +71,7 @@ interface MergedPlaylist {
 
 /** A playlist that exists keeps its name, settings and order, and gains no songs while it follows a file. One that was
  *  deleted returns under a derived id. */
-export function mergePlaylist(record: PlaylistRecord, context: MergeTarget<People>): MergedPlaylist {
+export function mergePlaylist(record: PlaylistLine, context: MergeTarget<People>): MergedPlaylist {
   const { playlists } = context.people;
   const first = firstIdOf(record, context.people);
   const id = playlists.currentId(first);
@@ -158,7 +79,10 @@ export function mergePlaylist(record: PlaylistRecord, context: MergeTarget<Peopl
   if (!playlists.find(id)) {
     const earlier = [record.id, first].map((one) => strictestSince(playlists, one));
     const visibility = strictest(record.visibility, ...earlier);
-    const playlist = { ...record, visibility, createdAt: record.createdAtMs, rest: record.rules ? [record.rules] : [] };
+    const playlist = PLAYLIST.withLater(
+      { ...record, visibility, createdAt: record.createdAtMs, rest: [] },
+      { rules: record.rules ?? undefined },
+    );
     const changes = record.follows
       ? [...playlists.recreation(id, playlist, items.map(withFileMark)), ...restoredFollow(id, record.follows)]
       : playlists.recreation(id, playlist, items);
@@ -167,23 +91,26 @@ export function mergePlaylist(record: PlaylistRecord, context: MergeTarget<Peopl
   const present = playlists.items(id);
   const wanted = playlists.following.isFollowed(id) ? [] : lacking(items, present, context.people);
   const added = wanted.slice(0, Math.max(0, PLAYLIST_ITEMS_MAX - present.length));
-  const changes = added.map((item) => ({ key: itemKey(id, item.id), value: encodeItem(item) }));
+  const changes = added.map((item) => ({
+    key: ITEM_KEY.of({ playlist: id, item: item.id }),
+    value: ITEM.encode(item),
+  }));
   const overflow = wanted.length - added.length;
   return { id, changes, isNew: false, visibility: playlists.visibilityOf(id), songs: added.length, overflow };
 }
 
-const hasDetailsOf = (playlist: Playlist, { name, comment, cover, rules }: PlaylistRecord): boolean =>
+const hasDetailsOf = (playlist: Playlist, { name, comment, cover, rules }: PlaylistLine): boolean =>
   playlist.name === name &&
   [playlist.comment, ''].includes(comment) &&
   [playlist.cover, ''].includes(cover) &&
   isDeepStrictEqual(playlist.rules, rules);
 
 /** Returns a function that gives a saved playlist the id that it has here. */
-function localIdFinder(people: People): (saved: PlaylistRecord) => PlaylistRecord {
+function localIdFinder(people: People): (saved: PlaylistLine) => PlaylistLine {
   const known = people.playlists.records();
   const twinOf = twinFinder(known);
   const movedTo = movedFinder(known);
-  const afterMove = ({ id, profile, formerProfile, createdAtMs }: PlaylistRecord): PlaylistId | undefined => {
+  const afterMove = ({ id, profile, formerProfile, createdAtMs }: PlaylistLine): PlaylistId | undefined => {
     const moved = formerProfile && movedTo({ id, profile: formerProfile, createdAt: createdAtMs });
     return moved && known.get(moved)?.profile === profile ? moved : undefined;
   };
@@ -195,14 +122,14 @@ function localIdFinder(people: People): (saved: PlaylistRecord) => PlaylistRecor
 }
 
 /** A saved playlist without the songs that were removed here, or undefined if it was deleted. */
-function withoutDeleted(record: PlaylistRecord, people: People): PlaylistRecord | undefined {
+function withoutDeleted(record: PlaylistLine, people: People): PlaylistLine | undefined {
   const id = firstIdOf(record, people);
   if (people.playlists.currentId(id) !== id) return undefined;
   return { ...record, items: record.items.filter((item) => !people.playlists.isRemoved(id, item.id)) };
 }
 
 /** Returns a function that counts a playlist that never existed here, or else the songs that it never had here. */
-function unseenCounter(target: MergeTarget<People>): (saved: PlaylistRecord) => Partial<Record<OfferedCount, number>> {
+function unseenCounter(target: MergeTarget<People>): (saved: PlaylistLine) => Partial<Record<OfferedCount, number>> {
   const { people } = target;
   const withLocalId = localIdFinder(people);
   return (saved) => {
@@ -213,7 +140,7 @@ function unseenCounter(target: MergeTarget<People>): (saved: PlaylistRecord) => 
   };
 }
 
-function playlistMerger(context: MergeContext<People>): (record: PlaylistRecord) => Promise<readonly Change[]> {
+function playlistMerger(context: MergeContext<People>): (record: PlaylistLine) => Promise<readonly Change[]> {
   const { people, count, skip } = context;
   const ofNamesake = visibilityByName(people.playlists);
   const withLocalId = localIdFinder(people);
@@ -240,8 +167,8 @@ function playlistMerger(context: MergeContext<People>): (record: PlaylistRecord)
   };
 }
 
-export const playlistBackup: Backup<People, PlaylistRecord> = {
-  parsers: { playlist: parsePlaylist },
+export const playlistBackup: Backup<People, PlaylistLine> = {
+  parsers: { playlist: PLAYLIST_LINE.decode },
   async *export({ people }) {
     for (const { id, profile, name, createdAt, visibility, comment, cover, rules } of people.playlists.all()) {
       const items = people.playlists.items(id).map((item) => ({
@@ -250,7 +177,7 @@ export const playlistBackup: Backup<People, PlaylistRecord> = {
         position: item.position,
         addedAtMs: item.addedAt,
         addedBy: adderOf(item),
-        track: pickedTrackOf(item),
+        track: ITEM.readLater(item, 'pickedTrack'),
         tags: calledSongOf(item),
       }));
       const picture = cover === '' ? null : await people.corrections.cover(cover);

@@ -1,22 +1,28 @@
 // A playlist's visibility, comment and cover. Each has a register of its own, so that a rename on a computer that is out of reach,
 // or runs an older version, cannot make a private playlist public again.
-//
-// `visibility/<playlist>` -> ['private', 'visible' or 'collaborative', 'restored' or null, …]. Default: collaborative.
-//                            ../base/privacy-choice.ts has the rest, and the merge rule.
-// `comment/<playlist>`    -> [text, …]
-// `cover/<playlist>`      -> [id of a picture in ../chosen-cover.ts, or '' for none, …]
 import type { Visibility } from '../../../lib/api/playlists.ts';
-import { checker } from '../../../lib/check.ts';
-import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { isId, type PeerId, type PlaylistId } from '../../../lib/ids.ts';
 import { PLAYLIST_COMMENT_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
-import type { Value } from '../../../lib/protocol/operation.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { defineKey, type PartsOf } from '../../../lib/records/keys.ts';
+import { defineOpenValue } from '../../../lib/records/values.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { defineRegister, type Register } from '../base/kind.ts';
 import { newest, setOrDelete } from '../base/merge.ts';
 import { unchanged } from '../base/move.ts';
 import { type Choices, encodeChoice, mergeChoices } from '../base/privacy-choice.ts';
+import { playlistInKey } from './playlist-records.ts';
+
+export const DETAIL_KEYS = {
+  /** ../base/privacy-choice.ts has its value and its merge rule. Default: collaborative. */
+  visibility: defineKey('visibility', { playlist: playlistInKey }),
+  comment: defineKey('comment', { playlist: playlistInKey }),
+  cover: defineKey('cover', { playlist: playlistInKey }),
+};
+
+/** A comment, or the id of a picture in ../base/chosen-cover.ts. Empty for none. */
+const DETAIL = defineOpenValue({ text: codec.text(VALUE_BYTES_MAX) });
 
 export interface Details {
   readonly visibility: Visibility;
@@ -25,11 +31,7 @@ export interface Details {
   readonly cover: string;
 }
 
-interface Detail {
-  readonly text: string;
-  /** Fields that a newer version wrote. An edit keeps them. */
-  readonly rest: readonly unknown[];
-}
+type Detail = codec.Decoded<typeof DETAIL>;
 
 /** Entries outlive their playlist, because the event log must keep hiding a private playlist after it is deleted. */
 export type AllDetails = Readonly<Record<'comment' | 'cover', Map<PlaylistId, Detail>>> & {
@@ -43,24 +45,14 @@ const RESTORED = 'restored';
 
 export const VISIBILITY_SCALE: readonly Visibility[] = ['collaborative', 'visible', 'private'];
 
-const check = checker('BAD_OPERATION');
-
-function decodeDetail(value: Value): Detail {
-  const [text, ...rest] = decodeTuple(value, 1);
-  return { text: check.text(text, VALUE_BYTES_MAX), rest };
-}
-
 export const detailRegister = <Data extends AllDetails>(name: keyof Details): Register<Data> =>
-  defineRegister<Data, { readonly playlist: PlaylistId }>({
-    parts: (key) => {
-      const [, id, more] = key.split('/');
-      return isId(id) && more === undefined ? { playlist: id as PlaylistId } : undefined;
-    },
+  defineRegister<Data, PartsOf<typeof DETAIL_KEYS.visibility>>({
+    parts: DETAIL_KEYS[name].parse,
     move: unchanged,
     put: (all, { playlist }, winners) =>
       name === 'visibility'
         ? setOrDelete(all.visibility, playlist, mergeChoices(winners, VISIBILITY_SCALE))
-        : setOrDelete(all[name], playlist, newest(winners, decodeDetail)?.record),
+        : setOrDelete(all[name], playlist, newest(winners, DETAIL.decode)?.record),
   });
 
 /** A restriction may arrive after another computer has deleted and restored the playlist. It applies to the restored
@@ -86,7 +78,7 @@ interface Edit {
 }
 
 const visibilityChange = (all: AllDetails, { id, self }: Edit, setting: Visibility, note?: string): Change => ({
-  key: `visibility/${id}`,
+  key: DETAIL_KEYS.visibility.of({ playlist: id }),
   value: encodeChoice(all.visibility.get(id), { self, scale: VISIBILITY_SCALE, setting, note }),
 });
 
@@ -111,7 +103,8 @@ export function detailChanges(all: AllDetails, edit: Edit, wanted: Partial<Detai
   const texts = (['comment', 'cover'] as const).flatMap((name) => {
     const text = wanted[name]?.trim();
     const rest = all[name].get(edit.id)?.rest ?? [];
-    return text === undefined ? [] : { key: `${name}/${edit.id}`, value: encode([text, ...rest]) };
+    if (text === undefined) return [];
+    return { key: DETAIL_KEYS[name].of({ playlist: edit.id }), value: DETAIL.encode({ text, rest }) };
   });
   return wanted.visibility ? [visibilityChange(all, edit, wanted.visibility), ...texts] : texts;
 }

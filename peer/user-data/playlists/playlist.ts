@@ -4,7 +4,6 @@
 // A deletion wins for ever. Otherwise the newest edit counts. playlist-records.ts describes the registers.
 import { PeerError } from '../../../lib/errors.ts';
 import {
-  idToBytes,
   type ItemId,
   type PeerId,
   type PlaylistId,
@@ -30,28 +29,23 @@ import { type FollowRecords, followRegister, isUnlisted } from './follow-records
 import { type LateNames, LateSongs } from './late-songs.ts';
 import { arrange } from './reorder.ts';
 import { place } from './placing.ts';
-import { type AllDetails, detailChanges, detailRegister, type Details, detailsOf, restoredVisibility, VISIBILITY_SCALE } from './playlist-details.ts';
+import { type AllDetails, DETAIL_KEYS, detailChanges, detailRegister, type Details, detailsOf, restoredVisibility, VISIBILITY_SCALE } from './playlist-details.ts';
 import { byBirth, shownNames } from './playlist-names.ts';
 import {
   adderOf,
   calledItem,
   type CalledSong,
   calledSongOf,
-  decodeItem,
-  decodePlaylist,
-  encodeItem,
-  encodePlaylist,
   GONE,
-  goneKey,
-  itemKey,
+  GONE_ITEM_KEY,
+  GONE_PLAYLIST_KEY,
+  ITEM,
+  ITEM_KEY,
   type ItemRecord,
   moveItem,
   movePlaylist,
-  parseGoneKey,
-  parseItemKey,
-  parsePlaylistKey,
-  pickedTrackOf,
-  playlistKey,
+  PLAYLIST,
+  PLAYLIST_KEY,
   playlistName,
   type PlaylistRecord,
   rulesIn,
@@ -61,11 +55,11 @@ import { type NamedProfile, type Profile, profilePart } from '../base/profile.ts
 import type { Writer } from '../base/writer.ts';
 import {
   type Deletion,
+  DELETION_KEY,
   deletionChanges,
   type DeletionKey,
   type DeletionRecords,
   moveDeletion,
-  parseDeletionKey,
   putDeletion,
   readItems,
 } from './deleted.ts';
@@ -164,14 +158,14 @@ interface Insertion {
 }
 
 export function mergePlaylist(winners: Winners): PlaylistRecord | undefined {
-  const current = isDeleted(winners) ? undefined : newest(winners, decodePlaylist)?.record;
+  const current = isDeleted(winners) ? undefined : newest(winners, PLAYLIST.decode)?.record;
   if (!current) return undefined;
   // all edits of a playlist should carry the same `born`; if they differ, every machine takes the earliest
-  const births = winners.flatMap(({ value }) => (value && readable(value, decodePlaylist)?.born) ?? []);
+  const births = winners.flatMap(({ value }) => (value && readable(value, PLAYLIST.decode)?.born) ?? []);
   return { ...current, born: Math.min(...births) };
 }
 
-export const mergeItem = (winners: Winners): ItemRecord | undefined => (isDeleted(winners) ? undefined : newest(winners, decodeItem)?.record);
+export const mergeItem = (winners: Winners): ItemRecord | undefined => (isDeleted(winners) ? undefined : newest(winners, ITEM.decode)?.record);
 
 const alphabetically = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
@@ -341,7 +335,7 @@ class Playlists {
     const adders = new Map<unknown, Pick<ShownItem, 'adder' | 'addedBy'>>();
     for (const item of this.#storedItems(playlist)) {
       const { id, song, position, addedAt, rest } = item;
-      const [, stored] = rest;
+      const stored = ITEM.readLater(item, 'adder');
       let by = adders.get(stored);
       if (!by) {
         const adder = adderOf(item);
@@ -370,7 +364,7 @@ class Playlists {
   /** An item stays on the album that it was picked from, for as long as that album has the recording. */
   #trackOf(item: ItemRecord): SongId {
     const { recordings } = this.#writer;
-    const picked = pickedTrackOf(item);
+    const picked = ITEM.readLater(item, 'pickedTrack');
     const isSame = picked !== undefined && recordings.idOf(picked) === recordings.idOf(item.song);
     return recordings.trackOf(isSame ? picked : this.late.songOf(item.song));
   }
@@ -392,10 +386,10 @@ class Playlists {
       const detailed = detailChanges(this.#shown(), { id, self: this.#writer.self }, details);
       // `isMaking` relies on the playlist's own register being written right after `born`.
       const born = this.#writer.lamport() + detailed.length;
-      const record = { profile: owner.profile, name, born, createdAt: this.#writer.wall(), rest: rules === null ? [] : [rules] };
+      const record = PLAYLIST.withLater({ profile: owner.profile, name, born, createdAt: this.#writer.wall(), rest: [] }, { rules: rules ?? undefined });
       // The visibility is written first, so that no computer learns of a private playlist before it knows that it is private.
       const first = [...detailed, ...this.#writer.introduce(owner)];
-      const acknowledged = await this.#writer.write([...first, { key: playlistKey(id), value: encodePlaylist(record) }, ...changes]);
+      const acknowledged = await this.#writer.write([...first, { key: PLAYLIST_KEY.of({ playlist: id }), value: PLAYLIST.encode(record) }, ...changes]);
       return { id, items: added, acknowledged };
     });
   }
@@ -478,7 +472,7 @@ class Playlists {
     const name = playlistName(typed);
     return this.#inTurn(id, (playlist) => {
       this.#refuseTaken(playlist.profile, name, id);
-      return this.#writer.write([{ key: playlistKey(id), value: encodePlaylist({ ...playlist, name }) }]);
+      return this.#writer.write([{ key: PLAYLIST_KEY.of({ playlist: id }), value: PLAYLIST.encode({ ...playlist, name }) }]);
     });
   }
 
@@ -491,7 +485,7 @@ class Playlists {
   async concede(): Promise<void> {
     for (const id of this.#shown().visibility.keys()) {
       const due = () => concession(this.#shown().visibility.get(id), this.#writer.self, VISIBILITY_SCALE);
-      if (due()) await this.#writer.writeIfDue({ thing: playlistKey(id), key: `visibility/${id}` }, due);
+      if (due()) await this.#writer.writeIfDue({ thing: PLAYLIST_KEY.of({ playlist: id }), key: DETAIL_KEYS.visibility.of({ playlist: id }) }, due);
     }
   }
 
@@ -510,8 +504,7 @@ class Playlists {
   changeRules(id: PlaylistId, rules: object): Promise<Acknowledgement> {
     return this.#inTurn(id, (playlist) => {
       if (playlist.rules === null) throw new PeerError('BAD_USAGE', `${playlist.shownName} is not a smart playlist, so it has no rules`);
-      const [, ...more] = playlist.rest;
-      return this.#writer.write([{ key: playlistKey(id), value: encodePlaylist({ ...playlist, rest: [rules, ...more] }) }]);
+      return this.#writer.write([{ key: PLAYLIST_KEY.of({ playlist: id }), value: PLAYLIST.encode(PLAYLIST.withLater(playlist, { rules })) }]);
     });
   }
 
@@ -521,8 +514,8 @@ class Playlists {
     return this.#inTurn(id, (playlist) =>
       this.#writer.write([
         ...deletionChanges(id, playlist, { at: this.#writer.wall(), by: who?.profile }),
-        { key: playlistKey(id), value: null },
-        { key: goneKey(id), value: GONE },
+        { key: PLAYLIST_KEY.of({ playlist: id }), value: null },
+        { key: GONE_PLAYLIST_KEY.of({ playlist: id }), value: GONE },
       ]),
     );
   }
@@ -536,7 +529,7 @@ class Playlists {
 
   /** Restores a recently deleted playlist under a new id. @throws PeerError NOT_FOUND */
   restore(id: PlaylistId): Promise<Omit<Created, 'items'>> {
-    return this.#writer.inTurn(playlistKey(id), async () => {
+    return this.#writer.inTurn(PLAYLIST_KEY.of({ playlist: id }), async () => {
       const playlist = await this.#restorable(id);
       if (!playlist)
         throw new PeerError('NOT_FOUND', 'this playlist is not in the trash; it may have been restored');
@@ -554,12 +547,12 @@ class Playlists {
       ...restoredVisibility(this.#shown(), { id, self: this.#writer.self }, visibility),
       ...detailChanges(this.#shown(), { id, self: this.#writer.self }, { ...(comment !== '' && { comment }), ...(cover !== '' && { cover }) }),
     ];
-    const value = encodePlaylist({ ...playlist, born: this.#writer.lamport() + details.length });
-    return [...details, { key: playlistKey(id), value }, ...items.map((item) => changeOf(id, item))];
+    const value = PLAYLIST.encode({ ...playlist, born: this.#writer.lamport() + details.length });
+    return [...details, { key: PLAYLIST_KEY.of({ playlist: id }), value }, ...items.map((item) => changeOf(id, item))];
   }
 
   #inTurn<T>(id: PlaylistId, command: (playlist: Playlist) => Promise<T>): Promise<T> {
-    return this.#writer.inTurn(playlistKey(id), async () => command(this.playlist(id)));
+    return this.#writer.inTurn(PLAYLIST_KEY.of({ playlist: id }), async () => command(this.playlist(id)));
   }
 
   /** Runs a command that changes items. A playlist refuses it if rules or a file choose its songs. */
@@ -587,11 +580,10 @@ class Playlists {
   }
 
   #newItem(picked: SongId | CalledSong, by: NamedProfile | undefined): Pick<ItemRecord, 'song' | 'rest'> {
-    const isKnown = typeof picked === 'string';
-    const { song, rest } = isKnown ? { song: this.#writer.recordings.idToStore(picked), rest: [] } : calledItem(picked);
-    const further = [rest[0] ?? null, by?.profile ?? null, isKnown && picked !== song ? idToBytes(picked) : null];
-    while (further.at(-1) === null) further.pop();
-    return { song, rest: further };
+    const adder = by?.profile;
+    if (typeof picked !== 'string') return ITEM.withLater(calledItem(picked), { adder });
+    const song = this.#writer.recordings.idToStore(picked);
+    return ITEM.withLater({ song, rest: [] }, { adder, pickedTrack: picked === song ? undefined : picked });
   }
 
   #refuseTaken(profile: Profile, name: string, except?: PlaylistId): void {
@@ -601,8 +593,8 @@ class Playlists {
 }
 
 const removal = (playlist: PlaylistId, item: ItemId): Change[] => [
-  { key: itemKey(playlist, item), value: null },
-  { key: goneKey(playlist, item), value: GONE },
+  { key: ITEM_KEY.of({ playlist, item }), value: null },
+  { key: GONE_ITEM_KEY.of({ playlist, item }), value: GONE },
 ];
 
 function refuseSize(): never {
@@ -610,8 +602,8 @@ function refuseSize(): never {
 }
 
 const changeOf = (playlist: PlaylistId, item: Item, { isMove = false } = {}): Change => ({
-  key: itemKey(playlist, item.id),
-  value: encodeItem(withMoveMark(item, isMove)),
+  key: ITEM_KEY.of({ playlist, item: item.id }),
+  value: ITEM.encode(withMoveMark(item, isMove)),
 });
 
 const displaced = (playlist: PlaylistId, items: readonly Item[], moved: ReturnType<typeof place>['moved'], { isMove = false } = {}): Change[] =>
@@ -636,8 +628,8 @@ function discardingDerived<Name extends string>(registers: Record<Name, Register
 
 export const playlists = defineKind({
   registers: discardingDerived({
-    gone: defineRegister<Shown, { readonly playlist: PlaylistId; readonly item: ItemId | undefined } | DeletionKey>({
-      parts: (key) => parseGoneKey(key) ?? parseDeletionKey(key),
+    gone: defineRegister<Shown, { readonly playlist: PlaylistId; readonly item?: ItemId } | DeletionKey>({
+      parts: (key) => GONE_ITEM_KEY.parse(key) ?? GONE_PLAYLIST_KEY.parse(key) ?? DELETION_KEY.parse(key),
       move: moveDeletion,
       put: (all, parts, winners) => {
         if ('part' in parts) return putDeletion(all, parts, winners);
@@ -655,27 +647,24 @@ export const playlists = defineKind({
     cover: detailRegister<Shown>('cover'),
     follow: followRegister<Shown>(),
     playlist: defineRegister<Shown, { readonly playlist: PlaylistId }>({
-      parts: (key) => {
-        const playlist = parsePlaylistKey(key);
-        return playlist && { playlist };
-      },
+      parts: PLAYLIST_KEY.parse,
       move: movePlaylist,
       put: ({ playlists: shown, gone }, { playlist }, winners) => setOrDelete(shown, playlist, gone.has(playlist) ? undefined : mergePlaylist(winners)),
       facts: (value) => {
-        const { profile, name, born, createdAt } = decodePlaylist(value);
+        const { profile, name, born, createdAt } = PLAYLIST.decode(value);
         return { profile, playlistName: name, born, at: createdAt };
       },
       sentence: { needs: ['playlist'], words: playlistWords },
     }),
     item: defineRegister<Shown, { readonly playlist: PlaylistId; readonly item: ItemId }>({
-      parts: parseItemKey,
+      parts: ITEM_KEY.parse,
       move: moveItem,
       put: ({ items, gone }, { playlist, item }, winners) => {
         const isGone = gone.has(playlist) || gone.has(`${playlist}/${item}`);
         setWithin(items, playlist, item, isGone ? undefined : mergeItem(winners));
       },
       facts: (value) => {
-        const { song, position, addedAt } = decodeItem(value);
+        const { song, position, addedAt } = ITEM.decode(value);
         return { song, position, at: addedAt };
       },
       sentence: { needs: ['playlist'], words: itemWords },

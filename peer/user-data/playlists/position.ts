@@ -4,6 +4,7 @@
 // package throws on bad ones or returns junk.
 import { generateNKeysBetween } from 'fractional-indexing';
 import { POSITION_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { check, checked, type Codec } from '../../../lib/records/codecs.ts';
 
 export type Position = string & { readonly __brand: 'Position' };
 
@@ -20,6 +21,8 @@ export function isPosition(text: unknown): text is Position {
   const integer = integerLength(text[0] as string);
   return text.length === integer || (text.length > integer && !text.endsWith('0'));
 }
+
+export const positionField: Codec<Position> = checked((wire) => (isPosition(wire) ? wire : check.fail('a position')));
 
 /** Makes `count` sorted positions between two neighbours. Null stands for an end of the list.
  *  @returns undefined when there is no room: the neighbours are equal, or the positions would become too long */

@@ -1,23 +1,17 @@
 // The registers that hold a queue's list. Their keys are reused, so years of listening add no keys and no tombstones.
 // They are stored under `session/`, where releases before 0.3 know them to be listening data.
 //
-// `session/<profile>/<device>/songs/<page>` -> [list id, [entry, …], [song 16, …]]
-// `session/<profile>/<device>/edits/<page>` -> [edit, …], the edits that this computer made
-// `session/<profile>/<device>/source`       -> [list id, name, href, is shuffled, radio or null, library or null,
-//                                               autoplay (only if true)]
-// edit: [entry, Lamport time] removes it; [entry, Lamport time, list id, position, song 16, is added, reason or null]
-//   adds or moves it
-// radio: [[seed, …], far, [skipped song 16, …], wall ms, is stale]; library: [seed, last song 16 or null]
+// Their keys continue that of the queue with `songs/<page>`, `edits/<page>` or `source`.
 import { QUEUE_SOURCE_HREF } from '../../../lib/api/playback.ts';
 import type { ReasonJson } from '../../../lib/api/recommendations.ts';
-import { checker } from '../../../lib/check.ts';
-import { decodeTuple, encode } from '../../../lib/codec.ts';
-import { idToBytes, type PlaylistId, type SongId } from '../../../lib/ids.ts';
+import { encode } from '../../../lib/codec.ts';
+import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { EntryId } from '../../../lib/music/queue-edits.ts';
-import type { Value } from '../../../lib/protocol/operation.ts';
-import { isPosition, type Position } from '../playlists/position.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { valueOf } from '../../../lib/records/values.ts';
+import { type Position, positionField } from '../playlists/position.ts';
 import type { LibraryShuffle, QueueEntry, Radio, Source } from './queue.ts';
 import { readable } from '../base/merge.ts';
 import type { Move } from '../base/move.ts';
@@ -38,53 +32,114 @@ export interface Edit {
   readonly placed?: { readonly list: number; readonly position: Position; readonly entry: QueueEntry } | undefined;
 }
 
-const check = checker('BAD_OPERATION');
-const textOf = (value: unknown): string => check.text(value, VALUE_BYTES_MAX);
+const textField = codec.text(VALUE_BYTES_MAX);
+const songField = codec.binaryId<SongId>();
 
-export const encodeSongs = (list: number, entries: readonly QueueEntry[]): Value =>
-  encode([list, entries.map(({ id }) => id), entries.map(({ song }) => idToBytes(song))]);
+const SONG_COLUMNS = codec.tuple({
+  list: codec.count,
+  ids: codec.list(codec.count),
+  /** The song of each id. Any further ones are ignored. */
+  songs: codec.list(codec.unchecked),
+});
 
-/** Undefined if the page belongs to another list. @throws PeerError BAD_OPERATION */
-export function decodeSongs(value: Value, list: number): readonly QueueEntry[] | undefined {
-  const [listId, ids, songs] = decodeTuple(value, 3);
-  if (listId !== list) return undefined;
-  const bytes = check.list(songs);
-  return check.list(ids).map((id, i) => ({ id: check.count(id), song: check.id<SongId>(bytes[i]), isAdded: false }));
-}
+/** A page of the entries with which a list was stored. */
+export const SONGS_PAGE = valueOf<{ readonly list: number; readonly entries: readonly QueueEntry[] }>({
+  encode: ({ list, entries }) =>
+    SONG_COLUMNS.encode({
+      list,
+      ids: entries.map(({ id }) => id),
+      songs: entries.map(({ song }) => songField.encode(song)),
+    }),
+  decode(wire) {
+    const { list, ids, songs } = SONG_COLUMNS.decode(wire);
+    return { list, entries: ids.map((id, i) => ({ id, song: songField.decode(songs[i]), isAdded: false })) };
+  },
+});
 
-function editValue({ id, stamp, placed }: Edit): unknown[] {
-  if (placed === undefined) return [id, stamp];
-  const { song, isAdded, reason } = placed.entry;
-  return [id, stamp, placed.list, placed.position, idToBytes(song), isAdded, reason ? JSON.stringify(reason) : null];
-}
+const reasonField: codec.Codec<ReasonJson> = {
+  encode: (reason) => JSON.stringify(reason),
+  decode(wire) {
+    const reason = JSON.parse(textField.decode(wire)) as ReasonJson;
+    const isFlat = Object.values(reason).every((fact) => typeof fact !== 'object');
+    return isFlat && typeof reason.kind === 'string' ? reason : codec.check.fail('a reason');
+  },
+};
 
-export const encodeEdits = (edits: readonly Edit[]): Value => encode(edits.map(editValue));
+const EDIT_FIELDS = { id: codec.count, stamp: codec.lamport };
 
-function decodeReason(value: unknown): ReasonJson | undefined {
-  if (value === null) return undefined;
-  const reason = JSON.parse(textOf(value)) as ReasonJson;
-  const isFlat = Object.values(reason).every((fact) => typeof fact !== 'object');
-  return isFlat && typeof reason.kind === 'string' ? reason : check.fail('a reason');
-}
+/** Removes an entry. */
+const REMOVAL = codec.tuple(EDIT_FIELDS);
 
-/** @throws if the value is malformed */
-export const decodeEdits = (value: Value): readonly Edit[] =>
-  decodeTuple(value, 0).map((edit) => {
-    const [entry, lamport, list, position, song, isAdded, reason] = check.list(edit, 2);
-    const [id, stamp] = [check.count(entry), check.lamport(lamport)];
-    if (list === undefined) return { id, stamp };
-    if (!isPosition(position)) return check.fail('a position');
-    const queued = { id, song: check.id<SongId>(song), isAdded: isAdded === true, reason: decodeReason(reason) };
-    return { id, stamp, placed: { list: check.count(list), position, entry: queued } };
-  });
+/** Adds or moves an entry. */
+const PLACING = codec.tuple({
+  ...EDIT_FIELDS,
+  list: codec.count,
+  position: positionField,
+  song: songField,
+  isAdded: codec.flag,
+  reason: codec.nullAsUndefined(reasonField),
+});
 
-export const encodeSource = (list: number, { name, href, isShuffled, radio, library, autoplay }: Source): Value =>
-  encode([
-    ...[list, name, href, isShuffled],
-    radio ? [radio.from, radio.far, radio.skipped.map(idToBytes), radio.since, radio.isStale] : null,
-    library ? [library.seed, library.last ? idToBytes(library.last) : null] : null,
-    ...(autoplay ? [true] : []),
-  ]);
+/** A removal names no list. */
+const ANY_EDIT = codec.tuple({ ...EDIT_FIELDS, list: codec.unchecked });
+
+const editField: codec.Codec<Edit> = {
+  encode({ id, stamp, placed }) {
+    if (placed === undefined) return REMOVAL.encode({ id, stamp });
+    const { song, isAdded, reason } = placed.entry;
+    return PLACING.encode({ id, stamp, list: placed.list, position: placed.position, song, isAdded, reason });
+  },
+  decode(wire) {
+    if (ANY_EDIT.decode(wire).list === undefined) return REMOVAL.decode(wire);
+    const { id, stamp, list, position, song, isAdded, reason } = PLACING.decode(wire);
+    return { id, stamp, placed: { list, position, entry: { id, song, isAdded, reason } } };
+  },
+};
+
+/** A page of the edits that one computer has made. */
+export const EDITS_PAGE = valueOf<readonly Edit[]>(codec.list(editField));
+
+const RADIO = codec.tuple<Radio>(
+  {
+    from: codec.list(textField),
+    far: codec.checked((wire) => Math.min(100, codec.check.count(wire))),
+    skipped: codec.list(songField),
+    since: codec.count,
+    isStale: codec.flag,
+  },
+  { least: 5 },
+);
+
+const LIBRARY_SHUFFLE = codec.tuple<LibraryShuffle>({ seed: codec.count, last: codec.nullAsUndefined(songField) });
+
+/** A link to anything but a page of the web app is dropped. */
+const hrefField = codec.checked((wire) => {
+  const href = textField.decode(wire);
+  return QUEUE_SOURCE_HREF.test(href) ? href : '';
+});
+
+const SOURCE_FIELDS = codec.tuple({
+  list: codec.count,
+  name: textField,
+  href: hrefField,
+  isShuffled: codec.flag,
+  radio: codec.nullAsUndefined(RADIO),
+  library: codec.nullAsUndefined(LIBRARY_SHUFFLE),
+  /** Only written if it is true. */
+  autoplay: codec.flag,
+});
+
+export const SOURCE = valueOf<{ readonly list: number; readonly source: Source }>({
+  encode({ list, source }) {
+    const { radio, library, autoplay = false } = source;
+    const elements = SOURCE_FIELDS.encode({ ...source, list, radio, library, autoplay });
+    return autoplay ? elements : elements.slice(0, -1);
+  },
+  decode(wire) {
+    const { list, autoplay, ...source } = SOURCE_FIELDS.decode(wire);
+    return { list, source: autoplay ? { ...source, autoplay } : source };
+  },
+});
 
 /** Follows the playlists in a source's link and radio seeds, including elements that a later version has added. */
 export const moveSource: Move = (operation, to) => {
@@ -96,33 +151,3 @@ export const moveSource: Move = (operation, to) => {
   const elements = to.isAnotherHousehold && operation.value && readable(operation.value, elementsOf);
   return elements ? { ...operation, value: encode(elements.map(follow)) } : operation;
 };
-
-function decodeRadio(value: unknown): Radio {
-  const [from, far, skipped, since, isStale] = check.list(value, 5);
-  return {
-    from: check.list(from).map(textOf),
-    far: Math.min(100, check.count(far)),
-    skipped: check.list(skipped).map((song) => check.id<SongId>(song)),
-    since: check.count(since),
-    isStale: isStale === true,
-  };
-}
-
-function decodeLibrary(value: unknown): LibraryShuffle {
-  const [seed, last] = check.list(value, 2);
-  return { seed: check.count(seed), last: last === null ? undefined : check.id<SongId>(last) };
-}
-
-/** Undefined if it belongs to another list. @throws PeerError BAD_OPERATION */
-export function decodeSource(value: Value, list: number): Source | undefined {
-  const [listId, name, href, isShuffled, radio, library, autoplay] = decodeTuple(value, 6);
-  if (listId !== list) return undefined;
-  return {
-    name: textOf(name),
-    href: QUEUE_SOURCE_HREF.test(textOf(href)) ? (href as string) : '',
-    isShuffled: isShuffled === true,
-    radio: radio === null ? undefined : decodeRadio(radio),
-    library: library === null ? undefined : decodeLibrary(library),
-    ...(autoplay === true && { autoplay }),
-  };
-}

@@ -3,16 +3,17 @@
 // new list at the same time. All other edits end with their list.
 import type { PeerId } from '../../../lib/ids.ts';
 import type { EntryId } from '../../../lib/music/queue-edits.ts';
+import type { ValueFormat } from '../../../lib/records/values.ts';
 import { newest, readable, type Winners } from '../base/merge.ts';
 import { type Position, positionsBetween } from '../playlists/position.ts';
 import {
-  decodeEdits,
-  decodeSongs,
-  decodeSource,
   type Edit,
+  EDITS_PAGE,
   isEditsPart,
   PAGE_ENTRIES,
+  SONGS_PAGE,
   songsPart,
+  SOURCE,
   SOURCE_PART,
 } from './list-records.ts';
 import { NO_SOURCE, type QueueEntry, type Source } from './queue.ts';
@@ -60,10 +61,26 @@ export function latestEdits(pages: readonly EditPage[], list: ListRef | undefine
   return latest;
 }
 
+/** Keys are reused, so a register may hold a part of another list. */
+function newestOfList<T extends { readonly list: number }>(
+  list: number,
+  winners: Winners,
+  format: ValueFormat<T>,
+): T | undefined {
+  return newest(winners, (value) => {
+    const record = format.decode(value);
+    return record.list === list ? record : undefined;
+  })?.record;
+}
+
 const editPagesOf = (parts: Parts): EditPage[] =>
   [...parts].flatMap(([part, winners]) =>
     isEditsPart(part)
-      ? winners.map(({ origin, value }) => ({ origin, part, edits: (value && readable(value, decodeEdits)) ?? [] }))
+      ? winners.map(({ origin, value }) => ({
+          origin,
+          part,
+          edits: (value && readable(value, EDITS_PAGE.decode)) ?? [],
+        }))
       : [],
   );
 
@@ -77,7 +94,7 @@ function storedEntries(parts: Parts, { id, length }: ListRef): Placed[] {
   const placed: Placed[] = [];
   for (let first = 0; first < length; first += PAGE_ENTRIES) {
     const winners = (parts.get(songsPart(first / PAGE_ENTRIES)) ?? []).filter(({ value }) => value !== null);
-    const entries = newest(winners, (value) => decodeSongs(value, id))?.record ?? [];
+    const entries = newestOfList(id, winners, SONGS_PAGE)?.entries ?? [];
     for (const [i, entry] of entries.slice(0, length - first).entries())
       placed.push({ entry, position: positions[first + i] as Position });
   }
@@ -105,7 +122,7 @@ export function mergeList(parts: Parts, ref: ListRef | undefined): MergedList {
     positions: new Map(sorted.map(({ entry, position }) => [entry.id, position])),
     stored: new Set(stored.map(({ entry }) => entry.id)),
     editPages,
-    source: (ref && newest(parts.get(SOURCE_PART) ?? [], (value) => decodeSource(value, ref.id))?.record) ?? NO_SOURCE,
+    source: (ref && newestOfList(ref.id, parts.get(SOURCE_PART) ?? [], SOURCE)?.source) ?? NO_SOURCE,
     isComplete: stored.length === (ref?.length ?? 0),
   };
 }

@@ -1,26 +1,27 @@
 // Everyone's queues and autoplay settings, as a kind of user data.
-//
-// `session/<profile>/<device>` and the keys below it: see session-record.ts and list-records.ts
-// `session/<profile>/autoplay` -> true; deleted when autoplay is off; absent until the person chooses
-// `session/<profile>/started/…`: see started.ts
 import { encode } from '../../../lib/codec.ts';
-import { type DeviceId, isId, shortId, type SongId } from '../../../lib/ids.ts';
+import { type DeviceId, shortId, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { newEntryId } from '../../../lib/music/queue-edits.ts';
+import { defineKey, idPart } from '../../../lib/records/keys.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from '../base/kind.ts';
 import { newest, setOrDelete, setWithin, type Stamped } from '../base/merge.ts';
 import { type Move } from '../base/move.ts';
-import { type NamedProfile, parseProfilePart, PARTY, type Profile, profilePart } from '../base/profile.ts';
+import { type NamedProfile, parseProfilePart, PARTY, type Profile, profileInKey } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
 import { withoutExplicit } from './explicit.ts';
 import { moveSource, SOURCE_PART } from './list-records.ts';
 import { NO_SOURCE, type OwnedQueue, type Queue, type QueueChange, type QueueOwner } from './queue.ts';
-import { decodeSession } from './session-record.ts';
+import { SESSION } from './session-record.ts';
 import { SESSION_PART, StoredQueue } from './stored-queue.ts';
-import { decodeStart, type Start, startChanges, startedPathOf } from './started.ts';
+import { START, type Start, startChanges, startedPathOf } from './started.ts';
 
-const AUTOPLAY = 'autoplay';
+/** The key of a queue's session record (session-record.ts). The keys of its list (list-records.ts) continue it. */
+const QUEUE_KEY = defineKey('session', { profile: profileInKey, device: idPart<DeviceId>() });
+
+/** Its value is true. It is deleted when autoplay is off, and absent until the person chooses. */
+const AUTOPLAY_KEY = defineKey('session', { profile: profileInKey }, { ending: 'autoplay' });
 
 interface Queues {
   readonly stored: Map<Profile, Map<DeviceId, StoredQueue>>;
@@ -31,8 +32,8 @@ interface Queues {
 /** A whole queue, as a music app saves it. */
 export type SavedQueue = Pick<Queue, 'app' | 'index' | 'playing' | 'positionMs' | 'songs'>;
 
-export const queueKey = ({ profile, device }: QueueOwner, part = SESSION_PART): string =>
-  `session/${profilePart(profile)}/${device}${part && `/${part}`}`;
+export const queueKey = (owner: QueueOwner, part = SESSION_PART): string =>
+  part === SESSION_PART ? QUEUE_KEY.of(owner) : `${QUEUE_KEY.of(owner)}/${part}`;
 
 interface KeyParts {
   readonly profile: Profile;
@@ -44,14 +45,16 @@ interface KeyParts {
 }
 
 function parseKey(key: string): KeyParts | undefined {
-  const [, name, device, ...more] = key.split('/');
-  const profile = parseProfilePart(name);
-  if (profile === undefined) return undefined;
-  if (device === AUTOPLAY && more.length === 0) return { profile };
+  const autoplay = AUTOPLAY_KEY.parse(key);
+  if (autoplay) return autoplay;
+  const [register, person, device, ...more] = key.split('/');
   const path = startedPathOf(key);
-  if (path) return { profile, path };
-  if (!isId(device)) return undefined;
-  return { profile, device: device as DeviceId, ...(more.length > 0 && { part: more.join('/') }) };
+  if (path) {
+    const profile = parseProfilePart(person);
+    return profile && { profile, path };
+  }
+  const owner = QUEUE_KEY.parse([register, person, device].join('/'));
+  return owner && more.length > 0 ? { ...owner, part: more.join('/') } : owner;
 }
 
 class QueuesOfPeople {
@@ -110,7 +113,7 @@ class QueuesOfPeople {
   }
 
   setAutoplay(who: NamedProfile, isOn: boolean): Promise<Acknowledgement> {
-    const change = { key: `session/${profilePart(who.profile)}/${AUTOPLAY}`, value: isOn ? encode(true) : null };
+    const change = { key: AUTOPLAY_KEY.of(who), value: isOn ? encode(true) : null };
     return this.#writer.inTurn('queues', () => this.#writer.write([...this.#writer.introduce(who), change]));
   }
 
@@ -175,7 +178,7 @@ export const queues = defineKind({
       parts: parseKey,
       move: moveSession,
       put: ({ stored, autoplay, started }, { profile, path, device, part = SESSION_PART }, winners) => {
-        if (path) return setWithin(started, profile, path, newest(winners, decodeStart));
+        if (path) return setWithin(started, profile, path, newest(winners, START.decode));
         if (device === undefined) {
           const isOn = newest(winners, () => true) !== undefined;
           return setOrDelete(autoplay, profile, winners.length > 0 ? isOn : undefined);
@@ -185,7 +188,7 @@ export const queues = defineKind({
         setWithin(stored, profile, device, queue);
       },
       facts: (value) => {
-        const { songs, index, positionMs, playing, at, cursor } = decodeSession(value);
+        const { songs, index, positionMs, playing, at, cursor } = SESSION.decode(value);
         return {
           song: songs[index] ?? null,
           songs: Math.max(songs.length, cursor?.list.length ?? 0),

@@ -1,24 +1,17 @@
 // The register with a queue's playback state, in the format that releases before 0.3 read and write. They take its songs
 // for the whole queue. For this version the songs are only a window onto the list, which has registers of its own.
-//
-// `session/<profile>/<device>` -> [[song 16, …], index, position ms, playing, wall ms, name of the app or null,
-//   [wall ms again, [device 16, …], Lamport time of their choice, house ms of the position, repeat, Lamport time of the
-//   last press] or null, hints at the picked tracks (queue-tracks.ts) or null, cursor or null, sleep timer or null, …]
-// cursor: [list id, Lamport time of the list, its length, position of its first song, current entry, index of that
-//   entry in the list, its index in the window, length of the window, checksum of the window]
-// sleep timer: ['at', house ms, Lamport time of the change], ['song', entry, Lamport time] or ['off', 0, Lamport time]
 import { REPEATS } from '../../../lib/api/playback.ts';
-import { checker } from '../../../lib/check.ts';
-import { decodeTuple, encode } from '../../../lib/codec.ts';
-import { contentId, type DeviceId, idToBytes, type SongId } from '../../../lib/ids.ts';
+import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { QUEUE_DEVICES_MAX, QUEUE_SONGS_MAX, QUEUE_WINDOW_SONGS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { EntryId } from '../../../lib/music/queue-edits.ts';
-import { compareStamps, type Value } from '../../../lib/protocol/operation.ts';
+import { compareStamps } from '../../../lib/protocol/operation.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { valueOf } from '../../../lib/records/values.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import { readable, type Winners } from '../base/merge.ts';
-import { isPosition, type Position } from '../playlists/position.ts';
-import type { Sleep, Sounding } from './queue.ts';
+import { type Position, positionField } from '../playlists/position.ts';
+import type { Repeat, Sleep, Sounding } from './queue.ts';
 
 /** Names one version of a queue's stored list. */
 export interface ListRef {
@@ -45,6 +38,7 @@ export interface SessionRecord {
   readonly at: WallClock;
   readonly app?: string | undefined;
   readonly sounding?: Sounding | undefined;
+  /** Hints at the picked tracks: see queue-tracks.ts. */
   readonly hints?: Uint8Array | undefined;
   /** Undefined if `songs` is the whole queue. */
   readonly cursor?: Cursor | undefined;
@@ -55,103 +49,142 @@ export interface SessionRecord {
   readonly rest: readonly unknown[];
 }
 
-const check = checker('BAD_OPERATION');
-
 export const checksumOf = (songs: readonly SongId[]): number =>
   Number.parseInt(contentId('queue', songs.join()).slice(0, 8), 16);
 
-/** An earlier version keeps the elements that it does not know. They count only beside the time they were written
- *  at. */
-const encodeSounding = ({ devices, chosen, placeAt, repeat, pressed }: Sounding, at: WallClock): unknown[] => [
-  at,
-  devices.map(idToBytes),
-  chosen,
-  placeAt,
-  REPEATS.indexOf(repeat),
-  pressed,
-];
+/** A newer version may know other ways to repeat. */
+const repeatField: codec.Codec<Repeat> = {
+  encode: (repeat) => REPEATS.indexOf(repeat),
+  decode: (wire) => REPEATS[codec.check.count(wire)] ?? 'off',
+};
 
-function decodeSounding(value: unknown, at: WallClock): Sounding | undefined {
-  if (value === null) return undefined;
-  const [writtenAt, devices, chosen, placeAt, repeat, pressed = chosen] = check.list(value, 5);
-  if (writtenAt !== at) return undefined;
-  const ids = check.list(devices).map((device) => check.id<DeviceId>(device));
-  if (ids.length > QUEUE_DEVICES_MAX) check.fail('too many devices');
-  if (typeof placeAt !== 'number' || !Number.isFinite(placeAt)) check.fail('a time');
-  return {
-    devices: ids,
-    chosen: check.lamport(chosen),
-    placeAt: placeAt as number,
-    repeat: REPEATS[check.count(repeat)] ?? 'off',
-    pressed: check.lamport(pressed),
-  };
+const SOUNDING = codec.tuple({
+  /** Repeats the record's wall time. */
+  writtenAt: codec.count,
+  devices: codec.list(codec.binaryId<DeviceId>(), { most: QUEUE_DEVICES_MAX }),
+  chosen: codec.lamport,
+  placeAt: codec.number,
+  repeat: repeatField,
+  pressed: codec.withDefault<Lamport | undefined>(codec.lamport, undefined),
+});
+
+const SOUNDING_TIME = codec.tuple({ writtenAt: codec.unchecked }, { least: 5 });
+
+/** An earlier version keeps the elements that it doesn't know, so they only count in a record of their own time. */
+function soundingAt(at: WallClock, wire: unknown): Sounding | undefined {
+  if (wire === undefined || SOUNDING_TIME.decode(wire).writtenAt !== at) return undefined;
+  const { devices, chosen, placeAt, repeat, pressed = chosen } = SOUNDING.decode(wire);
+  return { devices, chosen, placeAt, repeat, pressed };
 }
 
-const encodeCursor = ({ list, entry, index, window }: Cursor): unknown[] => [
-  ...[list.id, list.stamp, list.length, list.start],
-  ...[entry, index, window.index, window.length, window.checksum],
-];
+const CURSOR = codec.tuple({
+  listId: codec.count,
+  listStamp: codec.lamport,
+  listLength: codec.between(0, 2 * QUEUE_SONGS_MAX),
+  listStart: positionField,
+  /** The current entry, and its index in the list. */
+  entry: codec.count,
+  index: codec.count,
+  windowIndex: codec.count,
+  windowLength: codec.count,
+  windowChecksum: codec.count,
+});
 
-function decodeCursor(value: unknown): Cursor | undefined {
-  if (!Array.isArray(value)) return undefined;
-  const [id, stamp, length, start, entry, index, windowIndex, windowLength, checksum] = check.list(value, 9);
-  if (!isPosition(start) || check.count(length) > 2 * QUEUE_SONGS_MAX) return check.fail('a list');
-  return {
-    list: { id: check.count(id), stamp: check.lamport(stamp), length: length as number, start },
-    entry: check.count(entry),
-    index: check.count(index),
-    window: { index: check.count(windowIndex), length: check.count(windowLength), checksum: check.count(checksum) },
-  };
+const cursorField: codec.Codec<Cursor> = {
+  encode: ({ list, entry, index, window }) =>
+    CURSOR.encode({
+      listId: list.id,
+      listStamp: list.stamp,
+      listLength: list.length,
+      listStart: list.start,
+      entry,
+      index,
+      windowIndex: window.index,
+      windowLength: window.length,
+      windowChecksum: window.checksum,
+    }),
+  decode(wire) {
+    const cursor = CURSOR.decode(wire);
+    return {
+      list: { id: cursor.listId, stamp: cursor.listStamp, length: cursor.listLength, start: cursor.listStart },
+      entry: cursor.entry,
+      index: cursor.index,
+      window: { index: cursor.windowIndex, length: cursor.windowLength, checksum: cursor.windowChecksum },
+    };
+  },
+};
+
+const TIMER = codec.tuple({
+  /** Anything but `at` and `song` means that the timer is off. */
+  kind: codec.unchecked,
+  /** The time on the shared clock for `at`, and the entry for `song`. */
+  end: codec.unchecked,
+  changed: codec.withDefault(codec.count, 0),
+});
+
+type Timer = codec.Decoded<typeof TIMER>;
+
+function timerOf({ sleep, sleepChanged: changed = 0 }: SessionRecord): Timer | undefined {
+  if (sleep) return { kind: sleep.kind, end: sleep.kind === 'at' ? sleep.at : sleep.entry, changed };
+  return changed > 0 ? { kind: 'off', end: 0, changed } : undefined;
 }
 
-function encodeSleep({ sleep, sleepChanged = 0 }: SessionRecord): unknown[] | null {
-  if (sleep) return [sleep.kind, sleep.kind === 'at' ? sleep.at : sleep.entry, sleepChanged];
-  return sleepChanged > 0 ? ['off', 0, sleepChanged] : null;
+function sleepOf({ kind, end }: Timer): Sleep | undefined {
+  if (kind === 'at') return { kind, at: codec.count.decode(end) };
+  return kind === 'song' ? { kind, entry: codec.count.decode(end) } : undefined;
 }
 
-function decodeSleep(value: unknown): Pick<SessionRecord, 'sleep' | 'sleepChanged'> {
-  const [kind, number, changed = 0] = Array.isArray(value) ? value : [];
-  const sleepChanged = check.count(changed) || undefined;
-  if (kind === 'at') return { sleep: { kind, at: check.count(number) }, sleepChanged };
-  return { sleep: kind === 'song' ? { kind, entry: check.count(number) } : undefined, sleepChanged };
-}
+/** Reads anything but a list as a missing field. */
+const ifList = <T>(field: codec.Codec<T>): codec.Codec<T | undefined> => ({
+  ...codec.optional(field),
+  decode: (wire) => (Array.isArray(wire) ? field.decode(wire) : undefined),
+});
 
-export function encodeSession(record: SessionRecord): Value {
-  const { songs, index, positionMs, playing, at, app, sounding, hints, cursor, rest } = record;
-  const further = [
-    app ?? null,
-    sounding ? encodeSounding(sounding, at) : null,
-    hints ?? null,
-    cursor ? encodeCursor(cursor) : null,
-    encodeSleep(record),
-    ...rest,
-  ];
-  while (further.at(-1) === null) further.pop();
-  return encode([songs.map(idToBytes), index, positionMs, playing, at, ...further]);
-}
+const SESSION_FIELDS = {
+  songs: codec.list(codec.binaryId<SongId>(), { most: QUEUE_WINDOW_SONGS_MAX }),
+  index: codec.count,
+  positionMs: codec.count,
+  playing: codec.boolean,
+  at: codec.count,
+  app: codec.optional(codec.text(TAG_CHARACTERS_MAX)),
+  /** A `SOUNDING`, which `soundingAt` checks. */
+  sounding: codec.optional(codec.unchecked),
+  hints: codec.optional(codec.checked((wire) => (wire instanceof Uint8Array ? wire : undefined))),
+  cursor: ifList(cursorField),
+  timer: ifList(TIMER),
+};
 
-/** @throws PeerError BAD_OPERATION */
-export function decodeSession(value: Value): SessionRecord {
-  const elements = decodeTuple(value, 5);
-  const [ids, index, positionMs, playing, wall, app = null, sounding = null, hints, cursor, sleep, ...rest] = elements;
-  const songs = check.list(ids).map((song) => check.id<SongId>(song));
-  if (songs.length > QUEUE_WINDOW_SONGS_MAX || check.count(index) >= Math.max(1, songs.length)) check.fail('a queue');
-  if (typeof playing !== 'boolean') check.fail('playing');
-  const at = check.count(wall);
-  return {
-    songs,
-    index: index as number,
-    positionMs: check.count(positionMs),
-    playing: playing as boolean,
-    at,
-    app: app === null ? undefined : check.text(app, TAG_CHARACTERS_MAX),
-    sounding: decodeSounding(sounding, at),
-    hints: hints instanceof Uint8Array ? hints : undefined,
-    cursor: decodeCursor(cursor),
-    ...decodeSleep(sleep),
-    rest,
-  };
-}
+const KNOWN_FIELDS = codec.tuple(SESSION_FIELDS);
+
+export const SESSION = valueOf<SessionRecord>({
+  encode(record) {
+    const { songs, sounding, at, app, hints, cursor, rest } = record;
+    const known = KNOWN_FIELDS.encode({
+      ...record,
+      songs: [...songs],
+      app,
+      sounding: sounding && SOUNDING.encode({ ...sounding, devices: [...sounding.devices], writtenAt: at }),
+      hints,
+      cursor,
+      timer: timerOf(record),
+    });
+    // Empty fields at the end are left out.
+    const elements = [...known, ...rest];
+    while (elements.at(-1) === null) elements.pop();
+    return elements;
+  },
+  decode(wire) {
+    const { sounding, timer, ...known } = KNOWN_FIELDS.decode(wire);
+    if (known.index >= Math.max(1, known.songs.length)) codec.check.fail('a queue');
+    return {
+      ...known,
+      sounding: soundingAt(known.at, sounding),
+      sleep: timer && sleepOf(timer),
+      sleepChanged: timer?.changed || undefined,
+      rest: codec.check.list(wire).slice(Object.keys(SESSION_FIELDS).length),
+    };
+  },
+});
 
 const compareLists = (a: ListRef, b: ListRef): number => a.stamp - b.stamp || a.id - b.id;
 
@@ -170,7 +203,7 @@ export function mergeSessions(winners: Winners): SessionRecord | undefined {
   const records: SessionRecord[] = [];
   for (const { value } of winners.toSorted((a, b) => compareStamps(b, a))) {
     if (value === null) break;
-    const record = readable(value, decodeSession);
+    const record = readable(value, SESSION.decode);
     if (record) records.push(record);
   }
   const lists = records[0]?.cursor ? records.flatMap(({ cursor }) => cursor?.list ?? []) : [];

@@ -8,12 +8,12 @@ import type { WallClock } from '../../../lib/time.ts';
 import type { Winners } from '../base/merge.ts';
 import type { SongRelations } from '../base/song-relations.ts';
 import { windowStart } from './compat/queue-window.ts';
-import { encodeSource, SOURCE_PART } from './list-records.ts';
+import { SOURCE, SOURCE_PART } from './list-records.ts';
 import { type MergedList, mergeList } from './merge-list.ts';
 import { toStoredSongs } from './queue-tracks.ts';
 import { NO_SOURCE, type QueueChange, type QueueEntry, type QueueState } from './queue.ts';
 import { type ReadQueue, readQueue } from './read-queue.ts';
-import { checksumOf, encodeSession, type ListRef, mergeSessions, type SessionRecord } from './session-record.ts';
+import { checksumOf, type ListRef, mergeSessions, SESSION, type SessionRecord } from './session-record.ts';
 import { type ListWrite, writeEdits, writeList } from './write-list.ts';
 
 /** The key of the session record has no further part. */
@@ -64,16 +64,16 @@ export class StoredQueue {
   write(change: QueueChange, context: WriteContext): ReadonlyMap<string, Value | null> {
     const before = this.read(context.recordings);
     const unlisted = before && this.#unlistedSessionFor(change.queue, before, context);
-    if (unlisted) return new Map([[SESSION_PART, encodeSession(unlisted)]]);
+    if (unlisted) return new Map([[SESSION_PART, SESSION.encode(unlisted)]]);
     const list = context.sessionSongs === 'whole' ? undefined : this.#writeList(change, before, context);
     const values = new Map(list?.values);
     if (list) {
-      const source = encodeSource(list.ref.id, change.queue.source);
+      const source = SOURCE.encode({ list: list.ref.id, source: change.queue.source });
       const known = list.ref === this.#merged().ref ? this.#merged().source : NO_SOURCE;
-      if (!isSame(source, encodeSource(list.ref.id, known))) values.set(SOURCE_PART, source);
+      if (!isSame(source, SOURCE.encode({ list: list.ref.id, source: known }))) values.set(SOURCE_PART, source);
     }
     const record = this.#sessionFor(change.queue, { ref: list?.ref, start: before?.windowStart ?? 0 }, context);
-    if (!this.#isStored(record)) values.set(SESSION_PART, encodeSession(record));
+    if (!this.#isStored(record)) values.set(SESSION_PART, SESSION.encode(record));
     return values;
   }
 
@@ -132,7 +132,7 @@ export class StoredQueue {
     const record = { songs, index: window.index, positionMs, playing, at, app, sounding, cursor, ...timer, rest };
     const hinted = { ...record, hints: hints ?? undefined };
     // A full window with a very long app name has no room for hints.
-    return encodeSession(hinted).byteLength <= VALUE_BYTES_MAX ? hinted : record;
+    return SESSION.encode(hinted).byteLength <= VALUE_BYTES_MAX ? hinted : record;
   }
 
   /** An edit of the list leaves the session record alone if it can, so that it cannot undo a press on another computer.
@@ -141,6 +141,6 @@ export class StoredQueue {
     const stored = this.#record;
     if (stored?.sounding === undefined) return false;
     const cursor = record.cursor && { ...record.cursor, index: stored.cursor?.index ?? 0 };
-    return isSame(encodeSession({ ...record, at: stored.at, cursor }), encodeSession(stored));
+    return isSame(SESSION.encode({ ...record, at: stored.at, cursor }), SESSION.encode(stored));
   }
 }

@@ -5,7 +5,7 @@ import type { Lamport } from '../../../lib/lamport.ts';
 import { type EntryId, type EntryList, newEntryId } from '../../../lib/music/queue-edits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import { type Position, positionsBetween } from '../playlists/position.ts';
-import { type Edit, editsPart, encodeEdits, encodeSongs, PAGE_ENTRIES, songsPart } from './list-records.ts';
+import { type Edit, EDITS_PAGE, editsPart, PAGE_ENTRIES, SONGS_PAGE, songsPart } from './list-records.ts';
 import { isInEffect, latestEdits, type MergedList, type Parts, storedPositions } from './merge-list.ts';
 import type { QueueEntry } from './queue.ts';
 import type { ListRef } from './session-record.ts';
@@ -86,14 +86,14 @@ function editValues(
     const before = own.get(editsPart(page)) ?? [];
     const edits = before.filter(isNeeded);
     const kept = edits.length;
-    let bytes = waiting.length > 0 ? encodeEdits(edits).byteLength : 0;
+    let bytes = waiting.length > 0 ? EDITS_PAGE.encode(edits).byteLength : 0;
     while (bytes < EDIT_PAGE_BYTES && waiting.length > 0) {
       const edit = waiting.pop() as Edit;
       edits.push(edit);
-      bytes += encodeEdits([edit]).byteLength;
+      bytes += EDITS_PAGE.encode([edit]).byteLength;
     }
     if (kept < before.length || kept < edits.length)
-      values.set(editsPart(page), edits.length > 0 ? encodeEdits(edits) : null);
+      values.set(editsPart(page), edits.length > 0 ? EDITS_PAGE.encode(edits) : null);
   }
   return values;
 }
@@ -129,7 +129,7 @@ export function writeList(context: ListContext, { entries, index }: EntryList<Qu
     parts.get(songsPart(page))?.some(({ origin, value }) => origin === self && value !== null) ?? false;
   for (let page = 0; page * PAGE_ENTRIES < plain.length || isWritten(page); page += 1) {
     const some = plain.slice(page * PAGE_ENTRIES, (page + 1) * PAGE_ENTRIES);
-    values.set(songsPart(page), some.length > 0 ? encodeSongs(ref.id, some) : null);
+    values.set(songsPart(page), some.length > 0 ? SONGS_PAGE.encode({ list: ref.id, entries: some }) : null);
   }
   return { ref, values };
 }

@@ -33,10 +33,10 @@ import { Settled, type SettledBeat } from '../../../peer/replication/settled.ts'
 import { describeEvent } from '../../../peer/user-data/describe-event.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import { encodePlay } from '../../../peer/user-data/play.ts';
-import { encodeItem, encodePlaylist } from '../../../peer/user-data/playlists/playlist-records.ts';
+import { ITEM, PLAYLIST } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { type Position, positionsBetween } from '../../../peer/user-data/playlists/position.ts';
 import { PROFILE, profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { encodeSession } from '../../../peer/user-data/queues/session-record.ts';
+import { SESSION } from '../../../peer/user-data/queues/session-record.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { pullAll, replicaOptions } from '../../fixtures/replica.ts';
@@ -161,7 +161,7 @@ t.test('a log is read backwards, and only for some kinds, a person or a machine'
   const a = await peer(t);
   const [song, list, other] = [randomId<SongId>(), randomId<PlaylistId>(), randomId<PeerId>()];
   const [position] = positionsBetween(null, null, 1) as [Position];
-  const item = (adder: string) => encodeItem({ song, position, addedAt: 1, rest: [null, adder] });
+  const item = (adder: string) => ITEM.encode({ song, position, addedAt: 1, rest: [null, adder] });
   const election = encodeElection({ coordinator: other, before: null, term: 1, reason: 'first', at: 1 });
   const made: [string, Uint8Array][] = [
     [`item/${list}/${'1'.repeat(16)}`, item('anna')],
@@ -500,14 +500,14 @@ t.test('an event is told by the parts of its key and by its value, and what is n
   t.match(facts(album, encodeMark({ number: 1, rest: ['Kind of Blue'] })), { what: 'album', id: `al-${id}`, album: 'Kind of Blue' });
   t.match(facts('profile/anna', PROFILE.encode({ name: 'Anna' })), { profile: 'anna', profileName: 'Anna' });
   const anna = profileNamed('Anna').profile;
-  t.match(facts(`playlist/${id}`, encodePlaylist({ profile: anna, name: 'Road trip', born: 7, createdAt: 2_000, rest: [] })), { playlist: id, profile: 'anna', playlistName: 'Road trip', born: 7, at: '1970-01-01T00:00:02.000Z' });
+  t.match(facts(`playlist/${id}`, PLAYLIST.encode({ profile: anna, name: 'Road trip', born: 7, createdAt: 2_000, rest: [] })), { playlist: id, profile: 'anna', playlistName: 'Road trip', born: 7, at: '1970-01-01T00:00:02.000Z' });
   const [position] = positionsBetween(null, null, 1) as [Position];
-  t.match(facts(`item/${id}/${half}`, encodeItem({ song, position, addedAt: 3_000, rest: [] })), { playlist: id, item: half, song: id, position, at: '1970-01-01T00:00:03.000Z' });
+  t.match(facts(`item/${id}/${half}`, ITEM.encode({ song, position, addedAt: 3_000, rest: [] })), { playlist: id, item: half, song: id, position, at: '1970-01-01T00:00:03.000Z' });
   t.match(facts(`play/anna/${id}/${half}`, encodePlay({ at: 1e12, listenedMs: 61_000 })), { profile: 'anna', song: id, play: half, listenedMs: 61_000, at: '2001-09-09T01:46:40.000Z' });
   t.equal(facts(`play/anna/${id}/${half}`, encodePlay({ at: 4, listenedMs: 0 })).at, null, 'an imported play count has no date');
   const queue = { songs: [song], index: 0, positionMs: 5, playing: true, at: 5_000, rest: [] };
-  t.match(facts(`session/anna/${id}`, encodeSession(queue)), { profile: 'anna', device: id, song: id, songs: 1, positionMs: 5, playing: true, at: '1970-01-01T00:00:05.000Z' });
-  t.match(facts(`session/anna/${id}`, encodeSession({ ...queue, songs: [] })), { song: null, songs: 0 });
+  t.match(facts(`session/anna/${id}`, SESSION.encode(queue)), { profile: 'anna', device: id, song: id, songs: 1, positionMs: 5, playing: true, at: '1970-01-01T00:00:05.000Z' });
+  t.match(facts(`session/anna/${id}`, SESSION.encode({ ...queue, songs: [] })), { song: null, songs: 0 });
   const [from, to] = ['aa'.repeat(16), 'bb'.repeat(16)] as [PeerId, PeerId];
   const election = { coordinator: to, before: from, term: 7, reason: 'silent', at: 6_000 };
   t.same(facts('election/07', encodeElection(election)), { ...election, kind: 'election', key: 'election/07', slot: 7, at: '1970-01-01T00:00:06.000Z' });

@@ -10,7 +10,7 @@ import { Known } from '../../../peer/transport/known-peers.ts';
 import { FormerNetworks } from '../../../peer/core/networks/former.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import { encodePlay, playKey } from '../../../peer/user-data/play.ts';
-import { encodePlaylist, GONE, goneKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
+import { GONE, GONE_PLAYLIST_KEY, PLAYLIST, PLAYLIST_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { PROFILE, PROFILE_KEY, profileNamed, profilePart } from '../../../peer/user-data/base/profile.ts';
 import { encodeChoice } from '../../../peer/user-data/base/privacy-choice.ts';
 import { SWITCH_SCALE } from '../../../peer/user-data/privacy.ts';
@@ -38,8 +38,8 @@ const star = (song: string = SONG, starred = true): Change => ({
   value: starred ? encodeMark({ number: 1, rest: [] }) : null,
 });
 const playlist = (id: PlaylistId = LIST): Change => ({
-  key: playlistKey(id),
-  value: encodePlaylist({ profile, name: 'Mix', born: 1, createdAt: 1, rest: [] }),
+  key: PLAYLIST_KEY.of({ playlist: id }),
+  value: PLAYLIST.encode({ profile, name: 'Mix', born: 1, createdAt: 1, rest: [] }),
 });
 const holdings = (count: number): Change[] =>
   Array.from({ length: count }, (_, i) => ({ key: `holding/${i}`, value: Buffer.from('song') }));
@@ -180,7 +180,7 @@ async function killed(t: Test, { from, to }: Move): Promise<void> {
       HOUSE,
       [ANN, [NORA_PROFILE]],
       [ME, holdings(MANY + 1)],
-      [CAT, [{ key: goneKey(LIST), value: GONE }, ...holdings(100)]],
+      [CAT, [{ key: GONE_PLAYLIST_KEY.of({ playlist: LIST }), value: GONE }, ...holdings(100)]],
     );
   };
   const whole = await Disk.make(t);

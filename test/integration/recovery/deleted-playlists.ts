@@ -3,7 +3,7 @@ import t from 'tap';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import { systemClock } from '../../../lib/time.ts';
-import { GONE, goneKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
+import { GONE, GONE_PLAYLIST_KEY, PLAYLIST_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
@@ -77,8 +77,8 @@ t.test('a deletion without a record, as released versions write it, is restored 
   await (
     await attic.peer.core.session()
   ).replica.write([
-    { key: playlistKey(id), value: null },
-    { key: goneKey(id), value: GONE },
+    { key: PLAYLIST_KEY.of({ playlist: id }), value: null },
+    { key: GONE_PLAYLIST_KEY.of({ playlist: id }), value: GONE },
   ]);
   for (const each of [attic, hall]) t.same(...(await eventually(() => deletedOn(each), ['Old, 2, null'])));
 

@@ -5,7 +5,7 @@ import { contentId, type PeerId, type PlaylistId, randomHalfId, type SongId } fr
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { PlaylistTotals, type Totals } from '../../../peer/library/playlist-totals.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { encodeItem, itemKey } from '../../../peer/user-data/playlists/playlist-records.ts';
+import { ITEM, ITEM_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
 import type { Playlist } from '../../../peer/user-data/playlists/playlist.ts';
 import type { Position } from '../../../peer/user-data/playlists/position.ts';
 import { SmartLists } from '../../../peer/user-data/smart-lists.ts';
@@ -101,7 +101,7 @@ t.test('kept totals equal computed ones through edits, deleted songs and merges'
         playlists.move(list, { item: oneOf(random, playlists.items(list)).id, to: 0 }),
       'add elsewhere': (list) => {
         const item = { song: song(), position: 'a1' as Position, addedAt: 1e12 + below(1_000), rest: [] };
-        says(OTHER, itemKey(list, randomHalfId()), encodeItem(item));
+        says(OTHER, ITEM_KEY.of({ playlist: list, item: randomHalfId() }), ITEM.encode(item));
       },
       play: () => people.plays.played(anna, song(), { listenedMs: 1 }),
       'new song': () => put(`${files.size}`, 10 + files.size),

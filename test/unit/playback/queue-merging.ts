@@ -5,7 +5,7 @@ import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { isEvent } from '../../../lib/protocol/kinds.ts';
 import { queueKey } from '../../../peer/user-data/queues/queues.ts';
-import { encodeSession, mergeSessions, type SessionRecord } from '../../../peer/user-data/queues/session-record.ts';
+import { mergeSessions, SESSION, type SessionRecord } from '../../../peer/user-data/queues/session-record.ts';
 import { anna, annasQueue, numbered, song, songs } from '../../fixtures/annas-queue.ts';
 import { effort } from '../../fixtures/effort.ts';
 import { PHONE } from '../../fixtures/house-in-memory.ts';
@@ -195,7 +195,7 @@ t.test('beside an older computer', async (t) => {
     const window = (): SessionRecord => mergeSessions(house.store.winners(key))!;
     /** An older version changes the elements that it knows, and passes the others on. */
     const olderWrites = (change: Partial<SessionRecord>): void =>
-      house.says('b'.repeat(32) as PeerId, key, encodeSession({ ...window(), ...change }));
+      house.says('b'.repeat(32) as PeerId, key, SESSION.encode({ ...window(), ...change }));
     const isOutdated = () =>
       house.withPeople(({ queues }) => queues.isWindowOutdated({ profile: anna.profile, device: PHONE }));
     return { ...house, window, olderWrites, isOutdated };
@@ -230,7 +230,7 @@ t.test('beside an older computer', async (t) => {
     await update({ positionMs: 0, placeAtMs: sounding.placeAt + 50, ifBeganAtMs: sounding.placeAt });
     t.equal(window().sounding?.placeAt, sounding.placeAt + 50);
     const paused = { ...before, playing: false, sounding: { ...sounding, pressed: sounding.pressed + 1 } };
-    says('b'.repeat(32) as PeerId, key, encodeSession(paused));
+    says('b'.repeat(32) as PeerId, key, SESSION.encode(paused));
     t.has(await queue(), { playing: false });
   });
 

@@ -3,7 +3,7 @@ import t from 'tap';
 import type { DeviceId, PeerId } from '../../../lib/ids.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import { queueKey } from '../../../peer/user-data/queues/queues.ts';
-import { decodeSession, encodeSession, type SessionRecord } from '../../../peer/user-data/queues/session-record.ts';
+import { SESSION, type SessionRecord } from '../../../peer/user-data/queues/session-record.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { ATTIC, houseInMemory, KITCHEN, PHONE, SONG_MS, songNamed, START } from '../../fixtures/house-in-memory.ts';
 
@@ -77,7 +77,7 @@ t.test('a press on one machine counts more than a correction on another, which d
   const { says, heard } = house();
   const value = (index: number, pressed: number): Value => {
     const sounding = { devices: [PHONE], chosen: 1, placeAt: START, repeat: 'off' as const, pressed };
-    return encodeSession({ songs: [ONE, TWO], index, positionMs: 0, playing: true, at: 1, sounding, rest: [] });
+    return SESSION.encode({ songs: [ONE, TWO], index, positionMs: 0, playing: true, at: 1, sounding, rest: [] });
   };
   const key = queueKey({ profile: anna.profile, device: PHONE });
   says('b'.repeat(32) as PeerId, key, value(1, 7));
@@ -94,8 +94,8 @@ t.test('after a cut each device follows the later choice, on every machine', asy
     return { songs: [ONE], index: 0, positionMs: 0, playing, at: 1, sounding, rest: [] };
   };
   const written = [
-    [queueKey({ profile: anna.profile, device: PHONE }), encodeSession(queue(5, [KITCHEN, ATTIC]))],
-    [queueKey({ profile: ben.profile, device: ATTIC }), encodeSession(queue(7, [KITCHEN]))],
+    [queueKey({ profile: anna.profile, device: PHONE }), SESSION.encode(queue(5, [KITCHEN, ATTIC]))],
+    [queueKey({ profile: ben.profile, device: ATTIC }), SESSION.encode(queue(7, [KITCHEN]))],
   ] as const;
   const origin = 'b'.repeat(32) as PeerId;
   for (const [key, value] of written) sides[0]?.says(origin, key, value);
@@ -142,13 +142,13 @@ t.test('a machine of an earlier version changes a queue, and its word counts', a
     sounding,
     rest: ['newer'],
   };
-  t.has(decodeSession(encodeSession(queue)), queue);
+  t.has(SESSION.decode(SESSION.encode(queue)), queue);
   // An earlier version keeps the elements that it does not know, and writes its own time.
   const { people, says, heard } = house();
   says(
     'b'.repeat(32) as PeerId,
     queueKey({ profile: anna.profile, device: PHONE }),
-    encodeSession({ ...queue, rest: [] }),
+    SESSION.encode({ ...queue, rest: [] }),
   );
   await people.settled();
   await people.queues.save(anna, PHONE, { songs: [TWO], index: 0, positionMs: 0, playing: false });

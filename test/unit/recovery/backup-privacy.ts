@@ -5,7 +5,7 @@ import { encode } from '../../../lib/codec.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { restoredId } from '../../../peer/user-data/playlists/derived-ids.ts';
-import { GONE, goneKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
+import { GONE, GONE_PLAYLIST_KEY, PLAYLIST_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { backupOf, computer, heron, punt, restore } from '../../fixtures/backups.ts';
 import type { PeopleInMemory } from '../../fixtures/people.ts';
 
@@ -28,8 +28,8 @@ t.test('a restored playlist has the stricter of its visibilities, whoever delete
         await playlists.changeDetails(id, { visibility: after });
         if (deleter === 'this computer') await playlists.delete(id);
         if (deleter === 'an older computer') {
-          here.says('b'.repeat(32) as PeerId, playlistKey(id), null);
-          here.says('b'.repeat(32) as PeerId, goneKey(id), GONE);
+          here.says('b'.repeat(32) as PeerId, PLAYLIST_KEY.of({ playlist: id }), null);
+          here.says('b'.repeat(32) as PeerId, GONE_PLAYLIST_KEY.of({ playlist: id }), GONE);
         }
         const { skipped } = await restore(here, backup);
         t.strictSame(

@@ -17,11 +17,11 @@ import { place } from '../../../peer/user-data/playlists/placing.ts';
 import { decodePlay, encodePlay, parsePlayKey, playKey, timesHeard } from '../../../peer/user-data/play.ts';
 import { mergeItem, mergePlaylist } from '../../../peer/user-data/playlists/playlist.ts';
 import { shownNames } from '../../../peer/user-data/playlists/playlist-names.ts';
-import { decodeItem, decodePlaylist, encodeItem, encodePlaylist, itemKey, parseItemKey, parsePlaylistKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
+import { ITEM, ITEM_KEY, PLAYLIST, PLAYLIST_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { isPosition, type Position, positionsBetween } from '../../../peer/user-data/playlists/position.ts';
 import { decodeProfile, PROFILE, type Profile, PROFILE_KEY, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { queueKey, queues } from '../../../peer/user-data/queues/queues.ts';
-import { decodeSession, encodeSession } from '../../../peer/user-data/queues/session-record.ts';
+import { SESSION } from '../../../peer/user-data/queues/session-record.ts';
 import { checkRating } from '../../../peer/user-data/rating.ts';
 import { Summaries } from '../../../peer/user-data/summaries.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
@@ -80,7 +80,7 @@ t.test('what was deleted stays deleted when its deleter comes back with an old d
   const [kept, deleted] = [await people.playlists.create(who, { name: 'kept', songs: [ONE, TWO] }), await people.playlists.create(who, { name: 'deleted', songs: [ONE] })];
   const [gone, moved] = kept.items as [ItemId, ItemId];
   const of = async (key: string): Promise<Operation> => (await store.held([{ origin: replica.self, key }]))[0] as Operation;
-  const before = [await of(playlistKey(deleted.id)), await of(itemKey(kept.id, gone))];
+  const before = [await of(PLAYLIST_KEY.of({ playlist: deleted.id })), await of(ITEM_KEY.of({ playlist: kept.id, item: gone }))];
   await people.playlists.delete(deleted.id);
   await people.playlists.remove(kept.id, [gone]);
   // what the old disk still shows is edited: the tombstones lie in the registers that the edits overwrite
@@ -174,8 +174,8 @@ t.test('every profile has one form in keys, which is read back, parts no key and
 
 t.test('keys are read back, and others of their kind are not', async (t) => {
   const [playlist, item, play] = [randomId<PlaylistId>(), randomHalfId<ItemId>(), randomHalfId<PlayId>()];
-  t.equal(parsePlaylistKey(playlistKey(playlist)), playlist);
-  t.same(parseItemKey(itemKey(playlist, item)), { playlist, item });
+  t.same(PLAYLIST_KEY.parse(PLAYLIST_KEY.of({ playlist })), { playlist });
+  t.same(ITEM_KEY.parse(ITEM_KEY.of({ playlist, item })), { playlist, item });
   for (const thing of [{ what: 'song', id: ONE }, { what: 'album', id: `al-${ONE}` }, { what: 'artist', id: `ar-${ONE}` }] as const) {
     t.same(parseMarkKey('star', markKey('star', { profile: NORA, ...thing })), { profile: NORA, ...thing });
     t.equal(parseMarkKey('star', markKey('rating', { profile: NORA, ...thing })), undefined);
@@ -184,7 +184,7 @@ t.test('keys are read back, and others of their kind are not', async (t) => {
   const parseQueueKey = (key: string) => (key.startsWith('session/') ? queues.registers['session']?.parts(key) : undefined);
   t.same(parseQueueKey(queueKey({ profile: NORA, device: DEVICE })), { profile: NORA, device: DEVICE });
   const parseStarKey = (key: string) => parseMarkKey('star', key);
-  for (const parse of [parsePlaylistKey, parseItemKey, parseStarKey, parsePlayKey, parseQueueKey]) {
+  for (const parse of [PLAYLIST_KEY.parse, ITEM_KEY.parse, parseStarKey, parsePlayKey, parseQueueKey]) {
     for (const key of ['', 'star', `star/nora/album/${ONE}`, `star/nora/song/${ONE}/x`, 'playlist/x', `playlist/${ONE}/x`, `item/${ONE}`, `item/${ONE}/${ONE}`, `play/nora/${ONE}`, `session/nora/x`]) {
       t.equal(parse(key), undefined, `${parse.name} ${key}`);
     }
@@ -196,23 +196,23 @@ t.test('values are read back with what a newer version added, and junk is refuse
   const playlist = { profile: NORA, name: 'Mix', born: 5, createdAt: 1e12, rest };
   const item = { song: ONE, position: position('a0'), addedAt: 1e12, rest };
   const session = { songs: [ONE, TWO], index: 1, positionMs: 5_000, playing: true, at: 1e12, rest };
-  t.same(decodePlaylist(encodePlaylist(playlist)), playlist);
-  t.same(decodeItem(encodeItem(item)), item);
-  t.same(decodeSession(encodeSession(session)), session);
+  t.same(PLAYLIST.decode(PLAYLIST.encode(playlist)), playlist);
+  t.same(ITEM.decode(ITEM.encode(item)), item);
+  t.same(SESSION.decode(SESSION.encode(session)), session);
   t.same(decodeMark(encodeMark({ number: 1e12, rest })), { number: 1e12, rest });
   t.same(decodeMark(encodeMark({ number: 4, rest }), checkRating), { number: 4, rest });
   t.same(decodePlay(encodePlay({ at: 1e12, listenedMs: 3 })), { at: 1e12, listenedMs: 3 });
   t.equal(decodeProfile(NORA, PROFILE.encode({ name: 'NORA' })), 'NORA');
   const longest = { ...session, songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX }, () => ONE), rest: [] };
-  t.ok(encodeSession(longest).byteLength < VALUE_BYTES_MAX - 1_024, 'the longest queue leaves room');
+  t.ok(SESSION.encode(longest).byteLength < VALUE_BYTES_MAX - 1_024, 'the longest queue leaves room');
   const bad = { code: 'BAD_OPERATION' };
   t.throws(() => decodeProfile(NORA, PROFILE.encode({ name: 'Anna' })), bad, 'nobody is shown under another name');
   t.throws(() => decodeProfile(NORA, PROFILE.encode({ name: ' nora' })), bad);
-  for (const wrong of [{ profile: 'Nora' as Profile }, { name: '' }, { name: ' x' }, { name: 'x'.repeat(200) }, { born: -1 }, { createdAt: Number.NaN }]) t.throws(() => decodePlaylist(encodePlaylist({ ...playlist, ...wrong })), bad);
-  for (const wrong of ['', 'a', '!', 'a0!', 'a00', 'b0', `A${'0'.repeat(26)}`, 'a0'.padEnd(POSITION_CHARACTERS_MAX + 1, '1'), 'é0']) t.throws(() => decodeItem(encodeItem({ ...item, position: position(wrong) })), bad, wrong.slice(0, 30));
-  for (const wrong of [{ index: 2 }, { index: -1 }, { playing: 1 as never }, { songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX + 1 }, () => ONE) }]) t.throws(() => decodeSession(encodeSession({ ...session, ...wrong })), bad);
+  for (const wrong of [{ profile: 'Nora' as Profile }, { name: '' }, { name: ' x' }, { name: 'x'.repeat(200) }, { born: -1 }, { createdAt: Number.NaN }]) t.throws(() => PLAYLIST.decode(PLAYLIST.encode({ ...playlist, ...wrong })), bad);
+  for (const wrong of ['', 'a', '!', 'a0!', 'a00', 'b0', `A${'0'.repeat(26)}`, 'a0'.padEnd(POSITION_CHARACTERS_MAX + 1, '1'), 'é0']) t.throws(() => ITEM.decode(ITEM.encode({ ...item, position: position(wrong) })), bad, wrong.slice(0, 30));
+  for (const wrong of [{ index: 2 }, { index: -1 }, { playing: 1 as never }, { songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX + 1 }, () => ONE) }]) t.throws(() => SESSION.decode(SESSION.encode({ ...session, ...wrong })), bad);
   for (const rating of [0, 6, 2.5]) t.throws(() => decodeMark(encodeMark({ number: rating, rest: [] }), checkRating), bad);
-  for (const read of [decodePlaylist, decodeItem, decodeSession, decodeMark, decodePlay]) {
+  for (const read of [PLAYLIST.decode, ITEM.decode, SESSION.decode, decodeMark, decodePlay]) {
     for (const junk of [Buffer.from([0xff]), encode(null), encode([]), encode({ a: 1 }), Buffer.alloc(VALUE_BYTES_MAX + 1)]) t.throws(() => read(junk), bad);
   }
 });
@@ -291,15 +291,15 @@ const anyWrite: fc.Arbitrary<Omit<Written, 'lamport'>> = fc
     const thing = [{ what: 'song', id: song }, { what: 'album', id: `al-${song}` }, { what: 'artist', id: `ar-${song}` }][number % 3] as Thing;
     const [key, value] = {
       profile: [PROFILE_KEY.of({ profile }), PROFILE.encode({ name: number > 2 ? profile : profile.toUpperCase() })],
-      playlist: [playlistKey(playlistId(digit)), encodePlaylist({ profile, name, born: number, createdAt: number, rest })],
-      item: [itemKey(playlistId(digit), itemId(other)), encodeItem({ song: songId(String(number)), position: position(place), addedAt: number, rest })],
+      playlist: [PLAYLIST_KEY.of({ playlist: playlistId(digit) }), PLAYLIST.encode({ profile, name, born: number, createdAt: number, rest })],
+      item: [ITEM_KEY.of({ playlist: playlistId(digit), item: itemId(other) }), ITEM.encode({ song: songId(String(number)), position: position(place), addedAt: number, rest })],
       star: [markKey('star', { profile, ...thing }), encodeMark({ number, rest })],
       rating: [markKey('rating', { profile, ...thing }), encodeMark({ number, rest })],
       play: [playKey({ profile, song }, other.repeat(16) as PlayId), encodePlay({ at: number, listenedMs: number })],
       hidden: [markKey('hidden', { profile, ...thing }), encodeMark({ number, rest: [name, ...rest] })],
       correction: [correctionKey({ song, field: other === '1' ? 'title' : 'year' }), encodeCorrection({ value: other === '1' ? name : number, by: profile, at: number, rest })],
       skip: [playKey({ profile, song }, other.repeat(16) as PlayId, 'skip'), encodePlay({ at: number, listenedMs: number })],
-      session: [queueKey({ profile, device: DEVICE }), encodeSession({ songs: [song], index: 0, positionMs: number, playing: true, at: number, rest })],
+      session: [queueKey({ profile, device: DEVICE }), SESSION.encode({ songs: [song], index: 0, positionMs: number, playing: true, at: number, rest })],
       other: [`star/${profile}/album/${song}`, encode(number)],
     }[kind] as [string, Uint8Array];
     return { origin, key, value: what === 'tombstone' ? null : what === 'junk' ? encode(['?', number]) : value };
@@ -393,14 +393,14 @@ t.test('a newer unstar hides an older star of another machine, and an older one 
 });
 
 t.test('a playlist or an item that anybody deleted is gone, however new the others are', async (t) => {
-  const value = encodePlaylist({ profile: NORA, name: 'Mix', born: 1, createdAt: 1, rest: [] });
-  const item = encodeItem({ song: ONE, position: position('a0'), addedAt: 1, rest: [] });
+  const value = PLAYLIST.encode({ profile: NORA, name: 'Mix', born: 1, createdAt: 1, rest: [] });
+  const item = ITEM.encode({ song: ONE, position: position('a0'), addedAt: 1, rest: [] });
   const of = (origin: PeerId, lamport: number, some: Uint8Array | null): Operation => operationOf({ origin, lamport, key: 'x', value: some });
   t.equal(mergePlaylist([of(ANN, 9, value), of(BEN, 2, null)]), undefined);
-  const older = encodePlaylist({ profile: NORA, name: 'Older', born: 0, createdAt: 1, rest: [] });
+  const older = PLAYLIST.encode({ profile: NORA, name: 'Older', born: 0, createdAt: 1, rest: [] });
   t.match(mergePlaylist([of(ANN, 9, value), of(BEN, 2, older)]), { name: 'Mix', born: 0 }, 'the last name, and the first birth that is known');
   t.equal(mergeItem([of(ANN, 9, item), of(BEN, 2, null)]), undefined);
-  t.equal(mergeItem([of(ANN, 2, item), of(BEN, 9, encodeItem({ song: ONE, position: position('a5'), addedAt: 1, rest: [] }))])?.position, 'a5', 'the last move counts');
+  t.equal(mergeItem([of(ANN, 2, item), of(BEN, 9, ITEM.encode({ song: ONE, position: position('a5'), addedAt: 1, rest: [] }))])?.position, 'a5', 'the last move counts');
   t.equal(timesHeard(['a', 'b', 'c'].map((key, i) => ({ ...of(ANN, 1, i === 2 ? null : encodePlay({ at: 5, listenedMs: 1 })), key })))?.length, 2);
 });
 
@@ -471,7 +471,7 @@ t.test('a playlist is made, filled, ordered and emptied, each command as one bat
   await people.settled();
   t.throws(() => people.playlists.playlist(id), { code: 'NOT_FOUND' });
   t.same(people.playlists.items(id), [], 'nor is anything of it shown');
-  says(BEN, itemKey(id, itemId('9')), encodeItem({ song: ONE, position: position('a0'), addedAt: 1, rest: [] }));
+  says(BEN, ITEM_KEY.of({ playlist: id, item: itemId('9') }), ITEM.encode({ song: ONE, position: position('a0'), addedAt: 1, rest: [] }));
   t.same(await songs(id), [], 'not even what comes later');
   await t.rejects(people.playlists.add(id, { songs: [ONE] }), { code: 'NOT_FOUND' });
 });
@@ -496,7 +496,7 @@ t.test('two edits at once of one playlist both count', async (t) => {
 t.test('taking out what one saw as the third leaves what became the third meanwhile', async (t) => {
   const { people, says, songs } = world(t);
   const { id, items } = await people.playlists.create(nora, { name: 'Mix', songs: [ONE, TWO, THREE, ONE] });
-  says(BEN, itemKey(id, items[0] as ItemId), null);
+  says(BEN, ITEM_KEY.of({ playlist: id, item: items[0] as ItemId }), null);
   await people.playlists.remove(id, [items[2] as ItemId]);
   t.same(await songs(id), [TWO, ONE]);
 });
@@ -505,13 +505,13 @@ t.test('who moves, renames, stars or rates keeps what a newer version wrote besi
   const { people, store, says } = world(t);
   const id = playlistId('7');
   const rest = ['from the future', 2];
-  says(BEN, playlistKey(id), encodePlaylist({ profile: NORA, name: 'Mix', born: 1, createdAt: 5, rest }));
-  says(BEN, itemKey(id, itemId('1')), encodeItem({ song: ONE, position: position('a0'), addedAt: 5, rest }));
-  says(BEN, itemKey(id, itemId('2')), encodeItem({ song: TWO, position: position('a0'), addedAt: 5, rest }));
+  says(BEN, PLAYLIST_KEY.of({ playlist: id }), PLAYLIST.encode({ profile: NORA, name: 'Mix', born: 1, createdAt: 5, rest }));
+  says(BEN, ITEM_KEY.of({ playlist: id, item: itemId('1') }), ITEM.encode({ song: ONE, position: position('a0'), addedAt: 5, rest }));
+  says(BEN, ITEM_KEY.of({ playlist: id, item: itemId('2') }), ITEM.encode({ song: TWO, position: position('a0'), addedAt: 5, rest }));
   says(BEN, markKey('star', { profile: NORA, ...ONE_SONG }), encodeMark({ number: 5, rest }));
   says(BEN, markKey('rating', { profile: NORA, ...ONE_SONG }), encodeMark({ number: 1, rest }));
   const queue = { songs: [], index: 0, positionMs: 0, playing: false, at: 5, rest };
-  says(BEN, queueKey({ profile: NORA, device: DEVICE }), encodeSession(queue));
+  says(BEN, queueKey({ profile: NORA, device: DEVICE }), SESSION.encode(queue));
   await people.playlists.rename(id, 'Other');
   await people.playlists.move(id, { item: itemId('1'), to: 1 });
   await people.playlists.add(id, { songs: [THREE], at: 1 });
@@ -519,11 +519,11 @@ t.test('who moves, renames, stars or rates keeps what a newer version wrote besi
   await people.ratings.rate(nora, ONE_SONG, 5);
   await people.queues.save(nora, DEVICE, { songs: [TWO], index: 0, positionMs: 1, playing: true });
   const mine = (key: string): Uint8Array => store.winners(key).find(({ origin }) => origin === HERE)?.value as Uint8Array;
-  t.same(decodePlaylist(mine(playlistKey(id))), { profile: NORA, name: 'Other', born: 1, createdAt: 5, rest });
-  t.match(decodeItem(mine(itemKey(id, itemId('1')))), { song: ONE, addedAt: 5, rest });
+  t.same(PLAYLIST.decode(mine(PLAYLIST_KEY.of({ playlist: id }))), { profile: NORA, name: 'Other', born: 1, createdAt: 5, rest });
+  t.match(ITEM.decode(mine(ITEM_KEY.of({ playlist: id, item: itemId('1') }))), { song: ONE, addedAt: 5, rest });
   t.same(decodeMark(mine(markKey('star', { profile: NORA, ...ONE_SONG }))), { number: 5, rest }, 'a star keeps its date too');
   t.same(decodeMark(mine(markKey('rating', { profile: NORA, ...ONE_SONG }))), { number: 5, rest });
-  const saved = decodeSession(mine(queueKey({ profile: NORA, device: DEVICE })));
+  const saved = SESSION.decode(mine(queueKey({ profile: NORA, device: DEVICE })));
   t.match(saved, { songs: [TWO], playing: true, rest: queue.rest });
   await people.settled();
   t.same(people.playlists.items(id).map(({ song }) => song), [TWO, THREE, ONE]);
@@ -533,7 +533,7 @@ t.test('of a name that two sides of a partition gave, the older playlist keeps i
   const { people, says } = world(t);
   const { id: mine } = await people.playlists.create(nora, { name: 'Mix', songs: [] });
   const theirs = playlistId('0');
-  says(BEN, playlistKey(theirs), encodePlaylist({ profile: NORA, name: 'mix', born: 50, createdAt: 1, rest: [] }));
+  says(BEN, PLAYLIST_KEY.of({ playlist: theirs }), PLAYLIST.encode({ profile: NORA, name: 'mix', born: 50, createdAt: 1, rest: [] }));
   const names = async (): Promise<(string | undefined)[]> => {
     await people.settled();
     return [mine, theirs].map((id) => people.playlists.all().find((playlist) => playlist.id === id)?.shownName);
@@ -543,7 +543,7 @@ t.test('of a name that two sides of a partition gave, the older playlist keeps i
   t.same(await names(), ['Mox', 'mix']);
   await people.playlists.rename(theirs, 'mix');
   await t.rejects(people.playlists.rename(mine, 'MIX'), { code: 'EXISTS' });
-  says(CAT, playlistKey(mine), encodePlaylist({ profile: NORA, name: 'mix', born: people.playlists.playlist(mine).born, createdAt: 1, rest: [] }));
+  says(CAT, PLAYLIST_KEY.of({ playlist: mine }), PLAYLIST.encode({ profile: NORA, name: 'mix', born: people.playlists.playlist(mine).born, createdAt: 1, rest: [] }));
   t.same(await names(), ['mix', 'mix-2'], 'later written, earlier born');
   await people.playlists.delete(mine);
   t.same(await names(), [undefined, 'mix']);
@@ -661,7 +661,7 @@ t.test('every play counts once, on whichever machine, and a session is what its 
   t.same([await next(ONE), await next(TWO)], [[], []], 'at the end of a queue nothing comes next');
   await people.settled();
   const before = changes();
-  says(BEN, queueKey({ profile: NORA, device: DEVICE }), encodeSession({ songs: [THREE], index: 0, positionMs: 9, playing: false, at: 1, rest: [] }));
+  says(BEN, queueKey({ profile: NORA, device: DEVICE }), SESSION.encode({ songs: [THREE], index: 0, positionMs: 9, playing: false, at: 1, rest: [] }));
   await people.settled();
   t.equal(changes(), before + 1, 'pages hear of it');
   t.match([...(people.queues.of(NORA))], [[DEVICE, { songs: [THREE], positionMs: 9, playing: false }]]);
@@ -694,7 +694,7 @@ t.test('a playlist has a bound, and many changes at once are read in one go', as
   const { people, store, songs } = world(t);
   const { id } = await people.playlists.create(nora, { name: 'Long', songs: [] });
   const positions = positionsBetween(null, null, PLAYLIST_ITEMS_MAX) as readonly Position[];
-  const items = positions.map((position, i) => operationOf({ origin: BEN, lamport: 100 + i, key: itemKey(id, i.toString(16).padStart(16, '0') as ItemId), value: encodeItem({ song: ONE, position, addedAt: 1, rest: [] }) }));
+  const items = positions.map((position, i) => operationOf({ origin: BEN, lamport: 100 + i, key: ITEM_KEY.of({ playlist: id, item: i.toString(16).padStart(16, '0') as ItemId }), value: ITEM.encode({ song: ONE, position, addedAt: 1, rest: [] }) }));
   const { readings } = store;
   people.refresh(store.apply(items));
   t.equal((await songs(id)).length, PLAYLIST_ITEMS_MAX);

@@ -6,10 +6,10 @@ import type { Value } from '../../../lib/protocol/operation.ts';
 import type { Change } from '../../../peer/replication/transaction.ts';
 import { correctionKey, encodeCorrection } from '../../../peer/user-data/correction.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
-import { decodeItem } from '../../../peer/user-data/playlists/playlist-records.ts';
+import { ITEM } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { queueKey } from '../../../peer/user-data/queues/queues.ts';
-import { decodeSession, encodeSession } from '../../../peer/user-data/queues/session-record.ts';
+import { SESSION } from '../../../peer/user-data/queues/session-record.ts';
 import { type SongRelations, UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
 import { HERE, peopleInMemory } from '../../fixtures/people.ts';
 import { operationOf } from '../../fixtures/registers.ts';
@@ -154,7 +154,7 @@ t.test('plays and skips add up when ids are grouped, and part again when they ar
 t.test('a playlist entry stays on its album, and falls back to the stored song when that album goes', async (t) => {
   const { people, read, regroup, lastValue } = world(t);
   const { id, items } = await people.playlists.create(anna, { name: 'Mix', songs: [MP3, DELUXE] });
-  t.equal(decodeItem(lastValue()).song, FLAC, 'older versions find a song that they know');
+  t.equal(ITEM.decode(lastValue()).song, FLAC, 'older versions find a song that they know');
   const tracks = async () => (await read()).playlists.items(id).map(({ track }) => track);
   t.same(await tracks(), [FLAC, DELUXE]);
   await people.playlists.move(id, { item: items[1]!, to: 0 });
@@ -170,16 +170,16 @@ t.test('a queue stores ids that older versions can play, and returns the ids tha
   const { people, read, says, lastValue } = world(t);
   const picked = [DELUXE, FLAC, CONCERT, MP3];
   await people.queues.save(anna, PHONE, { songs: picked, index: 1, positionMs: 0, playing: true });
-  const stored = decodeSession(lastValue());
+  const stored = SESSION.decode(lastValue());
   t.same(stored.songs, [FLAC, FLAC, CONCERT, MP3]);
   const songs = async () => (await read()).queues.of(profile).get(PHONE)?.songs;
   t.same(await songs(), picked);
   t.same(people.queues.nextAfter(MP3), [CONCERT]);
   const key = queueKey({ profile, device: PHONE });
-  says(OLDER, key, encodeSession({ ...stored, playing: false }));
+  says(OLDER, key, SESSION.encode({ ...stored, playing: false }));
   t.same(await songs(), picked, 'after an older computer has paused it');
   const reordered = [CONCERT, FLAC, FLAC, MP3, FLAC];
-  says(OLDER, key, encodeSession({ ...stored, songs: reordered }));
+  says(OLDER, key, SESSION.encode({ ...stored, songs: reordered }));
   t.same(await songs(), reordered, 'after an older computer has reordered it');
 });
 

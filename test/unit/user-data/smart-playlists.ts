@@ -13,7 +13,7 @@ import {
   SMART_RULES_BYTES_MAX,
   VALUE_BYTES_MAX,
 } from '../../../lib/limits.ts';
-import { decodePlaylist, encodePlaylist, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
+import { PLAYLIST, PLAYLIST_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { type Profile, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { limitOf, type Moment, Selection } from '../../../peer/user-data/playlists/smart/evaluate.ts';
 import { type Facts, FIELD_NAMES, fieldOf } from '../../../peer/user-data/playlists/smart/fields.ts';
@@ -364,7 +364,7 @@ t.test('what is no rule is refused in one line that names it', async (t) => {
 t.test('the longest rules fit a register beside the longest names', async (t) => {
   const name = '語'.repeat(PLAYLIST_NAME_CHARACTERS_MAX);
   const profile = '語'.repeat(PROFILE_CHARACTERS_MAX) as Profile;
-  const value = encodePlaylist({
+  const value = PLAYLIST.encode({
     profile,
     name,
     born: Number.MAX_SAFE_INTEGER,
@@ -387,15 +387,15 @@ t.test('rules of a newer version are refused by name, and survive a new name for
   const id = contentId<PlaylistId>('calm');
   says(
     'b'.repeat(32) as typeof HERE,
-    playlistKey(id),
-    encodePlaylist({ profile: profileNamed('Nora').profile, name: 'Calm', born: 1, createdAt: 1, rest: [newer] }),
+    PLAYLIST_KEY.of({ playlist: id }),
+    PLAYLIST.encode({ profile: profileNamed('Nora').profile, name: 'Calm', born: 1, createdAt: 1, rest: [newer] }),
   );
   await people.settled();
   await people.playlists.rename(id, 'Quiet');
   const written = [];
-  for await (const operations of store.registers(playlistKey(id))) written.push(...operations);
+  for await (const operations of store.registers(PLAYLIST_KEY.of({ playlist: id }))) written.push(...operations);
   const mine = written.find(({ origin }) => origin === HERE);
-  t.match(decodePlaylist(mine?.value as Uint8Array), { name: 'Quiet', rest: [newer] });
+  t.match(PLAYLIST.decode(mine?.value as Uint8Array), { name: 'Quiet', rest: [newer] });
 });
 
 t.test(
@@ -409,17 +409,17 @@ t.test(
     const there = 'b'.repeat(32) as typeof HERE;
     const { profile } = profileNamed('Nora');
     const calm = { profile, name: 'Calm', born: 1, createdAt: 1 };
-    says(there, playlistKey(id), encodePlaylist({ ...calm, rest: [{ all: [] }, 'newer'] }));
+    says(there, PLAYLIST_KEY.of({ playlist: id }), PLAYLIST.encode({ ...calm, rest: [{ all: [] }, 'newer'] }));
     await people.settled();
     const rules = { all: [{ field: 'genre', op: 'is', value: 'jazz' }] };
     await people.playlists.changeRules(id, rules);
     const written = [];
-    for await (const operations of store.registers(playlistKey(id))) written.push(...operations);
-    const mine = decodePlaylist(written.find(({ origin }) => origin === HERE)?.value as Uint8Array);
+    for await (const operations of store.registers(PLAYLIST_KEY.of({ playlist: id }))) written.push(...operations);
+    const mine = PLAYLIST.decode(written.find(({ origin }) => origin === HERE)?.value as Uint8Array);
     t.same(mine, { ...calm, rest: [rules, 'newer'] });
 
     // The first release knows no rules. It renames a playlist by writing all other parts of the record as it read them.
-    says(there, playlistKey(id), encodePlaylist({ ...mine, name: 'Quiet' }));
+    says(there, PLAYLIST_KEY.of({ playlist: id }), PLAYLIST.encode({ ...mine, name: 'Quiet' }));
     await people.settled();
     t.match(people.playlists.playlist(id), { shownName: 'Quiet', rules });
     await people.playlists.delete(id);

@@ -8,6 +8,8 @@ import extractTsConfig from 'dependency-cruiser/config-utl/extract-ts-config';
 const SOURCE = ['bin', 'peer', 'discovery', 'storage', 'lib', 'web'];
 /** In these trees, no folder may import one that imports it back, not even its own subfolder. */
 const ACYCLIC = /^(peer|web)\//;
+/** Between two features, each counts as one folder, so that a cycle can't hide in their subfolders. */
+const FEATURE = /^peer\/features\/[^/]+(?=\/)/;
 
 const options = await extractDepcruiseOptions('./.dependency-cruiser.cjs');
 const tsConfig = extractTsConfig('tsconfig.json');
@@ -22,11 +24,22 @@ const problems = output.summary.violations.map(({ rule, from, to, cycle }) =>
     : `${from} must not import ${to} (${rule.name})`,
 );
 
+/**
+ * @param {string} source
+ * @param {string} imported
+ * @returns {[from: string, to: string]}
+ */
+function foldersOf(source, imported) {
+  const from = FEATURE.exec(source)?.[0];
+  const to = FEATURE.exec(imported)?.[0];
+  return from && to && from !== to ? [from, to] : [dirname(source), dirname(imported)];
+}
+
 /** @type {Map<string, Map<string, string>>} For each folder, the folders that it imports, with one example each. */
 const folderImports = new Map();
 for (const { source, dependencies } of output.modules) {
   for (const { resolved } of dependencies) {
-    const [from, to] = [dirname(source), dirname(resolved)];
+    const [from, to] = foldersOf(source, resolved);
     if (from === to || !ACYCLIC.test(source) || !ACYCLIC.test(resolved)) continue;
     folderImports.set(from, (folderImports.get(from) ?? new Map()).set(to, `${source} imports ${resolved}`));
   }

@@ -1,7 +1,7 @@
 // Keeps the house at the active pace while someone would notice a slow failover. Reading is never a reason.
 //
 // Three more reasons are reported where they arise: transfers between computers (session/sharing.ts), an alarm that is
-// about to ring (alarms/ringer.ts), and the pages of House (http/routes/house.ts).
+// about to ring (features/alarms/ringer.ts), and the pages of House (http/routes/house.ts).
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
 import type { WakeReason } from '../../lib/pace.ts';

@@ -11,7 +11,15 @@ export interface UndoneSong extends Omit<DeletedSongJson, 'copy' | 'replaced' | 
 
 export interface UploadsInTrash {
   /** The songs of undone uploads on all computers. */
-  readonly trashed: { list(): Promise<readonly UndoneSong[]>; refresh(): void };
+  readonly trashed: {
+    /** Asks the computers that are online. */
+    list(): Promise<readonly UndoneSong[]>;
+    /** As last heard, without asking. */
+    known(): Promise<readonly UndoneSong[]>;
+    /** @returns those that were in the trash */
+    discard(songs: readonly SongId[] | 'all'): Promise<readonly SongId[]>;
+    refresh(): void;
+  };
   /** The undone uploads that this computer stores. */
   readonly undone: {
     songs(): Promise<readonly { readonly id: SongId }[]>;

@@ -72,7 +72,7 @@ export async function createMedia(
     ...(song.isStation && {
       isLive: true,
       isFlowing: () => http.playUrls.isFlowing(path),
-      hasDropout: core.stations.watchForDropout(song.id as SongId),
+      hasDropout: core.hooks.stations.watchForDropout(song.id as SongId),
     }),
     startSeconds: startMs / 1_000,
     durationMs: Math.max(0, song.durationMs - startMs),
@@ -84,7 +84,7 @@ export async function createMedia(
 }
 
 const createStationPaths: typeof createRendererPaths = async (core, playUrls, { song, client }) => {
-  const { suffix, contentType } = await core.stations.probe(song);
+  const { suffix, contentType } = await core.hooks.stations.probe(song);
   const format = { kind: 'live', suffix, contentType, startMs: 0 } as const;
   const { url } = playUrls.create({ song, original: false, renderer: { format, cover: null } }, client);
   return { paths: { path: `${url}.${suffix}`, coverPath: null, contentType, startMs: 0 }, format };

@@ -5,12 +5,12 @@
 // therefore the order in which they learn of changes, and the reverse of the order in which they stop.
 import type { Network } from '../../../lib/crypto/network-key.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
+import type { Trouble } from '../../../lib/log.ts';
 import { Shutdown } from '../../../lib/async/shutdown.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import type { NetworkCache } from '../../../storage/cache/network-cache.ts';
 import type { EventLog } from '../../../storage/event-log.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
-import { LateResolver } from '../../features/imports/late-resolver.ts';
-import { matchSongs } from '../../library/playlist-files.ts';
 import type { SongLyrics } from '../../lookup/song-lyrics.ts';
 import { Successions } from '../../library/successions.ts';
 import { LoudnessMeter } from '../../loudness/loudness-meter.ts';
@@ -47,6 +47,10 @@ export interface Session extends MemberParts, Views, RoleParts, Sync, Diagnostic
   readonly sharing: Sharing;
   readonly streaming: Streaming;
   readonly verificationOff: FeatureRegister;
+  /** For work that stops with this session. */
+  readonly tasks: Tasks;
+  /** Logs nothing once this session is stopping, when failures are expected. */
+  readonly trouble: Trouble;
   /** Events up to this time are settled. */
   readonly settledTime: Lamport;
   /** Whether somebody is listening on this computer. */
@@ -84,7 +88,7 @@ export async function startSession(options: SessionOptions, subscribe: (session:
 
 /** This must not be asynchronous: messages arrive as soon as the sockets are open, and every part has to see them. */
 function openParts(context: SessionContext): Session {
-  const { network, settings, machine, replica, store, cache, emit, shutdown, trouble } = context;
+  const { network, settings, machine, replica, store, cache, emit, shutdown, tasks, trouble } = context;
   // A few parts call back into one that is opened after them.
   const later = (): Session => session;
   const ownRegisters = openOwnRegisters(context, later);
@@ -100,7 +104,6 @@ function openParts(context: SessionContext): Session {
   const lookupParts = openLookup(base);
   shareComputerNames(base);
   new Successions(base).start();
-  new LateResolver({ ...base, match: (songs) => matchSongs(songs, { files: machine.files, catalog }) }).start();
   const suggestions = new Suggestions({ ...base, files: machine.files, isPlaying, onProgress: () => emit('scan') });
   const sharing = openSharing({ ...base, ...lookupParts });
   const copyParts = openCopies({ ...base, sharing });
@@ -149,6 +152,8 @@ function openParts(context: SessionContext): Session {
     sharing,
     streaming,
     verificationOff,
+    tasks,
+    trouble,
     get settledTime() {
       return sync.settled.time;
     },

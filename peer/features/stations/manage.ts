@@ -4,14 +4,10 @@ import { messageOf, PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { STATION_NAME_CHARACTERS_MAX, STATIONS_MAX } from '../../../lib/limits.ts';
 import { tidy } from '../../../lib/music/playlist-syntax.ts';
-import { type Internet, parseUrl } from '../../internet/internet.ts';
+import type { Core } from '../../core/core.ts';
+import { parseUrl } from '../../internet/internet.ts';
 import { noSuchStation, type Station, type StationActions, stationIdOf } from '../../user-data/stations/station.ts';
 import { stationsIn } from './station-file.ts';
-
-interface Host {
-  readonly internet: Internet;
-  people<T>(use: (people: { readonly stations: StationActions }) => T | Promise<T>): Promise<T>;
-}
 
 type Details = Pick<Station, 'homePage' | 'name' | 'url'>;
 type Entered = { readonly [Key in keyof Details | 'id']?: Station[Key] | undefined };
@@ -40,20 +36,20 @@ function newId(stations: StationActions, url: string, pending = 0): SongId {
 
 /** Edits the station with the id, or else the one at the address, or else adds one. */
 export async function saveStation(
-  host: Host,
+  core: Core,
   entered: Entered,
   { mayBeLocal = false } = {},
 ): Promise<Output<'POST /api/stations'>> {
-  const edited = await host.people(({ stations }) =>
+  const edited = await core.people(({ stations }) =>
     entered.id === undefined ? undefined : (stations.get(entered.id) ?? noSuchStation()),
   );
   const url = addressOf(entered.url ?? edited?.url ?? '');
   // An owner who only renames a station hasn't approved its address.
   const keepsAddress = edited?.url === url;
-  const refusal = keepsAddress ? undefined : await host.internet.refusalOf(new URL(url));
+  const refusal = keepsAddress ? undefined : await core.internet.refusalOf(new URL(url));
   if (refusal && !mayBeLocal) throw refusal;
   const isLocal = keepsAddress ? edited.isLocal : refusal !== undefined;
-  return host.people(async ({ stations }) => {
+  return core.people(async ({ stations }) => {
     const twin = stations.at(url);
     if (edited && twin && !keepsAddress) throw new PeerError('BAD_USAGE', `${twin.name} already has this address`);
     const before = edited ?? twin;
@@ -65,8 +61,8 @@ export async function saveStation(
 }
 
 /** Looks up no names. The relay refuses any that turn out to be local. */
-export const importStations = (host: Host, file: Uint8Array): Promise<Output<'POST /api/stations/import'>> =>
-  host.people(async ({ stations }) => {
+export const importStations = (core: Core, file: Uint8Array): Promise<Output<'POST /api/stations/import'>> =>
+  core.people(async ({ stations }) => {
     const added = new Map<string, Station>();
     const refused: { name: string; reason: string }[] = [];
     let existing = 0;

@@ -5,12 +5,14 @@ import { messageOf, PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { STATION_OUTAGE_MS_MAX, STATION_STREAMS_MAX, STATION_TITLE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { type Clock, type Millis, sleep } from '../../../lib/time.ts';
+import type { StationSource } from '../../core/hooks.ts';
 import { failure, type Internet } from '../../internet/internet.ts';
 import type { Members } from '../../members/members.ts';
 import * as codec from '../../../lib/records/codecs.ts';
 import { callsTo, type Methods, type RequestTable, serverOf } from '../../transport/requests/declared.ts';
 import type { Station } from '../../user-data/stations/station.ts';
 import { connectTo, type StationAudio, type StationFormat } from './connection.ts';
+import { ICY_INTERVAL, withIcyBlocks } from './titles.ts';
 
 export interface RelayOptions {
   readonly internet: Internet;
@@ -41,7 +43,7 @@ const REQUESTS = {
   },
 } satisfies RequestTable;
 
-export class StationRelay {
+export class StationRelay implements StationSource {
   readonly #options: RelayOptions;
   readonly #statuses = new Map<SongId, { readonly status: NowPlayingJson; readonly at: Millis }>();
   #connections = 0;
@@ -51,20 +53,22 @@ export class StationRelay {
     this.#options = options;
   }
 
-  /** Resolves once audio has arrived. The caller must abort `signal` in the end.
-   *  @throws PeerError BUSY, INTERNET_FAILED, LOCAL_ADDRESS, NEEDS_FFMPEG, NOT_FOUND, UNSUPPORTED */
+  /** @throws PeerError BUSY, INTERNET_FAILED, LOCAL_ADDRESS, NEEDS_FFMPEG, NOT_FOUND, UNSUPPORTED */
   async open(id: SongId, signal: AbortSignal): Promise<StationAudio> {
     const first = await this.#connect(id, signal);
     return { format: first.format, audio: this.#withReconnects(id, first, signal) };
   }
 
-  /** Checks that a station is sending audio. @throws as `open` does */
+  /** @throws as `open` does */
   async probe(id: SongId): Promise<StationFormat> {
     const end = new AbortController();
     return (await this.#connect(id, end.signal).finally(() => end.abort())).format;
   }
 
-  /** @returns a function that tells whether a stream of the station has had a dropout since this call */
+  withTitles(id: SongId, audio: AsyncIterable<Buffer>): ReturnType<StationSource['withTitles']> {
+    return { audio: withIcyBlocks(audio, () => this.localStatusOf(id).title ?? ''), intervalBytes: ICY_INTERVAL };
+  }
+
   watchForDropout(id: SongId): () => boolean {
     const before = this.#dropouts.get(id);
     return () => this.#dropouts.get(id) !== before;

@@ -13,7 +13,7 @@ import { type Outcome, stoppedBy } from '../../recovery/outcome.ts';
 import { isSharedIn } from '../../recovery/writable-folder.ts';
 import { verifyRemoteFile } from '../../verification/remote-file.ts';
 import { verifyHere } from '../../verification/verify-request.ts';
-import type { UploadHost } from './host.ts';
+import type { UploadContext } from './context.ts';
 import type { Inbox } from './inbox.ts';
 import type { Result, UploadRecord } from './records.ts';
 import { type Action, type KeptSong, type Receiver, remoteReceiver, type Undoer, type UploadRef } from './requests.ts';
@@ -23,7 +23,7 @@ import { isAdded, knownSongsOf, othersAmong } from './undo-plan.ts';
 import type { UndoneUploads } from './undone.ts';
 
 export interface ReceiverOptions {
-  readonly host: UploadHost;
+  readonly context: UploadContext;
   readonly inbox: () => Promise<Inbox>;
   readonly undone: UndoneUploads;
   readonly signal: AbortSignal;
@@ -53,7 +53,7 @@ function albumsOf(results: readonly Result[], library: Library): UploadJson['alb
 }
 
 export class LocalReceiver implements Receiver {
-  readonly #host: UploadHost;
+  readonly #context: UploadContext;
   readonly #inbox: () => Promise<Inbox>;
   readonly #signal: AbortSignal;
   readonly #options: ReceiverOptions;
@@ -64,17 +64,17 @@ export class LocalReceiver implements Receiver {
 
   constructor(options: ReceiverOptions) {
     this.#options = options;
-    this.#host = options.host;
+    this.#context = options.context;
     this.#inbox = options.inbox;
     this.#signal = options.signal;
   }
 
   async list(): Promise<UploadsJson> {
-    const { core } = this.#host;
+    const { core } = this.#context;
     const [inbox, network] = [await this.#inbox(), await this.#network()];
     const recent: UploadsJson['recent'][number][] = [];
     for (const { id, person, atMs, results, ...record } of inbox.records.values()) {
-      if (record.state !== 'done' || !this.#host.areOneHouse(record.network, network)) continue;
+      if (record.state !== 'done' || !this.#context.areOneHouse(record.network, network)) continue;
       const added = results.filter(isAdded);
       const albums = albumsOf(added, await (await core.session()).catalog.library());
       const songs = albums.reduce((sum, album) => sum + album.songs, 0);
@@ -92,14 +92,14 @@ export class LocalReceiver implements Receiver {
     const { path } = (await this.#inbox()).setting;
     if (path === null) return false;
     // A disk that fails can't show whether it is shared, and its uploads are refused with the real cause.
-    return (await probe(path).catch(isDiskFault)) || isSharedIn(path, this.#host.musicFolders());
+    return (await probe(path).catch(isDiskFault)) || isSharedIn(path, this.#context.musicFolders());
   }
 
   async offer(person: string, offered: readonly OfferedFile[], mayCreate: boolean): Promise<UploadJson | null> {
     const inbox = await this.#inbox();
     const files = offered.map(({ path, bytes, modifiedMs = 0 }) => ({ path, bytes, modifiedMs }));
     const offer = {
-      id: this.#host.core.id + hex(randomBytes(ID_BYTES)),
+      id: this.#context.core.id + hex(randomBytes(ID_BYTES)),
       network: await this.#network(),
       person,
       files,
@@ -123,7 +123,7 @@ export class LocalReceiver implements Receiver {
   }
 
   async hasCompanion(id: string, file: FileId, isCopy: boolean): Promise<boolean> {
-    const { core, music } = this.#host;
+    const { core, music } = this.#context;
     const beside = isCopy ? undefined : await new CompanionFiles(music.files).read(id, file);
     const { cache, sharing } = await core.session();
     return Boolean(beside ?? (await sharing.storedSongs.readSidecar(id)) ?? (await cache.companions.read(id)));
@@ -135,7 +135,7 @@ export class LocalReceiver implements Receiver {
   }
 
   async undo(id: string, { isOwner, profile, undoKey }: Undoer): Promise<Outcome> {
-    const { core } = this.#host;
+    const { core } = this.#context;
     const record = await this.#find({ id, caller: null });
     const isUploader =
       profile === (await core.person(record.person)).profile ||
@@ -165,21 +165,21 @@ export class LocalReceiver implements Receiver {
   }
 
   async #network(): Promise<string> {
-    return storeOf((await this.#host.core.session()).network);
+    return storeOf((await this.#context.core.session()).network);
   }
 
   async #find({ id, caller }: UploadRef): Promise<UploadRecord> {
     const record = (await this.#inbox()).records.get(id);
-    if (!record || !this.#host.areOneHouse(record.network, await this.#network()))
+    if (!record || !this.#context.areOneHouse(record.network, await this.#network()))
       throw new PeerError('NOT_FOUND', 'there is no such upload');
-    if (caller !== null && caller !== (await this.#host.core.person(record.person)).profile)
+    if (caller !== null && caller !== (await this.#context.core.person(record.person)).profile)
       throw new PeerError('FORBIDDEN', "that is somebody else's upload");
     return record;
   }
 
   async verify(check: Check): Promise<boolean> {
     const { peer, description, companion, isOriginal } = check;
-    const { core, music } = this.#host;
+    const { core, music } = this.#context;
     const pace = (): void => this.#signal.throwIfAborted();
     pace();
     const { neighbours, cachedCopies } = await core.session();
@@ -198,7 +198,7 @@ export class LocalReceiver implements Receiver {
   }
 
   async #toJson(record: UploadRecord): Promise<UploadJson> {
-    const { core, clock } = this.#host;
+    const { core, clock } = this.#context;
     const [inbox, session] = [await this.#inbox(), await core.session()];
     const { catalog, members } = session;
     const { id, state, error } = record;

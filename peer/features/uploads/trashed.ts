@@ -5,7 +5,7 @@ import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { type Millis, systemClock, within } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { UndoneSong } from '../../recovery/undone-uploads.ts';
-import type { UploadHost } from './host.ts';
+import type { UploadContext } from './context.ts';
 import type { KeptSong, Receiver } from './requests.ts';
 
 /** A computer that has just died must not hold up the trash. */
@@ -27,19 +27,19 @@ async function isInLibrary({ id, changedMs }: KeptSong, catalog: Catalog): Promi
 }
 
 export class TrashedUploads {
-  readonly #host: UploadHost;
+  readonly #context: UploadContext;
   readonly #receiverOf: (peer: PeerId) => Promise<Receiver>;
   readonly #lists = new Map<PeerId, readonly TrashedSong[]>();
   readonly #asked = new Map<PeerId, { readonly atMs: Millis; readonly answer: Promise<unknown> }>();
 
-  constructor(host: UploadHost, receiverOf: (peer: PeerId) => Promise<Receiver>) {
-    this.#host = host;
+  constructor(context: UploadContext, receiverOf: (peer: PeerId) => Promise<Receiver>) {
+    this.#context = context;
     this.#receiverOf = receiverOf;
   }
 
   /** As last heard, without asking. Each song that is not in the library once, from an online computer if possible. */
   async known(): Promise<UndoneSong[]> {
-    const { catalog } = await this.#host.core.session();
+    const { catalog } = await this.#context.core.session();
     const online = await this.#computers();
     const kept = [...this.#lists.values()].flat();
     const isHidden = await Promise.all(kept.map((song) => isInLibrary(song, catalog)));
@@ -63,7 +63,7 @@ export class TrashedUploads {
   }
 
   async #update(): Promise<void> {
-    const { members } = await this.#host.core.session();
+    const { members } = await this.#context.core.session();
     const online = await this.#computers();
     for (const peer of this.#asked.keys()) if (!online.includes(peer)) this.#asked.delete(peer);
     for (const peer of this.#lists.keys()) if (!members.knows(peer)) this.#lists.delete(peer);
@@ -90,13 +90,13 @@ export class TrashedUploads {
   }
 
   async #computers(): Promise<PeerId[]> {
-    const { core } = this.#host;
+    const { core } = this.#context;
     const { members } = await core.session();
     return [...new Set([core.id, ...members.online()])];
   }
 
   #ask(peer: PeerId): Promise<unknown> {
-    const { core, clock } = this.#host;
+    const { core, clock } = this.#context;
     const earlier = this.#asked.get(peer);
     if (earlier && peer !== core.id && clock.now() - earlier.atMs < FRESH_MS) return earlier.answer;
     const listed = this.#receiverOf(peer).then((receiver) => receiver.kept());

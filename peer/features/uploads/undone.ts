@@ -11,7 +11,7 @@ import { withGate } from '../../../storage/gate/gates.ts';
 import { done, Obstacle, type Outcome } from '../../recovery/outcome.ts';
 import { checkWritable, isSharedIn } from '../../recovery/writable-folder.ts';
 import { problemOf } from './disk.ts';
-import type { UploadHost } from './host.ts';
+import type { UploadContext } from './context.ts';
 import type { Inbox } from './inbox.ts';
 import { KeptFiles, placeOf, type StoredUpload, tidyUp } from './kept-files.ts';
 import { isKept, type Result, type UploadRecord } from './records.ts';
@@ -21,7 +21,7 @@ import { belongsTo, filesToRemove, hasSongs, isAdded, isUnchanged } from './undo
 const SWEEP_MS: Millis = 3_600_000;
 
 export interface UndoneOptions {
-  readonly host: UploadHost;
+  readonly context: UploadContext;
   readonly inbox: () => Promise<Inbox>;
   readonly signal: AbortSignal;
   /** Called when the trash has changed, which may have changed a music folder too. */
@@ -40,8 +40,8 @@ export class UndoneUploads {
 
   constructor(options: UndoneOptions) {
     this.#options = options;
-    this.#files = new KeptFiles(options.host.data);
-    const { tasks, onError } = options.host;
+    this.#files = new KeptFiles(options.context.data);
+    const { tasks, onError } = options.context;
     this.#sweeping = tasks.add('undone uploads', { repeatMs: SWEEP_MS, mayHang: true, onError }, () => this.#sweep());
   }
 
@@ -51,9 +51,9 @@ export class UndoneUploads {
   }
 
   async #sweep(): Promise<void> {
-    const { host } = this.#options;
+    const { context } = this.#options;
     await this.#change(async () => {
-      for (const upload of await this.#uploads()) await this.#rollBack(upload).catch(host.onError);
+      for (const upload of await this.#uploads()) await this.#rollBack(upload).catch(context.onError);
     });
     await this.dropOverdue();
   }
@@ -61,7 +61,7 @@ export class UndoneUploads {
   /** The trash may have been emptied while this computer was offline, or through an older release. */
   async dropOverdue(): Promise<void> {
     if ((await this.#uploads()).length === 0) return;
-    const { trash } = await this.#options.host.core.session();
+    const { trash } = await this.#options.context.core.session();
     await this.#drop(({ audio, undone }) => Boolean(audio && undone && !trash.keepsUndone(audio, undone.atMs)));
   }
 
@@ -88,7 +88,7 @@ export class UndoneUploads {
 
   /** @throws Obstacle, the system's errors, and PeerError NOT_FOUND */
   async undo(upload: UploadRecord, knownElsewhere: FileId[]): Promise<Outcome> {
-    const { host, signal, onChange } = this.#options;
+    const { context, signal, onChange } = this.#options;
     if (upload.state !== 'done') throw new PeerError('NOT_FOUND', 'that upload has not added any songs');
     if (!isStored(upload)) throw new Obstacle('old-release');
     const undo = async (inbox: Inbox): Promise<Outcome> => {
@@ -100,7 +100,7 @@ export class UndoneUploads {
       if (songsAmong(files).length === 0) return done(0, added);
       await this.#checkFolder(upload, files);
       await this.#files.keep(upload, files, signal);
-      const atMs = Math.floor(host.clock.wall());
+      const atMs = Math.floor(context.clock.wall());
       const leaving = await this.#mark(upload, files, { state: 'leaving', atMs });
       try {
         const times = new Map<Result, number>();
@@ -120,7 +120,7 @@ export class UndoneUploads {
         const songs = removed.reduce((sum, { audio }) => sum + (audio?.tracks ?? 0), 0);
         return done(songs, added - removed.length);
       } catch (error) {
-        await this.#rollBack(upload).catch(host.onError);
+        await this.#rollBack(upload).catch(context.onError);
         throw error;
       } finally {
         onChange();
@@ -128,7 +128,7 @@ export class UndoneUploads {
     };
     const outcome = await this.#change((inbox) => withGate(upload.root, () => undo(inbox)));
     // This starts the 30 days.
-    await this.dropOverdue().catch(host.onError);
+    await this.dropOverdue().catch(context.onError);
     return outcome;
   }
 
@@ -176,11 +176,11 @@ export class UndoneUploads {
 
   /** Runs while no upload is being stored, and then deletes the copies that are no longer needed. */
   async #change<T>(work: (inbox: Inbox) => Promise<T>): Promise<T> {
-    const { host, signal } = this.#options;
+    const { context, signal } = this.#options;
     const inbox = await this.#options.inbox();
     if (signal.aborted) throw new PeerError('CLOSED', 'spotify-peer is stopping');
     return inbox.alone(() =>
-      work(inbox).finally(() => this.#files.removeUnused([...inbox.records.values()]).catch(host.onError)),
+      work(inbox).finally(() => this.#files.removeUnused([...inbox.records.values()]).catch(context.onError)),
     );
   }
 
@@ -191,7 +191,7 @@ export class UndoneUploads {
   }
 
   async #checkFolder(upload: StoredUpload, files: readonly Result[]): Promise<void> {
-    const { music, musicFolders } = this.#options.host;
+    const { music, musicFolders } = this.#options.context;
     const { root } = upload;
     // The folder for uploads has a marker that shows its disk to be there, even if it has no music.
     const folders = (await problemOf(root)) ? await music.presentRoots() : musicFolders();

@@ -13,7 +13,7 @@ import { LongRequests } from '../../recovery/long-requests.ts';
 import { type Outcome, shownName, stoppedBy } from '../../recovery/outcome.ts';
 import { isSharedIn, isWithin, withTypedFolders, writableFolder } from '../../recovery/writable-folder.ts';
 import { STAGING } from './disk.ts';
-import type { UploadHost } from './host.ts';
+import type { UploadContext } from './context.ts';
 import { Inbox } from './inbox.ts';
 import { LocalReceiver } from './receiver.ts';
 import {
@@ -56,35 +56,35 @@ export class MusicUploads {
   /** The songs of undone uploads on all computers. */
   readonly trashed: TrashedUploads;
   readonly #undoing = new LongRequests();
-  readonly #host: UploadHost;
+  readonly #context: UploadContext;
   readonly #inbox: Inbox;
   readonly #local: LocalReceiver;
   readonly #stop = new AbortController();
   #loaded: Promise<Inbox> | undefined;
 
-  constructor(host: UploadHost) {
-    this.#host = host;
+  constructor(context: UploadContext) {
+    this.#context = context;
     const onFilesChanged = (): void => {
       if (this.#stop.signal.aborted) return;
-      host.music.rescan();
+      context.music.rescan();
       this.#announce();
     };
     this.#inbox = new Inbox({
-      ...host,
+      ...context,
       library: async () => {
-        const { catalog, members } = await host.core.session();
+        const { catalog, members } = await context.core.session();
         return {
           catalog,
           isOnline: members.isOnline,
-          tagEncoding: host.tagEncoding,
+          tagEncoding: context.tagEncoding,
           verify: (file) => this.#local.verify(file),
         };
       },
       onStored: onFilesChanged,
     });
-    const shared = { host, inbox: () => this.#load(), signal: this.#stop.signal };
+    const shared = { context, inbox: () => this.#load(), signal: this.#stop.signal };
     this.undone = new UndoneUploads({ ...shared, onChange: onFilesChanged });
-    this.trashed = new TrashedUploads(host, (peer) => this.#receiverOf(peer));
+    this.trashed = new TrashedUploads(context, (peer) => this.#receiverOf(peer));
     this.#local = new LocalReceiver({
       ...shared,
       undone: this.undone,
@@ -92,16 +92,16 @@ export class MusicUploads {
         (await this.#askAll(async (one) => (one === this.#local ? [] : one.knownSongs(person, sinceMs)))).flat(),
       onChanged: () => {
         this.trashed.refresh();
-        host.core.emit('catalog');
+        context.core.emit('catalog');
       },
     });
   }
 
   start(): void {
-    const report = (error: unknown): void => void (this.#stop.signal.aborted || this.#host.onError(error));
+    const report = (error: unknown): void => void (this.#stop.signal.aborted || this.#context.onError(error));
     void this.undone.sweep().then(() => this.#stop.signal.aborted || this.trashed.refresh());
     // Emptying the trash is announced as a change of the cache.
-    this.#host.core.onEvent(({ kind }) => void (kind === 'cache' && this.undone.dropOverdue().catch(report)));
+    this.#context.core.onEvent(({ kind }) => void (kind === 'cache' && this.undone.dropOverdue().catch(report)));
   }
 
   stop(): Promise<void> {
@@ -116,7 +116,7 @@ export class MusicUploads {
   async setting(): Promise<InboxSettingJson> {
     const { usedBytes, isMissing } = await (await this.#load()).space();
     const { path, quotaBytes } = this.#inbox.setting;
-    const music = this.#host.musicFolders().find((folder) => !folder.split(sep).some(hasBackupName));
+    const music = this.#context.musicFolders().find((folder) => !folder.split(sep).some(hasBackupName));
     const suggestedPath = path ?? join(music ?? join(homedir(), 'Music'), 'Uploads');
     const isOn = isMissing || (await this.#local.accepts());
     return { path: isOn ? path : null, suggestedPath, quotaBytes, usedBytes, isMissing };
@@ -126,7 +126,8 @@ export class MusicUploads {
   async change(typed: string | null, quotaBytes: number | undefined): Promise<InboxSettingJson> {
     const inbox = await this.#load();
     const path = typed === null ? null : await withTypedFolders([typed], () => this.#prepare(typed));
-    if (path !== null && !(await isSharedIn(path, this.#host.musicFolders()))) await this.#host.core.folders.add(path);
+    if (path !== null && !(await isSharedIn(path, this.#context.musicFolders())))
+      await this.#context.core.folders.add(path);
     await inbox.change({ path, quotaBytes: quotaBytes ?? inbox.setting.quotaBytes });
     this.#announce();
     return this.setting();
@@ -134,7 +135,7 @@ export class MusicUploads {
 
   /** @returns the real path */
   async #prepare(typed: string): Promise<string> {
-    const backups = (await this.#host.core.session()).backupDisks.connected.map(({ root }) => root);
+    const backups = (await this.#context.core.session()).backupDisks.connected.map(({ root }) => root);
     if (await isWithin(typed, backups))
       throw new PeerError('BAD_USAGE', 'that folder is inside a backup; choose another folder', {
         reason: 'insideBackup',
@@ -180,7 +181,7 @@ export class MusicUploads {
   /** @throws PeerError FORBIDDEN, NOT_FOUND */
   undo(id: string, undoer: Undoer): Promise<Outcome> {
     return this.#undoing.run([id, undoer], async () => {
-      const { core } = this.#host;
+      const { core } = this.#context;
       const [{ members }, peer] = [await core.session(), id.slice(0, 2 * ID_BYTES) as PeerId];
       return this.#receiverOf(id)
         .then((receiver) => receiver.undo(id, undoer))
@@ -213,7 +214,7 @@ export class MusicUploads {
 
   /** @param id of a computer, or of an upload, which starts with that of its computer */
   async #receiverOf(id: string): Promise<Receiver> {
-    const { core } = this.#host;
+    const { core } = this.#context;
     const peer = id.slice(0, 2 * ID_BYTES) as PeerId;
     if (this.#stop.signal.aborted) throw inboxOffline();
     if (peer === core.id) return this.#local;
@@ -224,13 +225,13 @@ export class MusicUploads {
 
   /** Leaves out computers that don't answer, which includes older releases. */
   async #askAll<T>(ask: (receiver: Receiver) => Promise<T>): Promise<T[]> {
-    const { core } = this.#host;
+    const { core } = this.#context;
     const peers = new Set([core.id, ...(await core.session()).members.online()]);
     const answers = await Promise.allSettled([...peers].map((peer) => this.#receiverOf(peer).then(ask)));
     return answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
   }
 
   #announce(): void {
-    this.#askAll((receiver) => receiver.changed()).catch(this.#host.onError);
+    this.#askAll((receiver) => receiver.changed()).catch(this.#context.onError);
   }
 }

@@ -1,7 +1,6 @@
 // Routes for the settings and diagnostics of this computer.
 import type { AccessJson, computerRoutes } from '../../../lib/api/computer.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
-import { unlessStalled } from '../../../storage/gate/look-up.ts';
 import type { Core } from '../../core/core.ts';
 import { reportOf } from '../../doctor/report.ts';
 import type { Handlers } from '../route.ts';
@@ -23,8 +22,7 @@ export const computerHandlers: Handlers<typeof computerRoutes> = {
 
   'POST /api/folders/rescan': async ({ core }) => {
     await core.folders.rescan();
-    await unlessStalled(core.followedFiles.follower.checkNow());
-    await unlessStalled(core.followedFiles.folderFollower.task.runNow());
+    await core.hooks.afterRescan();
     return { ok: true };
   },
 

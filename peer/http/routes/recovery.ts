@@ -14,7 +14,7 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
     const { catalog, trash, members } = await core.session();
     await catalog.settled();
     await trash.settled();
-    const uploaded = await core.uploads.trashed.list();
+    const uploaded = await core.hooks.uploadsInTrash.trashed.list();
     const library = await catalog.library();
     return toTrashJson(trash.songs, {
       library,
@@ -26,13 +26,13 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
   },
 
   'POST /api/trash/empty': async ({ core }) => {
-    await core.uploads.trashed.discard('all');
+    await core.hooks.uploadsInTrash.trashed.discard('all');
     return written((await core.session()).trash.empty());
   },
 
   'POST /api/trash/remove': async ({ body, core }) => {
     const { trash } = await core.session();
-    const uploaded = new Set(await core.uploads.trashed.discard(body.songs));
+    const uploaded = new Set(await core.hooks.uploadsInTrash.trashed.discard(body.songs));
     for (const { id } of trash.songs) uploaded.delete(id);
     const { acknowledged, removed } = await trash.remove(body.songs);
     return { acknowledged, removed: removed + uploaded.size };

@@ -11,7 +11,7 @@ import { dlnaAudioHeaders, readsChunks } from '../../streaming/dlna.ts';
 import type { Handlers } from '../route.ts';
 import { sendTranscoding, transcoderFor, transcodingOf } from '../transcoded-audio.ts';
 import { found } from '../shared.ts';
-import { sendStation } from './station-relay.ts';
+import { sendStation } from '../station-audio.ts';
 
 async function play(
   find: (gone: AbortSignal) => AudioSource | null | Promise<AudioSource | null>,

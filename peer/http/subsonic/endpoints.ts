@@ -1,4 +1,4 @@
-// Every call of the Subsonic protocol, by its name.
+// The calls of the Subsonic protocol, by their names. Features add their own.
 import { unsupported } from './unsupported.ts';
 import { bookmarks } from './bookmarks.ts';
 import { browsing } from './browsing.ts';
@@ -11,7 +11,6 @@ import { media } from './media.ts';
 import { playlists } from './playlists.ts';
 import { plays } from './plays.ts';
 import { similar } from './similar.ts';
-import { internetRadio } from './stations.ts';
 import { system } from './system.ts';
 import { transcoding } from './transcoding.ts';
 
@@ -28,7 +27,6 @@ export const ENDPOINTS: Endpoints = {
   ...plays,
   ...bookmarks,
   ...jukebox,
-  ...internetRadio,
   ...unsupported,
 };
 

@@ -43,7 +43,7 @@ appTest("an owner's phone puts an album back and undoes an upload on another com
   await writeAlbum(folders.music, { ...DELUXE, album: 'Lessons', titles: ['Scales'] });
   const attic = await closedPeer(t, { Nora: 'owner' }, folders, { name: 'attic', graceMs: 100 });
   const hall = await joined(t, attic, { name: 'hall' });
-  await attic.core.uploads.change(folders.music, undefined);
+  await attic.features.uploads.uploads.change(folders.music, undefined);
   await eventually(async () => (await hall.core.status()).copies?.protected, 6);
   const original = await hashesIn(folders.music);
   await rm(album, { recursive: true });

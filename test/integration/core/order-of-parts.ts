@@ -40,10 +40,12 @@ t.test('the catalog and the user data learn of a change before the parts that re
 
 t.test('a peer stops its services, hands over its roles, says goodbye, and then closes its data', async (t) => {
   const peer = await startPeerOf(t, await home(t), { name: 'attic' });
-  const { core } = peer;
+  const { core, features } = peer;
   const session = await core.session();
   const steps = [
+    ['alarms', features.alarms.alarmClock, 'stop'],
     ['bookmarks', core.autoBookmarks, 'stop'],
+    ['uploads', features.uploads.uploads, 'stop'],
     ['backups', core.userDataOnDisks, 'stop'],
     ['handover', session, 'handOver'],
     ['membership', session.neighbours, 'rest'],

@@ -66,7 +66,7 @@ async function setAlarm({ api, peer, skipTo }: Scene): Promise<void> {
   await api.act('alarms', { time, timeZone: 'UTC', device: new ListedSpeaker(peer, 'Bedroom').id });
   await resting(peer);
   skipTo(dueMs - 61_000);
-  peer.core.alarms.check();
+  peer.features.alarms.alarmClock.check();
 }
 
 const WAKING: readonly Waking[] = [

@@ -10,6 +10,7 @@ import { Browser } from '../../fixtures/browser.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
 import { computer } from '../../fixtures/computer.ts';
+import { NO_FEATURES } from '../../fixtures/http-server.ts';
 import { lostHouse } from '../../fixtures/lost-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
@@ -150,7 +151,13 @@ t.test('a cookie from release 0.3 still works, and logging in does not extend it
   await writeFile(path, JSON.stringify({ ...JSON.parse(await readFile(path, 'utf8')), loginSalt: undefined }));
   const { core } = await startPeerOf(t, where);
   const clock = new ManualClock();
-  const server = await openHttp({ core, clock, address: { host: '127.0.0.1', port: 0 }, version: 'test' });
+  const server = await openHttp({
+    core,
+    features: NO_FEATURES,
+    clock,
+    address: { host: '127.0.0.1', port: 0 },
+    version: 'test',
+  });
   t.teardown(() => server.close());
   const sign = (text: string) => createHmac('sha256', core.token).update(`spotify-peer http ${text}`).digest('hex');
   const cookie = `${HTTP_SESSION_LIFE_MS}.${sign(`session ${HTTP_SESSION_LIFE_MS}`)}`;

@@ -4,6 +4,7 @@ import { request } from 'node:http';
 import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
 import { openHttp } from '../../../peer/http/server/server.ts';
+import { NO_FEATURES } from '../../fixtures/http-server.ts';
 import { startLonePeer } from '../../fixtures/lone-peer.ts';
 
 const openPeer = await startLonePeer(t, { songs: [] });
@@ -20,7 +21,7 @@ type Get = (path: string, headers?: Record<string, string>, method?: string) => 
 
 async function serve(t: Test, { open }: { readonly open: boolean }): Promise<Get> {
   const { core } = open ? openPeer : closedPeer;
-  const server = await openHttp({ core, address: { host: '127.0.0.1', port: 0 }, version: '0' });
+  const server = await openHttp({ core, features: NO_FEATURES, address: { host: '127.0.0.1', port: 0 }, version: '0' });
   t.teardown(() => server.close());
   return (path, headers = {}, method = 'GET') =>
     new Promise((resolve, reject) => {

@@ -2,6 +2,7 @@
 import t from 'tap';
 import { routes } from '../../../lib/api/index.ts';
 import type { AnyInput, RouteName } from '../../../lib/api/request.ts';
+import { routesOf } from '../../../peer/features/index.ts';
 import { ENDPOINTS } from '../../../peer/http/subsonic/endpoints.ts';
 import type { Values } from '../../fixtures/music-app.ts';
 import { ANNAS_PHONE, privateHouse, SECRET } from '../../fixtures/private-house.ts';
@@ -399,7 +400,7 @@ const leaks = (text: string): boolean => [SECRET.name, SECRET.comment, secret].s
 
 t.test('every route and method has a row', async (t) => {
   t.same(Object.keys(API).sort(), Object.keys(routes).sort());
-  t.same(Object.keys(REST).sort(), Object.keys(ENDPOINTS).sort());
+  t.same(Object.keys(REST).sort(), Object.keys({ ...ENDPOINTS, ...routesOf(peer.features).subsonic }).sort());
 });
 
 t.test("each route admits only its roles, and only the computer's token sees Anna's private playlist", async (t) => {

@@ -5,6 +5,7 @@ import { request } from 'node:http';
 import t, { type Test } from 'tap';
 import { openHttp } from '../../../peer/http/server/server.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { NO_FEATURES } from '../../fixtures/http-server.ts';
 import { type LonePeer, startLonePeer } from '../../fixtures/lone-peer.ts';
 import { recordCalls, replace } from '../../fixtures/replace.ts';
 
@@ -43,7 +44,7 @@ async function serve(t: Test, { open = true } = {}): Promise<World> {
   const peer = open ? openPeer : closedPeer;
   const { core } = peer;
   replace(t, core, 'appPasswords', async () => [PASSWORD]);
-  const server = await openHttp({ core, address: { host: '127.0.0.1', port: 0 }, version: '0' });
+  const server = await openHttp({ core, features: NO_FEATURES, address: { host: '127.0.0.1', port: 0 }, version: '0' });
   t.teardown(() => server.close());
   const ask: World['ask'] = (path, { method = 'GET', headers = {}, body } = {}) =>
     new Promise((resolve, reject) => {

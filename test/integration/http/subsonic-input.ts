@@ -5,8 +5,10 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { HTTP_APP_BODY_BYTES_MAX } from '../../../lib/limits.ts';
 import { seededRandom } from '../../../lib/random.ts';
+import { routesOf } from '../../../peer/features/index.ts';
 import { ENDPOINTS } from '../../../peer/http/subsonic/endpoints.ts';
 import { Parameters } from '../../../peer/http/subsonic/parameters.ts';
+import type { Peer } from '../../../peer/peer.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
 import { home, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
@@ -60,11 +62,17 @@ const VARIANTS: readonly Call[] = [
 ];
 
 /** Finds each call's parameters by watching which ones the peer reads, so that new ones are tested without a list. */
-async function callsOf(t: Test, app: MusicApp, validValueOf: (parameter: string) => string): Promise<Call[]> {
+async function callsOf(
+  t: Test,
+  peer: Peer,
+  app: MusicApp,
+  validValueOf: (parameter: string) => string,
+): Promise<Call[]> {
   const readers = (['has', 'maybeText', 'texts'] as const).map((method) =>
     t.capture(Parameters.prototype, method, Parameters.prototype[method]),
   );
-  const calls: Call[] = [...Object.keys(ENDPOINTS).map((name) => ({ name, values: {} })), ...VARIANTS];
+  const names = Object.keys({ ...ENDPOINTS, ...routesOf(peer.features).subsonic });
+  const calls: Call[] = [...names.map((name) => ({ name, values: {} })), ...VARIANTS];
   for (const { name, values } of calls) {
     // A call stops at the first missing parameter, so each round may reveal more.
     let added: string[];
@@ -96,7 +104,7 @@ t.test('bad input is refused in the words of the protocol, whatever it is', asyn
     mediaType: 'song',
     state: 'playing',
   };
-  const calls = await callsOf(t, app, (name) => known[name] ?? (/id$/i.test(name) ? song.id : '0'));
+  const calls = await callsOf(t, peer, app, (name) => known[name] ?? (/id$/i.test(name) ? song.id : '0'));
   t.has(
     calls.find(({ name }) => name === 'search3')?.values,
     { query: '0', songOffset: '0' },

@@ -19,14 +19,15 @@ const anna = profileNamed('Anna');
 const folders = await home(t);
 const peer = await startPeerOf(t, folders);
 const { core } = peer;
+const { imports } = peer.features.imports;
 
 const exportWith = (name: string): string =>
   `${RECORDS_FILE_HEADER}\n${JSON.stringify({ type: 'playlist', name, songs: [{ artist: 'Ida Wren', title: 'Pier' }] })}`;
 
 async function upload(text: Iterable<string> | AsyncIterable<string>): Promise<Import> {
-  const created = core.imports.create(anna);
+  const created = imports.create(anna);
   const body = Readable.from(text, { objectMode: false });
-  await core.imports.upload(created, { name: 'export.json', body, bytes: Number.NaN });
+  await imports.upload(created, { name: 'export.json', body, bytes: Number.NaN });
   return created;
 }
 
@@ -105,7 +106,7 @@ t.test("opening the network leaves out the imports that name someone else's priv
   await addPeople(attic.peer, { Anna: 'owner', Ben: 'member' });
   for (const name of ['Anna', 'Ben']) await runImport(attic.peer, name, mix(['Pier']));
   t.match(await attic.run('network', 'open', '--profile', 'Anna'), { code: 0 });
-  t.strictSame(await attic.peer.core.people(({ imports }) => imports.all().map(({ profile }) => profile)), ['anna']);
+  t.strictSame(await attic.peer.core.people((people) => people.imports.all().map(({ profile }) => profile)), ['anna']);
 });
 
 /** A private house in which Anna and Max have imported their histories, and have changed no privacy setting. */

@@ -23,6 +23,7 @@ t.test('imports', async (t) => {
     );
   const peer = await startPeerOf(t, where);
   const { core } = peer;
+  const { imports } = peer.features.imports;
   const { value: all } = await until(
     'both songs are scanned',
     SOON_MS,
@@ -176,11 +177,11 @@ t.test('imports', async (t) => {
       { type: 'like', song: { artist: long, title: long, album: long } },
     ];
     const { id } = await runImport(peer, name, { [long.slice(0, 200)]: records });
-    t.has(await core.imports.undo(id, () => true), { removed: { plays: 2_000, likes: 1 } });
+    t.has(await imports.undo(id, () => true), { removed: { plays: 2_000, likes: 1 } });
   });
 
   await t.test('a file that fails halfway, or is too large, adds none of its records', async (t) => {
-    const created = core.imports.create(profileNamed('Eva'));
+    const created = imports.create(profileNamed('Eva'));
     const records: ImportRecord[] = [play(0), { type: 'playCount', song: song('Pier'), count: 2_000_000 }];
     await t.rejects(created.add('large', recordsOf('large', records)), { code: 'TOO_LARGE' });
     const { files, total } = created.start({ isPreview: true });

@@ -320,7 +320,7 @@ t.test('plays are the same in any order, and an undone import might never have h
       all.flatMap(() => left.splice(below(left.length), 1)),
     );
     t.strictSame(await timesOf(`shuffled ${round}`), await timesOf(`all ${round}`));
-    const undoAt = (index: number) => attic.peer.core.imports.undo(ids.splice(index, 1)[0]!, () => true);
+    const undoAt = (index: number) => attic.peer.features.imports.imports.undo(ids.splice(index, 1)[0]!, () => true);
     await undoAt(undone);
     await importAll(`never ${round}`, all.toSpliced(undone, 1));
     t.strictSame(await stateOf(`all ${round}`), await stateOf(`never ${round}`));

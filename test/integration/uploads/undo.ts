@@ -136,7 +136,7 @@ t.test('kept files go when they are deleted from the trash, or after 30 days', a
   t.match(await nas.run('empty-trash', 'hail'), { code: 0, stdout: /Removed 2 songs/ });
   t.equal(await kept(), 4);
   await clock.skip(29 * DAY_MS);
-  await nas.peer.core.uploads.undone.sweep();
+  await nas.peer.features.uploads.uploads.undone.sweep();
   t.equal((await idsOf('Snow')).length, 2);
   await clock.skip(2 * DAY_MS);
   t.same(...(await eventually(kept, 0)));
@@ -223,18 +223,19 @@ t.test("another computer's page undoes an upload, but only with the uploader's k
 t.test('in a private house, the uploader and owners may undo an upload, which is no mass deletion', async (t) => {
   const folders = await home(t);
   const peer = await closedPeer(t, { Nora: 'owner', Anna: 'member', Ben: 'member' }, folders);
-  await peer.core.uploads.change(folders.music, undefined);
+  const { uploads } = peer.features.uploads;
+  await uploads.change(folders.music, undefined);
   const undoAs = async (name: string, { id, undoKey }: UploadJson) =>
     (await browserOf(peer, name)).ask(`/api/uploads/${id}/undo`, { undoKey });
   async function uploadAsAnna(album: string): Promise<UploadJson> {
     const contents = ['A', 'B', 'C', 'D', 'E'].map((title) => song(album, title));
     const files = contents.map(({ length }, i) => ({ path: `${i}.flac`, bytes: length }));
-    const started = await peer.core.uploads.create('Anna', files, undefined);
+    const started = await uploads.create('Anna', files, undefined);
     const ref = { id: started.id, caller: null };
     for (const [index, bytes] of contents.entries())
-      await peer.core.uploads.append(ref, { index, offset: 0 }, Readable.from([bytes]));
-    await peer.core.uploads.act(ref, 'finish');
-    await eventually(async () => (await peer.core.uploads.act(ref, 'show')).state, 'done');
+      await uploads.append(ref, { index, offset: 0 }, Readable.from([bytes]));
+    await uploads.act(ref, 'finish');
+    await eventually(async () => (await uploads.act(ref, 'show')).state, 'done');
     return started;
   }
   const [one, two] = [await uploadAsAnna('Dawn'), await uploadAsAnna('Dusk')];
@@ -251,7 +252,8 @@ t.test(
   'uploads stay with a house that goes private or gets a new join code, and no other house sees them',
   async (t) => {
     const { peer, api, music: path } = await computer(t, 'desktop');
-    const { network, uploads } = peer.core;
+    const { network } = peer.core;
+    const { uploads } = peer.features.uploads;
     await api.post('inbox', { path });
     const uploadOf = (album: string) => uploadTo(peer.httpUrl, { 'a.flac': song(album, 'One') }, { profile: 'Anna' });
     const [one, two] = [await uploadOf('East'), await uploadOf('West')];

@@ -132,7 +132,7 @@ t.test('failed and cancelled uploads leave nothing behind', async (t) => {
   await t.rejects(upload({ ...good, 'a.zip': zipOf({ 'a.wav': Buffer.alloc(20e6) }) }), { code: 'ZIP_TOO_LARGE' });
   await t.rejects(upload({ ...good, 'a.zip': zipOf(good).fill(7, 60, 70) }), { code: 'BAD_ZIP' });
   const announce = (path: string, bytes: number) =>
-    laptop.peer.core.uploads.create('Anna', [{ path, bytes }], undefined);
+    laptop.peer.features.uploads.uploads.create('Anna', [{ path, bytes }], undefined);
   await t.rejects(announce('a.wav', 5e9), { code: 'TOO_LARGE' });
   await nas.api.post('inbox', { path: inbox, quotaBytes: 9e15 });
   await t.rejects(announce('a.zip', 8e15), { code: 'DISK_FULL' });

@@ -1,7 +1,7 @@
 // Whose turn it is to ring an alarm. bench/paces/alarms.ts times the result on real programs.
 import t from 'tap';
 import type { DeviceId, PeerId } from '../../../lib/ids.ts';
-import type { AlarmHost } from '../../../peer/features/alarms/host.ts';
+import type { Core } from '../../../peer/core/core.ts';
 import { Ringer } from '../../../peer/features/alarms/ringer.ts';
 import type { Alarm } from '../../../peer/user-data/alarms/alarm.ts';
 import type { Ring } from '../../../peer/user-data/alarms/ring.ts';
@@ -44,8 +44,8 @@ async function claimDelayMs(online: readonly PeerId[]): Promise<number> {
     people: async (work: (all: typeof people) => unknown) => work(people),
     house: { devices: { all: () => [] } },
     remote: { devices: async () => [{ id: ALARM.device, machine: BEDROOM }] },
-  } as unknown as AlarmHost;
-  const ringer = new Ringer({ core, clock, onError: t.error.bind(t) }, ALARM);
+  } as unknown as Core;
+  const ringer = new Ringer({ core, stations: {} as never, clock, onError: t.error.bind(t) }, ALARM);
   while (clock.wall() < DUE_AT + 10_000) {
     const nextAt = await ringer.step(ALARM, undefined);
     if (ring?.by === SELF) return clock.wall() - DUE_AT;

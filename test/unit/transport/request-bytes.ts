@@ -108,7 +108,8 @@ t.test('put-back sends its songs as bytes', async (t) => {
   const { members } = expecting(t, [['put-back', [idToBytes(SONG), false], [1, 2, null, '']]], { assertions: 1 });
   const session = async () => ({ members, catalog: { complete: ignore }, trash: { settled: ignore, songs: [] } });
   const trashed = { list: async () => [{ id: SONG, computer: PEER }], refresh: ignore };
-  t.same(await new PutBack({ id: SELF, session, uploads: { trashed } } as never).run([SONG]), done(1, 2));
+  const hooks = { uploadsInTrash: { trashed } };
+  t.same(await new PutBack({ id: SELF, session, hooks } as never).run([SONG]), done(1, 2));
 });
 
 t.test('verify sends the payload before the file', async (t) => {

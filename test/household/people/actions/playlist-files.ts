@@ -22,8 +22,8 @@ export const PLAYLIST_FILE_ACTIONS = {
       const { visitor, params, item, isFollowing } = await openPlaylist(world, choice);
       if (!isFollowing) return 'It has been detached.';
       const { music } = world.house.homeOf(choice.computer);
-      const { core } = world.house.peer(choice.computer);
-      const rescan = () => core.folders.rescan().then(() => core.followedFiles.follower.checkNow());
+      const { core, features } = world.house.peer(choice.computer);
+      const rescan = () => core.folders.rescan().then(() => features.imports.followedFiles.follower.checkNow());
       const read = () => visitor.api('GET /api/playlists/:id', { params });
       const { songs } = await read();
       const moved = join(music, 'Lists', `Old ${choice.playlist}.m3u`);

@@ -1,13 +1,13 @@
 // Calls for internet radio stations. Apps connect to a station themselves, and can't add a local address. Many can't
 // read an M3U or PLS playlist, so those stations are relayed.
 import type { SongId } from '../../../lib/ids.ts';
-import { saveStation } from '../../features/stations/manage.ts';
+import { saveStation } from './manage.ts';
 import { noSuchStation, type Station } from '../../user-data/stations/station.ts';
-import { isHttps } from '../auth/proxy.ts';
-import { sendStation } from '../routes/station-relay.ts';
-import type { Call, Endpoints } from './endpoint.ts';
-import { stationKeyOf, STREAM_STATION } from './login.ts';
-import type { Content } from './response.ts';
+import { isHttps } from '../../http/auth/proxy.ts';
+import { sendStation } from '../../http/station-audio.ts';
+import type { Call, Endpoints } from '../../http/subsonic/endpoint.ts';
+import { stationKeyOf, STREAM_STATION } from '../../http/subsonic/login.ts';
+import type { Content } from '../../http/subsonic/response.ts';
 
 const RELAY_PATH = `/rest/${STREAM_STATION}`;
 

@@ -1,16 +1,17 @@
 // Routes for imports from other programs.
 import type { importRoutes } from '../../../lib/api/imports.ts';
-import type { Import } from '../../features/imports/import.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
-import { viewerOf } from '../auth/viewers.ts';
-import type { Handlers, RouteCall } from '../route.ts';
+import { viewerOf } from '../../http/auth/viewers.ts';
+import type { Handlers, RouteCall } from '../../http/route.ts';
+import type { Import } from './import.ts';
+import type { Imports } from './imports.ts';
 
 type Call = Pick<RouteCall<(typeof importRoutes)['GET /api/imports/:id']>, 'access' | 'core' | 'params' | 'request'>;
 
 /** On a private network, only the person that an import is for may see or change it.
  *  @throws PeerError NOT_FOUND, FORBIDDEN */
-async function importOf({ core, params, access, request }: Call): Promise<Import> {
-  const found = core.imports.get(params.id);
+async function importOf(imports: Imports, { params, access, request }: Call): Promise<Import> {
+  const found = imports.get(params.id);
   await access.checkProfile(request, found.who);
   return found;
 }
@@ -22,13 +23,13 @@ async function scopeOf(call: Omit<Call, 'params'>, name: string | undefined): Pr
   return (profile) => profile === (wanted ?? profile) && viewer.seesDataOf(profile, 'imports');
 }
 
-export const importHandlers: Handlers<typeof importRoutes> = {
-  'POST /api/imports': ({ who, core }) => core.imports.create(who).toJson(),
+export const importHandlers = (imports: Imports): Handlers<typeof importRoutes> => ({
+  'POST /api/imports': ({ who }) => imports.create(who).toJson(),
 
   'POST /api/imports/:id/files': async (call) => {
-    const { query, core, request } = call;
-    const target = await importOf(call);
-    await core.imports.upload(target, {
+    const { query, request } = call;
+    const target = await importOf(imports, call);
+    await imports.upload(target, {
       name: query.name,
       body: request.raw,
       bytes: Number(request.headers['content-length']),
@@ -37,22 +38,22 @@ export const importHandlers: Handlers<typeof importRoutes> = {
   },
 
   'POST /api/imports/:id/folders': async (call) => {
-    const target = await importOf(call);
-    await call.core.imports.addFolders(target);
+    const target = await importOf(imports, call);
+    await imports.addFolders(target);
     return target.toJson();
   },
 
-  'POST /api/imports/:id/preview': async (call) => (await importOf(call)).start({ isPreview: true }),
+  'POST /api/imports/:id/preview': async (call) => (await importOf(imports, call)).start({ isPreview: true }),
 
   'POST /api/imports/:id/apply': async (call) =>
-    (await importOf(call)).start({ isPreview: false, follows: call.query.follow }),
+    (await importOf(imports, call)).start({ isPreview: false, follows: call.query.follow }),
 
-  'GET /api/imports/:id': async (call) => (await importOf(call)).toJson(),
+  'GET /api/imports/:id': async (call) => (await importOf(imports, call)).toJson(),
 
   'GET /api/imports': async (call) => {
     const isInScope = await scopeOf(call, call.query.profile);
-    return call.core.people(({ imports, profiles }) =>
-      imports
+    return call.core.people(({ imports: pastImports, profiles }) =>
+      pastImports
         .all()
         .filter(({ profile }) => isInScope(profile))
         .map(({ id, profile, atMs, files, fileCount, formats, added }) => ({
@@ -68,6 +69,5 @@ export const importHandlers: Handlers<typeof importRoutes> = {
     );
   },
 
-  'POST /api/imports/:id/undo': async (call) =>
-    call.core.imports.undo(call.params.id, await scopeOf(call, call.query.profile)),
-};
+  'POST /api/imports/:id/undo': async (call) => imports.undo(call.params.id, await scopeOf(call, call.query.profile)),
+});

@@ -3,10 +3,11 @@ import type { wishlistRoutes } from '../../../lib/api/wishlist.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { wishlistCsv } from '../../../lib/user-data/wishlist-csv.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
-import { disposition } from '../audio.ts';
-import { type Caller, viewerOf } from '../auth/viewers.ts';
-import type { Handlers } from '../route.ts';
-import { written } from '../shared.ts';
+import { disposition } from '../../http/audio.ts';
+import { type Caller, viewerOf } from '../../http/auth/viewers.ts';
+import type { Handlers } from '../../http/route.ts';
+import { written } from '../../http/shared.ts';
+import type { Wishlists } from './wishlists.ts';
 
 /** Excel reads a file as UTF-8 only if it begins with this. */
 const BYTE_ORDER_MARK = '\uFEFF';
@@ -18,12 +19,11 @@ async function wishlistOwner(caller: Caller, name: string): Promise<Profile> {
   throw new PeerError('FORBIDDEN', 'you can only see your own wishlist');
 }
 
-export const wishlistHandlers: Handlers<typeof wishlistRoutes> = {
-  'GET /api/wishlist': async (call) =>
-    call.core.wishlists.of(await wishlistOwner(call, call.query.profile), call.query),
+export const wishlistHandlers = (wishlists: Wishlists): Handlers<typeof wishlistRoutes> => ({
+  'GET /api/wishlist': async (call) => wishlists.of(await wishlistOwner(call, call.query.profile), call.query),
 
   'GET /api/wishlist.csv': async (call) => {
-    const { albums } = await call.core.wishlists.of(await wishlistOwner(call, call.query.profile));
+    const { albums } = await wishlists.of(await wishlistOwner(call, call.query.profile));
     return call.reply
       .type('text/csv; charset=utf-8')
       .header('cache-control', 'no-store')
@@ -32,8 +32,8 @@ export const wishlistHandlers: Handlers<typeof wishlistRoutes> = {
   },
 
   'POST /api/wishlist/dismiss': async ({ body: { id, dismissed }, who, core }) => {
-    const ids = await core.wishlists.idsOf(who.profile, id);
+    const ids = await wishlists.idsOf(who.profile, id);
     if (ids.size === 0) throw new PeerError('NOT_FOUND', 'this album or artist is not on your wishlist');
     return written(core.people(({ wishlist }) => wishlist.setDismissed(who, ids, dismissed)));
   },
-};
+});

@@ -1,8 +1,9 @@
 // Routes for adding music.
 import type { uploadRoutes } from '../../../lib/api/uploads.ts';
-import type { UploadRef } from '../../features/uploads/requests.ts';
-import { type Caller, isOwner, viewerOf } from '../auth/viewers.ts';
-import type { Handlers } from '../route.ts';
+import { type Caller, isOwner, viewerOf } from '../../http/auth/viewers.ts';
+import type { Handlers } from '../../http/route.ts';
+import type { UploadRef } from './requests.ts';
+import type { MusicUploads } from './uploads.ts';
 
 /** On a private network, only the person who started an upload may see or change it. */
 async function uploadOf(call: Caller & { readonly params: { readonly id: string } }): Promise<UploadRef> {
@@ -10,33 +11,33 @@ async function uploadOf(call: Caller & { readonly params: { readonly id: string 
   return { id: call.params.id, caller: viewer.isUnrestricted ? null : (viewer.profile ?? '') };
 }
 
-export const uploadHandlers: Handlers<typeof uploadRoutes> = {
-  'GET /api/inbox': ({ core }) => core.uploads.setting(),
+export const uploadHandlers = (uploads: MusicUploads): Handlers<typeof uploadRoutes> => ({
+  'GET /api/inbox': () => uploads.setting(),
 
-  'POST /api/inbox': ({ core, body }) => core.uploads.change(body.path, body.quotaBytes),
+  'POST /api/inbox': ({ body }) => uploads.change(body.path, body.quotaBytes),
 
-  'GET /api/uploads': ({ core }) => core.uploads.list(),
+  'GET /api/uploads': () => uploads.list(),
 
-  'POST /api/uploads': ({ core, who, body }) => core.uploads.create(who.name, body.files, body.inbox),
+  'POST /api/uploads': ({ who, body }) => uploads.create(who.name, body.files, body.inbox),
 
   'POST /api/uploads/:id/files/:index': async (call) => {
-    const { core, params, query, request } = call;
+    const { params, query, request } = call;
     const at = { index: params.index, offset: query.offset };
     try {
       const body = request.raw.iterator({ destroyOnReturn: false });
-      return { receivedBytes: await core.uploads.append(await uploadOf(call), at, body) };
+      return { receivedBytes: await uploads.append(await uploadOf(call), at, body) };
     } finally {
       // A browser only reads an error after it has sent the whole body.
       request.raw.resume();
     }
   },
 
-  'POST /api/uploads/:id/finish': async (call) => call.core.uploads.act(await uploadOf(call), 'finish'),
+  'POST /api/uploads/:id/finish': async (call) => uploads.act(await uploadOf(call), 'finish'),
 
-  'GET /api/uploads/:id': async (call) => call.core.uploads.act(await uploadOf(call), 'show'),
+  'GET /api/uploads/:id': async (call) => uploads.act(await uploadOf(call), 'show'),
 
   'POST /api/uploads/:id/cancel': async (call) => {
-    await call.core.uploads.act(await uploadOf(call), 'cancel');
+    await uploads.act(await uploadOf(call), 'cancel');
     return { ok: true };
   },
 
@@ -46,6 +47,6 @@ export const uploadHandlers: Handlers<typeof uploadRoutes> = {
     const proof = core.open
       ? { profile: null, undoKey: body.undoKey ?? null }
       : { profile: (await viewerOf(call)).profile ?? null, undoKey: null };
-    return core.uploads.undo(params.id, { ...proof, isOwner: await isOwner(call) });
+    return uploads.undo(params.id, { ...proof, isOwner: await isOwner(call) });
   },
-};
+});

@@ -3,22 +3,23 @@ import type { ImportedJson, playlistFileRoutes } from '../../../lib/api/imports.
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
 import { fullPath } from '../../core/this-computer/folder-browser.ts';
-import { folderName } from '../../features/imports/following/folders.ts';
-import type { Followed } from '../../features/imports/start-following.ts';
-import { copyOf, isFollowable } from '../../features/imports/following/file-ref.ts';
 import { calledBy, describedSong, nameOf } from '../../user-data/playlists/files/entries.ts';
 import { readPlaylistFile } from '../../user-data/playlists/files/read.ts';
 import { readNsp } from '../../user-data/playlists/smart/nsp.ts';
 import { usesAny } from '../../user-data/playlists/smart/sources.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
-import type { Handlers } from '../route.ts';
+import type { Handlers } from '../../http/route.ts';
+import type { FollowedFiles } from './followed-files.ts';
+import { folderName } from './following/folders.ts';
+import type { Followed } from './start-following.ts';
+import { copyOf, isFollowable } from './following/file-ref.ts';
 
-export const playlistFileHandlers: Handlers<typeof playlistFileRoutes> = {
+export const playlistFileHandlers = (followedFiles: FollowedFiles): Handlers<typeof playlistFileRoutes> => ({
   'GET /api/playlists/files': ({ core }) => core.playlistFiles.offered(),
 
   'POST /api/playlists/import': async ({ body, who, core }) => {
     const { path: from, content, name } = body;
-    if (body.follow) return follow(core, { who, path: from, content, name });
+    if (body.follow) return follow(followedFiles, { who, path: from, content, name });
     const bytes = content === undefined ? await core.playlistFiles.read(from) : Buffer.from(content, 'base64');
     if (/\.nsp$/i.test(from)) return importSmart(core, { who, bytes, name: name ?? '', file: nameOf(from) });
     const file = readPlaylistFile(bytes, from, await core.playlistFiles.namesBeside(from));
@@ -38,13 +39,13 @@ export const playlistFileHandlers: Handlers<typeof playlistFileRoutes> = {
     };
   },
 
-  'GET /api/folders/mixes': async ({ query, core }) =>
-    (await core.followedFiles.offeredFolders(query.profile)).map((path) => ({ path, name: folderName(path) })),
+  'GET /api/folders/mixes': async ({ query }) =>
+    (await followedFiles.offeredFolders(query.profile)).map((path) => ({ path, name: folderName(path) })),
 
   'POST /api/folders/playlist': async ({ body, who, core }) => {
-    const folder = await core.followedFiles.readFolder(fullPath(body.path));
+    const folder = await followedFiles.readFolder(fullPath(body.path));
     if (body.follow)
-      return jsonOf(await core.followedFiles.followFolder(folder, { who, name: body.name, isPrivate: false }));
+      return jsonOf(await followedFiles.followFolder(folder, { who, name: body.name, isPrivate: false }));
     const wanted = { name: body.name ?? folder.name, songs: folder.songs };
     const { id, acknowledged } = await core.people(({ playlists }) => playlists.create(who, wanted));
     return { id, name: wanted.name, songs: folder.songs.length, missing: [], streams: 0, acknowledged };
@@ -58,7 +59,7 @@ export const playlistFileHandlers: Handlers<typeof playlistFileRoutes> = {
     }
     return { paths };
   },
-};
+});
 
 interface Wanted {
   readonly who: NamedProfile;
@@ -67,14 +68,14 @@ interface Wanted {
   readonly name: string | undefined;
 }
 
-async function follow(core: Core, { who, path, content, name }: Wanted): Promise<ImportedJson> {
+async function follow(followedFiles: FollowedFiles, { who, path, content, name }: Wanted): Promise<ImportedJson> {
   if (!isFollowable(path))
     throw new PeerError(
       'BAD_USAGE',
       'only M3U, PLS, XSPF, WPL and ZPL files can be followed, or a folder on its own computer',
     );
   const copy = content === undefined ? undefined : copyOf(path, Buffer.from(content, 'base64'));
-  const followed = await core.followedFiles.follow({ path, copy }, { who, name, isPrivate: false });
+  const followed = await followedFiles.follow({ path, copy }, { who, name, isPrivate: false });
   if (followed === undefined)
     throw new PeerError(
       'NOT_FOUND',

@@ -22,14 +22,15 @@ function pathsFromGit(...args) {
 }
 
 /**
- * Test folders are named after the folders in peer/, and after the other top-level folders.
+ * Test folders are named after the folders in peer/ and peer/features/, and after the other top-level folders.
  * @param {string} path
  */
 function testFoldersOf(path) {
-  const [top, below = ''] = path.split('/');
+  const [top, below = ''] = path.replace(/^peer\/features\//, 'peer/').split('/');
   if (top === 'web') return ['test/unit/web/', 'test/browser/'];
   let name = top;
   if (top === 'peer') name = below.endsWith('.ts') ? 'core' : below;
+  if (name === 'restore-offers') name = 'recovery';
   if (top === 'scripts') name = 'project';
   return [`test/unit/${name}/`, `test/integration/${name}/`];
 }

@@ -10,7 +10,7 @@ import { readFile } from '../../../storage/gate/fs.ts';
 import type { Upload, Uploads } from '../../../storage/files/import-files.ts';
 import type { NamedProfile, Profile } from '../../user-data/base/profile.ts';
 import { copyOf, isFollowable } from './following/file-ref.ts';
-import { Import, type ImportOptions } from './import.ts';
+import type { Import, ImportOptions } from './import.ts';
 import type { FormatRecord } from './readers/records.ts';
 import { Undo } from './undo.ts';
 
@@ -51,7 +51,9 @@ export class Imports {
     this.#options = options;
   }
 
-  create(who: NamedProfile): Import {
+  async create(who: NamedProfile): Promise<Import> {
+    // Most runs import nothing, so a start doesn't load the code that plans an import.
+    const { Import } = await import('./import.ts');
     const created = new Import(who, { ...this.#options, queue: this.#queue });
     this.#imports.set(created.id, created);
     return created;

@@ -24,7 +24,7 @@ async function scopeOf(call: Omit<Call, 'params'>, name: string | undefined): Pr
 }
 
 export const importHandlers = (imports: Imports): Handlers<typeof importRoutes> => ({
-  'POST /api/imports': ({ who }) => imports.create(who).toJson(),
+  'POST /api/imports': async ({ who }) => (await imports.create(who)).toJson(),
 
   'POST /api/imports/:id/files': async (call) => {
     const { query, request } = call;

@@ -25,7 +25,7 @@ const exportWith = (name: string): string =>
   `${RECORDS_FILE_HEADER}\n${JSON.stringify({ type: 'playlist', name, songs: [{ artist: 'Ida Wren', title: 'Pier' }] })}`;
 
 async function upload(text: Iterable<string> | AsyncIterable<string>): Promise<Import> {
-  const created = imports.create(anna);
+  const created = await imports.create(anna);
   const body = Readable.from(text, { objectMode: false });
   await imports.upload(created, { name: 'export.json', body, bytes: Number.NaN });
   return created;

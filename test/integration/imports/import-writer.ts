@@ -181,7 +181,7 @@ t.test('imports', async (t) => {
   });
 
   await t.test('a file that fails halfway, or is too large, adds none of its records', async (t) => {
-    const created = imports.create(profileNamed('Eva'));
+    const created = await imports.create(profileNamed('Eva'));
     const records: ImportRecord[] = [play(0), { type: 'playCount', song: song('Pier'), count: 2_000_000 }];
     await t.rejects(created.add('large', recordsOf('large', records)), { code: 'TOO_LARGE' });
     const { files, total } = created.start({ isPreview: true });

@@ -1,8 +1,6 @@
 // Decides which plays a cleared history hides. A clearing records a logical position: how far the plays of each
 // computer had arrived. Later plays are beyond that position, whatever any clock says.
 //
-// [wall ms of the clearing, cleared by time up to wall ms, wall ms of the latest play, [[computer 16, lamport], …]]
-//
 // Times only matter where there is no position:
 // - When a computer that was out of reach learns of a clearing, it extends it to its own plays from before that time,
 //   unless the time is in the future. Releases up to 0.3 don't, so updated computers show those plays.
@@ -11,22 +9,23 @@
 // - A clearing by a release up to 0.3 hides the plays up to its time, except those that an updated computer recorded
 //   after learning of it.
 // - Releases up to 0.3 read only the time of a clearing, and hide every play up to it.
-import { checker } from '../../lib/check.ts';
-import { idToBytes, type PeerId } from '../../lib/ids.ts';
-import type { Lamport } from '../../lib/lamport.ts';
+import type { PeerId } from '../../lib/ids.ts';
 import type { Stamp } from '../../lib/protocol/operation.ts';
+import * as codec from '../../lib/records/codecs.ts';
 import type { WallClock } from '../../lib/time.ts';
 
-export interface Clearing {
+const STORED_CLEARING = codec.tuple({
   /** The time that older releases compare plays with. They copy it, so this tells their own clearings from ours. */
-  readonly atMs: WallClock;
+  atMs: codec.count,
   /** Releases up to 0.3 record only a time, so their clearings hide the plays up to it. */
-  readonly byTimeMs: WallClock;
+  byTimeMs: codec.count,
   /** When the latest of the cleared plays began. */
-  readonly latestPlayMs: WallClock;
+  latestPlayMs: codec.count,
   /** The logical time of the last cleared play of each computer. */
-  readonly position: ReadonlyMap<PeerId, Lamport>;
-}
+  position: codec.pairs(codec.binaryId<PeerId>(), codec.count),
+});
+
+export type Clearing = Readonly<codec.Decoded<typeof STORED_CLEARING>>;
 
 export interface StampedPlay extends Pick<Stamp, 'origin' | 'lamport'> {
   readonly at: WallClock;
@@ -36,8 +35,6 @@ export interface StampedPlay extends Pick<Stamp, 'origin' | 'lamport'> {
 
 /** A position with this many computers still fits into a register. */
 const COMPUTERS_MAX = 256;
-
-const check = checker('BAD_OPERATION');
 
 export const clearingByTime = (atMs: WallClock): Clearing => ({
   atMs,
@@ -74,24 +71,18 @@ export function mergeClearings(a: Clearing, b: Clearing): Clearing {
   };
 }
 
-export function clearingToTuple({ atMs, byTimeMs, latestPlayMs, position }: Clearing): unknown[] {
+/** Keeps the computers with the latest plays. The plays of those that don't fit have to be cleared by their time. */
+function fitted({ atMs, byTimeMs, latestPlayMs, position }: Clearing): Clearing {
   const latestFirst = [...position].sort(([a, x], [b, y]) => y - x || (a < b ? -1 : 1));
-  const computers = latestFirst.slice(0, COMPUTERS_MAX).map(([origin, lamport]) => [idToBytes(origin), lamport]);
-  // The plays of the computers that don't fit have to be cleared by their time.
-  return [atMs, position.size > COMPUTERS_MAX ? Math.max(byTimeMs, latestPlayMs) : byTimeMs, latestPlayMs, computers];
-}
-
-/** @throws PeerError BAD_OPERATION */
-export function clearingFromTuple(tuple: unknown): Clearing {
-  const [atMs, byTimeMs, latestPlayMs, computers] = check.list(tuple, 4);
-  const position = check.list(computers).map((pair): [PeerId, Lamport] => {
-    const [origin, lamport] = check.list(pair, 2);
-    return [check.id<PeerId>(origin), check.count(lamport)];
-  });
   return {
-    atMs: check.count(atMs),
-    byTimeMs: check.count(byTimeMs),
-    latestPlayMs: check.count(latestPlayMs),
-    position: new Map(position),
+    atMs,
+    byTimeMs: position.size > COMPUTERS_MAX ? Math.max(byTimeMs, latestPlayMs) : byTimeMs,
+    latestPlayMs,
+    position: new Map(latestFirst.slice(0, COMPUTERS_MAX)),
   };
 }
+
+export const clearingField: codec.Codec<Clearing> = {
+  encode: (clearing) => STORED_CLEARING.encode(fitted(clearing)),
+  decode: STORED_CLEARING.decode,
+};

@@ -1,30 +1,35 @@
 // Backs up edits of songs, with the covers that they chose.
 import type { SongId } from '../../lib/ids.ts';
-import type { WallClock } from '../../lib/time.ts';
+import * as codec from '../../lib/records/codecs.ts';
 import { isGroupingField } from '../../storage/library/manual-grouping.ts';
-import { areFingerprints } from '../../storage/library/replaced-tags.ts';
-import { type Backup, type Fields, parse } from './base/backup.ts';
+import { defineLine } from './base/backup-line.ts';
+import type { Backup, Fields } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
-import { checkProfile, type Profile } from './base/profile.ts';
+import { profileField } from './base/profile.ts';
 import {
-  correctionKey,
-  type corrections,
+  CORRECTION_KEY,
   decodeCorrection,
   encodeCorrection,
   type Field,
-  parseCorrectionKey,
-} from './correction.ts';
+  FIELDS,
+  fingerprintsField,
+} from './correction-records.ts';
+import type { corrections } from './correction.ts';
 
-interface EditRecord {
+const EDIT_LINE = defineLine('edit', {
+  song: codec.hexId<SongId>(),
+  field: codec.oneOf(FIELDS),
+  value: codec.unchecked,
+  profile: profileField,
+  atMs: codec.count,
+  track: codec.optional(codec.hexId<SongId>()),
+  replaced: codec.optional(fingerprintsField),
+});
+
+interface EditRecord extends Omit<codec.Decoded<typeof EDIT_LINE>, 'type'> {
   /** Release 0.3 skips an unknown type, but refuses an `edit` of an unknown field. */
   readonly type: 'edit' | 'dateAdded' | 'grouping';
-  readonly song: SongId;
-  readonly field: Field;
   readonly value: string | number;
-  readonly profile: Profile;
-  readonly atMs: WallClock;
-  readonly track?: SongId | undefined;
-  readonly replaced?: readonly string[] | undefined;
 }
 
 function typeOf(field: Field): EditRecord['type'] {
@@ -32,26 +37,11 @@ function typeOf(field: Field): EditRecord['type'] {
   return field === 'added' ? 'dateAdded' : 'edit';
 }
 
+/** The field decides the type, and the value must be one that the field's register would accept. */
 function parseEdit(line: Fields): EditRecord {
-  const { song, field } =
-    parseCorrectionKey(`correction/${parse.tag(line['song'])}/${parse.tag(line['field'])}`) ?? parse.fail('a field');
-  const stored = {
-    value: line['value'] as string,
-    by: checkProfile(line['profile']),
-    at: parse.count(line['atMs']),
-    rest: [],
-  };
-  const { value, by, at } = decodeCorrection(field, encodeCorrection(stored));
-  return {
-    type: typeOf(field),
-    song,
-    field,
-    value,
-    profile: by,
-    atMs: at,
-    track: parse.optional(line['track'], parse.id<SongId>),
-    replaced: parse.optional(line['replaced'], (list) => (areFingerprints(list) ? list : parse.fail('fingerprints'))),
-  };
+  const edit = EDIT_LINE.decode(line);
+  const stored = encodeCorrection({ value: edit.value as string, by: edit.profile, at: edit.atMs, rest: [] });
+  return { ...edit, type: typeOf(edit.field), value: decodeCorrection(edit.field, stored).value };
 }
 
 export const correctionBackup: Backup<{ readonly corrections: ActionsOf<typeof corrections> }, EditRecord> = {
@@ -79,7 +69,7 @@ export const correctionBackup: Backup<{ readonly corrections: ActionsOf<typeof c
       count('edits');
       return [
         {
-          key: correctionKey({ song, field }),
+          key: CORRECTION_KEY.of({ song, field }),
           value: encodeCorrection({ value, by, at, madeFor, replaced, rest: [] }),
         },
       ];

@@ -1,19 +1,11 @@
 // Corrections: better tags for a song, shown in the whole network without touching a file. Each field has its own
 // register, so two people can correct different fields at once. The newest correction counts. A tombstone brings back
 // the file's tag. A correction is stored under the id of one encoding, and applies to the whole album track.
-//
-// `correction/<song>/<field>` -> [text or number, profile, corrected-at wall ms, id of the album track, replaced, …]
-//
-// `replaced` is [corrected-at wall ms, [fingerprint, …]] (storage/library/replaced-tags.ts); without it, a correction never
-// lapses. Older releases copy it into their own edits, so it only counts if the two times match.
-import { checker } from '../../lib/check.ts';
-import { decodeTuple, encode } from '../../lib/codec.ts';
 import { groupBy } from '../../lib/collections/group-by.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { idToBytes, isId, type SongId } from '../../lib/ids.ts';
+import type { SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import { TAG_CHARACTERS_MAX } from '../../lib/limits.ts';
-import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { typedName } from '../../lib/typed-names.ts';
 import type { Correction, CorrectionScope } from '../../storage/library/correction.ts';
@@ -21,35 +13,21 @@ import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { piecesOf, readChosenCover } from './base/chosen-cover.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { newest, setWithin } from './base/merge.ts';
-import { withElement } from './base/move.ts';
-import { checkProfile, type NamedProfile, type Profile } from './base/profile.ts';
+import { withField } from './base/move.ts';
+import type { NamedProfile } from './base/profile.ts';
 import type { Writer } from './base/writer.ts';
-import { GROUPING_FIELDS, type GroupingField, isGroupingField } from '../../storage/library/manual-grouping.ts';
-import { areFingerprints, fingerprintsOf, hasLapsed } from '../../storage/library/replaced-tags.ts';
+import { type GroupingField, isGroupingField } from '../../storage/library/manual-grouping.ts';
+import { fingerprintsOf, hasLapsed } from '../../storage/library/replaced-tags.ts';
 import type { Change } from '../replication/transaction.ts';
-
-const FIELDS = ['title', 'artist', 'album', 'track', 'year', 'cover', 'genre', 'added', ...GROUPING_FIELDS] as const;
-export type Field = (typeof FIELDS)[number];
-const NUMBERS: readonly Field[] = ['track', 'year', 'added'];
-const NUMBER_MAX = 9_999;
-
-export interface CorrectionRecord {
-  readonly value: string | number;
-  readonly by: Profile;
-  /** Wall time for people to read. Merging ignores it. */
-  readonly at: WallClock;
-  /** The stable id of the album track that was corrected; the same audio may be on other albums too. */
-  readonly madeFor?: SongId | undefined;
-  /** Fingerprints of the tag that the files had. */
-  readonly replaced?: readonly string[] | undefined;
-  /** Further elements that a newer version wrote. An edit keeps them. */
-  readonly rest: readonly unknown[];
-}
-
-interface Corrected {
-  readonly song: SongId;
-  readonly field: Field;
-}
+import {
+  BASIC_CORRECTION,
+  type Corrected,
+  CORRECTION_KEY,
+  type CorrectionRecord,
+  decodeCorrection,
+  encodeCorrection,
+  type Field,
+} from './correction-records.ts';
 
 type Stamped = CorrectionRecord & { readonly lamport: Lamport };
 type Shown = Map<SongId, Map<Field, Stamped>>;
@@ -63,34 +41,6 @@ const newestByField = (records: readonly (Corrected & Stamped)[]): ReadonlyMap<F
 
 /** Imported dates, splits and merges are undone in their own ways. */
 const isEdit = ({ field }: { readonly field: Field }): boolean => field !== 'added' && !isGroupingField(field);
-
-const check = checker('BAD_OPERATION');
-
-export const correctionKey = ({ song, field }: Corrected): string => `correction/${song}/${field}`;
-
-export function parseCorrectionKey(key: string): Corrected | undefined {
-  const [kind, song, field, more] = key.split('/');
-  const isOurs =
-    kind === 'correction' && isId(song) && (FIELDS as readonly string[]).includes(field ?? '') && more === undefined;
-  return isOurs ? ({ song, field } as Corrected) : undefined;
-}
-
-export const encodeCorrection = ({ value, by, at, madeFor, replaced, rest }: CorrectionRecord): Value =>
-  encode([value, by, at, ...(madeFor ? [idToBytes(madeFor)] : []), ...(replaced ? [[at, replaced]] : []), ...rest]);
-
-/** @throws PeerError BAD_OPERATION */
-export function decodeCorrection(field: Field, bytes: Value): CorrectionRecord {
-  const [value, by, at, ...rest] = decodeTuple(bytes, 3);
-  const isGood = NUMBERS.includes(field)
-    ? check.count(value) <= NUMBER_MAX || field === 'added'
-    : check.text(value, TAG_CHARACTERS_MAX) !== '' || field !== 'title';
-  if (!isGood || (field === 'cover' && !isId(value))) check.fail(`a ${field}`);
-  const madeFor = rest[0] instanceof Uint8Array ? check.id<SongId>(rest.shift()) : undefined;
-  const hasReplaced = Array.isArray(rest[0]) && areFingerprints(rest[0][1]);
-  const [replacedAt, replaced] = hasReplaced ? (rest.shift() as [unknown, string[]]) : [];
-  const record = { value: value as string | number, by: checkProfile(by), at: check.count(at), rest };
-  return { ...record, ...(madeFor && { madeFor }), ...(replacedAt === at && { replaced }) };
-}
 
 /** The form in which a typed text is stored. An empty text clears the field, which a title does not allow.
  *  @throws PeerError BAD_USAGE */
@@ -177,7 +127,7 @@ class CorrectionsOfPeople {
         for (const { field, value } of words) {
           const rest = this.#shown().get(song)?.get(field)?.rest ?? [];
           const record = { value, by: who.profile, at, madeFor, replaced: fingerprintsOf(field, files), rest };
-          changes.push({ key: correctionKey({ song, field }), value: encodeCorrection(record) });
+          changes.push({ key: CORRECTION_KEY.of({ song, field }), value: encodeCorrection(record) });
         }
       }
       // the picture goes first, so that other machines have it before a song names it
@@ -200,13 +150,13 @@ class CorrectionsOfPeople {
       const changes: Change[] = songs.flatMap(([song]) =>
         this.#within(recordings.correctionScope(song))
           .filter((one) => one.field === field && recordings.correctedTrack(one.song, one) === recordings.trackOf(song))
-          .map((one) => ({ key: correctionKey(one), value: null })),
+          .map((one) => ({ key: CORRECTION_KEY.of(one), value: null })),
       );
       for (const [song, value] of songs) {
         const { id, madeFor = id } = recordings.correctionTarget(song);
         if (value !== undefined)
           changes.push({
-            key: correctionKey({ song: id, field }),
+            key: CORRECTION_KEY.of({ song: id, field }),
             value: encodeCorrection({ ...record, value, madeFor }),
           });
       }
@@ -227,10 +177,10 @@ class CorrectionsOfPeople {
     return this.#writer.inTurn('corrections', async () => {
       const recordings = await this.#writer.settledRecordings();
       const records = songs.flatMap((song) => this.#within(recordings.correctionScope(song))).filter(isEdit);
-      const all = [...new Map(records.map((record) => [correctionKey(record), record])).values()];
+      const all = [...new Map(records.map((record) => [CORRECTION_KEY.of(record), record])).values()];
       const changes = all
         .filter(({ by }) => by === profile)
-        .map((corrected) => ({ key: correctionKey(corrected), value: null }));
+        .map((corrected) => ({ key: CORRECTION_KEY.of(corrected), value: null }));
       if (changes.length === 0) {
         const others = [...new Set(all.map(({ by }) => by))].join(', ');
         throw new PeerError(
@@ -247,7 +197,7 @@ class CorrectionsOfPeople {
   /** The registers that give a track this date added. */
   keysOfDateAdded(track: SongId, at: WallClock): string[] {
     const records = this.#within(this.#writer.recordings.correctionScope(track));
-    return records.filter((record) => !isEdit(record) && record.value === at).map(correctionKey);
+    return records.filter((record) => !isEdit(record) && record.value === at).map(CORRECTION_KEY.of);
   }
 
   /** A cover that somebody chose, by its id. Null when it is not here, or not all of it yet. */
@@ -259,8 +209,8 @@ class CorrectionsOfPeople {
 export const corrections = defineKind({
   registers: {
     correction: defineRegister<Shown, Corrected>({
-      parts: parseCorrectionKey,
-      move: (operation, to) => withElement(operation, 1, to.credit),
+      parts: CORRECTION_KEY.parse,
+      move: (operation, to) => withField(operation, BASIC_CORRECTION, 'by', to.credit),
       put: (songs, { song, field }, winners) => {
         const latest = newest(winners, (value) => decodeCorrection(field, value));
         setWithin(songs, song, field, latest && { ...latest.record, lamport: latest.lamport });

@@ -5,7 +5,7 @@ import { type Backup, type Fields, type MergeContext, parse, winnersByKey } from
 import { isDeleted } from './base/merge.ts';
 import { checkProfile, type Profile } from './base/profile.ts';
 import { playBackup } from './play-backup.ts';
-import { playKey } from './play.ts';
+import { HEARD_KEYS } from './play-records.ts';
 import { Batches } from './imports/batches.ts';
 import { type Entry, isListening, isMarkEntry, isPlayEntry, parseEntries } from './imports/entries.ts';
 import { isStillOwned, readMarks, type StoredMarks } from './imported-marks.ts';
@@ -118,7 +118,11 @@ export const undeletedPlayBackup: Backup<PlayKinds, SavedPlay> = {
         for await (const [key, winners] of winnersByKey(context.people.imports.writer, 'play'))
           if (isDeleted(winners)) deleted.add(key);
       }
-      const key = playKey({ profile: record.profile, song: context.idOf(record.song) }, record.id, record.type);
+      const key = HEARD_KEYS[record.type].of({
+        profile: record.profile,
+        song: context.idOf(record.song),
+        play: record.id,
+      });
       if (!deleted.has(key)) return merge(record);
       if (lacking.size === 0) context.atEnd(report);
       const ofSong = lacking.get(record.song + record.profile) ?? [];

@@ -5,9 +5,10 @@ import type { WallClock } from '../../lib/time.ts';
 import type { Change } from '../replication/transaction.ts';
 import { winnersByKey } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
-import { isDeleted, newest } from './base/merge.ts';
-import { type Profile, profilePart } from './base/profile.ts';
-import { decodePlay, encodePlay, parsePlayKey, playKey, type plays, UNDATED_BEFORE } from './play.ts';
+import { isDeleted, newest, type Winners } from './base/merge.ts';
+import type { Profile } from './base/profile.ts';
+import { encodePlay, PLAY, PLAY_KEY } from './play-records.ts';
+import { type plays, UNDATED_BEFORE } from './play.ts';
 import { combinePlays, explainedBy, type Listed } from './imports/combine-plays.ts';
 import { isListening, isPlayEntry, type PlayEntry } from './imports/entries.ts';
 import { type Part, type pastImports, readParts, type StoredPart } from './imports/past-imports.ts';
@@ -34,12 +35,23 @@ interface Recording {
  *  permanent, so a play that is imported again takes the next number. */
 const idPrefix = (at: WallClock): string => contentId('import', String(at)).slice(0, 12);
 
+/** A person's plays, or only those that are stored under one song id. */
+function storedPlays(
+  { imports }: PlayKinds,
+  profile: Profile,
+  song?: SongId,
+): AsyncGenerator<readonly [string, Winners]> {
+  const prefix = PLAY_KEY.prefix({ profile, ...(song && { song }) });
+  // `winnersByKey` adds the last slash itself.
+  return winnersByKey(imports.writer, prefix.slice(0, -1));
+}
+
 /** The times of the plays that are stored under one song id and were not imported. */
-export async function ownPlayTimes({ imports }: PlayKinds, profile: Profile, song: SongId): Promise<Set<WallClock>> {
+export async function ownPlayTimes(people: PlayKinds, profile: Profile, song: SongId): Promise<Set<WallClock>> {
   const times = new Set<WallClock>();
-  for await (const [key, winners] of winnersByKey(imports.writer, `play/${profilePart(profile)}/${song}`)) {
-    const at = newest(winners, decodePlay)?.record.at;
-    if (at && !parsePlayKey(key)?.play.startsWith(idPrefix(at))) times.add(at);
+  for await (const [key, winners] of storedPlays(people, profile, song)) {
+    const at = newest(winners, PLAY.decode)?.record.at;
+    if (at && !PLAY_KEY.parse(key)?.play.startsWith(idPrefix(at))) times.add(at);
   }
   return times;
 }
@@ -73,7 +85,7 @@ export class ImportedPlays {
 
   static async read(people: PlayKinds, profile: Profile, parts: readonly Part[]): Promise<ImportedPlays> {
     const all = new ImportedPlays(people, profile);
-    await all.#readStored(`play/${profilePart(profile)}`);
+    await all.#readStored();
     for (const part of parts) all.#list(part, part.entries.filter(isPlayEntry));
     return all;
   }
@@ -83,9 +95,8 @@ export class ImportedPlays {
     const some = new ImportedPlays(people, profile);
     const { writer } = people.imports;
     const ids = new Set(songs.flatMap((song) => [song, ...writer.recordings.storedIds(song)]));
-    const prefix = `play/${profilePart(profile)}`;
-    if (ids.size > SONGS_LOOKED_UP_MAX) await some.#readStored(prefix);
-    else for (const id of ids) await some.#readStored(`${prefix}/${id}`);
+    if (ids.size > SONGS_LOOKED_UP_MAX) await some.#readStored();
+    else for (const id of ids) await some.#readStored(id);
     for await (const part of readParts(writer, profile)) {
       const entries = part.entries.filter(isPlayEntry).filter(({ song }) => ids.has(song));
       some.#list(part, entries);
@@ -93,16 +104,16 @@ export class ImportedPlays {
     return some;
   }
 
-  async #readStored(prefix: string): Promise<void> {
-    const { imports, plays } = this.#people;
-    for await (const [key, winners] of winnersByKey(imports.writer, prefix)) {
+  async #readStored(song?: SongId): Promise<void> {
+    const { plays } = this.#people;
+    for await (const [key, winners] of storedPlays(this.#people, this.#profile, song)) {
       const isHidden = isDeleted(winners) || winners.some((winner) => plays.isCleared(winner));
-      this.#store(key, isHidden ? undefined : newest(winners, decodePlay)?.record.at);
+      this.#store(key, isHidden ? undefined : newest(winners, PLAY.decode)?.record.at);
     }
   }
 
   #store(key: string, at: WallClock | undefined): void {
-    const named = parsePlayKey(key);
+    const named = PLAY_KEY.parse(key);
     if (named && at) this.#of(named.song).stored.push({ song: named.song, play: named.play, at });
     else this.#spent.add(key);
   }
@@ -132,9 +143,10 @@ export class ImportedPlays {
     const update = this.add(more.entry.song, [more]);
     recording.listed.push({ ...more, isCleared: false });
     const earlier = recording.stored.splice(0);
-    for (const { key, value } of update.changes) this.#store(key, value ? decodePlay(value).at : undefined);
+    for (const { key, value } of update.changes) this.#store(key, value ? PLAY.decode(value).at : undefined);
     for (const one of earlier)
-      if (!this.#spent.has(playKey({ profile: this.#profile, song: one.song }, one.play))) recording.stored.push(one);
+      if (!this.#spent.has(PLAY_KEY.of({ profile: this.#profile, song: one.song, play: one.play })))
+        recording.stored.push(one);
     return update;
   }
 
@@ -169,7 +181,7 @@ export class ImportedPlays {
     const target = kept.at(-1)?.entry.song as SongId;
     return {
       changes: [
-        ...removed.map(({ song, play }) => ({ key: playKey({ profile: this.#profile, song }, play), value: null })),
+        ...removed.map(({ song, play }) => ({ key: PLAY_KEY.of({ profile: this.#profile, song, play }), value: null })),
         ...added.map((play) => ({ key: this.#freeKey(target, play.at), value: encodePlay(play, this.#clearedAt) })),
       ],
       gain: added.length - removed.length,
@@ -180,7 +192,11 @@ export class ImportedPlays {
   #freeKey(song: SongId, at: WallClock): string {
     const prefix = idPrefix(at);
     for (let number = 0; ; number += 1) {
-      const key = playKey({ profile: this.#profile, song }, (prefix + number.toString(16).padStart(4, '0')) as PlayId);
+      const key = PLAY_KEY.of({
+        profile: this.#profile,
+        song,
+        play: (prefix + number.toString(16).padStart(4, '0')) as PlayId,
+      });
       if (!this.#spent.has(key)) return key;
     }
   }

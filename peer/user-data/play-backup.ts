@@ -1,37 +1,34 @@
 // Backs up plays and skips. The settings of a person's history are part of their profile's record.
 import type { PlayId, SongId } from '../../lib/ids.ts';
-import type { WallClock } from '../../lib/time.ts';
-import { type Backup, type Fields, parse, winnersByKey } from './base/backup.ts';
+import * as codec from '../../lib/records/codecs.ts';
+import { defineLine } from './base/backup-line.ts';
+import { type Backup, winnersByKey } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
 import { isDeleted, newest } from './base/merge.ts';
-import { checkProfile, type Profile } from './base/profile.ts';
-import { decodePlay, encodePlay, parsePlayKey, playKey, type plays } from './play.ts';
+import { profileField } from './base/profile.ts';
+import { encodePlay, HEARD_KEYS, PLAY } from './play-records.ts';
+import type { plays } from './play.ts';
 
-interface PlayRecord {
-  readonly type: 'play' | 'skip';
-  readonly profile: Profile;
-  readonly song: SongId;
-  readonly id: PlayId;
-  readonly atMs: WallClock;
-  readonly listenedMs: number;
-}
+const LINE_FIELDS = {
+  profile: profileField,
+  song: codec.hexId<SongId>(),
+  id: codec.hexHalfId<PlayId>(),
+  atMs: codec.count,
+  listenedMs: codec.count,
+};
 
-const parsePlay = (type: PlayRecord['type'], line: Fields): PlayRecord => ({
-  type,
-  profile: checkProfile(line['profile']),
-  song: parse.id(line['song']),
-  id: parse.halfId(line['id']),
-  atMs: parse.count(line['atMs']),
-  listenedMs: parse.count(line['listenedMs']),
-});
+const PLAY_LINE = defineLine('play', LINE_FIELDS);
+const SKIP_LINE = defineLine('skip', LINE_FIELDS);
 
-export const playBackup: Backup<{ readonly plays: ActionsOf<typeof plays> }, PlayRecord> = {
-  parsers: { play: (line) => parsePlay('play', line), skip: (line) => parsePlay('skip', line) },
+type SavedPlay = codec.Decoded<typeof PLAY_LINE | typeof SKIP_LINE>;
+
+export const playBackup: Backup<{ readonly plays: ActionsOf<typeof plays> }, SavedPlay> = {
+  parsers: { play: PLAY_LINE.decode, skip: SKIP_LINE.decode },
   async *export({ people, store }) {
     for (const type of ['play', 'skip'] as const) {
       for await (const [key, winners] of winnersByKey(store, type)) {
-        const parts = parsePlayKey(key, type);
-        const play = isDeleted(winners) ? undefined : newest(winners, decodePlay)?.record;
+        const parts = HEARD_KEYS[type].parse(key);
+        const play = isDeleted(winners) ? undefined : newest(winners, PLAY.decode)?.record;
         if (!parts || !play || play.at <= 0 || winners.some((winner) => people.plays.isCleared(winner))) continue;
         const { profile, song, play: id } = parts;
         yield { type, profile, song, id, atMs: play.at, listenedMs: play.listenedMs };
@@ -50,6 +47,7 @@ export const playBackup: Backup<{ readonly plays: ActionsOf<typeof plays> }, Pla
         return [];
       }
       count(`${record.type}s`);
-      return [{ key: playKey(listening, record.id, record.type), value: encodePlay({ ...record, at: record.atMs }) }];
+      const key = HEARD_KEYS[record.type].of({ ...listening, play: record.id });
+      return [{ key, value: encodePlay({ ...record, at: record.atMs }) }];
     },
 };

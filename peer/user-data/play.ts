@@ -3,45 +3,35 @@
 // They are not shown once their person has cleared the history (history.ts).
 //
 // Queries add up what is stored under all ids of a recording, and list it under the id that stands for the recording.
-//
-// `play/<profile>/<song>/<play>` -> [wall ms, milliseconds listened, wall ms of a clearing or absent, …]
-// `skip/<profile>/<song>/<play>` -> the same
-//
-// The third element names a clearing that came before the play, although its time is not earlier.
 import { checker } from '../../lib/check.ts';
-import { decode, decodeTuple, encode } from '../../lib/codec.ts';
+import { decode, encode } from '../../lib/codec.ts';
 import { groupBy } from '../../lib/collections/group-by.ts';
 import { formatDuration } from '../../lib/text/duration-text.ts';
-import { contentId, hex, isHalfId, isId, type PeerId, type PlayId, randomHalfId, type SongId } from '../../lib/ids.ts';
+import { contentId, hex, type PeerId, type PlayId, randomHalfId, type SongId } from '../../lib/ids.ts';
 import { SUMMARY_BYTES_MAX } from '../../lib/limits.ts';
-import type { Operation, Value } from '../../lib/protocol/operation.ts';
-import type { Millis, WallClock } from '../../lib/time.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import type { PartsOf } from '../../lib/records/keys.ts';
+import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { RegisterChange } from '../replication/transaction.ts';
 import { hides, including, type StampedPlay } from './clearing.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
-import {
-  clearingOf,
-  decodeHistory,
-  encodeHistory,
-  type History,
-  historyKey,
-  mergeHistory,
-  DEFAULT_HISTORY,
-  parseHistoryKey,
-} from './history.ts';
+import { clearingOf, DEFAULT_HISTORY, HISTORY, type History, HISTORY_KEY, mergeHistory } from './history.ts';
 import { UNDATED_BEFORE } from './imports/combine-plays.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from './base/merge.ts';
-import { unchanged, withElement } from './base/move.ts';
-import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
+import { unchanged } from './base/move.ts';
+import { checkProfile, type NamedProfile, type Profile, profilePart } from './base/profile.ts';
 import { recordingIdsIn, type SongRelations } from './base/song-relations.ts';
 import type { Writer } from './base/writer.ts';
-
-export interface PlayRecord {
-  /** Wall time at the beginning, for people and for statistics by the day. Merging ignores it. */
-  readonly at: WallClock;
-  readonly listenedMs: Millis;
-}
+import {
+  encodePlay,
+  HEARD_KEYS,
+  PLAY,
+  PLAY_AFTER_CLEARING,
+  PLAY_KEY,
+  type PlayRecord,
+  SKIP_KEY,
+} from './play-records.ts';
 
 export { UNDATED_BEFORE };
 
@@ -57,7 +47,6 @@ interface Listening {
   readonly profile: Profile;
   readonly song: SongId;
 }
-type PlayOfSong = Listening & { readonly play: PlayId };
 /** Wall times at which a person began to play or skip a song, in order. Never empty. */
 export type Times = readonly WallClock[];
 export type TimesOfSongs = ReadonlyMap<SongId, Times>;
@@ -134,41 +123,12 @@ function regroup(group: Grouped, stored: TimesOfSongs): void {
 
 const check = checker('BAD_OPERATION');
 
-/** The key prefix that all plays (or skips) of one song by one profile share. */
-const prefixOf = (what: PlayOrSkip, { profile, song }: Listening): string => `${what}/${profilePart(profile)}/${song}/`;
-export const playKey = (listening: Listening, play: PlayId, what: PlayOrSkip = 'play'): string =>
-  `${prefixOf(what, listening)}${play}`;
-
-export function parsePlayKey(key: string, what: PlayOrSkip = 'play'): PlayOfSong | undefined {
-  const [kind, part, song, play, more] = key.split('/');
-  if (kind !== what || !isId(song) || !isHalfId(play) || more !== undefined) return undefined;
-  const profile = parseProfilePart(part);
-  return profile === undefined ? undefined : { profile, song: song as SongId, play: play as PlayId };
-}
-
-/** @param clearedAt the time of a clearing that must not hide this play */
-export const encodePlay = ({ at, listenedMs }: PlayRecord, clearedAt: WallClock = 0): Value =>
-  encode(clearedAt > 0 && at <= clearedAt ? [at, listenedMs, clearedAt] : [at, listenedMs]);
-
-/** Marks a stored play as one that the clearing at this time must not hide. */
-export const despiteClearing = (play: Operation, clearedAt: WallClock): Operation =>
-  withElement(play, 2, () => clearedAt);
-
-/** @throws PeerError BAD_OPERATION */
-export function decodePlay(value: Value): PlayRecord {
-  const [at, listenedMs] = decodeTuple(value, 2);
-  return { at: check.count(at), listenedMs: check.count(listenedMs) };
-}
-
 const countOf = (times: Times): Count => ({ times: times.length, lastAt: times.at(-1) as WallClock });
 
 /** Undefined for a tombstone, and for a value that cannot be read. */
 function stampedPlay({ origin, lamport, value }: Operation): StampedPlay | undefined {
-  const read = (bytes: Value): StampedPlay => {
-    const [at, , after] = decodeTuple(bytes, 2);
-    return { origin, lamport, at: check.count(at), afterClearingMs: typeof after === 'number' ? after : 0 };
-  };
-  return value ? readable(value, read) : undefined;
+  const play = value && readable(value, PLAY_AFTER_CLEARING.decode);
+  return play ? { origin, lamport, at: play.at, afterClearingMs: play.afterClearingMs } : undefined;
 }
 
 function isClearedIn(history: History, operation: Operation): boolean {
@@ -182,7 +142,7 @@ export function timesHeard(winners: Winners, history: History = DEFAULT_HISTORY)
   const times: WallClock[] = [];
   for (const some of byKey.values()) {
     const isHidden = isDeleted(some) || some.some((winner) => isClearedIn(history, winner));
-    const play = isHidden ? undefined : newest(some, decodePlay)?.record;
+    const play = isHidden ? undefined : newest(some, PLAY.decode)?.record;
     if (play && play.at > 0) times.push(play.at);
   }
   return times.length === 0 ? undefined : times.sort((a, b) => a - b);
@@ -204,7 +164,7 @@ function pack({ play, skip, histories }: Heard): Uint8Array {
   return encode([
     columns(play),
     columns(skip),
-    Array.from(histories, ([profile, one]) => [profile, encodeHistory(one)]),
+    Array.from(histories, ([profile, one]) => [profile, HISTORY.encode(one)]),
     SUMMARY_VERSION,
   ]);
 }
@@ -230,7 +190,7 @@ function unpack(bytes: Uint8Array): Heard {
   });
   const histories = check.list(list[2]).map((row): [Profile, History] => {
     const [profile, value] = check.list(row, 2);
-    return [checkProfile(profile), decodeHistory(check.bytes(value, { atMost: SUMMARY_BYTES_MAX }))];
+    return [checkProfile(profile), HISTORY.decode(check.bytes(value, { atMost: SUMMARY_BYTES_MAX }))];
   });
   return { play: play as AllTimes, skip: skip as AllTimes, histories: new Map(histories) };
 }
@@ -327,7 +287,7 @@ class Plays {
 
   /** Whether this is a play or skip that its person has cleared. The log does not tell of it any more. */
   isCleared(operation: Operation): boolean {
-    const { profile } = parsePlayKey(operation.key) ?? parsePlayKey(operation.key, 'skip') ?? {};
+    const { profile } = PLAY_KEY.parse(operation.key) ?? SKIP_KEY.parse(operation.key) ?? {};
     return profile !== undefined && isClearedIn(this.historyOf(profile), operation);
   }
 
@@ -358,9 +318,9 @@ class Plays {
    *  its own earlier plays, unless the clearing is dated in the future. */
   async completeClearings(changes: readonly RegisterChange[]): Promise<void> {
     for (const { key, origin, value } of changes.map(({ after }) => after)) {
-      const { profile } = parseHistoryKey(key) ?? {};
+      const { profile } = HISTORY_KEY.parse(key) ?? {};
       if (profile === undefined || origin === this.#writer.self || value === null) continue;
-      const atMs = readable(value, decodeHistory)?.clearing?.atMs;
+      const atMs = readable(value, HISTORY.decode)?.clearing?.atMs;
       if (atMs === undefined || atMs > this.#writer.wall()) continue;
       if (!(await this.#clearingTimesBefore(key, changes)).includes(atMs)) await this.#clearOwnPlays(profile, atMs);
     }
@@ -371,11 +331,11 @@ class Plays {
     const winners = new Map<PeerId, Operation | undefined>();
     for await (const some of this.#writer.registers(`${key}\0`)) for (const one of some) winners.set(one.origin, one);
     for (const { before, after } of changes) if (after.key === key) winners.set(after.origin, before);
-    return [...winners.values()].flatMap((one) => (one?.value && readable(one.value, decodeHistory)?.clearedAt) ?? []);
+    return [...winners.values()].flatMap((one) => (one?.value && readable(one.value, HISTORY.decode)?.clearedAt) ?? []);
   }
 
   #clearOwnPlays(profile: Profile, upToMs: WallClock): Promise<void> {
-    const key = historyKey(profile);
+    const key = HISTORY_KEY.of({ profile });
     return this.#writer.inTurn(key, async () => {
       const own = (await this.#stored(profile)).filter(
         ({ origin, at, afterClearingMs }) => origin === this.#writer.self && at <= upToMs && afterClearingMs < upToMs,
@@ -383,15 +343,15 @@ class Plays {
       const history = this.historyOf(profile);
       const clearing = clearingOf(history);
       if (own.every((play) => hides(clearing, play))) return;
-      await this.#writer.write([{ key, value: encodeHistory({ ...history, clearing: including(clearing, own) }) }]);
+      await this.#writer.write([{ key, value: HISTORY.encode({ ...history, clearing: including(clearing, own) }) }]);
     });
   }
 
   /** All plays and skips of a person, including the cleared ones. */
   async #stored(profile: Profile): Promise<StampedPlay[]> {
     const stored: StampedPlay[] = [];
-    for (const what of ['play', 'skip']) {
-      for await (const operations of this.#writer.registers(`${what}/${profilePart(profile)}/`))
+    for (const format of [PLAY_KEY, SKIP_KEY]) {
+      for await (const operations of this.#writer.registers(format.prefix({ profile })))
         stored.push(...operations.flatMap((operation) => stampedPlay(operation) ?? []));
     }
     return stored;
@@ -401,9 +361,9 @@ class Plays {
     who: NamedProfile,
     change: (history: History) => History | Promise<History>,
   ): Promise<Acknowledgement> {
-    const key = historyKey(who.profile);
+    const key = HISTORY_KEY.of({ profile: who.profile });
     return this.#writer.inTurn(key, async () => {
-      const value = encodeHistory(await change(this.historyOf(who.profile)));
+      const value = HISTORY.encode(await change(this.historyOf(who.profile)));
       return this.#writer.write([...this.#writer.introduce(who), { key, value }]);
     });
   }
@@ -445,7 +405,7 @@ class Plays {
     const began = Math.min(at ?? Infinity, this.#writer.wall());
     const listening = { profile: who.profile, song: (await this.#writer.settledRecordings()).idToStore(song) };
     const play = once && at !== undefined ? playIdOf(listening, at) : randomHalfId<PlayId>();
-    const key = playKey(listening, play, what);
+    const key = HEARD_KEYS[what].of({ ...listening, play });
     // Writing a repeated report again would move its play beyond the clearing.
     if (once && (await this.#wasCleared(who.profile, key))) return 'replicated';
     const value = encodePlay({ at: began, listenedMs }, this.historyOf(who.profile).clearedAt);
@@ -474,9 +434,9 @@ export type Report = Pick<PlayRecord, 'listenedMs'> & {
 };
 
 const registerOf = (what: PlayOrSkip, did: string) =>
-  defineRegister<Heard, PlayOfSong>({
-    parts: (key) => parsePlayKey(key, what),
-    unit: (once) => prefixOf(what, once),
+  defineRegister<Heard, PartsOf<typeof PLAY_KEY>>({
+    parts: HEARD_KEYS[what].parse,
+    unit: ({ profile, song }) => HEARD_KEYS[what].prefix({ profile, song }),
     move: unchanged,
     put: (heard, { profile, song }, winners) =>
       setTimes(heard[what], { profile, song }, timesHeard(winners, heard.histories.get(profile))),
@@ -490,7 +450,7 @@ const registerOf = (what: PlayOrSkip, did: string) =>
       return true;
     },
     facts: (value) => {
-      const { at, listenedMs } = decodePlay(value);
+      const { at, listenedMs } = PLAY.decode(value);
       return { listenedMs, ...(at >= UNDATED_BEFORE && { at }) };
     },
     sentence: {
@@ -504,7 +464,7 @@ const registerOf = (what: PlayOrSkip, did: string) =>
   });
 
 const historyRegister = defineRegister<Heard, { readonly profile: Profile }>({
-  parts: parseHistoryKey,
+  parts: HISTORY_KEY.parse,
   affectsAll: true,
   move: unchanged,
   put: (heard, { profile }, winners) => setOrDelete(heard.histories, profile, mergeHistory(winners)),

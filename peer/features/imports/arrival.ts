@@ -6,7 +6,7 @@ import type { WallClock } from '../../../lib/time.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { laterAction, timedChanges } from '../../user-data/base/later-action.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
-import { historyKey } from '../../user-data/history.ts';
+import { HISTORY_KEY } from '../../user-data/history.ts';
 import { isStillOwned, markChange, readMarks } from '../../user-data/imported-marks.ts';
 import { hasClearedPlays, ImportedPlays } from '../../user-data/imported-plays.ts';
 import {
@@ -62,7 +62,7 @@ export class Arrival {
       if (signal.aborted) return;
       // This takes turns with the person's own likes, and with clearing the history.
       await writer.inTurn(`star ${this.#profile}`, () =>
-        writer.inTurn(historyKey(this.#profile), () => this.#writeBatch(keys, plays)),
+        writer.inTurn(HISTORY_KEY.of({ profile: this.#profile }), () => this.#writeBatch(keys, plays)),
       );
     }
   }

@@ -4,7 +4,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import type { Tally } from '../../../lib/user-data/import-counts.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { correctionKey, encodeCorrection } from '../../user-data/correction.ts';
+import { CORRECTION_KEY, encodeCorrection } from '../../user-data/correction-records.ts';
 import type { DateEntry } from '../../user-data/imports/entries.ts';
 import type { Part, PastImport } from '../../user-data/imports/past-imports.ts';
 import type { People } from '../../user-data/user-data.ts';
@@ -13,7 +13,7 @@ import type { PlanOptions, Step } from './step.ts';
 function dateChange(people: People, { track, at }: DateEntry, from: Pick<PastImport, 'profile' | 'atMs'>): Change {
   const { id: song, madeFor } = people.recordings().correctionTarget(track);
   return {
-    key: correctionKey({ song, field: 'added' }),
+    key: CORRECTION_KEY.of({ song, field: 'added' }),
     value: encodeCorrection({ value: at, by: from.profile, at: from.atMs, madeFor, rest: [] }),
   };
 }

@@ -32,7 +32,7 @@ import { Replica } from '../../../peer/replication/replica.ts';
 import { Settled, type SettledBeat } from '../../../peer/replication/settled.ts';
 import { describeEvent } from '../../../peer/user-data/describe-event.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
-import { encodePlay } from '../../../peer/user-data/play.ts';
+import { encodePlay } from '../../../peer/user-data/play-records.ts';
 import { ITEM, PLAYLIST } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { type Position, positionsBetween } from '../../../peer/user-data/playlists/position.ts';
 import { PROFILE, profileNamed } from '../../../peer/user-data/base/profile.ts';

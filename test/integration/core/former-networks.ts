@@ -9,7 +9,7 @@ import { systemClock } from '../../../lib/time.ts';
 import { Known } from '../../../peer/transport/known-peers.ts';
 import { FormerNetworks } from '../../../peer/core/networks/former.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
-import { encodePlay, playKey } from '../../../peer/user-data/play.ts';
+import { encodePlay, PLAY_KEY } from '../../../peer/user-data/play-records.ts';
 import { GONE, GONE_PLAYLIST_KEY, PLAYLIST, PLAYLIST_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { PROFILE, PROFILE_KEY, profileNamed, profilePart } from '../../../peer/user-data/base/profile.ts';
 import { encodeChoice } from '../../../peer/user-data/base/privacy-choice.ts';
@@ -228,7 +228,7 @@ t.test(
   async (t) => {
     const disk = await Disk.make(t);
     const play: Change = {
-      key: playKey({ profile, song: SONG }, '7'.repeat(16) as never),
+      key: PLAY_KEY.of({ profile, song: SONG, play: '7'.repeat(16) as never }),
       value: encodePlay({ at: 1, listenedMs: 9 }),
     };
     await disk.write(

@@ -10,7 +10,7 @@ import type { PeerOptions } from '../../../peer/core/options.ts';
 import { Settings } from '../../../peer/core/settings/settings.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { type NamedProfile, profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { encodeHistory } from '../../../peer/user-data/history.ts';
+import { HISTORY } from '../../../peer/user-data/history.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import type { NewPlaylist } from '../../../peer/user-data/playlists/playlist.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
@@ -194,7 +194,7 @@ t.test("the same person needs the account's password, and keeps the strictest se
   await ours.clear('Anna');
   await ours.play('Anna');
   // Releases up to 0.3 clear by time.
-  const value = encodeHistory({ counts: true, clearedAt: Date.now(), rest: [] });
+  const value = HISTORY.encode({ counts: true, clearedAt: Date.now(), rest: [] });
   await (await theirs.peer.core.session()).replica.write([{ key: 'history/anna', value }]);
   await theirs.play('Anna');
   const join = ['join', code, '--bring', '--yes', '--same', 'anna', '--password-stdin'];

@@ -4,7 +4,7 @@ import { findDevice, shortDeviceId } from '../../../bin/resolve/device.ts';
 import { encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
-import { decodeDevice, encodeDevice } from '../../../peer/user-data/device.ts';
+import { DEVICE } from '../../../peer/user-data/device.ts';
 import { asMachine, browserOf, closedPeer, joined } from '../../fixtures/closed-house.ts';
 import { commandHouse, KITCHEN } from '../../fixtures/command-house.ts';
 import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
@@ -12,11 +12,11 @@ import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.test('hiding a device only appends to its record', async (t) => {
-  const device = decodeDevice(encode(['TV', null, 0]));
-  t.same(encodeDevice(device), encode(['TV', null, 0]));
-  t.same(encodeDevice({ ...device, isHidden: true }), encode(['TV', null, 0, 1]));
+  const device = DEVICE.decode(encode(['TV', null, 0]));
+  t.same(DEVICE.encode(device), encode(['TV', null, 0]));
+  t.same(DEVICE.encode({ ...device, isHidden: true }), encode(['TV', null, 0, 1]));
   const newer = encode(['TV', null, 0, 0, 'more']);
-  t.same(encodeDevice(decodeDevice(newer)), newer);
+  t.same(DEVICE.encode(DEVICE.decode(newer)), newer);
 });
 
 t.test('two computers that see one speaker', async (t) => {

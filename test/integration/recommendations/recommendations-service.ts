@@ -7,7 +7,7 @@ import { contentId, type PlayId, type SongId } from '../../../lib/ids.ts';
 import type { Role } from '../../../lib/protocol/roles.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import { PROGRAMS } from '../../../peer/services/programs.ts';
-import { encodePlay, playKey } from '../../../peer/user-data/play.ts';
+import { encodePlay, PLAY_KEY } from '../../../peer/user-data/play-records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
@@ -151,7 +151,11 @@ t.test('the holder builds the model of a long history, and never hands out a pri
   const [one, two] = songs as [SongId, SongId];
   const sittings = 1_100;
   const plays = Array.from({ length: 2 * sittings }, (_, i) => ({
-    key: playKey({ profile: ANNA.profile, song: i % 2 ? two : one }, contentId(`${i}`).slice(0, 16) as PlayId),
+    key: PLAY_KEY.of({
+      profile: ANNA.profile,
+      song: i % 2 ? two : one,
+      play: contentId(`${i}`).slice(0, 16) as PlayId,
+    }),
     value: encodePlay({ at: 1e12 + (i >> 1) * 86_400_000 * 0.1 + (i % 2), listenedMs: 1 }),
   }));
   await attic.replica.write(plays);

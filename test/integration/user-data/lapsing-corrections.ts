@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import t from 'tap';
 import { encode } from '../../../lib/codec.ts';
 import type { SongId } from '../../../lib/ids.ts';
-import { decodeCorrection } from '../../../peer/user-data/correction.ts';
+import { decodeCorrection } from '../../../peer/user-data/correction-records.ts';
 import { fingerprintsOf, hasLapsed } from '../../../storage/library/replaced-tags.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';

@@ -5,8 +5,8 @@ import type { PeerId, PlayId, SongId } from '../../../lib/ids.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { Change } from '../../../peer/replication/transaction.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { encodeHistory, historyKey } from '../../../peer/user-data/history.ts';
-import { encodePlay, playKey } from '../../../peer/user-data/play.ts';
+import { HISTORY, HISTORY_KEY } from '../../../peer/user-data/history.ts';
+import { encodePlay, PLAY_KEY } from '../../../peer/user-data/play-records.ts';
 import { Summaries } from '../../../peer/user-data/summaries.ts';
 import { openPeople, type People, type PeopleOptions } from '../../../peer/user-data/user-data.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
@@ -19,7 +19,7 @@ const OTHER = 'b'.repeat(32) as PeerId;
 const { profile } = profileNamed('Nora');
 const songId = (n: number): SongId => n.toString(16).padStart(32, '0') as SongId;
 const keyOf = (song: number, id: number): string =>
-  playKey({ profile, song: songId(song) }, id.toString(16).padStart(16, '0') as PlayId);
+  PLAY_KEY.of({ profile, song: songId(song), play: id.toString(16).padStart(16, '0') as PlayId });
 /** Plays of 500 songs in turn. */
 const plays = (first: number, count: number): Change[] =>
   Array.from({ length: count }, (_, i) => first + i).map((n) => ({
@@ -111,8 +111,8 @@ t.test('new, repeated, overwritten, deleted and cleared plays count as in a full
       })),
     },
     small.map((clearedAt) => ({
-      key: historyKey(profile),
-      value: encodeHistory({ counts: true, clearedAt, rest: [] }),
+      key: HISTORY_KEY.of({ profile }),
+      value: HISTORY.encode({ counts: true, clearedAt, rest: [] }),
     })),
   );
   const steps = fc.array(fc.tuple(fc.constantFrom(HERE, OTHER), change, fc.boolean()), { maxLength: 25, size: 'max' });

@@ -7,7 +7,7 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Change } from '../../../peer/replication/transaction.ts';
 import { clearingByTime, hides, including } from '../../../peer/user-data/clearing.ts';
-import { clearingOf, decodeHistory, encodeHistory, historyKey } from '../../../peer/user-data/history.ts';
+import { clearingOf, HISTORY, HISTORY_KEY } from '../../../peer/user-data/history.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { openPeople, type People } from '../../../peer/user-data/user-data.ts';
 import { operationOf, Registers } from '../../fixtures/registers.ts';
@@ -122,7 +122,7 @@ t.test('a computer that was out of reach clears its earlier plays, and keeps the
 
 t.test('older releases can read a clearing, copy it, and clear by time', async (t) => {
   const [attic, older] = twoComputers(t);
-  const key = historyKey(ANNA.profile);
+  const key = HISTORY_KEY.of({ profile: ANNA.profile });
   await attic.clear(NOW + YEAR_MS);
   const value = attic.store.winners(key)[0]?.value ?? new Uint8Array();
   const [, clearedAt] = decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }) as unknown[];
@@ -148,6 +148,6 @@ t.test('a clearing of the plays of very many computers fits into its register, a
     afterClearingMs: 0,
   }));
   const clearing = { ...including(clearingByTime(0), plays), atMs: NOW };
-  const read = clearingOf(decodeHistory(encodeHistory({ counts: true, clearedAt: NOW, clearing, rest: [] })));
+  const read = clearingOf(HISTORY.decode(HISTORY.encode({ counts: true, clearedAt: NOW, clearing, rest: [] })));
   t.ok(plays.every((play) => hides(read, play)));
 });

@@ -8,13 +8,14 @@ import { type DeviceId, type ItemId, type PeerId, type PlayId, type PlaylistId, 
 import { KEY_BYTES_MAX, PLAYLIST_ITEMS_MAX, POSITION_CHARACTERS_MAX, PROFILE_CHARACTERS_MAX, QUEUE_WINDOW_SONGS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import { comparable } from '../../../lib/typed-names.ts';
-import { correctionKey, encodeCorrection } from '../../../peer/user-data/correction.ts';
+import { CORRECTION_KEY, encodeCorrection } from '../../../peer/user-data/correction-records.ts';
 import { decodeMark, encodeMark, markKey, parseMarkKey, type Thing } from '../../../peer/user-data/marks.ts';
-import { encodeHistory, historyKey } from '../../../peer/user-data/history.ts';
+import { HISTORY, HISTORY_KEY } from '../../../peer/user-data/history.ts';
 import { newest } from '../../../peer/user-data/base/merge.ts';
 import { openPeople, type People, type PeopleOptions } from '../../../peer/user-data/user-data.ts';
 import { place } from '../../../peer/user-data/playlists/placing.ts';
-import { decodePlay, encodePlay, parsePlayKey, playKey, timesHeard } from '../../../peer/user-data/play.ts';
+import { encodePlay, PLAY, PLAY_KEY, SKIP_KEY } from '../../../peer/user-data/play-records.ts';
+import { timesHeard } from '../../../peer/user-data/play.ts';
 import { mergeItem, mergePlaylist } from '../../../peer/user-data/playlists/playlist.ts';
 import { shownNames } from '../../../peer/user-data/playlists/playlist-names.ts';
 import { ITEM, ITEM_KEY, PLAYLIST, PLAYLIST_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
@@ -109,7 +110,7 @@ t.test('plays are counted from where the last start ended, whoever wrote them si
   };
   let vectors = () => replica.origins;
   const options = { ...READ_ONLY, store: counting, summaries: new Summaries({ store, vectors: () => vectors() }), onError: (error: unknown) => t.fail(String(error)) };
-  const play = (song: SongId) => ({ key: playKey({ profile: NORA, song }, randomHalfId<PlayId>()), value: encodePlay({ at: 5, listenedMs: 1 }) });
+  const play = (song: SongId) => ({ key: PLAY_KEY.of({ profile: NORA, song, play: randomHalfId<PlayId>() }), value: encodePlay({ at: 5, listenedMs: 1 }) });
   const counted = async (): Promise<[times: readonly (number | undefined)[], read: number]> => {
     read = 0;
     const people = openPeople(options);
@@ -123,7 +124,7 @@ t.test('plays are counted from where the last start ended, whoever wrote them si
   t.same(await counted(), [[50, undefined], 0], 'the next one reads none');
   await replica.write([play(TWO), play(TWO)]);
   t.same(await counted(), [[50, 2], 2], 'but what was written since');
-  await replica.write([{ key: historyKey(NORA), value: encodeHistory({ counts: true, clearedAt: 5, rest: [] }) }]);
+  await replica.write([{ key: HISTORY_KEY.of({ profile: NORA }), value: HISTORY.encode({ counts: true, clearedAt: 5, rest: [] }) }]);
   t.same(await counted(), [[undefined, undefined], 52], 'a history that is cleared');
   t.same(await counted(), [[undefined, undefined], 0], 'is still cleared at the next start');
   await replica.write([play(TWO)]);
@@ -163,7 +164,7 @@ t.test('every profile has one form in keys, which is read back, parts no key and
   );
   for (const sign of ['x', '/', '%', '雨', 'ￆ', '🎵', '\u{10fffd}']) {
     const { profile } = profileNamed(sign.repeat(PROFILE_CHARACTERS_MAX / sign.length));
-    for (const key of [playKey({ profile, song: ONE }, randomHalfId<PlayId>()), markKey('rating', { profile, what: 'artist', id: `ar-${ONE}` }), queueKey({ profile, device: DEVICE })]) {
+    for (const key of [PLAY_KEY.of({ profile, song: ONE, play: randomHalfId<PlayId>() }), markKey('rating', { profile, what: 'artist', id: `ar-${ONE}` }), queueKey({ profile, device: DEVICE })]) {
       t.ok(Buffer.byteLength(key) <= KEY_BYTES_MAX, `${JSON.stringify(sign)}: ${Buffer.byteLength(key)} bytes`);
     }
   }
@@ -180,11 +181,11 @@ t.test('keys are read back, and others of their kind are not', async (t) => {
     t.same(parseMarkKey('star', markKey('star', { profile: NORA, ...thing })), { profile: NORA, ...thing });
     t.equal(parseMarkKey('star', markKey('rating', { profile: NORA, ...thing })), undefined);
   }
-  t.same(parsePlayKey(playKey({ profile: NORA, song: ONE }, play)), { profile: NORA, song: ONE, play });
+  t.same(PLAY_KEY.parse(PLAY_KEY.of({ profile: NORA, song: ONE, play })), { profile: NORA, song: ONE, play });
   const parseQueueKey = (key: string) => (key.startsWith('session/') ? queues.registers['session']?.parts(key) : undefined);
   t.same(parseQueueKey(queueKey({ profile: NORA, device: DEVICE })), { profile: NORA, device: DEVICE });
   const parseStarKey = (key: string) => parseMarkKey('star', key);
-  for (const parse of [PLAYLIST_KEY.parse, ITEM_KEY.parse, parseStarKey, parsePlayKey, parseQueueKey]) {
+  for (const parse of [PLAYLIST_KEY.parse, ITEM_KEY.parse, parseStarKey, PLAY_KEY.parse, parseQueueKey]) {
     for (const key of ['', 'star', `star/nora/album/${ONE}`, `star/nora/song/${ONE}/x`, 'playlist/x', `playlist/${ONE}/x`, `item/${ONE}`, `item/${ONE}/${ONE}`, `play/nora/${ONE}`, `session/nora/x`]) {
       t.equal(parse(key), undefined, `${parse.name} ${key}`);
     }
@@ -201,7 +202,7 @@ t.test('values are read back with what a newer version added, and junk is refuse
   t.same(SESSION.decode(SESSION.encode(session)), session);
   t.same(decodeMark(encodeMark({ number: 1e12, rest })), { number: 1e12, rest });
   t.same(decodeMark(encodeMark({ number: 4, rest }), checkRating), { number: 4, rest });
-  t.same(decodePlay(encodePlay({ at: 1e12, listenedMs: 3 })), { at: 1e12, listenedMs: 3 });
+  t.same(PLAY.decode(encodePlay({ at: 1e12, listenedMs: 3 })), { at: 1e12, listenedMs: 3 });
   t.equal(decodeProfile(NORA, PROFILE.encode({ name: 'NORA' })), 'NORA');
   const longest = { ...session, songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX }, () => ONE), rest: [] };
   t.ok(SESSION.encode(longest).byteLength < VALUE_BYTES_MAX - 1_024, 'the longest queue leaves room');
@@ -212,7 +213,7 @@ t.test('values are read back with what a newer version added, and junk is refuse
   for (const wrong of ['', 'a', '!', 'a0!', 'a00', 'b0', `A${'0'.repeat(26)}`, 'a0'.padEnd(POSITION_CHARACTERS_MAX + 1, '1'), 'é0']) t.throws(() => ITEM.decode(ITEM.encode({ ...item, position: position(wrong) })), bad, wrong.slice(0, 30));
   for (const wrong of [{ index: 2 }, { index: -1 }, { playing: 1 as never }, { songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX + 1 }, () => ONE) }]) t.throws(() => SESSION.decode(SESSION.encode({ ...session, ...wrong })), bad);
   for (const rating of [0, 6, 2.5]) t.throws(() => decodeMark(encodeMark({ number: rating, rest: [] }), checkRating), bad);
-  for (const read of [PLAYLIST.decode, ITEM.decode, SESSION.decode, decodeMark, decodePlay]) {
+  for (const read of [PLAYLIST.decode, ITEM.decode, SESSION.decode, decodeMark, PLAY.decode]) {
     for (const junk of [Buffer.from([0xff]), encode(null), encode([]), encode({ a: 1 }), Buffer.alloc(VALUE_BYTES_MAX + 1)]) t.throws(() => read(junk), bad);
   }
 });
@@ -295,10 +296,10 @@ const anyWrite: fc.Arbitrary<Omit<Written, 'lamport'>> = fc
       item: [ITEM_KEY.of({ playlist: playlistId(digit), item: itemId(other) }), ITEM.encode({ song: songId(String(number)), position: position(place), addedAt: number, rest })],
       star: [markKey('star', { profile, ...thing }), encodeMark({ number, rest })],
       rating: [markKey('rating', { profile, ...thing }), encodeMark({ number, rest })],
-      play: [playKey({ profile, song }, other.repeat(16) as PlayId), encodePlay({ at: number, listenedMs: number })],
+      play: [PLAY_KEY.of({ profile, song, play: other.repeat(16) as PlayId }), encodePlay({ at: number, listenedMs: number })],
       hidden: [markKey('hidden', { profile, ...thing }), encodeMark({ number, rest: [name, ...rest] })],
-      correction: [correctionKey({ song, field: other === '1' ? 'title' : 'year' }), encodeCorrection({ value: other === '1' ? name : number, by: profile, at: number, rest })],
-      skip: [playKey({ profile, song }, other.repeat(16) as PlayId, 'skip'), encodePlay({ at: number, listenedMs: number })],
+      correction: [CORRECTION_KEY.of({ song, field: other === '1' ? 'title' : 'year' }), encodeCorrection({ value: other === '1' ? name : number, by: profile, at: number, rest })],
+      skip: [SKIP_KEY.of({ profile, song, play: other.repeat(16) as PlayId }), encodePlay({ at: number, listenedMs: number })],
       session: [queueKey({ profile, device: DEVICE }), SESSION.encode({ songs: [song], index: 0, positionMs: number, playing: true, at: number, rest })],
       other: [`star/${profile}/album/${song}`, encode(number)],
     }[kind] as [string, Uint8Array];
@@ -629,8 +630,8 @@ t.test('what a person hides is theirs alone, song or artist, until they take it 
 t.test('a cleared history stays cleared, whatever another machine wrote meanwhile', async (t) => {
   const { people, says } = world(t);
   for (const at of [10, 20, 30]) await people.plays.played(nora, ONE, { listenedMs: 1_000, at });
-  says(BEN, historyKey(NORA), encodeHistory({ counts: true, clearedAt: 20, rest: [] }));
-  says(CAT, historyKey(NORA), encodeHistory({ counts: false, clearedAt: 0, rest: ['later'] }));
+  says(BEN, HISTORY_KEY.of({ profile: NORA }), HISTORY.encode({ counts: true, clearedAt: 20, rest: [] }));
+  says(CAT, HISTORY_KEY.of({ profile: NORA }), HISTORY.encode({ counts: false, clearedAt: 0, rest: ['later'] }));
   await people.settled();
   t.match(people.plays.historyOf(NORA), { counts: false, clearedAt: 20 }, 'the newest word, and all that was cleared');
   t.match(people.plays.of(NORA), [{ song: ONE, times: 1, lastAt: 30 }]);
@@ -642,7 +643,7 @@ t.test('a cleared history stays cleared, whatever another machine wrote meanwhil
 t.test('every play counts once, on whichever machine, and a session is what its device said last', async (t) => {
   const { people, says, changes } = world(t);
   for (let i = 1; i <= 5; i++) await people.plays.played(nora, ONE, { listenedMs: 1_000, at: i });
-  says(BEN, playKey({ profile: NORA, song: ONE }, randomHalfId<PlayId>()), encodePlay({ at: 77, listenedMs: 5 }));
+  says(BEN, PLAY_KEY.of({ profile: NORA, song: ONE, play: randomHalfId<PlayId>() }), encodePlay({ at: 77, listenedMs: 5 }));
   await people.plays.played(nora, songId('f'), { listenedMs: 1_000 });
   await people.settled();
   await people.plays.skipped(nora, TWO, { listenedMs: 4_000 });

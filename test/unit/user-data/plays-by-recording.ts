@@ -2,7 +2,7 @@
 import t from 'tap';
 import { contentId, type PeerId, type PlayId, type SongId } from '../../../lib/ids.ts';
 import { integerBetween, seededRandom } from '../../../lib/random.ts';
-import { encodePlay, playKey } from '../../../peer/user-data/play.ts';
+import { encodePlay, PLAY_KEY } from '../../../peer/user-data/play-records.ts';
 import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
 import { peopleInMemory } from '../../fixtures/people.ts';
@@ -25,7 +25,7 @@ t.test('totals follow plays and their removal under any id of a recording', asyn
   for (let at = 1; at <= 100; at++) {
     const [removed] = random() < 0.45 ? plays.splice(integerBetween(random, 0, plays.length), 1) : [];
     const song = SONGS[integerBetween(random, 0, SONGS.length - 1)] as SongId;
-    const key = playKey({ profile: ANNA, song }, contentId(`play ${at}`).slice(0, 16) as PlayId);
+    const key = PLAY_KEY.of({ profile: ANNA, song, play: contentId(`play ${at}`).slice(0, 16) as PlayId });
     if (removed) says(ATTIC, removed.key, null);
     else says(ATTIC, key, encodePlay({ at, listenedMs: 1 }));
     if (!removed) plays.push({ key, song });

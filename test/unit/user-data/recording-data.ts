@@ -4,7 +4,7 @@ import { contentId, type DeviceId, type PeerId, type SongId } from '../../../lib
 import { QUEUE_DEVICES_MAX, QUEUE_WINDOW_SONGS_MAX, TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { Change } from '../../../peer/replication/transaction.ts';
-import { correctionKey, encodeCorrection } from '../../../peer/user-data/correction.ts';
+import { CORRECTION_KEY, encodeCorrection } from '../../../peer/user-data/correction-records.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import { ITEM } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
@@ -200,7 +200,7 @@ t.test('the last edit of a field counts for all encodings, whatever the wall clo
   const { people, read, says } = world(t);
   await people.corrections.correct(anna, [FLAC], { year: 1999, title: 'Heron' });
   const slowClock = encodeCorrection({ value: 2001, by: profile, at: 1, rest: [] });
-  says(OLDER, correctionKey({ song: MP3, field: 'year' }), slowClock);
+  says(OLDER, CORRECTION_KEY.of({ song: MP3, field: 'year' }), slowClock);
   const { corrections } = await read();
   t.same(corrections.of(GROUPED.correctionScope(FLAC)), { year: 2001, title: 'Heron' });
   t.same([...corrections.byTrack().keys()], [FLAC]);

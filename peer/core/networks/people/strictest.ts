@@ -7,7 +7,7 @@ import type { Value } from '../../../../lib/protocol/operation.ts';
 import type { Replica } from '../../../replication/replica.ts';
 import type { Winners } from '../../../user-data/base/merge.ts';
 import { encodeChoice, mergeChoices, type Scale } from '../../../user-data/base/privacy-choice.ts';
-import { encodeHistory, mergeHistory } from '../../../user-data/history.ts';
+import { HISTORY, mergeHistory } from '../../../user-data/history.ts';
 import { VISIBILITY_SCALE } from '../../../user-data/playlists/playlist-details.ts';
 import { parsePrivacyKey, SWITCH_SCALE } from '../../../user-data/privacy.ts';
 import { type Registers, winnersByKey } from './stored-people.ts';
@@ -63,7 +63,7 @@ export async function keepStrictest(replica: Replica, ours: PrivacySettings, the
 function valueAt(level: number, key: string, winners: Winners, self: PeerId): Value {
   // The new value replaces this computer's register, which may hold the only record of a clearing.
   const history = kindOf(key) === 'history' ? mergeHistory(winners) : undefined;
-  if (history) return encodeHistory({ ...history, counts: false });
+  if (history) return HISTORY.encode({ ...history, counts: false });
   const scale = LEVELS.get(kindOf(key)) ?? [];
   const known = mergeChoices(winners, scale);
   return encodeChoice(known, { self, scale, setting: scale[level] ?? scale.at(-1), note: known?.winner.stored.note });

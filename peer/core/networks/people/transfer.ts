@@ -6,11 +6,11 @@ import type { Operation } from '../../../../lib/protocol/operation.ts';
 import { declarationOf, type KindWith, registersWhere } from '../../../../lib/user-data/kinds.ts';
 import { type Destination, subjectOf } from '../../../user-data/base/move.ts';
 import { PARTY, parseProfilePart, type Profile, profilePart } from '../../../user-data/base/profile.ts';
-import { parseCorrectionKey } from '../../../user-data/correction.ts';
-import { clearingOf, DEFAULT_HISTORY, encodeHistory } from '../../../user-data/history.ts';
+import { CORRECTION_KEY } from '../../../user-data/correction-records.ts';
+import { clearingOf, DEFAULT_HISTORY, HISTORY } from '../../../user-data/history.ts';
 import { REGISTERS } from '../../../user-data/kinds.ts';
 import { LOOKUP_SWITCH_KEY } from '../../../user-data/lookup.ts';
-import { despiteClearing } from '../../../user-data/play.ts';
+import { despiteClearing, PLAY_KEY, SKIP_KEY } from '../../../user-data/play-records.ts';
 import type { People } from '../../../user-data/user-data.ts';
 import type { Exposed } from '../../settings/pending-migrations.ts';
 import type { Arrival } from './arrivals.ts';
@@ -83,8 +83,8 @@ export class Transfer {
     const transfer = new Transfer(options, await privacySettingsIn(store));
     // Several computers may have recorded one play, which is cleared if any of those records is.
     for (const [profile, { clearedAt }] of people.shown.plays.histories) {
-      for (const kind of clearedAt > 0 ? ['play', 'skip'] : []) {
-        for await (const plays of store.registers(`${kind}/${profilePart(profile)}/`))
+      for (const format of clearedAt > 0 ? [PLAY_KEY, SKIP_KEY] : []) {
+        for await (const plays of store.registers(format.prefix({ profile })))
           for (const play of plays) if (people.plays.isCleared(play)) transfer.#clearedPlays.add(play.key);
       }
     }
@@ -189,7 +189,7 @@ export class Transfer {
     const profile = parseProfilePart(subjectOf(operation));
     if (profile === undefined || !this.takesPerson(profile)) return undefined;
     if (kindOf(key) !== 'history') return this.#rekeyed(operation, profile);
-    const value = encodeHistory({ ...this.#newHistoryOf(profile), counts: false });
+    const value = HISTORY.encode({ ...this.#newHistoryOf(profile), counts: false });
     return this.#rekeyed({ ...operation, value }, profile);
   }
 
@@ -230,7 +230,7 @@ export class Transfer {
   }
 
   #correction(operation: Operation): Operation | undefined {
-    const corrected = parseCorrectionKey(operation.key);
+    const corrected = CORRECTION_KEY.parse(operation.key);
     const current = corrected && this.#people.corrections.all().get(corrected.song)?.get(corrected.field);
     const author = current?.lamport === operation.lamport ? current.by : undefined;
     return this.takesPerson(author) ? operation : undefined;

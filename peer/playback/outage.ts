@@ -2,7 +2,7 @@
 import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
 import type { WallClock } from '../../lib/time.ts';
-import type { Alarm } from '../user-data/alarms/alarm.ts';
+import type { Alarm } from '../user-data/alarms/alarm-records.ts';
 import { dueTimes } from '../user-data/alarms/schedule.ts';
 import type { Activity } from './activity.ts';
 

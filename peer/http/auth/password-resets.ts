@@ -21,7 +21,7 @@ export async function checkSuccessor(
 
 /** What to do about a forgotten password that this computer can't reset. */
 export function resetAdvice(core: Core, account: Account, everyone: readonly Account[]): string {
-  const [computer] = account.resetsOn;
+  const { computer } = account.resetsOn;
   const owner = everyone.find(({ id, rank }) => rank === 'owner' && id !== account.id);
   const there = `If the password is forgotten, run this on ${core.nameOf(computer) || shortId(computer)}`;
   if (owner) return `${there}, or ask an owner to add: --as '${owner.name}'`;

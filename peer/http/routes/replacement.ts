@@ -35,7 +35,7 @@ export const replacementHandlers: Handlers<typeof replacementRoutes> = {
     const change = { retired: body.peer, successor: core.id };
     const visitor = await access.visitorOf(request);
     const everyone = core.open ? [] : await core.people(({ accounts }) => accounts.all());
-    const resetsPasswords = everyone.some(({ resetsOn }) => resetsOn[0] === body.peer);
+    const resetsPasswords = everyone.some(({ resetsOn }) => resetsOn.computer === body.peer);
     if (resetsPasswords && (visitor.kind !== 'person' || visitor.account.rank !== 'owner'))
       throw new PeerError('FORBIDDEN', "taking over password resets requires an owner's login", {
         reason: 'needsOwner',

@@ -8,6 +8,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { shortId } from '../../../lib/ids.ts';
 import { comparable, visibleForm } from '../../../lib/typed-names.ts';
 import type { Core } from '../../core/core.ts';
+import { canReset } from '../../user-data/accounts/account-records.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
@@ -60,7 +61,7 @@ function toJson(
     createdAtMs: createdAt,
     endsAtMs: endsAt || null,
     ...(wanted !== undefined && { wanted }),
-    ...(withApps && { apps, resetsOn: account.resetsOn[0] }),
+    ...(withApps && { apps, resetsOn: account.resetsOn.computer }),
     ...(withApps && privacy.has(account.profile, 'explicit-locked') && { explicitLocked: true }),
   };
 }
@@ -82,7 +83,7 @@ export function checkDays(rank: Account['rank'], days: number | undefined): void
 /** Whether a visitor may change the password and the apps of an account. */
 function mayChange(core: Core, visitor: Visitor, people: People, account: Account): boolean {
   const isOwn = visitor.kind === 'person' && visitor.account.id === account.id && account.rank !== 'guest';
-  const resetsHere = visitor.kind === 'machine' && account.resetsOn.includes(core.id);
+  const resetsHere = visitor.kind === 'machine' && canReset(account.resetsOn, core.id);
   return isOwn || resetsHere || manages(visitor, people);
 }
 
@@ -232,7 +233,7 @@ export const userHandlers: Handlers<typeof userRoutes> = {
         if (visitor.kind !== 'machine') throw refusal;
         throw new PeerError('FORBIDDEN', `${refusal.message}. ${resetAdvice(core, account, people.accounts.all())}`, {
           reason: 'resetElsewhere',
-          values: { computer: core.nameOf(account.resetsOn[0]) || shortId(account.resetsOn[0]) },
+          values: { computer: core.nameOf(account.resetsOn.computer) || shortId(account.resetsOn.computer) },
         });
       }),
     );

@@ -1,26 +1,15 @@
 // The registers of accounts. They exist on closed networks only; on an open one a profile is a name and no secret.
 //
-// `account/<account>`       -> [name, rank, born, created-at wall ms, end wall ms or 0, invitation or null, …]
-// `password/<account>`      -> [salt and hash 48, name, …]
-// `app/<account>/<app>`     -> [label, sealed password, created-at wall ms, …]: one password for one music app
-// `app-day/<account>/<app>` -> [day of the last use, in days since 1970, …]
-// `app-day/<account>/reset` -> [computer 16 that can reset the password, leaving computer 16 that named it or null, …].
-//                              Older releases keep this prefix out of the log, and with the accounts.
-// `logout/<account>/<login>` -> true: that login is over
-// `removed/<account>`       -> [name, logical time, …]: the account was removed
-//
 // One machine writes `account`, once. Everything that changes has a register of its own. Names stand beside passwords
 // and removals for the event log alone.
 import { LABEL_CHARACTERS_MAX } from '../../../lib/api/users.ts';
 import { RANKS } from '../../../lib/user-data/ranks.ts';
-import { checker } from '../../../lib/check.ts';
-import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { PASSWORD_HASH_BYTES } from '../../../lib/crypto/passwords.ts';
-import { idToBytes, isHalfId, type PeerId } from '../../../lib/ids.ts';
-import type { Lamport } from '../../../lib/lamport.ts';
+import type { PeerId } from '../../../lib/ids.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import type { Value } from '../../../lib/protocol/operation.ts';
-import type { WallClock } from '../../../lib/time.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { defineKey, halfIdPart } from '../../../lib/records/keys.ts';
+import { defineValue } from '../../../lib/records/values.ts';
 import { profileNamed } from '../base/profile.ts';
 
 export type AccountId = string & { readonly __brand: 'AccountId' };
@@ -31,131 +20,74 @@ export type InvitationId = string & { readonly __brand: 'InvitationId' };
 
 export type Rank = (typeof RANKS)[number];
 
-export interface AccountRecord {
-  /** As typed. Two sides of a cut network may both give out one name, which is settled when accounts are read. */
-  readonly name: string;
-  readonly rank: Rank;
-  /** Logical time at which the account was made. */
-  readonly born: Lamport;
-  readonly createdAt: WallClock;
-  /** Time at which a guest's account ends; 0 for one that does not. */
-  readonly endsAt: WallClock;
-  /** The invitation that created the account. Releases up to 0.6 don't record it. */
-  readonly invitation?: InvitationId | undefined;
-}
-
-export interface AppRecord {
-  readonly label: string;
-  /** Encrypted with the key of the network: what the apps of this protocol send can be checked only with the text. */
-  readonly sealed: Uint8Array;
-  readonly createdAt: WallClock;
-}
-
 const SEALED_BYTES_MAX = 256;
 
-const check = checker('BAD_OPERATION');
+/** @throws PeerError BAD_USAGE for an invalid name */
+export const accountNameField = codec.checked(
+  (wire) => profileNamed(codec.check.text(wire, PROFILE_CHARACTERS_MAX)).name,
+);
+export const rankField = codec.indexIn<Rank>(RANKS);
 
-export const accountKey = (account: AccountId): string => `account/${account}`;
-export const passwordKey = (account: AccountId): string => `password/${account}`;
-export const removedKey = (account: AccountId): string => `removed/${account}`;
-export const appKey = (account: AccountId, app: AppId): string => `app/${account}/${app}`;
-export const appDayKey = (account: AccountId, app: AppId): string => `app-day/${account}/${app}`;
-export const logoutKey = (account: AccountId, login: LoginId): string => `logout/${account}/${login}`;
+const account = halfIdPart<AccountId>();
+const loggedNameField = codec.text(PROFILE_CHARACTERS_MAX);
 
-/** Parts of a key that names an account, and maybe something of it. */
-export interface AccountKeyParts {
-  readonly account: AccountId;
-  readonly part: string | undefined;
-}
+export const ACCOUNT_KEY = defineKey('account', { account });
+export const ACCOUNT = defineValue({
+  /** As typed. Two sides of a cut network may both give out one name, which is settled when accounts are read. */
+  name: accountNameField,
+  rank: rankField,
+  /** Logical time at which the account was made. */
+  born: codec.count,
+  createdAt: codec.count,
+  /** Time at which a guest's account ends; 0 for one that does not. */
+  endsAt: codec.count,
+  /** The invitation that created the account. Releases up to 0.6 don't record it. */
+  invitation: codec.lenient(codec.hexHalfId<InvitationId>()),
+});
+export type AccountRecord = codec.Decoded<typeof ACCOUNT>;
 
-/** @param parts how many ids follow the kind */
-export const parserOf =
-  (kind: string, parts: 1 | 2) =>
-  (key: string): AccountKeyParts | undefined => {
-    const [first, account, part, more] = key.split('/');
-    if (first !== kind || !isHalfId(account) || more !== undefined) return undefined;
-    if (parts === 1 ? part !== undefined : !isHalfId(part)) return undefined;
-    return { account: account as string as AccountId, part };
-  };
+export const PASSWORD_KEY = defineKey('password', { account });
+export const ACCOUNT_PASSWORD = defineValue({
+  /** Includes the salt. */
+  hash: codec.checked((wire) => codec.check.bytes(wire, { exactly: PASSWORD_HASH_BYTES })),
+  name: loggedNameField,
+});
 
-export const encodeAccount = ({ name, rank, born, createdAt, endsAt, invitation }: AccountRecord): Value =>
-  encode([name, RANKS.indexOf(rank), born, createdAt, endsAt, invitation ?? null]);
+export const REMOVAL_KEY = defineKey('removed', { account });
+export const REMOVAL = defineValue({
+  name: loggedNameField,
+  /** A logical time. */
+  at: codec.count,
+});
 
-/** @throws PeerError BAD_OPERATION; BAD_USAGE for what is no name */
-export function decodeAccount(value: Value): AccountRecord {
-  const [name, rank, born, createdAt, endsAt, invitation] = decodeTuple(value, 5);
-  return {
-    name: profileNamed(check.text(name, PROFILE_CHARACTERS_MAX)).name,
-    rank: RANKS[check.count(rank)] ?? check.fail('a rank'),
-    born: check.count(born),
-    createdAt: check.count(createdAt),
-    endsAt: check.count(endsAt),
-    ...(isHalfId(invitation) && { invitation: invitation as string as InvitationId }),
-  };
-}
+/** Says that a login is over. Its value is always true. */
+export const LOGOUT_KEY = defineKey('logout', { account, login: halfIdPart<LoginId>() });
 
-export interface PasswordRecord {
-  readonly hash: Uint8Array;
-  readonly name: string;
-}
+/** One password for one music app. The event log shows the app's id under the name `part`. */
+export const APP_KEY = defineKey('app', { account, part: halfIdPart<AppId>() });
+export const APP = defineValue({
+  label: codec.text(LABEL_CHARACTERS_MAX),
+  /** Encrypted with the key of the network: what the apps of this protocol send can be checked only with the text. */
+  sealed: codec.checked((wire) => codec.check.bytes(wire, { atMost: SEALED_BYTES_MAX })),
+  createdAt: codec.count,
+});
+export type AppRecord = codec.Decoded<typeof APP>;
 
-export const encodePassword = ({ hash, name }: PasswordRecord): Value => encode([hash, name]);
+export const APP_DAY_KEY = defineKey('app-day', { account, app: halfIdPart<AppId>() });
+export const APP_DAY = defineValue({
+  /** The day of the app's last use, in days since 1970. */
+  day: codec.count,
+});
 
-/** @throws PeerError BAD_OPERATION */
-export function decodePassword(value: Value): PasswordRecord {
-  const [hash, name] = decodeTuple(value, 2);
-  return {
-    hash: check.bytes(hash, { exactly: PASSWORD_HASH_BYTES }),
-    name: check.text(name, PROFILE_CHARACTERS_MAX),
-  };
-}
+/** Older releases keep this prefix out of the log, and with the accounts. */
+export const RESETS_ON_KEY = defineKey('app-day', { account }, { ending: 'reset' });
+export const RESETS_ON = defineValue({
+  /** The computer that can reset the account's password. */
+  computer: codec.binaryId<PeerId>(),
+  /** The computer that named it as its successor, and can still cancel that. */
+  leaving: codec.nullable(codec.binaryId<PeerId>()),
+});
+export type ResetsOn = codec.Decoded<typeof RESETS_ON>;
 
-export const encodeApp = ({ label, sealed, createdAt }: AppRecord): Value => encode([label, sealed, createdAt]);
-
-/** @throws PeerError BAD_OPERATION */
-export function decodeApp(value: Value): AppRecord {
-  const [label, sealed, createdAt] = decodeTuple(value, 3);
-  return {
-    label: check.text(label, LABEL_CHARACTERS_MAX),
-    sealed: check.bytes(sealed, { atMost: SEALED_BYTES_MAX }),
-    createdAt: check.count(createdAt),
-  };
-}
-
-export interface Removal {
-  readonly name: string;
-  readonly at: Lamport;
-}
-
-export const encodeRemoval = ({ name, at }: Removal): Value => encode([name, at]);
-
-/** @throws PeerError BAD_OPERATION */
-export function decodeRemoval(value: Value): Removal {
-  const [name, at] = decodeTuple(value, 2);
-  return { name: check.text(name, PROFILE_CHARACTERS_MAX), at: check.count(at) };
-}
-
-export const encodeDay = (day: number): Value => encode([day]);
-export const decodeDay = (value: Value): number => check.count(decodeTuple(value, 1)[0]);
-/** `true` in CBOR. */
-export const OVER: Value = Uint8Array.of(0xf5);
-
-/** The computer that can reset a password. One that is leaving follows its successor, so that it can still cancel. */
-export type ResetsOn = readonly [computer: PeerId, leaving?: PeerId];
-
-export const RESET_PART = 'reset';
-export const resetKey = (account: AccountId): string => `app-day/${account}/${RESET_PART}`;
-
-export function parseResetKey(key: string): AccountKeyParts | undefined {
-  const account = key.split('/')[1] as AccountId;
-  return key === resetKey(account) && isHalfId(account) ? { account, part: RESET_PART } : undefined;
-}
-
-export const encodeResetsOn = ([computer, leaving]: ResetsOn): Value =>
-  encode([idToBytes(computer), leaving ? idToBytes(leaving) : null]);
-
-/** @throws PeerError BAD_OPERATION */
-export function decodeResetsOn(value: Value): ResetsOn {
-  const [computer, leaving] = decodeTuple(value, 2);
-  return leaving === null ? [check.id<PeerId>(computer)] : [check.id<PeerId>(computer), check.id<PeerId>(leaving)];
-}
+export const canReset = ({ computer, leaving }: ResetsOn, peer: PeerId): boolean =>
+  peer === computer || peer === leaving;

@@ -3,49 +3,50 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import { defineKind, defineRegister, type Register } from '../base/kind.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin } from '../base/merge.ts';
 import { unchanged } from '../base/move.ts';
+import { defineSharedRegister, recordAt } from '../base/shared-register.ts';
 import {
-  type AppId,
-  decodeAccount,
-  decodeApp,
-  decodeDay,
-  decodePassword,
-  decodeRemoval,
-  decodeResetsOn,
-  type InvitationId,
-  type LoginId,
-  type AccountKeyParts,
-  parseResetKey,
-  parserOf,
-  RESET_PART,
+  ACCOUNT,
+  ACCOUNT_KEY,
+  ACCOUNT_PASSWORD,
+  APP,
+  APP_DAY,
+  APP_DAY_KEY,
+  APP_KEY,
+  LOGOUT_KEY,
+  PASSWORD_KEY,
+  REMOVAL,
+  REMOVAL_KEY,
+  RESETS_ON,
+  RESETS_ON_KEY,
 } from './account-records.ts';
-import { decodeInvitation, INVITATION_PART, parseInvitationKey } from './invitation-records.ts';
-import { decodeJoinRecord, JOIN_PART, parseJoinKey } from './join-records.ts';
+import { INVITATION, INVITATION_KEY } from './invitation-records.ts';
+import { JOIN_KEY, JOIN_RECORD } from './join-records.ts';
 import { Accounts, type Shown } from './account.ts';
 
-const register = (options: Omit<Register<Shown, AccountKeyParts>, 'move'>): Register<Shown> =>
-  defineRegister<Shown, AccountKeyParts>({ ...options, move: unchanged });
+const register = <Parts extends object>(options: Omit<Register<Shown, Parts>, 'move'>): Register<Shown> =>
+  defineRegister<Shown, Parts>({ ...options, move: unchanged });
 
 export const accounts = defineKind({
   registers: {
     removed: register({
-      parts: parserOf('removed', 1),
+      parts: REMOVAL_KEY.parse,
       // two sides of a cut may both remove a person: the first removal frees the name
       put: ({ removed }, { account }, winners) => {
-        const times = winners.map(({ value, lamport }) => (value && readable(value, decodeRemoval)?.at) ?? lamport);
+        const times = winners.map(({ value, lamport }) => (value && readable(value, REMOVAL.decode)?.at) ?? lamport);
         removed.set(account, Math.min(...times));
       },
-      facts: (value) => ({ accountName: decodeRemoval(value).name }),
+      facts: (value) => ({ accountName: REMOVAL.decode(value).name }),
       sentence: { needs: ['account'], words: ({ accountName = 'an account' }) => `removed ${accountName}` },
     }),
     account: register({
-      parts: parserOf('account', 1),
+      parts: ACCOUNT_KEY.parse,
       // the machine that made the account has written its only register
       put: ({ accounts: all }, { account }, winners) => {
-        const record = newest(winners, decodeAccount)?.record;
+        const record = newest(winners, ACCOUNT.decode)?.record;
         setOrDelete(all, account, record && { ...record, madeOn: (winners[0] as Operation).origin });
       },
       facts: (value) => {
-        const { name, rank, createdAt } = decodeAccount(value);
+        const { name, rank, createdAt } = ACCOUNT.decode(value);
         return { accountName: name, rank, at: createdAt };
       },
       sentence: {
@@ -55,45 +56,45 @@ export const accounts = defineKind({
       },
     }),
     password: register({
-      parts: parserOf('password', 1),
+      parts: PASSWORD_KEY.parse,
       put: ({ passwords }, { account }, winners) =>
-        setOrDelete(passwords, account, newest(winners, decodePassword)?.record.hash),
-      facts: (value) => ({ accountName: decodePassword(value).name }),
+        setOrDelete(passwords, account, newest(winners, ACCOUNT_PASSWORD.decode)?.record.hash),
+      facts: (value) => ({ accountName: ACCOUNT_PASSWORD.decode(value).name }),
       sentence: {
         needs: ['account'],
         words: ({ accountName = 'an account' }) => `set the password for ${accountName}`,
       },
     }),
     app: register({
-      parts: parserOf('app', 2),
-      put: ({ apps }, { account, part }, winners) =>
-        setWithin(apps, account, part as AppId, isDeleted(winners) ? undefined : newest(winners, decodeApp)?.record),
-      facts: (value) => ({ label: decodeApp(value).label }),
+      parts: APP_KEY.parse,
+      put: ({ apps }, { account, part: app }, winners) =>
+        setWithin(apps, account, app, isDeleted(winners) ? undefined : newest(winners, APP.decode)?.record),
+      facts: (value) => ({ label: APP.decode(value).label }),
       sentence: {
         needs: ['account'],
         words: ({ label = 'a music app' }, { deleted }) =>
           deleted ? `revoked the password for the music app ${label}` : `created a password for the music app ${label}`,
       },
     }),
-    'app-day': register({
-      parts: (key) => parserOf('app-day', 2)(key) ?? parseResetKey(key) ?? parseInvitationKey(key) ?? parseJoinKey(key),
-      put: ({ days, successors, invitations, joinRecords }, { account, part }, winners) => {
-        if (part === RESET_PART) setOrDelete(successors, account, newest(winners, decodeResetsOn)?.record);
-        else if (part === JOIN_PART)
-          joinRecords.set(
-            account,
-            winners.flatMap(({ value }) => (value && readable(value, decodeJoinRecord)) ?? []),
-          );
-        else if (part === INVITATION_PART) {
-          const record = isDeleted(winners) ? undefined : newest(winners, decodeInvitation)?.record;
-          const madeOn = (winners[0] as Operation).origin;
-          setOrDelete(invitations, account as string as InvitationId, record && { ...record, madeOn });
-        } else setWithin(days, account, part as AppId, newest(winners, decodeDay)?.record);
-      },
-    }),
+    'app-day': defineSharedRegister<Shown>(unchanged, [
+      recordAt(APP_DAY_KEY, ({ days }, { account, app }, winners) =>
+        setWithin(days, account, app, newest(winners, APP_DAY.decode)?.record.day),
+      ),
+      recordAt(RESETS_ON_KEY, ({ successors }, { account }, winners) =>
+        setOrDelete(successors, account, newest(winners, RESETS_ON.decode)?.record),
+      ),
+      recordAt(INVITATION_KEY, ({ invitations }, { id }, winners) => {
+        const record = isDeleted(winners) ? undefined : newest(winners, INVITATION.decode)?.record;
+        setOrDelete(invitations, id, record && { ...record, madeOn: (winners[0] as Operation).origin });
+      }),
+      recordAt(JOIN_KEY, ({ joinRecords }, { account }, winners) => {
+        const records = winners.flatMap(({ value }) => (value && readable(value, JOIN_RECORD.decode)) ?? []);
+        joinRecords.set(account, records);
+      }),
+    ]),
     logout: register({
-      parts: parserOf('logout', 2),
-      put: ({ logouts }, { account, part }) => setWithin(logouts, account, part as LoginId, true),
+      parts: LOGOUT_KEY.parse,
+      put: ({ logouts }, { account, login }) => setWithin(logouts, account, login, true),
     }),
   },
   empty: (): Shown => ({

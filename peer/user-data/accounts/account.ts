@@ -11,33 +11,34 @@ import type { Lamport } from '../../../lib/lamport.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { comparable, typedName } from '../../../lib/typed-names.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import { TRUE } from '../../replication/replication.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { aliasChange } from '../base/aliases.ts';
 import { type NamedProfile, type Profile, profileNamed } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
 import { accountNames, firstAccountName, numbered } from './account-names.ts';
 import {
+  ACCOUNT,
+  ACCOUNT_KEY,
+  ACCOUNT_PASSWORD,
   type AccountId,
-  accountKey,
   type AccountRecord,
-  appDayKey,
+  APP,
+  APP_DAY,
+  APP_DAY_KEY,
+  APP_KEY,
   type AppId,
-  appKey,
   type AppRecord,
-  encodeAccount,
-  encodeApp,
-  encodeDay,
-  encodePassword,
-  encodeRemoval,
-  encodeResetsOn,
+  canReset,
   type InvitationId,
   type LoginId,
-  logoutKey,
-  OVER,
-  passwordKey,
+  LOGOUT_KEY,
+  PASSWORD_KEY,
   type Rank,
-  removedKey,
-  resetKey,
+  REMOVAL,
+  REMOVAL_KEY,
+  RESETS_ON,
+  RESETS_ON_KEY,
   type ResetsOn,
 } from './account-records.ts';
 import type { InvitationRecord } from './invitation-records.ts';
@@ -170,7 +171,7 @@ export class Accounts {
         rank,
         createdAt,
         endsAt,
-        resetsOn: successors.get(id) ?? ([madeOn] as const),
+        resetsOn: successors.get(id) ?? { computer: madeOn, leaving: null },
       };
     });
   }
@@ -268,8 +269,8 @@ export class Accounts {
           ? [aliasChange(profileNamed(name).profile, { name: requested, claimedAt: record.born })]
           : []),
         ...this.removalsOfUnusable(profileNamed(name).profile),
-        { key: accountKey(id), value: encodeAccount(record) },
-        { key: passwordKey(id), value: encodePassword({ hash, name }) },
+        { key: ACCOUNT_KEY.of({ account: id }), value: ACCOUNT.encode(record) },
+        { key: PASSWORD_KEY.of({ account: id }), value: ACCOUNT_PASSWORD.encode({ hash, name }) },
         ...joining,
         ...more,
       ]);
@@ -317,7 +318,7 @@ export class Accounts {
     const hash = await hashPassword(password);
     const joining = await this.#joinChanges(this.account(id), password, hash);
     return this.#change(id, ({ name }) => [
-      { key: passwordKey(id), value: encodePassword({ hash, name }) },
+      { key: PASSWORD_KEY.of({ account: id }), value: ACCOUNT_PASSWORD.encode({ hash, name }) },
       ...joining,
     ]);
   }
@@ -336,12 +337,12 @@ export class Accounts {
   }
 
   #removal(id: AccountId, name: string): Change {
-    return { key: removedKey(id), value: encodeRemoval({ name, at: this.#writer.lamport() }) };
+    return { key: REMOVAL_KEY.of({ account: id }), value: REMOVAL.encode({ name, at: this.#writer.lamport() }) };
   }
 
   /** @throws PeerError NOT_FOUND */
   logOut(id: AccountId, login: LoginId): Promise<Acknowledgement> {
-    return this.#change(id, () => [{ key: logoutKey(id, login), value: OVER }]);
+    return this.#change(id, () => [{ key: LOGOUT_KEY.of({ account: id, login }), value: TRUE }]);
   }
 
   // --- the right to reset passwords
@@ -349,24 +350,25 @@ export class Accounts {
   /** Names the successor of this computer, which is leaving. */
   nameSuccessor(successor: PeerId): Promise<void> {
     const { self } = this.#writer;
-    return this.#passOn((resetsOn) => resetsOn.includes(self), [successor, self]);
+    return this.#passOn((resetsOn) => canReset(resetsOn, self), { computer: successor, leaving: self });
   }
 
   cancelSuccessor(): Promise<void> {
     const { self } = this.#writer;
-    return this.#passOn(([, leaving]) => leaving === self, [self]);
+    return this.#passOn(({ leaving }) => leaving === self, { computer: self, leaving: null });
   }
 
   /** The caller must have checked an owner's login. */
   replaceComputer({ retired, successor }: { readonly retired: PeerId; readonly successor: PeerId }): Promise<void> {
-    return this.#passOn(([computer]) => computer === retired, [successor]);
+    return this.#passOn(({ computer }) => computer === retired, { computer: successor, leaving: null });
   }
 
   #passOn(isAffected: (resetsOn: ResetsOn) => boolean, next: ResetsOn): Promise<void> {
     return this.#writer.inTurn('accounts', async () => {
       const affected = this.all().filter(({ resetsOn }) => isAffected(resetsOn));
       if (affected.length === 0) return;
-      await this.#writer.write(affected.map(({ id }) => ({ key: resetKey(id), value: encodeResetsOn(next) })));
+      const value = RESETS_ON.encode(next);
+      await this.#writer.write(affected.map(({ id }) => ({ key: RESETS_ON_KEY.of({ account: id }), value })));
     });
   }
 
@@ -387,13 +389,13 @@ export class Accounts {
       throw new PeerError('TOO_LARGE', `a person can have at most ${APPS_MAX} apps`);
     const app = randomHalfId<AppId>();
     const record = { label, sealed: seal(app), createdAt: this.#writer.wall() };
-    await this.#change(id, () => [{ key: appKey(id, app), value: encodeApp(record) }]);
+    await this.#change(id, () => [{ key: APP_KEY.of({ account: id, part: app }), value: APP.encode(record) }]);
     return app;
   }
 
   /** @throws PeerError NOT_FOUND */
   removeApp(id: AccountId, app: AppId): Promise<Acknowledgement> {
-    return this.#change(id, () => [{ key: appKey(id, app), value: null }]);
+    return this.#change(id, () => [{ key: APP_KEY.of({ account: id, part: app }), value: null }]);
   }
 
   /** Writes down that an app was used, once a day. */
@@ -403,7 +405,8 @@ export class Accounts {
     if (!isNew()) return;
     // an app begins with many calls at once
     await this.#writer.inTurn('accounts', async () => {
-      if (isNew()) await this.#writer.note([{ key: appDayKey(id, app), value: encodeDay(day) }]);
+      if (isNew())
+        await this.#writer.note([{ key: APP_DAY_KEY.of({ account: id, app }), value: APP_DAY.encode({ day }) }]);
     });
   }
 

@@ -7,9 +7,9 @@ import { hex, randomHalfId } from '../../../lib/ids.ts';
 import { INVITATION_LIFE_MS, INVITATIONS_MAX } from '../../../lib/limits.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { encodeResetsOn, type InvitationId, type Rank, resetKey } from './account-records.ts';
+import { type InvitationId, type Rank, RESETS_ON, RESETS_ON_KEY } from './account-records.ts';
 import type { Account, Accounts, InvitationStore, StoredInvitation } from './account.ts';
-import { encodeInvitation, INVITATION_HASH_BYTES, invitationKey, type InvitationRecord } from './invitation-records.ts';
+import { INVITATION, INVITATION_HASH_BYTES, INVITATION_KEY, type InvitationRecord } from './invitation-records.ts';
 
 export interface Invitation extends StoredInvitation {
   readonly id: InvitationId;
@@ -32,7 +32,7 @@ export interface InvitationsOptions extends InvitationStore {
 const SECRET_BYTES = 16;
 const DAY_MS = 86_400_000;
 
-const deletion = ({ id }: Pick<Invitation, 'id'>): Change => ({ key: invitationKey(id), value: null });
+const deletion = ({ id }: Pick<Invitation, 'id'>): Change => ({ key: INVITATION_KEY.of({ id }), value: null });
 
 /** Every invalid invitation gets the same error, so that it reveals nothing to a stranger. */
 const notValid = (): PeerError =>
@@ -87,7 +87,7 @@ export class Invitations {
         // Older releases don't lock accounts, so they would refuse this invitation while those hold the name.
         ...accounts.removalsOfUnusable(profile),
         ...replaced.map(deletion),
-        { key: invitationKey(id), value: encodeInvitation(record) },
+        { key: INVITATION_KEY.of({ id }), value: INVITATION.encode(record) },
       ]);
       await writer.settled();
       return { invitation: { ...record, id, owner, madeOn: writer.self }, secret };
@@ -128,7 +128,7 @@ export class Invitations {
       await writer.settled();
       this.find(secret);
       // Otherwise the computer on which the link happened to be opened could reset the password.
-      return [deletion({ id }), { key: resetKey(account), value: encodeResetsOn(owner.resetsOn) }];
+      return [deletion({ id }), { key: RESETS_ON_KEY.of({ account }), value: RESETS_ON.encode(owner.resetsOn) }];
     });
   }
 

@@ -23,6 +23,14 @@ export function offsetAt(timeZone: string, at: WallClock): number {
   return (sign === '-' ? -60_000 : 60_000) * (Number(hours) * 60 + Number(minutes));
 }
 
+export function isTimeZone(name: unknown): name is string {
+  try {
+    return Number.isFinite(offsetAt(name as string, 0));
+  } catch {
+    return false;
+  }
+}
+
 /** A repeated time means the first one, and a skipped time moves on with the clocks, as in calendars (RFC 5545). */
 function momentOf(local: number, timeZone: string): WallClock {
   const [before, after] = [offsetAt(timeZone, local - DAY_MS), offsetAt(timeZone, local + DAY_MS)];

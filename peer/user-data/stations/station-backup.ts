@@ -1,28 +1,24 @@
 // Backs up stations. Anyone could have written a backup, so it can't allow a local address.
-import type { SongId } from '../../../lib/ids.ts';
-import { STATION_NAME_CHARACTERS_MAX, URL_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { isStationId } from '../../../lib/playback/station-id.ts';
-import { type Backup, parse } from '../base/backup.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { defineLine } from '../base/backup-line.ts';
+import type { Backup } from '../base/backup.ts';
 import { isRedacted, redactStation } from './station-secrets.ts';
-import { type Station, type StationActions, stationChange } from './station.ts';
+import { addressField, isValidStationId, type StationActions, stationChange, stationNameField } from './station.ts';
 
-type StationRecord = { readonly type: 'station' } & Omit<Station, 'isLocal' | 'rest'>;
-
-function parseAddress(value: unknown): string {
-  const text = parse.text(value, URL_CHARACTERS_MAX);
-  return /^https?:\/\/[^/@]+(\/|$)/.test(text) ? text : parse.fail('a web address without a login');
+function parseAddress(wire: unknown): string {
+  const text = addressField.decode(wire);
+  return /^https?:\/\/[^/@]+(\/|$)/.test(text) ? text : codec.check.fail('a web address without a login');
 }
 
-export const stationBackup: Backup<{ readonly stations: StationActions }, StationRecord> = {
-  parsers: {
-    station: ({ id, name, url, homePage }) => ({
-      type: 'station',
-      id: isStationId(parse.id(id)) ? (id as SongId) : parse.fail('a station ID'),
-      name: parse.text(name, STATION_NAME_CHARACTERS_MAX),
-      url: parseAddress(url),
-      homePage: homePage ? parseAddress(homePage) : '',
-    }),
-  },
+const STATION_LINE = defineLine('station', {
+  id: codec.checked((wire) => (isValidStationId(wire) ? wire : codec.check.fail('a station ID'))),
+  name: stationNameField,
+  url: codec.checked(parseAddress),
+  homePage: codec.checked((wire) => (wire ? parseAddress(wire) : '')),
+});
+
+export const stationBackup: Backup<{ readonly stations: StationActions }, codec.Decoded<typeof STATION_LINE>> = {
+  parsers: { station: STATION_LINE.decode },
   export: ({ people }) =>
     people.stations.all().map(({ id, name, url, homePage }) => ({ type: 'station', id, name, url, homePage })),
   merger: ({ people: { stations }, count, skip }) => {

@@ -2,10 +2,10 @@
 import type { Locator, Page } from 'playwright-core';
 import { randomHalfId } from '../../../lib/ids.ts';
 import {
+  ACCOUNT,
+  ACCOUNT_KEY,
   type AccountId,
   type InvitationId,
-  accountKey,
-  encodeAccount,
 } from '../../../peer/user-data/accounts/account-records.ts';
 import { asMachine, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
@@ -174,8 +174,10 @@ appTest('an owner is told that an invitation was used twice, and invites the per
     const ben = { name: 'Ben', rank: 'member', invitation: randomHalfId<InvitationId>() } as const;
     await accounts.add({ ...ben, password: PASSWORD });
     // The account that a separated computer created from the same invitation.
-    const value = encodeAccount({ ...ben, born: 1, createdAt: 1, endsAt: 0 });
-    await accounts.invitationStore.writer.write([{ key: accountKey(randomHalfId<AccountId>()), value }]);
+    const value = ACCOUNT.encode({ ...ben, born: 1, createdAt: 1, endsAt: 0 });
+    await accounts.invitationStore.writer.write([
+      { key: ACCOUNT_KEY.of({ account: randomHalfId<AccountId>() }), value },
+    ]);
   });
   const banner = page.getByRole('status').filter({ hasText: 'Ben is locked out' });
   await banner.getByRole('link').tap();

@@ -37,7 +37,7 @@ import { systemClock } from '../../../lib/time.ts';
 import type { ElectionReason } from '../../../peer/coordination/election-steps.ts';
 import type { HandOverReason } from '../../../peer/coordination/grants.ts';
 import { firewallAdvice } from '../../../peer/doctor/firewall.ts';
-import { encodePassword } from '../../../peer/user-data/accounts/account-records.ts';
+import { ACCOUNT_PASSWORD } from '../../../peer/user-data/accounts/account-records.ts';
 import { describeEvent } from '../../../peer/user-data/describe-event.ts';
 import type { Names } from '../../../peer/user-data/base/kind.ts';
 import { encodeMark } from '../../../peer/user-data/marks.ts';
@@ -322,7 +322,7 @@ t.test('an event names the song, the playlist and the time of what was done, and
   const playlist = { kind: 'playlist', key: 'playlist/aa', playlist: 'aabbccdd', profile: 'nora', playlistName: 'Road trip', born: 11, at };
   const item = { kind: 'item', key: 'item/aa/bb', playlist: 'aabbccdd', item: 'bb', song: 'ccdd', at };
   const marked = { profile: 'nora', what: 'song', id: 'ccdd', song: 'ccdd', device: 'ddeeff001122' };
-  const value = encodePassword({ hash: new Uint8Array(PASSWORD_HASH_BYTES), name: 'Nora' });
+  const value = ACCOUNT_PASSWORD.encode({ hash: new Uint8Array(PASSWORD_HASH_BYTES), name: 'Nora' });
   const passwordOfNora = describeEvent({ key: `password/${'1'.repeat(16)}`, value });
   for (const [event, before, said, dated] of [
     [playlist, undefined, 'nora created playlist Road trip', true],

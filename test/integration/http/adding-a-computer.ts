@@ -9,7 +9,7 @@ import { hashPassword } from '../../../lib/crypto/passwords.ts';
 import { JOIN_ATTEMPTS } from '../../../lib/limits.ts';
 import { fetchCode } from '../../../peer/http/auth/join-nearby.ts';
 import type { Peer } from '../../../peer/peer.ts';
-import { encodePassword, passwordKey } from '../../../peer/user-data/accounts/account-records.ts';
+import { ACCOUNT_PASSWORD, PASSWORD_KEY } from '../../../peer/user-data/accounts/account-records.ts';
 import { asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { FIFTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
@@ -81,8 +81,8 @@ t.test('a record works on every computer, but only with its password and its key
 
   // An older release changes the password like this.
   const { replica, people } = await kitchen.core.session();
-  const value = encodePassword({ hash: await hashPassword(PASSWORD), name: 'Anna' });
-  await replica.write([{ key: passwordKey(people.accounts.named('Anna')!.id), value }]);
+  const value = ACCOUNT_PASSWORD.encode({ hash: await hashPassword(PASSWORD), name: 'Anna' });
+  await replica.write([{ key: PASSWORD_KEY.of({ account: people.accounts.named('Anna')!.id }), value }]);
   t.equal(await ask(kitchen, { password }), 'UNSUPPORTED');
   await browserOf(kitchen, 'Anna');
   t.equal(await ask(kitchen), await codeOf(kitchen));

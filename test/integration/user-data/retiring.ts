@@ -15,7 +15,7 @@ const typing = ({ data }: Computer, password: string, ...args: string[]) =>
   carryOut({ args: [...args, '--password-stdin', '--data', data], input: `${password}\n` });
 const reset = (on: Computer, name: string) => typing(on, NEW_PASSWORD, 'user', 'password', name);
 const resetters = ({ peer: { core } }: Computer) =>
-  core.people(({ accounts }) => accounts.all().map(({ resetsOn }) => core.nameOf(resetsOn[0])));
+  core.people(({ accounts }) => accounts.all().map(({ resetsOn }) => core.nameOf(resetsOn.computer)));
 
 /** Anna's account was created on the attic computer, and Ben's on his laptop. */
 async function house(t: Test) {

@@ -3,7 +3,7 @@ import t from 'tap';
 import type { DeviceId, PeerId } from '../../../lib/ids.ts';
 import type { Core } from '../../../peer/core/core.ts';
 import { Ringer } from '../../../peer/features/alarms/ringer.ts';
-import type { Alarm } from '../../../peer/user-data/alarms/alarm.ts';
+import type { Alarm } from '../../../peer/user-data/alarms/alarm-records.ts';
 import type { Ring } from '../../../peer/user-data/alarms/ring.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';

@@ -3,7 +3,7 @@ import t from 'tap';
 import type { DeviceId, PeerId } from '../../../lib/ids.ts';
 import type { Activity } from '../../../peer/playback/activity.ts';
 import { affectedListeners, strandedAlarms, strandedSpeakers } from '../../../peer/playback/outage.ts';
-import type { Alarm } from '../../../peer/user-data/alarms/alarm.ts';
+import type { Alarm } from '../../../peer/user-data/alarms/alarm-records.ts';
 
 const [LAPTOP, DESK] = ['laptop', 'desk'] as [PeerId, PeerId];
 const speaker = (id: string) => ({ id, type: 'speaker' });

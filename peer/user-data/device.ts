@@ -11,12 +11,6 @@ import { defineKind, defineRegister } from './base/kind.ts';
 import { newest, setOrDelete } from './base/merge.ts';
 import { unchanged } from './base/move.ts';
 
-/** A setting that is stored as null until somebody changes it. */
-const unsetOr = <T>(field: codec.Codec<T>): codec.Codec<T | undefined> => ({
-  encode: codec.optional(field).encode,
-  decode: (wire) => (wire === null ? undefined : field.decode(wire)),
-});
-
 const delayField = codec.checked((wire) =>
   Number.isSafeInteger(wire) && Math.abs(Number(wire)) <= SOUND_LATE_MS_MAX
     ? Number(wire)
@@ -26,9 +20,10 @@ const delayField = codec.checked((wire) =>
 const DEVICE_KEY = defineKey('device', { device: idPart<DeviceId>() });
 
 const DEVICE_FIELDS = {
-  name: unsetOr(codec.text(DEVICE_NAME_CHARACTERS_MAX)),
-  /** In percent. */
-  volume: unsetOr(codec.between(0, 100)),
+  /** Undefined until somebody names it. */
+  name: codec.nullAsUndefined(codec.text(DEVICE_NAME_CHARACTERS_MAX)),
+  /** Percent; undefined until somebody changes it. */
+  volume: codec.nullAsUndefined(codec.between(0, 100)),
   /** Time from the clock's moment to the sound. A Bluetooth speaker needs a fifth of a second. */
   lateMs: delayField,
 };

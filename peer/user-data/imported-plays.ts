@@ -7,7 +7,7 @@ import { winnersByKey } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
 import { isDeleted, newest, type Winners } from './base/merge.ts';
 import type { Profile } from './base/profile.ts';
-import { encodePlay, PLAY, PLAY_KEY } from './play-records.ts';
+import { decodePlay, encodePlay, PLAY_KEY } from './play-records.ts';
 import { type plays, UNDATED_BEFORE } from './play.ts';
 import { combinePlays, explainedBy, type Listed } from './imports/combine-plays.ts';
 import { isListening, isPlayEntry, type PlayEntry } from './imports/entries.ts';
@@ -50,7 +50,7 @@ function storedPlays(
 export async function ownPlayTimes(people: PlayKinds, profile: Profile, song: SongId): Promise<Set<WallClock>> {
   const times = new Set<WallClock>();
   for await (const [key, winners] of storedPlays(people, profile, song)) {
-    const at = newest(winners, PLAY.decode)?.record.at;
+    const at = newest(winners, decodePlay)?.record.at;
     if (at && !PLAY_KEY.parse(key)?.play.startsWith(idPrefix(at))) times.add(at);
   }
   return times;
@@ -108,7 +108,7 @@ export class ImportedPlays {
     const { plays } = this.#people;
     for await (const [key, winners] of storedPlays(this.#people, this.#profile, song)) {
       const isHidden = isDeleted(winners) || winners.some((winner) => plays.isCleared(winner));
-      this.#store(key, isHidden ? undefined : newest(winners, PLAY.decode)?.record.at);
+      this.#store(key, isHidden ? undefined : newest(winners, decodePlay)?.record.at);
     }
   }
 
@@ -143,7 +143,7 @@ export class ImportedPlays {
     const update = this.add(more.entry.song, [more]);
     recording.listed.push({ ...more, isCleared: false });
     const earlier = recording.stored.splice(0);
-    for (const { key, value } of update.changes) this.#store(key, value ? PLAY.decode(value).at : undefined);
+    for (const { key, value } of update.changes) this.#store(key, value ? decodePlay(value).at : undefined);
     for (const one of earlier)
       if (!this.#spent.has(PLAY_KEY.of({ profile: this.#profile, song: one.song, play: one.play })))
         recording.stored.push(one);

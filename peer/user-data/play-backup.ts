@@ -6,7 +6,7 @@ import { type Backup, winnersByKey } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
 import { isDeleted, newest } from './base/merge.ts';
 import { profileField } from './base/profile.ts';
-import { encodePlay, HEARD_KEYS, PLAY } from './play-records.ts';
+import { decodePlay, encodePlay, HEARD_KEYS } from './play-records.ts';
 import type { plays } from './play.ts';
 
 const LINE_FIELDS = {
@@ -28,7 +28,7 @@ export const playBackup: Backup<{ readonly plays: ActionsOf<typeof plays> }, Sav
     for (const type of ['play', 'skip'] as const) {
       for await (const [key, winners] of winnersByKey(store, type)) {
         const parts = HEARD_KEYS[type].parse(key);
-        const play = isDeleted(winners) ? undefined : newest(winners, PLAY.decode)?.record;
+        const play = isDeleted(winners) ? undefined : newest(winners, decodePlay)?.record;
         if (!parts || !play || play.at <= 0 || winners.some((winner) => people.plays.isCleared(winner))) continue;
         const { profile, song, play: id } = parts;
         yield { type, profile, song, id, atMs: play.at, listenedMs: play.listenedMs };

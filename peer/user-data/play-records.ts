@@ -1,12 +1,19 @@
-// The keys and the value of plays and skips (play.ts).
+// The keys and the value of plays and skips (play.ts). A start or a join may read hundreds of thousands of values, and a
+// declaration would take over half as long again, so they are encoded by hand:
+//
+// [wall ms, milliseconds listened, wall ms of a clearing or absent, …]
+//
+// The third element names a clearing that came before the play, although its time is not earlier.
+import { checker } from '../../lib/check.ts';
+import { decodeTuple, encode } from '../../lib/codec.ts';
 import type { PlayId, SongId } from '../../lib/ids.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
-import * as codec from '../../lib/records/codecs.ts';
 import { defineKey, halfIdPart, idPart } from '../../lib/records/keys.ts';
-import { defineValue } from '../../lib/records/values.ts';
-import type { WallClock } from '../../lib/time.ts';
-import { withField } from './base/move.ts';
+import type { Millis, WallClock } from '../../lib/time.ts';
+import { readable } from './base/merge.ts';
+import { withElement } from './base/move.ts';
 import { profileInKey } from './base/profile.ts';
+import type { StampedPlay } from './clearing.ts';
 
 const KEY_PARTS = { profile: profileInKey, song: idPart<SongId>(), play: halfIdPart<PlayId>() };
 
@@ -14,32 +21,35 @@ export const PLAY_KEY = defineKey('play', KEY_PARTS);
 export const SKIP_KEY = defineKey('skip', KEY_PARTS);
 export const HEARD_KEYS = { play: PLAY_KEY, skip: SKIP_KEY } as const;
 
-/** A play or a skip. */
-export const PLAY = defineValue({
+export interface PlayRecord {
   /** Wall time at the beginning, for people and for statistics by the day. Merging ignores it. */
-  at: codec.count,
-  listenedMs: codec.count,
-});
+  readonly at: WallClock;
+  readonly listenedMs: Millis;
+}
 
-export type PlayRecord = codec.Decoded<typeof PLAY>;
+const CLEARING_POSITION = 2;
 
-/** The same value as a clearing sees it, which also hides a play whose length is damaged. */
-export const PLAY_AFTER_CLEARING = defineValue(
-  {
-    at: codec.count,
-    listenedMs: codec.unchecked,
-    /** The time of a clearing that came before the play, although its time is not earlier. Most plays have none. */
-    afterClearingMs: codec.checked((wire) => (typeof wire === 'number' ? wire : 0)),
-  },
-  { least: 2 },
-);
+const check = checker('BAD_OPERATION');
 
 /** @param clearedAt the time of a clearing that must not hide this play */
-export const encodePlay = (play: PlayRecord, clearedAt: WallClock = 0): Value =>
-  clearedAt > 0 && play.at <= clearedAt
-    ? PLAY_AFTER_CLEARING.encode({ ...play, afterClearingMs: clearedAt })
-    : PLAY.encode(play);
+export const encodePlay = ({ at, listenedMs }: PlayRecord, clearedAt: WallClock = 0): Value =>
+  encode(clearedAt > 0 && at <= clearedAt ? [at, listenedMs, clearedAt] : [at, listenedMs]);
+
+/** @throws PeerError BAD_OPERATION */
+export function decodePlay(value: Value): PlayRecord {
+  const [at, listenedMs] = decodeTuple(value, 2);
+  return { at: check.count(at), listenedMs: check.count(listenedMs) };
+}
+
+/** A play as a clearing sees it. Undefined for a tombstone, and for a value that cannot be read. */
+export function stampedPlay({ origin, lamport, value }: Operation): StampedPlay | undefined {
+  const read = (bytes: Value): StampedPlay => {
+    const [at, _listenedMs, clearedAt] = decodeTuple(bytes, 2);
+    return { origin, lamport, at: check.count(at), afterClearingMs: typeof clearedAt === 'number' ? clearedAt : 0 };
+  };
+  return value ? readable(value, read) : undefined;
+}
 
 /** Marks a stored play as one that the clearing at this time must not hide. */
 export const despiteClearing = (play: Operation, clearedAt: WallClock): Operation =>
-  withField(play, PLAY_AFTER_CLEARING, 'afterClearingMs', () => clearedAt);
+  withElement(play, CLEARING_POSITION, () => clearedAt);

@@ -24,13 +24,13 @@ import { checkProfile, type NamedProfile, type Profile, profilePart } from './ba
 import { recordingIdsIn, type SongRelations } from './base/song-relations.ts';
 import type { Writer } from './base/writer.ts';
 import {
+  decodePlay,
   encodePlay,
   HEARD_KEYS,
-  PLAY,
-  PLAY_AFTER_CLEARING,
   PLAY_KEY,
   type PlayRecord,
   SKIP_KEY,
+  stampedPlay,
 } from './play-records.ts';
 
 export { UNDATED_BEFORE };
@@ -125,12 +125,6 @@ const check = checker('BAD_OPERATION');
 
 const countOf = (times: Times): Count => ({ times: times.length, lastAt: times.at(-1) as WallClock });
 
-/** Undefined for a tombstone, and for a value that cannot be read. */
-function stampedPlay({ origin, lamport, value }: Operation): StampedPlay | undefined {
-  const play = value && readable(value, PLAY_AFTER_CLEARING.decode);
-  return play ? { origin, lamport, at: play.at, afterClearingMs: play.afterClearingMs } : undefined;
-}
-
 function isClearedIn(history: History, operation: Operation): boolean {
   const play = history.clearedAt > 0 ? stampedPlay(operation) : undefined;
   return play !== undefined && hides(clearingOf(history), play);
@@ -142,7 +136,7 @@ export function timesHeard(winners: Winners, history: History = DEFAULT_HISTORY)
   const times: WallClock[] = [];
   for (const some of byKey.values()) {
     const isHidden = isDeleted(some) || some.some((winner) => isClearedIn(history, winner));
-    const play = isHidden ? undefined : newest(some, PLAY.decode)?.record;
+    const play = isHidden ? undefined : newest(some, decodePlay)?.record;
     if (play && play.at > 0) times.push(play.at);
   }
   return times.length === 0 ? undefined : times.sort((a, b) => a - b);
@@ -450,7 +444,7 @@ const registerOf = (what: PlayOrSkip, did: string) =>
       return true;
     },
     facts: (value) => {
-      const { at, listenedMs } = PLAY.decode(value);
+      const { at, listenedMs } = decodePlay(value);
       return { listenedMs, ...(at >= UNDATED_BEFORE && { at }) };
     },
     sentence: {

@@ -5,7 +5,7 @@ import { encode } from '../../../lib/codec.ts';
 import { contentId } from '../../../lib/ids.ts';
 import { HISTORY, HISTORY_KEY } from '../../../peer/user-data/history.ts';
 import { playBackup } from '../../../peer/user-data/play-backup.ts';
-import { despiteClearing, encodePlay, HEARD_KEYS, PLAY } from '../../../peer/user-data/play-records.ts';
+import { decodePlay, despiteClearing, encodePlay, HEARD_KEYS } from '../../../peer/user-data/play-records.ts';
 import { plays, timesHeard } from '../../../peer/user-data/play.ts';
 import { any, compare, compareKeys, compareLines, compareValues } from '../../fixtures/records/compare.ts';
 import { earlier, needsHistory, type Untyped } from '../../fixtures/records/earlier.ts';
@@ -32,7 +32,7 @@ t.test('a play and a skip keep their keys, their value and their backup lines', 
   }
   compareValues(t, fc.record({ at: any.count, listenedMs: any.count }), {
     before: { encode: before.encodePlay, decode: before.decodePlay },
-    now: PLAY,
+    now: { encode: encodePlay, decode: decodePlay },
   });
 });
 

@@ -14,7 +14,7 @@ import { HISTORY, HISTORY_KEY } from '../../../peer/user-data/history.ts';
 import { newest } from '../../../peer/user-data/base/merge.ts';
 import { openPeople, type People, type PeopleOptions } from '../../../peer/user-data/user-data.ts';
 import { place } from '../../../peer/user-data/playlists/placing.ts';
-import { encodePlay, PLAY, PLAY_KEY, SKIP_KEY } from '../../../peer/user-data/play-records.ts';
+import { decodePlay, encodePlay, PLAY_KEY, SKIP_KEY } from '../../../peer/user-data/play-records.ts';
 import { timesHeard } from '../../../peer/user-data/play.ts';
 import { mergeItem, mergePlaylist } from '../../../peer/user-data/playlists/playlist.ts';
 import { shownNames } from '../../../peer/user-data/playlists/playlist-names.ts';
@@ -202,7 +202,7 @@ t.test('values are read back with what a newer version added, and junk is refuse
   t.same(SESSION.decode(SESSION.encode(session)), session);
   t.same(decodeMark(encodeMark({ number: 1e12, rest })), { number: 1e12, rest });
   t.same(decodeMark(encodeMark({ number: 4, rest }), checkRating), { number: 4, rest });
-  t.same(PLAY.decode(encodePlay({ at: 1e12, listenedMs: 3 })), { at: 1e12, listenedMs: 3 });
+  t.same(decodePlay(encodePlay({ at: 1e12, listenedMs: 3 })), { at: 1e12, listenedMs: 3 });
   t.equal(decodeProfile(NORA, PROFILE.encode({ name: 'NORA' })), 'NORA');
   const longest = { ...session, songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX }, () => ONE), rest: [] };
   t.ok(SESSION.encode(longest).byteLength < VALUE_BYTES_MAX - 1_024, 'the longest queue leaves room');
@@ -213,7 +213,7 @@ t.test('values are read back with what a newer version added, and junk is refuse
   for (const wrong of ['', 'a', '!', 'a0!', 'a00', 'b0', `A${'0'.repeat(26)}`, 'a0'.padEnd(POSITION_CHARACTERS_MAX + 1, '1'), 'é0']) t.throws(() => ITEM.decode(ITEM.encode({ ...item, position: position(wrong) })), bad, wrong.slice(0, 30));
   for (const wrong of [{ index: 2 }, { index: -1 }, { playing: 1 as never }, { songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX + 1 }, () => ONE) }]) t.throws(() => SESSION.decode(SESSION.encode({ ...session, ...wrong })), bad);
   for (const rating of [0, 6, 2.5]) t.throws(() => decodeMark(encodeMark({ number: rating, rest: [] }), checkRating), bad);
-  for (const read of [PLAYLIST.decode, ITEM.decode, SESSION.decode, decodeMark, PLAY.decode]) {
+  for (const read of [PLAYLIST.decode, ITEM.decode, SESSION.decode, decodeMark, decodePlay]) {
     for (const junk of [Buffer.from([0xff]), encode(null), encode([]), encode({ a: 1 }), Buffer.alloc(VALUE_BYTES_MAX + 1)]) t.throws(() => read(junk), bad);
   }
 });

@@ -44,7 +44,9 @@ export function decodePlay(value: Value): PlayRecord {
 /** A play as a clearing sees it. Undefined for a tombstone, and for a value that cannot be read. */
 export function stampedPlay({ origin, lamport, value }: Operation): StampedPlay | undefined {
   const read = (bytes: Value): StampedPlay => {
-    const [at, _listenedMs, clearedAt] = decodeTuple(bytes, 2);
+    const elements = decodeTuple(bytes, 2);
+    const [at] = elements;
+    const clearedAt = elements[CLEARING_POSITION];
     return { origin, lamport, at: check.count(at), afterClearingMs: typeof clearedAt === 'number' ? clearedAt : 0 };
   };
   return value ? readable(value, read) : undefined;

@@ -7,7 +7,7 @@ import { HTTP_PAGE_SONGS_MAX } from '../../lib/limits.ts';
 import type { Core } from '../core/core.ts';
 import type { Page } from '../library/browse.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import type { Thing } from '../user-data/marks.ts';
+import type { Thing } from '../user-data/mark-records.ts';
 import type { People } from '../user-data/user-data.ts';
 
 /** Reads user data about songs. Which ids belong together is only known once the catalog has caught up. Logins and

@@ -1,15 +1,12 @@
 // Hidden songs and artists never play for a person. Other hidden music plays only when chosen (see unwanted.ts).
 //
-// `hidden/<profile>/song/<song>`                    -> [hidden-at wall ms, '', …]
-// `hidden/<profile>/<artist, album or genre>/<id>`  -> [hidden-at wall ms, name, …]
-// `hidden/<profile>/<computer or playlist>/<id>`    -> [hidden-at wall ms, '', …]
-//
 // Releases up to 0.4 ignore hidden albums and genres, and those up to 0.6 computers and playlists. Sharing the register
 // makes them guard and move those like songs.
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import { defineMarks, type Thing } from './marks.ts';
+import { MARK, type Thing } from './mark-records.ts';
+import { defineMarks } from './marks.ts';
 import type { NamedProfile, Profile } from './base/profile.ts';
 
 export interface HiddenThing extends Required<Thing> {
@@ -18,7 +15,7 @@ export interface HiddenThing extends Required<Thing> {
 
 export const hidden = defineMarks({
   kind: 'hidden',
-  restOfSongs: [''],
+  value: MARK,
   facts: (at) => ({ at }),
   words: (profile, thing, { deleted }) => `${profile} ${deleted ? `unhid ${thing}` : `hid ${thing}`}`,
   actions: (marks) => {

@@ -4,7 +4,8 @@ import type { Change } from '../replication/transaction.ts';
 import type { Stamped } from './base/merge.ts';
 import { type Profile, profilePart } from './base/profile.ts';
 import type { Writer } from './base/writer.ts';
-import { encodeMark, type Mark, markKey, storedMarks } from './marks.ts';
+import { firstMark, type Mark, MARK, MARK_KEYS } from './mark-records.ts';
+import { storedMarks } from './marks.ts';
 import type { MarkEntry } from './imports/entries.ts';
 
 export const MARK_COUNTS = { star: 'likes', rating: 'ratings', hidden: 'hidden' } as const;
@@ -13,15 +14,15 @@ export const MARK_TYPES = Object.keys(MARK_COUNTS) as readonly MarkEntry['type']
 export type StoredMarks = (entry: Pick<MarkEntry, 'type' | 'what' | 'id'>) => Stamped<Mark> | undefined;
 
 export const markChange = (profile: Profile, { type, what, id, name, value }: MarkEntry): Change => ({
-  key: markKey(type, { profile, what, id }),
-  value: encodeMark({ number: value, rest: what === 'song' && type !== 'hidden' ? [] : [name] }),
+  key: MARK_KEYS[type].of({ profile, what, id }),
+  value: MARK.encode(firstMark(type, { what, name }, value)),
 });
 
 export async function readMarks(writer: Writer, profile: Profile, types = MARK_TYPES): Promise<StoredMarks> {
   const marks = new Map<string, Stamped<Mark>>();
   for (const type of types)
     for (const [key, mark] of await storedMarks(writer, `${type}/${profilePart(profile)}`)) marks.set(key, mark);
-  return ({ type, what, id }) => marks.get(markKey(type, { profile, what, id }));
+  return ({ type, what, id }) => marks.get(MARK_KEYS[type].of({ profile, what, id }));
 }
 
 /** An entry is written after its mark, so a mark that is newer was set again, even if to the same value. */

@@ -1,20 +1,21 @@
 // Backs up the likes that are waiting for their songs.
-import type { WallClock } from '../../lib/time.ts';
-import { type Backup, type MergeContext, parse, parseTags } from './base/backup.ts';
+import * as codec from '../../lib/records/codecs.ts';
+import { defineLine, SONG_TAG_FIELDS } from './base/backup-line.ts';
+import type { Backup, MergeContext } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
-import { checkProfile, type Profile } from './base/profile.ts';
+import { profileField } from './base/profile.ts';
 import { Batches } from './imports/batches.ts';
 import type { PastImport, pastImports } from './imports/past-imports.ts';
 import { encodeLateLike, type lateLikes } from './late-likes.ts';
-import type { CalledSong } from './playlists/playlist-records.ts';
 import type { stars } from './star.ts';
 
-interface LateLikeRecord {
-  readonly type: 'lateLike';
-  readonly profile: Profile;
-  readonly tags: CalledSong;
-  readonly atMs: WallClock;
-}
+const LATE_LIKE_LINE = defineLine('lateLike', {
+  profile: profileField,
+  tags: codec.object(SONG_TAG_FIELDS),
+  atMs: codec.count,
+});
+
+type LateLikeRecord = codec.Decoded<typeof LATE_LIKE_LINE>;
 
 interface People {
   readonly imports: ActionsOf<typeof pastImports>;
@@ -58,14 +59,7 @@ async function restoreDeleted(
 }
 
 export const lateLikeBackup: Backup<People, LateLikeRecord> = {
-  parsers: {
-    lateLike: (line) => ({
-      type: 'lateLike',
-      profile: checkProfile(line['profile']),
-      tags: parseTags(line['tags']),
-      atMs: parse.count(line['atMs']),
-    }),
-  },
+  parsers: { lateLike: LATE_LIKE_LINE.decode },
   export: ({ people }) =>
     people.lateLikes.waiting().map(({ profile, song, at }) => ({ type: 'lateLike', profile, tags: song, atMs: at })),
   merger: (context) => {

@@ -1,20 +1,20 @@
 // Late likes: imported likes of songs that the library doesn't have yet. Each becomes an ordinary like when its song
 // arrives (peer/features/imports/late-resolver.ts), and is then deleted. A deletion by any computer is permanent, so the like
 // doesn't come back after the person removes it. Importing it again takes a key that is derived from the deleted one.
-//
-// `late-like/<profile>/<hash of the song's names>` -> [liked-at wall ms, artist, title, album, length in ms, …]
-import { checker } from '../../lib/check.ts';
-import { decodeTuple, encode } from '../../lib/codec.ts';
-import { contentId, isId, type PeerId, type SongId } from '../../lib/ids.ts';
+import { contentId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
+import * as codec from '../../lib/records/codecs.ts';
+import { defineKey, idPart } from '../../lib/records/keys.ts';
+import { defineValue } from '../../lib/records/values.ts';
 import type { WallClock } from '../../lib/time.ts';
+import { tagField } from './base/backup-line.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
-import { encodeMark, markKey } from './marks.ts';
+import { MARK, MARK_KEYS } from './mark-records.ts';
 import { isDeleted, newest, setOrDelete } from './base/merge.ts';
 import { unchanged } from './base/move.ts';
 import { type CalledSong, calledItem } from './playlists/playlist-records.ts';
-import { parseProfilePart, type Profile, profilePart } from './base/profile.ts';
+import { type Profile, profileInKey } from './base/profile.ts';
 
 export interface LateLike {
   readonly song: CalledSong;
@@ -34,16 +34,27 @@ type AllLikes = Map<string, WaitingLike | null>;
 /** Likes in one batch: a few milliseconds of work. */
 const LIKES_PER_WRITE = 500;
 
-const check = checker('BAD_OPERATION');
-const tag = (value: unknown): string => check.text(value, TAG_CHARACTERS_MAX);
+const LATE_LIKE_KEY = defineKey('late-like', {
+  profile: profileInKey,
+  // A hash of the song's names.
+  id: idPart(),
+});
+
+const LATE_LIKE = defineValue({
+  likedAt: codec.count,
+  artist: tagField,
+  title: tagField,
+  album: tagField,
+  durationMs: codec.count,
+});
+
 /** The nearest number that a register can hold. */
 export const whole = (number: number): number =>
   Math.min(Math.max(Math.round(number) || 0, 0), Number.MAX_SAFE_INTEGER);
 
 function decodeLike(value: Value): LateLike {
-  const [at, artist, title, album, length] = decodeTuple(value, 5);
-  const song = { artist: tag(artist), title: tag(title), album: tag(album), durationMs: check.count(length) };
-  return { song, at: check.count(at) };
+  const { likedAt, ...song } = LATE_LIKE.decode(value);
+  return { song, at: likedAt };
 }
 
 export function storedTags(song: CalledSong): CalledSong {
@@ -55,10 +66,9 @@ export function storedTags(song: CalledSong): CalledSong {
 
 export const lateLikeId = (song: CalledSong): string => calledItem(storedTags(song)).song;
 
-export function encodeLateLike({ song, at }: LateLike): Value {
-  const { artist, title, album, durationMs } = storedTags(song);
-  return encode([whole(at), artist, title, album, durationMs]);
-}
+/** Shortens and rounds what a register can't hold, because an import may supply anything. */
+export const encodeLateLike = ({ song, at }: LateLike): Value =>
+  LATE_LIKE.encode({ likedAt: whole(at), ...storedTags(song) });
 
 function* batchesOf<T>(all: readonly T[]): Generator<readonly T[]> {
   for (let first = 0; first < all.length; first += LIKES_PER_WRITE) yield all.slice(first, first + LIKES_PER_WRITE);
@@ -68,8 +78,7 @@ export const lateLikes = defineKind({
   registers: {
     'late-like': defineRegister<AllLikes, { readonly profile: Profile; readonly key: string }>({
       parts: (key) => {
-        const [, part, id, more] = key.split('/');
-        const profile = more === undefined && isId(id) ? parseProfilePart(part) : undefined;
+        const profile = LATE_LIKE_KEY.parse(key)?.profile;
         return profile && { profile, key };
       },
       move: unchanged,
@@ -85,7 +94,7 @@ export const lateLikes = defineKind({
     slotOf(profile: Profile, song: CalledSong): { key: string; isWaiting: boolean; deletedKeys: string[] } {
       const deletedKeys: string[] = [];
       for (let id = lateLikeId(song); ; id = contentId('restored', id)) {
-        const key = `late-like/${profilePart(profile)}/${id}`;
+        const key = LATE_LIKE_KEY.of({ profile, id });
         if (all().get(key) !== null) return { key, isWaiting: all().has(key), deletedKeys };
         deletedKeys.push(key);
       }
@@ -107,10 +116,10 @@ export const lateLikes = defineKind({
           const recordings = await writer.settledRecordings();
           const changes = new Map<string, Value | null>();
           for (const { like, song } of some.filter(({ like }) => all().get(like.key))) {
-            const key = markKey('star', { profile, what: 'song', id: recordings.idToStore(song) });
+            const key = MARK_KEYS.star.of({ profile, what: 'song', id: recordings.idToStore(song) });
             // Undoing an import recognises the star by its following the deletion directly.
             changes.set(like.key, null);
-            if (!isLiked(song) && !changes.has(key)) changes.set(key, encodeMark({ number: like.at, rest: [] }));
+            if (!isLiked(song) && !changes.has(key)) changes.set(key, MARK.encode({ number: like.at, rest: [] }));
           }
           if (changes.size > 0) await writer.write([...changes].map(([key, value]) => ({ key, value })));
         });

@@ -1,27 +1,52 @@
 // The house's shared data for looking up lyrics and covers: the switch, the ids of found covers, and rejections.
 // Rejections name nobody. Their keys are random, because the logs of older releases show unknown keys to everyone.
-//
-// `lookup/on`                -> [whether lookups are on]
-// `found-cover/<album>`      -> ['release' or 'release-group', MusicBrainz id, cover id]
-// `wrong-cover/<random id>`  -> [album]
-// `wrong-lyrics/<random id>` -> [song]
-import { encode } from '../../lib/codec.ts';
 import { randomHalfId, type SongId } from '../../lib/ids.ts';
-import type { Value } from '../../lib/protocol/operation.ts';
+import * as codec from '../../lib/records/codecs.ts';
+import { defineKey, textPart } from '../../lib/records/keys.ts';
+import { defineValue } from '../../lib/records/values.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
-import { type Backup, type Fields, parse } from './base/backup.ts';
+import { defineLine } from './base/backup-line.ts';
+import type { Backup } from './base/backup.ts';
 import { type ActionsOf, defineKind, defineRegister, type Register } from './base/kind.ts';
 import { newest, setOrDelete, type Winners } from './base/merge.ts';
 import { unchanged } from './base/move.ts';
-import { elementsOf } from './base/privacy-choice.ts';
 
-export interface FoundCover {
-  readonly entity: 'release' | 'release-group';
-  readonly mbid: string;
-  /** The id under which the library shows the picture. */
-  readonly cover: string;
-}
+const defineLookupKey = (register: string) => defineKey(register, { subject: textPart((text) => text !== '') });
+type LookupKey = ReturnType<typeof defineLookupKey>;
+
+/** The subject names a setting, and `on` is the only one. */
+const SETTING_KEY = defineLookupKey('lookup');
+/** The subject is the album. */
+const FOUND_COVER_KEY = defineLookupKey('found-cover');
+// The subject of a rejection is a random id.
+const WRONG_COVER_KEY = defineLookupKey('wrong-cover');
+const WRONG_LYRICS_KEY = defineLookupKey('wrong-lyrics');
+
+export const LOOKUP_SWITCH_KEY = SETTING_KEY.of({ subject: 'on' });
+
+/** These ids become parts of keys, URLs and file names. */
+const plainId = codec.checked((wire) =>
+  typeof wire === 'string' && /^[\w-]{1,80}$/.test(wire) ? wire : codec.check.fail('an ID'),
+);
+
+const FOUND_COVER_FIELDS = {
+  entity: codec.oneOf(['release', 'release-group'] as const),
+  mbid: plainId,
+  // The id under which the library shows the picture.
+  cover: plainId,
+};
+
+const SWITCH = defineValue({ isOn: codec.flag }, { least: 1 });
+const FOUND_COVER = defineValue(FOUND_COVER_FIELDS);
+/** The album whose cover is wrong, or the song whose lyrics are. */
+const REJECTION = defineValue({ id: plainId });
+
+const FOUND_COVER_LINE = defineLine('foundCover', { album: plainId, ...FOUND_COVER_FIELDS });
+const WRONG_COVER_LINE = defineLine('wrongCover', { album: plainId });
+const WRONG_LYRICS_LINE = defineLine('wrongLyrics', { song: codec.hexId<SongId>() });
+
+export type FoundCover = codec.Decoded<typeof FOUND_COVER>;
 
 interface All {
   isOn: boolean;
@@ -30,58 +55,38 @@ interface All {
   readonly wrongLyrics: Set<SongId>;
 }
 
-export const LOOKUP_SWITCH_KEY = 'lookup/on';
-
-/** These ids become parts of keys, URLs and file names. */
-const plainId = (value: unknown): string =>
-  typeof value === 'string' && /^[\w-]{1,80}$/.test(value) ? value : parse.fail('an ID');
-
-const parseCover = ({ entity, mbid, cover }: Fields): FoundCover => ({
-  entity: entity === 'release' || entity === 'release-group' ? entity : parse.fail('release or release-group'),
-  mbid: plainId(mbid),
-  cover: plainId(cover),
-});
-
-function decodeCover(value: Value): FoundCover {
-  const [entity, mbid, cover] = elementsOf(value);
-  return parseCover({ entity, mbid, cover });
-}
-
 const coverChange = (album: string, found: FoundCover | null): Change => ({
-  key: `found-cover/${album}`,
-  value: found && encode([found.entity, found.mbid, found.cover]),
+  key: FOUND_COVER_KEY.of({ subject: album }),
+  value: found && FOUND_COVER.encode(found),
 });
 
-const rejection = (what: 'cover' | 'lyrics', id: string): Change => ({
-  key: `wrong-${what}/${randomHalfId()}`,
-  value: encode([id]),
+const rejection = (key: LookupKey, id: string): Change => ({
+  key: key.of({ subject: randomHalfId() }),
+  value: REJECTION.encode({ id }),
 });
 
-const register = (put: (all: All, winners: Winners, subject: string) => void): Register<All> =>
+const register = (key: LookupKey, put: (all: All, winners: Winners, subject: string) => void): Register<All> =>
   defineRegister<All, { readonly subject: string }>({
-    parts: (key) => {
-      const [, subject, more] = key.split('/');
-      return subject && more === undefined ? { subject } : undefined;
-    },
+    parts: key.parse,
     move: unchanged,
     put: (all, { subject }, winners) => put(all, winners, subject),
   });
 
 function addRejected(rejected: Set<string>, winners: Winners): void {
-  const id = newest(winners, (value) => plainId(elementsOf(value)[0]))?.record;
-  if (id) rejected.add(id);
+  const latest = newest(winners, REJECTION.decode);
+  if (latest) rejected.add(latest.record.id);
 }
 
 export const lookup = defineKind({
   registers: {
-    lookup: register((all, winners, subject) => {
-      if (subject === 'on') all.isOn = newest(winners, elementsOf)?.record[0] === true;
+    lookup: register(SETTING_KEY, (all, winners, subject) => {
+      if (subject === 'on') all.isOn = newest(winners, SWITCH.decode)?.record.isOn ?? false;
     }),
-    'found-cover': register(({ covers }, winners, album) =>
-      setOrDelete(covers, album, newest(winners, decodeCover)?.record),
+    'found-cover': register(FOUND_COVER_KEY, ({ covers }, winners, album) =>
+      setOrDelete(covers, album, newest(winners, FOUND_COVER.decode)?.record),
     ),
-    'wrong-cover': register((all, winners) => addRejected(all.wrongCovers, winners)),
-    'wrong-lyrics': register((all, winners) => addRejected(all.wrongLyrics, winners)),
+    'wrong-cover': register(WRONG_COVER_KEY, (all, winners) => addRejected(all.wrongCovers, winners)),
+    'wrong-lyrics': register(WRONG_LYRICS_KEY, (all, winners) => addRejected(all.wrongLyrics, winners)),
   },
   empty: (): All => ({ isOn: false, covers: new Map(), wrongCovers: new Set(), wrongLyrics: new Set() }),
   actions: (writer, all) => {
@@ -92,31 +97,28 @@ export const lookup = defineKind({
     };
     return {
       isOn: (): boolean => all().isOn,
-      setOn: (isOn: boolean) => write({ key: LOOKUP_SWITCH_KEY, value: encode([isOn]) }),
+      setOn: (isOn: boolean) => write({ key: LOOKUP_SWITCH_KEY, value: SWITCH.encode({ isOn }) }),
       /** By album, including rejected ones. */
       foundCovers: (): ReadonlyMap<string, FoundCover> => all().covers,
       setFoundCover: (album: string, found: FoundCover | null) => write(coverChange(album, found)),
       /** The ids that the albums had when their covers were rejected. */
       rejectedCovers: (): ReadonlySet<string> => all().wrongCovers,
-      rejectCover: (album: string) => write(rejection('cover', album)),
+      rejectCover: (album: string) => write(rejection(WRONG_COVER_KEY, album)),
       /** The ids that the songs had when their lyrics were rejected. */
       rejectedLyrics: (): ReadonlySet<SongId> => all().wrongLyrics,
-      rejectLyrics: (song: SongId) => write(rejection('lyrics', song)),
+      rejectLyrics: (song: SongId) => write(rejection(WRONG_LYRICS_KEY, song)),
     };
   },
 });
 
-type LookupRecord =
-  | ({ readonly type: 'foundCover'; readonly album: string } & FoundCover)
-  | { readonly type: 'wrongCover'; readonly album: string }
-  | { readonly type: 'wrongLyrics'; readonly song: SongId };
+type LookupRecord = codec.Decoded<typeof FOUND_COVER_LINE | typeof WRONG_COVER_LINE | typeof WRONG_LYRICS_LINE>;
 
 /** Backups omit the switch, so that a restore never starts sending names to the internet. */
 export const lookupBackup: Backup<{ readonly lookup: ActionsOf<typeof lookup> }, LookupRecord> = {
   parsers: {
-    foundCover: (line) => ({ type: 'foundCover', album: plainId(line['album']), ...parseCover(line) }),
-    wrongCover: (line) => ({ type: 'wrongCover', album: plainId(line['album']) }),
-    wrongLyrics: (line) => ({ type: 'wrongLyrics', song: parse.id(line['song']) }),
+    foundCover: FOUND_COVER_LINE.decode,
+    wrongCover: WRONG_COVER_LINE.decode,
+    wrongLyrics: WRONG_LYRICS_LINE.decode,
   },
   *export({ people }) {
     for (const album of people.lookup.rejectedCovers()) yield { type: 'wrongCover', album };
@@ -128,9 +130,9 @@ export const lookupBackup: Backup<{ readonly lookup: ActionsOf<typeof lookup> },
       if (record.type === 'foundCover')
         return people.lookup.foundCovers().has(record.album) ? [] : [coverChange(record.album, record)];
       if (record.type === 'wrongCover')
-        return people.lookup.rejectedCovers().has(record.album) ? [] : [rejection('cover', record.album)];
+        return people.lookup.rejectedCovers().has(record.album) ? [] : [rejection(WRONG_COVER_KEY, record.album)];
       const song = idOf(record.song);
-      return people.lookup.rejectedLyrics().has(song) ? [] : [rejection('lyrics', song)];
+      return people.lookup.rejectedLyrics().has(song) ? [] : [rejection(WRONG_LYRICS_KEY, song)];
     };
   },
 };

@@ -1,27 +1,38 @@
 // Backs up likes, ratings and hidden things, whose records have the same fields.
 import type { SongId } from '../../lib/ids.ts';
+import * as codec from '../../lib/records/codecs.ts';
 import type { RestoreCount } from '../../lib/user-data/kinds.ts';
-import { type Backup, type Fields, type MergeContext, type MergeTarget, parse, winnersByKey } from './base/backup.ts';
+import { defineLine, labelField, tagField } from './base/backup-line.ts';
+import { type Backup, type Fields, type MergeContext, type MergeTarget, winnersByKey } from './base/backup.ts';
 import type { ActionsOf } from './base/kind.ts';
-import { checkProfile, type Profile } from './base/profile.ts';
+import { type Profile, profileField } from './base/profile.ts';
 import type { hidden } from './hidden.ts';
-import { encodeMark, markKey, parseMarkKey, storedMarks, type Thing } from './marks.ts';
-import { checkRating, type ratings } from './rating.ts';
+import { firstMark, MARK, MARK_KEYS, type MarkRegister, ratingField, type Thing } from './mark-records.ts';
+import { storedMarks } from './marks.ts';
+import type { ratings } from './rating.ts';
 import type { stars } from './star.ts';
 
+type MarkType = 'like' | 'rating' | 'hidden' | 'hiddenGenre' | 'hiddenComputer' | 'hiddenPlaylist';
+
 /** These things have types of their own, because older releases skip an unknown type but refuse an unknown `what`. */
-const OWN_TYPES = new Map<Thing['what'], MarkRecord['type']>([
+const OWN_TYPES = new Map<Thing['what'], MarkType>([
   ['genre', 'hiddenGenre'],
   ['computer', 'hiddenComputer'],
   ['playlist', 'hiddenPlaylist'],
 ]);
 
-export interface MarkRecord extends Required<Thing> {
-  readonly type: 'like' | 'rating' | 'hidden' | 'hiddenGenre' | 'hiddenComputer' | 'hiddenPlaylist';
-  readonly profile: Profile;
-  /** The rating, or the time at which it was liked or hidden. */
-  readonly value: number;
-}
+const defineMarkLine = (type: MarkType) =>
+  defineLine(type, {
+    profile: profileField,
+    // `parserOf` checks these two together.
+    what: tagField as codec.Codec<Thing['what']>,
+    id: tagField,
+    name: labelField,
+    // The rating, or the time at which it was liked or hidden.
+    value: type === 'rating' ? ratingField : codec.count,
+  });
+
+export type MarkRecord = codec.Decoded<ReturnType<typeof defineMarkLine>>;
 
 interface People {
   readonly hidden: ActionsOf<typeof hidden>;
@@ -30,25 +41,21 @@ interface People {
 }
 
 interface MarkBackupOptions {
-  readonly type: MarkRecord['type'];
-  readonly register: string;
+  readonly type: MarkType;
+  readonly register: MarkRegister;
   readonly countedAs: RestoreCount;
   /** Returns a test for the marks that a restore must leave alone. */
   readonly existing: (target: MergeTarget<People>) => (mark: MarkRecord) => boolean;
 }
 
-function parseMark(type: MarkRecord['type'], register: string, line: Fields): MarkRecord {
-  const mark = {
-    type,
-    profile: checkProfile(line['profile']),
-    what: parse.tag(line['what']) as Thing['what'],
-    id: parse.tag(line['id']),
-    name: parse.label(line['name']),
-    value: type === 'rating' ? checkRating(line['value']) : parse.count(line['value']),
+function parserOf(type: MarkType, register: MarkRegister): (line: Fields) => MarkRecord {
+  const format = defineMarkLine(type);
+  return (line) => {
+    const mark = format.decode(line);
+    // This refuses an ID that doesn't fit its kind.
+    MARK_KEYS[register].of(mark);
+    return mark;
   };
-  // This refuses an ID that doesn't fit its kind.
-  markKey(register, mark);
-  return mark;
 }
 
 function restoredIdOf(thing: Thing, { idOf, playlistIds, people }: MergeContext<People>): string {
@@ -59,19 +66,16 @@ function restoredIdOf(thing: Thing, { idOf, playlistIds, people }: MergeContext<
 function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
   const { type, register, countedAs, existing } = options;
   const types = type === 'hidden' ? [type, ...OWN_TYPES.values()] : [type];
-  const parsers = types.map((one) => [one, (line: Fields) => parseMark(one, register, line)]);
+  const parsers = types.map((one) => [one, parserOf(one, register)]);
   return {
     parsers: Object.fromEntries(parsers) as Backup<People, MarkRecord>['parsers'],
     // The oldest first, because likes with the same date are listed in the order in which they were written.
     async *export({ people, store, library }) {
       const all: { readonly record: MarkRecord; readonly lamport: number }[] = [];
       for (const [key, mark] of await storedMarks(store, register)) {
-        const marked = parseMarkKey(register, key);
+        const marked = MARK_KEYS[register].parse(key);
         if (!marked) continue;
-        const {
-          number: value,
-          rest: [name],
-        } = mark.record;
+        const value = mark.record.number;
         // A recording may have outdated ratings under its other IDs.
         if (type === 'rating' && people.ratings.ratingOf(marked.profile, marked.id) !== value) continue;
         // A library that is rebuilt from retagged files doesn't know an album's former ids.
@@ -81,7 +85,7 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
             type: OWN_TYPES.get(marked.what) ?? type,
             ...marked,
             id: album?.id ?? people.hidden.currentId(marked),
-            name: album?.name ?? (typeof name === 'string' ? name : ''),
+            name: album?.name ?? MARK.readLater(mark.record, 'name') ?? '',
             value,
           },
           lamport: mark.lamport,
@@ -93,23 +97,21 @@ function markBackup(options: MarkBackupOptions): Backup<People, MarkRecord> {
       const exists = existing(context);
       let stored: Set<string> | undefined;
       return async (record) => {
-        const { profile, what, name, value } = record;
+        const { profile, what, value } = record;
         const id = restoredIdOf(record, context);
         if (exists({ ...record, id })) {
           if (type === 'rating' && context.people.ratings.ratingOf(profile, id) !== value) context.skip('changedSince');
           return [];
         }
-        const key = markKey(register, { profile, what, id });
+        const key = MARK_KEYS[register].of({ profile, what, id });
         if (context.onlyMissing && !stored) {
           // A removed mark leaves its key in the store.
           stored = new Set();
           for await (const [one] of winnersByKey(context.store, register)) stored.add(one);
         }
-        if (stored?.has(key) || stored?.has(markKey(register, record))) return [];
+        if (stored?.has(key) || stored?.has(MARK_KEYS[register].of(record))) return [];
         if (!context.isPending(key)) context.count(countedAs);
-        return [
-          { key, value: encodeMark({ number: value, rest: what === 'song' && type !== 'hidden' ? [] : [name] }) },
-        ];
+        return [{ key, value: MARK.encode(firstMark(register, record, value)) }];
       };
     },
     songsIn: ({ what, id }) => (what === 'song' ? [id as SongId] : []),

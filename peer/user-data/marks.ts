@@ -3,12 +3,7 @@
 //
 // A recording may have marks under several of its ids, and the newest one counts. A tombstone ends only the mark under
 // its own id: in older versions, unliking the MP3 of a song after liking its FLAC meant tidying up a duplicate.
-//
-// `<kind>/<profile>/<what>/<id>` -> [number, …]
 import { setImmediate } from 'node:timers/promises';
-import { checker } from '../../lib/check.ts';
-import { decodeTuple, encode } from '../../lib/codec.ts';
-import { PeerError } from '../../lib/errors.ts';
 import { isId, type PeerId, type PlaylistId, type SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import { compareStamps, type Operation, type Value } from '../../lib/protocol/operation.ts';
@@ -19,26 +14,20 @@ import { defineRegister, type Facts, type Kind, type Said, type UsesStoredIds } 
 import { actionKeyOf, laterAction, misleadsOlderReleases, rewrite, timedChanges } from './base/later-action.ts';
 import { setWithin, type Stamped, type Winners } from './base/merge.ts';
 import type { Move } from './base/move.ts';
-import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
+import type { NamedProfile, Profile } from './base/profile.ts';
 import { allIdsOf } from './base/song-relations.ts';
 import type { StoredIds } from './base/stored-ids.ts';
 import type { Writer } from './base/writer.ts';
-
-export interface Thing {
-  readonly what: 'song' | 'album' | 'artist' | 'genre' | 'computer' | 'playlist';
-  readonly id: string;
-  /** Name of an album, artist or genre, for display when nobody has songs of it any more. Others keep none. */
-  readonly name?: string;
-}
-
-type Marked = Thing & { readonly profile: Profile };
-
-export interface Mark {
-  /** A rating, or the wall time of a star by which lists are ordered. Merging ignores it. */
-  readonly number: number;
-  /** The name of an album or artist, then elements that a newer version wrote. An edit keeps these. */
-  readonly rest: readonly unknown[];
-}
+import {
+  firstMark,
+  type Mark,
+  MARK,
+  MARK_KEYS,
+  type Marked,
+  type MarkRegister,
+  ONLY_HIDDEN,
+  type Thing,
+} from './mark-records.ts';
 
 export type MarkedThing = Required<Thing> & Mark & { readonly lamport: Lamport };
 
@@ -51,12 +40,9 @@ interface AllMarks {
 }
 
 export interface MarkKind<Actions> {
-  /** First part of the keys. */
-  readonly kind: string;
-  /** Checks the number of a mark. Default: a wall time. */
-  check?(number: unknown): number;
-  /** The fields that follow the number in a song's first mark. Default: none. */
-  readonly restOfSongs?: readonly unknown[];
+  readonly kind: MarkRegister;
+  /** `MARK` if the number is a date, or else `RATING`. */
+  readonly value: typeof MARK;
   /** The number as the event log shows it. */
   facts(number: number): Facts;
   /** The sentence of the event log. */
@@ -64,43 +50,10 @@ export interface MarkKind<Actions> {
   actions(marks: Marks): Actions;
 }
 
-const check = checker('BAD_OPERATION');
 /** Things marked before the event loop gets its turn. */
 const THINGS_PER_TURN = 1_000;
 /** A mark that is dated further ahead than this came from a wrong clock, and must not block late reports. */
 const AHEAD_MS_MAX: Millis = 300_000;
-const PREFIXES = { song: '', album: 'al-', artist: 'ar-', genre: 'ge-', computer: '', playlist: '' } as const;
-/** These can be hidden, but not liked or rated. */
-const ONLY_HIDDEN: ReadonlySet<Thing['what']> = new Set(['genre', 'computer', 'playlist']);
-
-const isThing = (kind: string, { what, id }: Thing): boolean =>
-  (!ONLY_HIDDEN.has(what) || kind === 'hidden') &&
-  Object.hasOwn(PREFIXES, what) &&
-  id.startsWith(PREFIXES[what]) &&
-  isId(id.slice(PREFIXES[what].length));
-
-/** @throws PeerError BAD_ID for an id of another kind of thing */
-export function markKey(kind: string, { profile, what, id }: Marked): string {
-  if (!isThing(kind, { what, id })) throw new PeerError('BAD_ID', `invalid ${what} ID`);
-  return `${kind}/${profilePart(profile)}/${what}/${id}`;
-}
-
-/** Undefined for marks of other things, which a newer version may know. They are kept here, and not shown. */
-export function parseMarkKey(kind: string, key: string): Marked | undefined {
-  const [first, part, what, id = '', more] = key.split('/');
-  const thing = { what, id } as Thing;
-  if (first !== kind || more !== undefined || !isThing(kind, thing)) return undefined;
-  const profile = parseProfilePart(part);
-  return profile && { profile, ...thing };
-}
-
-export const encodeMark = ({ number, rest }: Mark): Value => encode([number, ...rest]);
-
-/** @throws PeerError BAD_OPERATION */
-export function decodeMark(value: Value, checked: (number: unknown) => number = check.count): Mark {
-  const [number, ...rest] = decodeTuple(value, 1);
-  return { number: checked(number), rest };
-}
 
 /** Reads the marks that count from the registers, by key. */
 export async function storedMarks(...range: Parameters<typeof winnersByKey>): Promise<Map<string, Stamped<Mark>>> {
@@ -109,16 +62,15 @@ export async function storedMarks(...range: Parameters<typeof winnersByKey>): Pr
   for await (const [stored, winners] of winnersByKey(...range)) {
     // A time directly follows its mark in the order of keys.
     const key = actionKeyOf(stored);
-    const winner = laterAction(previous[0]?.key === key ? [...previous, ...winners] : winners, decodeMark);
-    if (winner?.value) marks.set(key, { record: decodeMark(winner.value), lamport: winner.lamport });
+    const winner = laterAction(previous[0]?.key === key ? [...previous, ...winners] : winners, MARK.decode);
+    if (winner?.value) marks.set(key, { record: MARK.decode(winner.value), lamport: winner.lamport });
     else marks.delete(key);
     previous = winners;
   }
   return marks;
 }
 
-const nameIn = ({ what }: Thing, [name]: readonly unknown[]): string =>
-  what !== 'song' && typeof name === 'string' ? name : '';
+const nameIn = ({ what }: Thing, mark: Mark): string => (what === 'song' ? '' : (MARK.readLater(mark, 'name') ?? ''));
 
 const latestFirst = (a: MarkedThing, b: MarkedThing): number => b.lamport - a.lamport || (a.id < b.id ? -1 : 1);
 
@@ -153,7 +105,7 @@ export class Marks {
       if (!listed.has(current.id)) listed.set(current.id, current);
     }
     // Imports and restores write marks long after their dates. Those with one date stay in the order of writing.
-    const isDated = this.#kind.check === undefined;
+    const isDated = this.#kind.value === MARK;
     return isDated ? [...listed.values()].sort((a, b) => b.number - a.number) : [...listed.values()];
   }
 
@@ -184,11 +136,9 @@ export class Marks {
   ): Promise<Acknowledgement> {
     return this.#write(who, things, reportedAt, ({ what, id, name }, before, at) => {
       if (what === 'song') this.#writer.checkSongs([id as SongId]);
-      const rest = before?.rest ?? this.#kind.restOfSongs ?? [];
-      return encodeMark({
-        number: numberOf(at, before?.number),
-        rest: what === 'song' ? rest : [name ?? before?.name ?? '', ...rest.slice(1)],
-      });
+      const number = numberOf(at, before?.number);
+      const mark = before ? { number, rest: before.rest } : firstMark(this.#kind.kind, { what }, number);
+      return MARK.encode(what === 'song' ? mark : MARK.withLater(mark, { name: name ?? before?.name ?? '' }));
     });
   }
 
@@ -214,9 +164,12 @@ export class Marks {
 
   #hasChangedSince(at: WallClock, { profile, what, id }: Marked): boolean {
     return this.#ids.all(id).some((each) => {
-      const winner = laterAction(this.#winnersOf(markKey(this.#kind.kind, { profile, what, id: each })), decodeMark);
+      const winner = laterAction(
+        this.#winnersOf(MARK_KEYS[this.#kind.kind].of({ profile, what, id: each })),
+        MARK.decode,
+      );
       // A like from an import or an older release has no time, but it has a date.
-      const changedAt = winner?.at ?? (winner?.value ? decodeMark(winner.value).number : 0);
+      const changedAt = winner?.at ?? (winner?.value ? MARK.decode(winner.value).number : 0);
       return changedAt > at && changedAt <= Math.max(at, this.#writer.wall()) + AHEAD_MS_MAX;
     });
   }
@@ -226,7 +179,7 @@ export class Marks {
       const id = this.#writer.recordings.idOf(thing.id as SongId);
       return id === thing.id ? thing : { ...thing, id };
     }
-    if (ONLY_HIDDEN.has(thing.what)) return { ...thing, id: this.currentId(thing) };
+    if (ONLY_HIDDEN.includes(thing.what)) return { ...thing, id: this.currentId(thing) };
     const { id, name } = this.#ids.albumOrArtist(thing.id) ?? thing;
     // Albums that were merged may each have a mark, and the list must agree with `get` about which one counts.
     return { ...(this.get(profile, id) ?? thing), id, name };
@@ -259,7 +212,7 @@ export class Marks {
   ): Promise<Acknowledgement> {
     return this.#writer.inTurn(`${this.#kind.kind} ${who.profile}`, async () => {
       const recordings = await this.#writer.settledRecordings();
-      const keyOf = (thing: Thing): string => markKey(this.#kind.kind, { ...who, ...thing });
+      const keyOf = (thing: Thing): string => MARK_KEYS[this.#kind.kind].of({ ...who, ...thing });
       const at = Math.min(reportedAt ?? Infinity, this.#writer.wall());
       const values = new Map<string, Value>();
       // A thing keeps a single mark, so that an older computer, which knows no recordings, can remove it.
@@ -288,10 +241,11 @@ export class Marks {
 
 /** A playlist's mark and its time follow the playlist to its new id, or stay behind with it. */
 const moveMark: Move = (operation, to) => {
-  const parts = operation.key.split('/');
-  if (parts[2] !== 'playlist') return operation;
-  const id = to.arrivingPlaylist(parts[3] as PlaylistId);
-  return id && { ...operation, key: parts.with(3, id).join('/') };
+  // The key isn't parsed, because times and the keys of newer versions have further parts.
+  const [register, profile, what, playlist, ...more] = operation.key.split('/');
+  if (what !== 'playlist') return operation;
+  const id = to.arrivingPlaylist(playlist as PlaylistId);
+  return id && { ...operation, key: [register, profile, what, id, ...more].join('/') };
 };
 
 /** The event log looks up the names of the ids in these fields. */
@@ -306,13 +260,13 @@ async function thingInEvent({ what, id = '', ...facts }: Record<string, string>,
 export function defineMarks<Actions>(
   kind: MarkKind<Actions>,
 ): Kind<AllMarks, Actions & Pick<Marks, 'concede'>> & UsesStoredIds {
-  const read = (value: Value): Mark => decodeMark(value, kind.check);
+  const read = kind.value.decode;
   return {
     usesStoredIds: true,
     registers: {
       [kind.kind]: defineRegister<AllMarks, Marked>({
         parts: (key) => {
-          const marked = parseMarkKey(kind.kind, actionKeyOf(key));
+          const marked = MARK_KEYS[kind.kind].parse(actionKeyOf(key));
           const field = marked && EVENT_FIELDS[marked.what];
           return field ? { ...marked, [field]: marked.id } : marked;
         },
@@ -325,14 +279,14 @@ export function defineMarks<Actions>(
           marks.winners.set(key, winners);
           const winner = laterAction(winners, read);
           const mark = winner?.value ? { ...read(winner.value), lamport: winner.lamport } : undefined;
-          setWithin(marks.things, profile, id, mark && { what, id, name: nameIn({ what, id }, mark.rest), ...mark });
+          setWithin(marks.things, profile, id, mark && { what, id, name: nameIn({ what, id }, mark), ...mark });
           const isDue = winner && misleadsOlderReleases(winners, winner, read);
           setWithin(marks.toRewrite, profile, key, isDue ? winner : undefined);
         },
         facts: (value, thing) => {
-          const { number, rest } = read(value);
-          const name = nameIn(thing, rest);
-          return { ...kind.facts(number), ...(name !== '' && { [thing.what]: name }) };
+          const mark = read(value);
+          const name = nameIn(thing, mark);
+          return { ...kind.facts(mark.number), ...(name !== '' && { [thing.what]: name }) };
         },
         sentence: {
           needs: ['profile', 'what', 'id'],

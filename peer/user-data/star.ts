@@ -1,12 +1,9 @@
 // Stars: songs, albums and artists that a person likes.
-//
-// `star/<profile>/song/<song>`     -> [starred-at wall ms, …]
-// `star/<profile>/album/<album>`   -> [starred-at wall ms, name of the album, …]
-// `star/<profile>/artist/<artist>` -> [starred-at wall ms, name of the artist, …]
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import { defineMarks, type Marks, type Thing } from './marks.ts';
+import { MARK, type Thing } from './mark-records.ts';
+import { defineMarks, type Marks } from './marks.ts';
 import type { NamedProfile, Profile } from './base/profile.ts';
 
 export interface NamedStar {
@@ -20,6 +17,7 @@ const namedStars = (marks: Marks, profile: Profile, what: Thing['what']): readon
 
 export const stars = defineMarks({
   kind: 'star',
+  value: MARK,
   facts: (at) => ({ at }),
   words: (profile, thing, { deleted }) => `${profile} ${deleted ? 'unliked' : 'liked'} ${thing}`,
   actions: (marks) => ({

@@ -1,37 +1,45 @@
 // The wishlist rows and artists that a person has marked as not wanted. Putting one back deletes all its known marks.
 // Keys are random, because the log of release 0.3 shows unknown keys to everyone, and a hash of a name can be guessed.
-//
-// `dismissed/<profile>/<random id>` -> [id of the row or artist, …]
-import { decodeValue, encode } from '../../lib/codec.ts';
 import { randomHalfId } from '../../lib/ids.ts';
-import type { Value } from '../../lib/protocol/operation.ts';
+import * as codec from '../../lib/records/codecs.ts';
+import { defineKey, halfIdPart } from '../../lib/records/keys.ts';
+import { defineValue } from '../../lib/records/values.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
-import { type Backup, parse } from './base/backup.ts';
+import { defineLine } from './base/backup-line.ts';
+import type { Backup } from './base/backup.ts';
 import { type ActionsOf, defineKind, defineRegister } from './base/kind.ts';
 import { newest, setWithin } from './base/merge.ts';
 import { unchanged } from './base/move.ts';
-import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
+import { type NamedProfile, parseProfilePart, type Profile, profileField, profileInKey } from './base/profile.ts';
+
+const DISMISSAL_KEY = defineKey('dismissed', { profile: profileInKey, random: halfIdPart() });
+
+/** The id is that of the row or artist. */
+const DISMISSAL = defineValue({ id: codec.hexId() });
+
+const DISMISSAL_LINE = defineLine('dismissed', { profile: profileField, id: codec.hexId() });
 
 /** The ids of each person's rows, by key. */
 type All = Map<Profile, Map<string, string>>;
 
-const decodeId = (value: Value): string => parse.id(parse.list(decodeValue(value))[0]);
-
 const dismissal = (profile: Profile, id: string): Change => ({
-  key: `dismissed/${profilePart(profile)}/${randomHalfId()}`,
-  value: encode([id]),
+  key: DISMISSAL_KEY.of({ profile, random: randomHalfId() }),
+  value: DISMISSAL.encode({ id }),
 });
 
 export const wishlist = defineKind({
   registers: {
     dismissed: defineRegister<All, { readonly profile: Profile; readonly key: string }>({
       parts: (key) => {
-        const profile = parseProfilePart(key.split('/')[1]);
+        // Whatever follows the profile only makes the key unique, so any ending is accepted.
+        const [, person] = key.split('/');
+        const profile = parseProfilePart(person);
         return profile && { profile, key };
       },
       move: unchanged,
-      put: (all, { profile, key }, winners) => setWithin(all, profile, key, newest(winners, decodeId)?.record),
+      put: (all, { profile, key }, winners) =>
+        setWithin(all, profile, key, newest(winners, DISMISSAL.decode)?.record.id),
     }),
   },
   empty: (): All => new Map(),
@@ -49,16 +57,10 @@ export const wishlist = defineKind({
   }),
 });
 
-interface DismissedRecord {
-  readonly type: 'dismissed';
-  readonly profile: Profile;
-  readonly id: string;
-}
+type DismissedRecord = codec.Decoded<typeof DISMISSAL_LINE>;
 
 export const wishlistBackup: Backup<{ readonly wishlist: ActionsOf<typeof wishlist> }, DismissedRecord> = {
-  parsers: {
-    dismissed: (line) => ({ type: 'dismissed', profile: checkProfile(line['profile']), id: parse.id(line['id']) }),
-  },
+  parsers: { dismissed: DISMISSAL_LINE.decode },
   *export({ people }) {
     for (const profile of people.wishlist.profiles())
       for (const id of people.wishlist.dismissedBy(profile)) yield { type: 'dismissed', profile, id };

@@ -5,7 +5,7 @@ import { hex } from '../../lib/ids.ts';
 import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
 import { covers } from '../../lib/protocol/vector.ts';
 import { newest as newestWord } from '../../peer/user-data/base/merge.ts';
-import { decodeMark, parseMarkKey } from '../../peer/user-data/marks.ts';
+import { MARK, MARK_KEYS } from '../../peer/user-data/mark-records.ts';
 import { Oracle, Winners } from './oracle.ts';
 import { type DeltaQuestion, nameOf, operationText, SmallPeer } from './small-peer.ts';
 
@@ -102,9 +102,9 @@ export function endsWrong(before: readonly SmallPeer[], by: Exchange = exchange)
 /** A song has a star if the newest word of all machines says so, whoever said it. */
 function wrongStars(peer: SmallPeer, expected: readonly Operation[]): string | null {
   for (const key of new Set(expected.map((operation) => operation.key))) {
-    if (!parseMarkKey('star', key)) continue;
+    if (!MARK_KEYS.star.parse(key)) continue;
     const newest = expected.filter((operation) => operation.key === key).sort(compareStamps).at(-1) as Operation;
-    const shown = newestWord(peer.winners.filter((operation) => operation.key === key), decodeMark) !== undefined;
+    const shown = newestWord(peer.winners.filter((operation) => operation.key === key), MARK.decode) !== undefined;
     if (shown !== (newest.value !== null)) return `${key} ${shown ? 'has a star' : 'has none'}, and the newest word is ${operationText(newest)}`;
   }
   return null;

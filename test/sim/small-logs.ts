@@ -8,7 +8,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { covers, EMPTY_VECTOR, headOf } from '../../lib/protocol/vector.ts';
 import type { Profile } from '../../peer/user-data/base/profile.ts';
-import { encodeMark, markKey } from '../../peer/user-data/marks.ts';
+import { MARK, MARK_KEYS } from '../../peer/user-data/mark-records.ts';
 import type { Change, Delta } from '../../peer/replication/transaction.ts';
 import type { Model } from './exhaustive.ts';
 import { MemoryOperations } from './memory-operations.ts';
@@ -100,9 +100,9 @@ export type LogAction =
   | { readonly kind: 'clone'; readonly seat: number; readonly to: number };
 
 const profile = 'p' as Profile;
-const X = markKey('star', { profile, what: 'song', id: '1'.repeat(32) });
-const Y = markKey('star', { profile, what: 'song', id: '2'.repeat(32) });
-const STAR = encodeMark({ number: 1, rest: [] });
+const X = MARK_KEYS.star.of({ profile, what: 'song', id: '1'.repeat(32) });
+const Y = MARK_KEYS.star.of({ profile, what: 'song', id: '2'.repeat(32) });
+const STAR = MARK.encode({ number: 1, rest: [] });
 const WRITES = {
   star: { name: 'stars x', changes: [{ key: X, value: STAR }] },
   unstar: { name: 'takes the star from x', changes: [{ key: X, value: null }] },

@@ -20,7 +20,7 @@ import {
   type WaitingPlayEntry,
 } from '../../user-data/imports/entries.ts';
 import { type CurrentPart, rewrittenPart, winnersUnder } from '../../user-data/imports/past-imports.ts';
-import { decodeMark } from '../../user-data/marks.ts';
+import { MARK } from '../../user-data/mark-records.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { type Found, wantedKey } from './waiting-search.ts';
 
@@ -113,7 +113,7 @@ export class Arrival {
     const name = waiting.album ?? waiting.artist;
     const entry: MarkEntry = { type: 'star', what, id, name, value: importedAt, isOwned: false };
     const change = markChange(this.#profile, entry);
-    const changedAt = laterAction(await winnersUnder(imports.writer, change.key), decodeMark)?.at ?? 0;
+    const changedAt = laterAction(await winnersUnder(imports.writer, change.key), MARK.decode)?.at ?? 0;
     if (liked || changedAt > importedAt || this.#pending.has(change.key)) return entry;
     // The like has the time of the import, so it loses to a removal that this computer hasn't heard of.
     this.#add(timedChanges(change, importedAt, []));

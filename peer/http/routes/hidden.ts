@@ -5,7 +5,7 @@ import { parseId, type PeerId, type PlaylistId, type SongId } from '../../../lib
 import type { Core } from '../../core/core.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { allIdsOf } from '../../user-data/base/song-relations.ts';
-import type { Thing } from '../../user-data/marks.ts';
+import type { Thing } from '../../user-data/mark-records.ts';
 import { allowedVersionOf } from '../../user-data/queues/explicit.ts';
 import { albumsWithOnly, hiddenTracks } from '../../user-data/unwanted.ts';
 import type { People } from '../../user-data/user-data.ts';

@@ -1,5 +1,5 @@
 // Calls by which a person stars and rates music.
-import type { Thing } from '../../user-data/marks.ts';
+import type { Thing } from '../../user-data/mark-records.ts';
 import type { Rating } from '../../user-data/rating.ts';
 import { withNames } from '../shared.ts';
 import { type Content, Refusal } from './response.ts';

@@ -16,7 +16,7 @@ import { colorsFor } from '../../../bin/output/table.ts';
 import { GROUP_BASE, GROUP_PORT } from '../../../discovery/group.ts';
 import { MDNS_ADDRESS, MDNS_PORT } from '../../../discovery/mdns-socket.ts';
 import { codeOf } from '../../../lib/errors.ts';
-import { encodeMark } from '../../../peer/user-data/marks.ts';
+import { MARK } from '../../../peer/user-data/mark-records.ts';
 import { keysOf, Talker } from '../../fixtures/talker.ts';
 import { run } from '../../fixtures/command.ts';
 
@@ -240,7 +240,7 @@ t.test('a flood of strangers, operations and names fills no memory', async (t) =
       ...members,
       from,
       at: BEGIN + i,
-      bytes: talker.operation(i + 1, 'star/a/song/b', encodeMark({ number: 0, rest: [] })),
+      bytes: talker.operation(i + 1, 'star/a/song/b', MARK.encode({ number: 0, rest: [] })),
     });
     heard.hear({ ...members, from, at: BEGIN + i, bytes: Buffer.from('?') });
     heard.hear({ ...members, from, to: MDNS_ADDRESS, toPort: MDNS_PORT, at: BEGIN + i, bytes: txt });

@@ -40,7 +40,7 @@ import { firewallAdvice } from '../../../peer/doctor/firewall.ts';
 import { ACCOUNT_PASSWORD } from '../../../peer/user-data/accounts/account-records.ts';
 import { describeEvent } from '../../../peer/user-data/describe-event.ts';
 import type { Names } from '../../../peer/user-data/base/kind.ts';
-import { encodeMark } from '../../../peer/user-data/marks.ts';
+import { MARK } from '../../../peer/user-data/mark-records.ts';
 import { ROLE_HOLDERS, SONGS, STATUS } from '../../fixtures/example-json.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { NO_OFFER, NO_PULSE } from '../../sim/pulse.ts';
@@ -426,7 +426,7 @@ t.test('the monitor shows every message without a byte to read', async (t) => {
   t.same(seen(beat), { ...beat, root: '0'.repeat(16), head: '01010101:4' });
   t.same(seen({ kind: 'challenge', nonce, padding: nonce }), { kind: 'challenge', nonce: 'ab'.repeat(16) });
   t.same(seen({ kind: 'proof', nonce, counter: 7, publicKey: nonce, signature: nonce }), { kind: 'proof', nonce: 'ab'.repeat(16), counter: 7 });
-  const rating = { ...operation, key: `rating/anna/song/${id}`, value: encodeMark({ number: 4, rest: [] }) };
+  const rating = { ...operation, key: `rating/anna/song/${id}`, value: MARK.encode({ number: 4, rest: [] }) };
   const holding = { ...operation, seq: 5, key: `copy/${id}`, value: null };
   t.match(seen({ kind: 'operations', network: id as NetworkId, operations: [rating, holding] }), {
     network: id,

@@ -31,7 +31,7 @@ import { EventLogApi, type LogChoice } from '../../../peer/core/event-log.ts';
 import { Replica } from '../../../peer/replication/replica.ts';
 import { Settled, type SettledBeat } from '../../../peer/replication/settled.ts';
 import { describeEvent } from '../../../peer/user-data/describe-event.ts';
-import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
+import { MARK, MARK_KEYS } from '../../../peer/user-data/mark-records.ts';
 import { encodePlay } from '../../../peer/user-data/play-records.ts';
 import { ITEM, PLAYLIST } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { type Position, positionsBetween } from '../../../peer/user-data/playlists/position.ts';
@@ -167,7 +167,7 @@ t.test('a log is read backwards, and only for some kinds, a person or a machine'
     [`item/${list}/${'1'.repeat(16)}`, item('anna')],
     [`item/${list}/${'2'.repeat(16)}`, item('ben')],
     [electionKey(0), election],
-    [`star/anna/song/${song}`, encodeMark({ number: 1, rest: [] })],
+    [`star/anna/song/${song}`, MARK.encode({ number: 1, rest: [] })],
   ];
   // One answer looks through fewer events than these.
   const plays = Array.from({ length: 10_000 }, (_, i) => ({ key: `play/ben/${song}/${i.toString(16).padStart(16, '0')}`, value: VALUE }));
@@ -489,15 +489,15 @@ t.test('an event is told by the parts of its key and by its value, and what is n
   const facts = (key: string, value: Uint8Array | null = VALUE) => describeEvent({ key, value });
   t.same(facts(`forget/${id}`), { kind: 'forget', key: `forget/${id}`, peer: id, at: null });
   const profile = profileNamed('AC/DC 50% 🎵').profile;
-  const key = markKey('star', { profile, what: 'song', id });
+  const key = MARK_KEYS.star.of({ profile, what: 'song', id });
   const parts = { kind: 'star', key, profile: 'ac/dc 50% 🎵', what: 'song', id, song: id };
-  t.same(facts(key, encodeMark({ number: 1_000, rest: [] })), { ...parts, at: '1970-01-01T00:00:01.000Z' });
+  t.same(facts(key, MARK.encode({ number: 1_000, rest: [] })), { ...parts, at: '1970-01-01T00:00:01.000Z' });
   t.same(facts(key, null), { ...parts, at: null, deleted: true });
   t.same(facts(key), { ...parts, at: null }, 'a value of a newer version');
-  t.equal(facts(key, encodeMark({ number: Number.MAX_SAFE_INTEGER, rest: [] })).at, null, 'a time that no calendar has');
-  t.match(facts(`rating/anna/song/${id}`, encodeMark({ number: 4, rest: [] })), { rating: 4, at: null });
+  t.equal(facts(key, MARK.encode({ number: Number.MAX_SAFE_INTEGER, rest: [] })).at, null, 'a time that no calendar has');
+  t.match(facts(`rating/anna/song/${id}`, MARK.encode({ number: 4, rest: [] })), { rating: 4, at: null });
   const album = `star/anna/album/al-${id}`;
-  t.match(facts(album, encodeMark({ number: 1, rest: ['Kind of Blue'] })), { what: 'album', id: `al-${id}`, album: 'Kind of Blue' });
+  t.match(facts(album, MARK.encode({ number: 1, rest: ['Kind of Blue'] })), { what: 'album', id: `al-${id}`, album: 'Kind of Blue' });
   t.match(facts('profile/anna', PROFILE.encode({ name: 'Anna' })), { profile: 'anna', profileName: 'Anna' });
   const anna = profileNamed('Anna').profile;
   t.match(facts(`playlist/${id}`, PLAYLIST.encode({ profile: anna, name: 'Road trip', born: 7, createdAt: 2_000, rest: [] })), { playlist: id, profile: 'anna', playlistName: 'Road trip', born: 7, at: '1970-01-01T00:00:02.000Z' });

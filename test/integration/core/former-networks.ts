@@ -8,7 +8,7 @@ import { encodeCopies, COPIES_SETTING } from '../../../lib/protocol/setting.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { Known } from '../../../peer/transport/known-peers.ts';
 import { FormerNetworks } from '../../../peer/core/networks/former.ts';
-import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
+import { MARK, MARK_KEYS } from '../../../peer/user-data/mark-records.ts';
 import { encodePlay, PLAY_KEY } from '../../../peer/user-data/play-records.ts';
 import { GONE, GONE_PLAYLIST_KEY, PLAYLIST, PLAYLIST_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { PROFILE, PROFILE_KEY, profileNamed, profilePart } from '../../../peer/user-data/base/profile.ts';
@@ -34,8 +34,8 @@ const NORA_PROFILE: Change = { key: PROFILE_KEY.of({ profile }), value: PROFILE.
 const SONG = 'f'.repeat(32) as SongId;
 const LIST = 'e'.repeat(32) as PlaylistId;
 const star = (song: string = SONG, starred = true): Change => ({
-  key: markKey('star', { profile, what: 'song', id: song }),
-  value: starred ? encodeMark({ number: 1, rest: [] }) : null,
+  key: MARK_KEYS.star.of({ profile, what: 'song', id: song }),
+  value: starred ? MARK.encode({ number: 1, rest: [] }) : null,
 });
 const playlist = (id: PlaylistId = LIST): Change => ({
   key: PLAYLIST_KEY.of({ playlist: id }),

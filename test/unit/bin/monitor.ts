@@ -17,7 +17,7 @@ import { GROUP_BASE, GROUP_PORT, groupAddress } from '../../../discovery/group.t
 import { MDNS_ADDRESS, MDNS_PORT } from '../../../discovery/mdns-socket.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { openNetwork } from '../../../lib/crypto/network-key.ts';
-import { encodeMark } from '../../../peer/user-data/marks.ts';
+import { MARK } from '../../../peer/user-data/mark-records.ts';
 import { keysOf, Talker } from '../../fixtures/talker.ts';
 
 const BEGIN = Date.UTC(2026, 2, 5, 20);
@@ -134,7 +134,7 @@ t.test('operations stand in the order of all machines, and a late one says so', 
   const heard = listener();
   const [one, other] = [new Talker({ peer: kitchen }), new Talker({ peer: study })];
   const late = other.operation(3, 'playlist/x', null);
-  const star = one.operation(8, `star/anna/song/${kitchen}`, encodeMark({ number: 0, rest: [] }));
+  const star = one.operation(8, `star/anna/song/${kitchen}`, MARK.encode({ number: 0, rest: [] }));
   t.match(heard.hear(datagram(star, 0, 'catalog')), { overtaken: 0, isRepeated: false });
   t.match(heard.hear(datagram(late, 0, 'catalog')), { overtaken: 1 });
   t.same(

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import t from 'tap';
 import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
-import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
+import { MARK, MARK_KEYS } from '../../../peer/user-data/mark-records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { type SongRelations, UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
 import { HERE, peopleInMemory } from '../../fixtures/people.ts';
@@ -13,8 +13,8 @@ const ANNA = profileNamed('Anna');
 const SONGS = Array.from({ length: 1_500 }, (_, i) => contentId<SongId>(`song ${i}`));
 const ORIGINS = [HERE, 'b'.repeat(32), 'c'.repeat(32)] as PeerId[];
 const thing = (id: SongId) => ({ what: 'song', id }) as const;
-const starKey = (id: SongId): string => markKey('star', { ...ANNA, ...thing(id) });
-const STAR = encodeMark({ number: 1, rest: [] });
+const starKey = (id: SongId): string => MARK_KEYS.star.of({ ...ANNA, ...thing(id) });
+const STAR = MARK.encode({ number: 1, rest: [] });
 const known = new Set(SONGS);
 
 const open = (recordings: SongRelations = UNRELATED) =>

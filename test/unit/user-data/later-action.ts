@@ -6,14 +6,15 @@ import { isEvent } from '../../../lib/protocol/kinds.ts';
 import { integerBetween, seededRandom } from '../../../lib/random.ts';
 import { newest } from '../../../peer/user-data/base/merge.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { decodeMark, encodeMark, markKey, storedMarks } from '../../../peer/user-data/marks.ts';
+import { MARK, MARK_KEYS } from '../../../peer/user-data/mark-records.ts';
+import { storedMarks } from '../../../peer/user-data/marks.ts';
 import type { Rating } from '../../../peer/user-data/rating.ts';
 import { peopleInMemory } from '../../fixtures/people.ts';
 
 const anna = profileNamed('Anna');
 const song = { what: 'song', id: '1'.repeat(32) as SongId } as const;
 const other = { what: 'song', id: '2'.repeat(32) as SongId } as const;
-const RATING = markKey('rating', { ...anna, ...song });
+const RATING = MARK_KEYS.rating.of({ ...anna, ...song });
 const YEAR_MS = 365 * 86_400_000;
 
 let now = 1e12;
@@ -30,9 +31,9 @@ function computer(digit: string, clockErrorMs = 0) {
     ratings,
     hidden,
     rate: (rating: Rating | null) => ratings.rate(anna, song, rating),
-    rateUntimed: (number: number) => made.says(self, RATING, encodeMark({ number, rest: [] })),
+    rateUntimed: (number: number) => made.says(self, RATING, MARK.encode({ number, rest: [] })),
     rating: () => ratings.ratingOf(anna.profile, song.id),
-    olderRating: () => newest(made.store.winners(RATING), decodeMark)?.record.number,
+    olderRating: () => newest(made.store.winners(RATING), MARK.decode)?.record.number,
     async likes(): Promise<SongId[]> {
       await made.people.settled();
       return stars.of(anna.profile).map((star) => star.song);
@@ -65,7 +66,7 @@ t.test('the later of two actions made apart wins, also after a restart and for b
   for (const one of [busy, quiet])
     t.strictSame([await one.likes(), one.rating(), one.hidden.songsOf(anna.profile)], [[other.id], 5, [song.id]]);
   t.equal((await storedMarks(busy.store, 'rating')).get(RATING)?.record.number, 5);
-  t.strictSame([...(await storedMarks(busy.store, 'star')).keys()], [markKey('star', { ...anna, ...other })]);
+  t.strictSame([...(await storedMarks(busy.store, 'star')).keys()], [MARK_KEYS.star.of({ ...anna, ...other })]);
   t.strictSame(
     quiet.written[1]?.filter(({ key }) => isEvent(key)).map(({ value }) => value),
     [null],

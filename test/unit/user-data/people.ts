@@ -9,7 +9,7 @@ import { KEY_BYTES_MAX, PLAYLIST_ITEMS_MAX, POSITION_CHARACTERS_MAX, PROFILE_CHA
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { CORRECTION_KEY, encodeCorrection } from '../../../peer/user-data/correction-records.ts';
-import { decodeMark, encodeMark, markKey, parseMarkKey, type Thing } from '../../../peer/user-data/marks.ts';
+import { MARK, MARK_KEYS, RATING, type Thing } from '../../../peer/user-data/mark-records.ts';
 import { HISTORY, HISTORY_KEY } from '../../../peer/user-data/history.ts';
 import { newest } from '../../../peer/user-data/base/merge.ts';
 import { openPeople, type People, type PeopleOptions } from '../../../peer/user-data/user-data.ts';
@@ -23,7 +23,6 @@ import { isPosition, type Position, positionsBetween } from '../../../peer/user-
 import { decodeProfile, PROFILE, type Profile, PROFILE_KEY, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { queueKey, queues } from '../../../peer/user-data/queues/queues.ts';
 import { SESSION } from '../../../peer/user-data/queues/session-record.ts';
-import { checkRating } from '../../../peer/user-data/rating.ts';
 import { Summaries } from '../../../peer/user-data/summaries.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { HERE, peopleInMemory, type PeopleInMemory } from '../../fixtures/people.ts';
@@ -164,7 +163,7 @@ t.test('every profile has one form in keys, which is read back, parts no key and
   );
   for (const sign of ['x', '/', '%', '雨', 'ￆ', '🎵', '\u{10fffd}']) {
     const { profile } = profileNamed(sign.repeat(PROFILE_CHARACTERS_MAX / sign.length));
-    for (const key of [PLAY_KEY.of({ profile, song: ONE, play: randomHalfId<PlayId>() }), markKey('rating', { profile, what: 'artist', id: `ar-${ONE}` }), queueKey({ profile, device: DEVICE })]) {
+    for (const key of [PLAY_KEY.of({ profile, song: ONE, play: randomHalfId<PlayId>() }), MARK_KEYS.rating.of({ profile, what: 'artist', id: `ar-${ONE}` }), queueKey({ profile, device: DEVICE })]) {
       t.ok(Buffer.byteLength(key) <= KEY_BYTES_MAX, `${JSON.stringify(sign)}: ${Buffer.byteLength(key)} bytes`);
     }
   }
@@ -178,13 +177,13 @@ t.test('keys are read back, and others of their kind are not', async (t) => {
   t.same(PLAYLIST_KEY.parse(PLAYLIST_KEY.of({ playlist })), { playlist });
   t.same(ITEM_KEY.parse(ITEM_KEY.of({ playlist, item })), { playlist, item });
   for (const thing of [{ what: 'song', id: ONE }, { what: 'album', id: `al-${ONE}` }, { what: 'artist', id: `ar-${ONE}` }] as const) {
-    t.same(parseMarkKey('star', markKey('star', { profile: NORA, ...thing })), { profile: NORA, ...thing });
-    t.equal(parseMarkKey('star', markKey('rating', { profile: NORA, ...thing })), undefined);
+    t.same(MARK_KEYS.star.parse(MARK_KEYS.star.of({ profile: NORA, ...thing })), { profile: NORA, ...thing });
+    t.equal(MARK_KEYS.star.parse(MARK_KEYS.rating.of({ profile: NORA, ...thing })), undefined);
   }
   t.same(PLAY_KEY.parse(PLAY_KEY.of({ profile: NORA, song: ONE, play })), { profile: NORA, song: ONE, play });
   const parseQueueKey = (key: string) => (key.startsWith('session/') ? queues.registers['session']?.parts(key) : undefined);
   t.same(parseQueueKey(queueKey({ profile: NORA, device: DEVICE })), { profile: NORA, device: DEVICE });
-  const parseStarKey = (key: string) => parseMarkKey('star', key);
+  const parseStarKey = (key: string) => MARK_KEYS.star.parse(key);
   for (const parse of [PLAYLIST_KEY.parse, ITEM_KEY.parse, parseStarKey, PLAY_KEY.parse, parseQueueKey]) {
     for (const key of ['', 'star', `star/nora/album/${ONE}`, `star/nora/song/${ONE}/x`, 'playlist/x', `playlist/${ONE}/x`, `item/${ONE}`, `item/${ONE}/${ONE}`, `play/nora/${ONE}`, `session/nora/x`]) {
       t.equal(parse(key), undefined, `${parse.name} ${key}`);
@@ -200,8 +199,8 @@ t.test('values are read back with what a newer version added, and junk is refuse
   t.same(PLAYLIST.decode(PLAYLIST.encode(playlist)), playlist);
   t.same(ITEM.decode(ITEM.encode(item)), item);
   t.same(SESSION.decode(SESSION.encode(session)), session);
-  t.same(decodeMark(encodeMark({ number: 1e12, rest })), { number: 1e12, rest });
-  t.same(decodeMark(encodeMark({ number: 4, rest }), checkRating), { number: 4, rest });
+  t.same(MARK.decode(MARK.encode({ number: 1e12, rest })), { number: 1e12, rest });
+  t.same(RATING.decode(MARK.encode({ number: 4, rest })), { number: 4, rest });
   t.same(decodePlay(encodePlay({ at: 1e12, listenedMs: 3 })), { at: 1e12, listenedMs: 3 });
   t.equal(decodeProfile(NORA, PROFILE.encode({ name: 'NORA' })), 'NORA');
   const longest = { ...session, songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX }, () => ONE), rest: [] };
@@ -212,8 +211,8 @@ t.test('values are read back with what a newer version added, and junk is refuse
   for (const wrong of [{ profile: 'Nora' as Profile }, { name: '' }, { name: ' x' }, { name: 'x'.repeat(200) }, { born: -1 }, { createdAt: Number.NaN }]) t.throws(() => PLAYLIST.decode(PLAYLIST.encode({ ...playlist, ...wrong })), bad);
   for (const wrong of ['', 'a', '!', 'a0!', 'a00', 'b0', `A${'0'.repeat(26)}`, 'a0'.padEnd(POSITION_CHARACTERS_MAX + 1, '1'), 'é0']) t.throws(() => ITEM.decode(ITEM.encode({ ...item, position: position(wrong) })), bad, wrong.slice(0, 30));
   for (const wrong of [{ index: 2 }, { index: -1 }, { playing: 1 as never }, { songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX + 1 }, () => ONE) }]) t.throws(() => SESSION.decode(SESSION.encode({ ...session, ...wrong })), bad);
-  for (const rating of [0, 6, 2.5]) t.throws(() => decodeMark(encodeMark({ number: rating, rest: [] }), checkRating), bad);
-  for (const read of [PLAYLIST.decode, ITEM.decode, SESSION.decode, decodeMark, decodePlay]) {
+  for (const rating of [0, 6, 2.5]) t.throws(() => RATING.decode(MARK.encode({ number: rating, rest: [] })), bad);
+  for (const read of [PLAYLIST.decode, ITEM.decode, SESSION.decode, MARK.decode, decodePlay]) {
     for (const junk of [Buffer.from([0xff]), encode(null), encode([]), encode({ a: 1 }), Buffer.alloc(VALUE_BYTES_MAX + 1)]) t.throws(() => read(junk), bad);
   }
 });
@@ -294,10 +293,10 @@ const anyWrite: fc.Arbitrary<Omit<Written, 'lamport'>> = fc
       profile: [PROFILE_KEY.of({ profile }), PROFILE.encode({ name: number > 2 ? profile : profile.toUpperCase() })],
       playlist: [PLAYLIST_KEY.of({ playlist: playlistId(digit) }), PLAYLIST.encode({ profile, name, born: number, createdAt: number, rest })],
       item: [ITEM_KEY.of({ playlist: playlistId(digit), item: itemId(other) }), ITEM.encode({ song: songId(String(number)), position: position(place), addedAt: number, rest })],
-      star: [markKey('star', { profile, ...thing }), encodeMark({ number, rest })],
-      rating: [markKey('rating', { profile, ...thing }), encodeMark({ number, rest })],
+      star: [MARK_KEYS.star.of({ profile, ...thing }), MARK.encode({ number, rest })],
+      rating: [MARK_KEYS.rating.of({ profile, ...thing }), MARK.encode({ number, rest })],
       play: [PLAY_KEY.of({ profile, song, play: other.repeat(16) as PlayId }), encodePlay({ at: number, listenedMs: number })],
-      hidden: [markKey('hidden', { profile, ...thing }), encodeMark({ number, rest: [name, ...rest] })],
+      hidden: [MARK_KEYS.hidden.of({ profile, ...thing }), MARK.encode({ number, rest: [name, ...rest] })],
       correction: [CORRECTION_KEY.of({ song, field: other === '1' ? 'title' : 'year' }), encodeCorrection({ value: other === '1' ? name : number, by: profile, at: number, rest })],
       skip: [SKIP_KEY.of({ profile, song, play: other.repeat(16) as PlayId }), encodePlay({ at: number, listenedMs: number })],
       session: [queueKey({ profile, device: DEVICE }), SESSION.encode({ songs: [song], index: 0, positionMs: number, playing: true, at: number, rest })],
@@ -373,7 +372,7 @@ t.test('a merge does not mind in which order the winners lie', async () => {
       for (const key of new Set(operations.map((operation) => operation.key))) {
         const winners = store.winners(key);
         const mixed = gen(fc.shuffledSubarray, [...winners], { minLength: winners.length });
-        for (const merge of [mergePlaylist, mergeItem, timesHeard, (all: readonly Operation[]) => newest(all, decodeMark)]) {
+        for (const merge of [mergePlaylist, mergeItem, timesHeard, (all: readonly Operation[]) => newest(all, MARK.decode)]) {
           assert.deepEqual(merge(winners), merge(mixed));
         }
       }
@@ -383,9 +382,9 @@ t.test('a merge does not mind in which order the winners lie', async () => {
 });
 
 t.test('a newer unstar hides an older star of another machine, and an older one does not', async (t) => {
-  const at = (origin: PeerId, lamport: number, value: Uint8Array | null): Operation => operationOf({ origin, lamport, key: markKey('star', { profile: NORA, ...ONE_SONG }), value });
-  const star = encodeMark({ number: 1, rest: [] });
-  const merged = (winners: readonly Operation[]) => newest(winners, decodeMark);
+  const at = (origin: PeerId, lamport: number, value: Uint8Array | null): Operation => operationOf({ origin, lamport, key: MARK_KEYS.star.of({ profile: NORA, ...ONE_SONG }), value });
+  const star = MARK.encode({ number: 1, rest: [] });
+  const merged = (winners: readonly Operation[]) => newest(winners, MARK.decode);
   t.equal(merged([at(ANN, 5, star), at(BEN, 6, null)]), undefined);
   t.equal(merged([at(ANN, 7, star), at(BEN, 6, null)])?.lamport, 7);
   t.equal(merged([at(ANN, 6, star), at(BEN, 6, null)]), undefined, 'at one time, by the origin');
@@ -509,8 +508,8 @@ t.test('who moves, renames, stars or rates keeps what a newer version wrote besi
   says(BEN, PLAYLIST_KEY.of({ playlist: id }), PLAYLIST.encode({ profile: NORA, name: 'Mix', born: 1, createdAt: 5, rest }));
   says(BEN, ITEM_KEY.of({ playlist: id, item: itemId('1') }), ITEM.encode({ song: ONE, position: position('a0'), addedAt: 5, rest }));
   says(BEN, ITEM_KEY.of({ playlist: id, item: itemId('2') }), ITEM.encode({ song: TWO, position: position('a0'), addedAt: 5, rest }));
-  says(BEN, markKey('star', { profile: NORA, ...ONE_SONG }), encodeMark({ number: 5, rest }));
-  says(BEN, markKey('rating', { profile: NORA, ...ONE_SONG }), encodeMark({ number: 1, rest }));
+  says(BEN, MARK_KEYS.star.of({ profile: NORA, ...ONE_SONG }), MARK.encode({ number: 5, rest }));
+  says(BEN, MARK_KEYS.rating.of({ profile: NORA, ...ONE_SONG }), MARK.encode({ number: 1, rest }));
   const queue = { songs: [], index: 0, positionMs: 0, playing: false, at: 5, rest };
   says(BEN, queueKey({ profile: NORA, device: DEVICE }), SESSION.encode(queue));
   await people.playlists.rename(id, 'Other');
@@ -522,8 +521,8 @@ t.test('who moves, renames, stars or rates keeps what a newer version wrote besi
   const mine = (key: string): Uint8Array => store.winners(key).find(({ origin }) => origin === HERE)?.value as Uint8Array;
   t.same(PLAYLIST.decode(mine(PLAYLIST_KEY.of({ playlist: id }))), { profile: NORA, name: 'Other', born: 1, createdAt: 5, rest });
   t.match(ITEM.decode(mine(ITEM_KEY.of({ playlist: id, item: itemId('1') }))), { song: ONE, addedAt: 5, rest });
-  t.same(decodeMark(mine(markKey('star', { profile: NORA, ...ONE_SONG }))), { number: 5, rest }, 'a star keeps its date too');
-  t.same(decodeMark(mine(markKey('rating', { profile: NORA, ...ONE_SONG }))), { number: 5, rest });
+  t.same(MARK.decode(mine(MARK_KEYS.star.of({ profile: NORA, ...ONE_SONG }))), { number: 5, rest }, 'a star keeps its date too');
+  t.same(MARK.decode(mine(MARK_KEYS.rating.of({ profile: NORA, ...ONE_SONG }))), { number: 5, rest });
   const saved = SESSION.decode(mine(queueKey({ profile: NORA, device: DEVICE })));
   t.match(saved, { songs: [TWO], playing: true, rest: queue.rest });
   await people.settled();
@@ -620,11 +619,11 @@ t.test('what a person hides is theirs alone, song or artist, until they take it 
   t.same(store.winners(`hidden/nora/song/${TWO}`)[0]?.value, encode([1e12, '']), 'as earlier versions read it');
   t.match(people.hidden.of(NORA), [{ what: 'artist', id: artist, name: 'Paper Lanterns' }, { what: 'song', id: TWO }]);
   t.same(people.hidden.of(profileNamed('Anna').profile), []);
-  says(BEN, markKey('hidden', { profile: NORA, what: 'song', id: TWO }), null);
+  says(BEN, MARK_KEYS.hidden.of({ profile: NORA, what: 'song', id: TWO }), null);
   await people.hidden.unhide(nora, [{ what: 'artist', id: artist }]);
   await people.settled();
   t.same(people.hidden.of(NORA), [], 'also when they say so on another machine');
-  for (const key of [`hidden/nora/song/${artist}`, `hidden/nora/artist/${ONE}`, `hidden/nora/album/${ONE}`, `hidden/nora/song/${ONE}/x`]) t.equal(parseMarkKey('hidden', key), undefined, key);
+  for (const key of [`hidden/nora/song/${artist}`, `hidden/nora/artist/${ONE}`, `hidden/nora/album/${ONE}`, `hidden/nora/song/${ONE}/x`]) t.equal(MARK_KEYS.hidden.parse(key), undefined, key);
 });
 
 t.test('a cleared history stays cleared, whatever another machine wrote meanwhile', async (t) => {

@@ -5,7 +5,7 @@ import { QUEUE_DEVICES_MAX, QUEUE_WINDOW_SONGS_MAX, TAG_CHARACTERS_MAX, VALUE_BY
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { Change } from '../../../peer/replication/transaction.ts';
 import { CORRECTION_KEY, encodeCorrection } from '../../../peer/user-data/correction-records.ts';
-import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
+import { MARK, MARK_KEYS, type MarkRegister } from '../../../peer/user-data/mark-records.ts';
 import { ITEM } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { queueKey } from '../../../peer/user-data/queues/queues.ts';
@@ -46,11 +46,11 @@ function world(t: Test, first = GROUPED) {
   const made = peopleInMemory({ knowsSong: () => true, recordings: () => recordings, onError: (e) => t.error(e) });
   const regroup = (how: SongRelations): void => void Object.assign(recordings, how);
   const read = async () => (await made.people.settled(), made.people);
-  const olderMarks = (kind: string, id: SongId, number: number | null): void =>
+  const olderMarks = (kind: MarkRegister, id: SongId, number: number | null): void =>
     made.says(
       OLDER,
-      markKey(kind, { profile, ...song(id) }),
-      number === null ? null : encodeMark({ number, rest: [] }),
+      MARK_KEYS[kind].of({ profile, ...song(id) }),
+      number === null ? null : MARK.encode({ number, rest: [] }),
     );
   const lastValue = (): Value => made.written.at(-1)?.at(-1)?.value as Value;
   return { ...made, regroup, read, olderMarks, lastValue };

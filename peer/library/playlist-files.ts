@@ -29,7 +29,7 @@ export async function matchSongs(
 
 /** Matches each name on its own, so that its result doesn't depend on how many other songs are missing. */
 export async function* matchNames(
-  names: ReadonlyMap<SongId, PlaylistEntry>,
+  names: Iterable<[SongId, PlaylistEntry]>,
   among: KnownSongsOptions,
 ): AsyncGenerator<[stored: SongId, match: SongId | undefined]> {
   const [known, { index }] = [await knownSongs(among), await among.catalog.library()];

@@ -8,7 +8,8 @@ import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Profile } from '../user-data/base/profile.ts';
-import type { Playlist, ShownItem } from '../user-data/playlists/playlist.ts';
+import type { PlaylistContents, ShownItem } from '../user-data/playlists/contents.ts';
+import type { Playlist } from '../user-data/playlists/playlist.ts';
 import type { SmartLists } from '../user-data/smart-lists.ts';
 import type { People } from '../user-data/user-data.ts';
 
@@ -27,7 +28,7 @@ export interface Totals {
 
 export interface PlaylistTotalsOptions {
   readonly people: Pick<People, 'playlists' | 'settled'>;
-  readonly catalog: Pick<Catalog, 'soFar'> & Partial<Pick<Catalog, 'indexingPercent'>>;
+  readonly catalog: Pick<Catalog, 'settled' | 'soFar'>;
   readonly smartLists: Pick<SmartLists, 'songs'>;
 }
 
@@ -41,6 +42,11 @@ interface Kept {
   version: number;
   /** The songs that were not in the library. */
   readonly absent: readonly SongId[];
+}
+
+interface Sources {
+  readonly library: Library;
+  readonly contents: PlaylistContents;
 }
 
 /** Some 10 ms of work. */
@@ -59,7 +65,22 @@ export class PlaylistTotals {
   }
 
   /** The totals of each playlist. An unchanged playlist gets the same object as before. */
-  async of(playlists: readonly Playlist[]): Promise<ReadonlyMap<PlaylistId, Totals>> {
+  of(playlists: readonly Playlist[]): Promise<ReadonlyMap<PlaylistId, Totals>> {
+    return this.#totalsOf(playlists, () => this.#options.people.playlists.contentsSoFar(playlists));
+  }
+
+  /** Unlike a list of playlists, this waits for the whole library. */
+  async ofOne(playlist: Playlist): Promise<Totals> {
+    const { people, catalog } = this.#options;
+    await catalog.settled();
+    const totals = await this.#totalsOf([playlist], () => people.playlists.contents([playlist]));
+    return totals.get(playlist.id) as Totals;
+  }
+
+  async #totalsOf(
+    playlists: readonly Playlist[],
+    read: () => Promise<PlaylistContents>,
+  ): Promise<ReadonlyMap<PlaylistId, Totals>> {
     const { people, catalog, smartLists } = this.#options;
     const selected = new Map(
       await Promise.all(
@@ -71,21 +92,15 @@ export class PlaylistTotals {
     );
     const library = await catalog.soFar();
     await people.settled();
-    // Matching waits for the whole library, which a list must not do while songs arrive in bulk.
-    if (catalog.indexingPercent == null) await people.playlists.late.updateIfQuick(playlists);
+    const contents = await read();
     const totals = new Map<PlaylistId, Totals>();
     for (const { id } of playlists) {
-      totals.set(id, this.#current(id, selected.get(id), library));
+      totals.set(id, this.#current(id, selected.get(id), { library, contents }));
       if (this.#counted < SONGS_PER_TURN) continue;
       this.#counted = 0;
       await setImmediate();
     }
     return totals;
-  }
-
-  async ofOne(playlist: Playlist): Promise<Totals> {
-    await this.#options.people.playlists.late.update([playlist]);
-    return (await this.of([playlist])).get(playlist.id) as Totals;
   }
 
   /** The recordings of a playlist's songs, by the ids that stand for them. */
@@ -95,22 +110,27 @@ export class PlaylistTotals {
     return ids;
   }
 
-  #current(id: PlaylistId, selected: readonly SongId[] | undefined, library: Library): Totals {
+  #current(id: PlaylistId, selected: readonly SongId[] | undefined, sources: Sources): Totals {
     const { playlists } = this.#options.people;
+    const { library, contents } = sources;
     const revision = playlists.revisionOf(id);
-    const lateVersion = playlists.lateNames(id).size > 0 ? playlists.late.version : 0;
+    const lateVersion = playlists.hasLateSongs(id) ? contents.lateVersion : 0;
     const kept = this.#kept.get(revision);
     if (kept?.lateVersion === lateVersion && isDeepStrictEqual(kept.selected, selected) && catchUp(kept, library)) {
       // The next comparison is then one of identity.
       kept.selected = selected;
       return kept.totals;
     }
-    const counted = this.#count(id, selected, library);
+    const counted = this.#count(id, selected, sources);
     this.#kept.set(revision, { ...counted, lateVersion });
     return counted.totals;
   }
 
-  #count(id: PlaylistId, selected: readonly SongId[] | undefined, library: Library): Omit<Kept, 'lateVersion'> {
+  #count(
+    id: PlaylistId,
+    selected: readonly SongId[] | undefined,
+    { library, contents }: Sources,
+  ): Omit<Kept, 'lateVersion'> {
     const songs: SongId[] = [];
     const absent: SongId[] = [];
     const adders = new Set<Profile>();
@@ -124,7 +144,7 @@ export class PlaylistTotals {
       lastAddedAt = Math.max(lastAddedAt, item?.addedAt ?? 0);
     };
     if (selected) for (const track of selected) add(track);
-    else for (const item of this.#options.people.playlists.eachItem(id)) add(item.track, item);
+    else for (const item of contents.items(id)) add(item.track, item);
     this.#counted += songs.length;
     const covers = coversOf(songs, library);
     const totals = { songs, missing: absent.length, durationMs, covers, adders: [...adders], lastAddedAt };

@@ -125,7 +125,7 @@ export class MoreSongs {
   /** Every song plays once before any plays again. Then the shuffle starts over in a new order. */
   async #library(profile: Profile, shuffle: LibraryShuffle): Promise<Extension> {
     const [library, isAvailable] = await Promise.all([this.#options.library(), this.#options.availability()]);
-    const unwanted = await this.#options.people((people) => new Unwanted(people, profile, library));
+    const unwanted = await this.#options.people((people) => Unwanted.of(people, profile, library));
     const nextOf = ({ seed, last }: LibraryShuffle): SongId[] => {
       const after = last === undefined ? -1 : rankOf(last, seed);
       const next: { readonly song: SongId; readonly rank: number }[] = [];

@@ -261,8 +261,8 @@ export class Party {
       waiting.map(({ song }) => song),
     );
     const library = await this.#options.library();
-    await this.#options.people((people) => {
-      const unwanted = there.map((profile) => new Unwanted(people, profile, library));
+    await this.#options.people(async (people) => {
+      const unwanted = await Promise.all(there.map((profile) => Unwanted.of(people, profile, library)));
       const songs = ids.filter((song) => !unwanted.some((one) => one.has(song)));
       return people.party.fill('', songs.slice(0, ADDED_AT_ONCE));
     });

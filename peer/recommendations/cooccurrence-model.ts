@@ -6,6 +6,8 @@ import { declarationOf } from '../../lib/user-data/kinds.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import { recordingIdsIn } from '../user-data/base/song-relations.ts';
+import type { PlaylistContents } from '../user-data/playlists/contents.ts';
+import type { Playlist } from '../user-data/playlists/playlist.ts';
 import type { People } from '../user-data/user-data.ts';
 import { type Archive, fingerprintOf, playsFrom, sittingsOf } from './sittings.ts';
 import { packLists, SongLists } from './song-lists.ts';
@@ -79,6 +81,7 @@ export class CooccurrenceModel {
     await people.settled();
     const updated = new Map<Profile, Sittings>();
     for (const [person, times] of people.plays.shared()) updated.set(person, await this.#update(person, times, true));
+    const contents = await people.playlists.contentsSoFar(sharedPlaylists(people));
 
     // Somebody may have made their listening private while an archive was being built.
     const sharing = people.plays.shared();
@@ -86,8 +89,8 @@ export class CooccurrenceModel {
     const played = [...updated].flatMap(([person, { archived, recent }]) =>
       sharing.has(person) ? [archived.lists, recent].map((lists) => ({ way: 'played' as const, person, lists })) : [],
     );
-    const state = `${changes} ${this.#changes} ${people.recordings().linksVersion} ${people.playlists.late.version}`;
-    if (this.#chosen?.state !== state) this.#chosen = { state, evidence: chosenBy(people) };
+    const state = `${changes} ${this.#changes} ${people.recordings().linksVersion} ${contents.lateVersion}`;
+    if (this.#chosen?.state !== state) this.#chosen = { state, evidence: chosenBy(people, contents) };
     return new Cooccurrence([...played, ...this.#chosen.evidence]);
   }
 
@@ -121,7 +124,10 @@ export class CooccurrenceModel {
   }
 }
 
-function chosenBy(people: PeopleHere): Evidence[] {
+const sharedPlaylists = ({ playlists }: PeopleHere): Playlist[] =>
+  playlists.all().filter(({ rules, visibility }) => rules === null && visibility !== 'private');
+
+function chosenBy(people: PeopleHere, contents: PlaylistContents): Evidence[] {
   const { plays, playlists, privacy, profiles, stars } = people;
   const evidence: Evidence[] = [];
   for (const { profile } of profiles.all()) {
@@ -129,12 +135,12 @@ function chosenBy(people: PeopleHere): Evidence[] {
     const loved = stars.of(profile).map(({ song }) => song);
     evidence.push({ way: 'loved', person: profile, lists: new SongLists(packLists([loved])) });
   }
-  const shared = playlists.all().filter(({ rules, visibility }) => rules === null && visibility !== 'private');
+  const shared = sharedPlaylists(people);
   const recordingOf = recordingIdsIn(people.recordings());
   for (const person of new Set(shared.map(({ profile }) => profile))) {
     const lists = shared
       .filter(({ profile }) => profile === person)
-      .map(({ id }) => [...new Set(playlists.storedSongs(id).map((song) => recordingOf(playlists.late.songOf(song))))]);
+      .map(({ id }) => [...new Set(playlists.storedSongs(id).map((song) => recordingOf(contents.songOf(song))))]);
     evidence.push({ way: 'playlists', person, lists: new SongLists(packLists(lists)) });
   }
   return evidence;

@@ -133,8 +133,8 @@ export class SmartLists {
 
 /** Data that the rules don't use is left out, so that changes to it cost nothing. */
 async function listeningOf(people: People, profile: Profile, rules: Rules): Promise<Listening> {
-  const { plays, stars, ratings, playlists } = people;
-  if (usesAny(rules, 'playlist')) await playlists.late.updateIfQuick(playlists.all());
+  const { plays, stars, ratings } = people;
+  const playlists: ListNames = usesAny(rules, 'playlist') ? await namesOfLists(people, profile) : new Map();
   const read = <T>(isUsed: boolean, map: () => ReadonlyMap<SongId, T>) => (isUsed ? map() : new Map<SongId, T>());
   return {
     plays: read(usesAny(rules, 'plays', 'heard') || usesTotals(rules), () => plays.timesByRecording(profile)),
@@ -147,7 +147,7 @@ async function listeningOf(people: People, profile: Profile, rules: Rules): Prom
       usesAny(rules, 'rating'),
       () => new Map(ratings.of(profile).map(({ song, rating }) => [song, rating])),
     ),
-    playlists: read(usesAny(rules, 'playlist'), () => namesOfLists(people, profile)),
+    playlists,
   };
 }
 
@@ -158,16 +158,18 @@ const listNames = new WeakMap<readonly Playlist[], Map<Profile, { version: strin
 
 /** Names of the playlists that hold each recording, except other people's private ones. Smart playlists are left out,
  *  since two might refer to each other. */
-function namesOfLists(people: People, owner: Profile): ListNames {
+async function namesOfLists(people: People, owner: Profile): Promise<ListNames> {
   const { playlists } = people;
-  const [all, version] = [playlists.all(), `${people.recordings().linksVersion} ${playlists.late.version}`];
+  const contents = await playlists.contentsSoFar(playlists.all());
+  const all = playlists.all();
+  const version = `${people.recordings().linksVersion} ${contents.lateVersion}`;
   const kept = listNames.get(all)?.get(owner);
   if (kept?.version === version) return kept.names;
   const names = new Map<SongId, string[]>();
   for (const { id, shownName, rules, profile, visibility } of all) {
     if (rules !== null || (visibility === 'private' && profile !== owner)) continue;
     for (const song of playlists.storedSongs(id)) {
-      const recording = playlists.recordingOf(song);
+      const recording = contents.recordingOf(song);
       names.set(recording, [...(names.get(recording) ?? []), shownName]);
     }
   }

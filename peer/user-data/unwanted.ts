@@ -28,9 +28,16 @@ export function refusedRecordings(people: People, profile: Profile, library: Lib
 
 /** A genre or playlist covers its recordings on every album that has them. An album covers only its own tracks, or
  *  hiding a compilation would also hide the originals. */
-function tracksIn({ what, id }: HiddenThing, { playlists }: People, library: Library): ReadonlySet<SongId> {
-  if (what === 'playlist')
-    return new Set(playlists.items(id as PlaylistId).flatMap(({ track }) => library.recordings.tracksOf(track)));
+async function tracksIn(
+  { what, id }: HiddenThing,
+  { playlists }: People,
+  library: Library,
+): Promise<ReadonlySet<SongId>> {
+  if (what === 'playlist') {
+    const playlist = { id: id as PlaylistId };
+    const items = [...(await playlists.contents([playlist])).items(playlist.id)];
+    return new Set(items.flatMap(({ track }) => library.recordings.tracksOf(track)));
+  }
   if (what === 'album') return new Set(Array.from(library.album(id)?.songs ?? [], (song) => song.id));
   const narrower = library.genres.filter((genre) =>
     genre.spellings.flatMap(broaderGenres).some((name) => genreIdOf(name) === id),
@@ -96,9 +103,15 @@ const GROUPS = ['album', 'genre', 'playlist'] as const;
 
 /** The tracks that play only when a person chooses them. An album, genre or playlist that contains all the chosen songs
  *  counts as chosen too. A computer never does, because its songs have nothing else in common. */
-export function hiddenTracks(people: People, profile: Profile, library: Library, request: Request = {}): Set<SongId> {
+export async function hiddenTracks(
+  people: People,
+  profile: Profile,
+  library: Library,
+  request: Request = {},
+): Promise<Set<SongId>> {
   const { chosen, viewer = Viewer.of(people, profile) } = request;
-  const groups = GROUPS.flatMap((what) => viewer.hiddenBy(profile, what)).map((one) => tracksIn(one, people, library));
+  const hidden = GROUPS.flatMap((what) => viewer.hiddenBy(profile, what));
+  const groups = await Promise.all(hidden.map((one) => tracksIn(one, people, library)));
   const computers = viewer.hiddenBy(profile, 'computer').map(({ id }) => id as PeerId);
   if (groups.length + computers.length === 0) return new Set();
   const picked = (chosen?.() ?? []).map((song) => library.recordings.trackOf(song));
@@ -124,10 +137,19 @@ export class Unwanted {
   readonly #library: Library;
 
   /** @param profile undefined to leave nothing out */
-  constructor(people: People, profile: Profile | undefined, library: Library, request?: Request) {
+  static async of(
+    people: People,
+    profile: Profile | undefined,
+    library: Library,
+    request?: Request,
+  ): Promise<Unwanted> {
     const recordings = profile ? refusedRecordings(people, profile, library) : new Set<SongId>();
-    const tracks = profile ? hiddenTracks(people, profile, library, request) : new Set<SongId>();
+    const tracks = profile ? await hiddenTracks(people, profile, library, request) : new Set<SongId>();
     for (const id of recordingsWithOnly(tracks, library)) recordings.add(id);
+    return new Unwanted({ recordings, tracks }, library);
+  }
+
+  private constructor({ recordings, tracks }: Record<'recordings' | 'tracks', ReadonlySet<SongId>>, library: Library) {
     this.recordings = recordings;
     this.#tracks = tracks;
     this.#library = library;

@@ -40,6 +40,7 @@ export interface PeopleOptions extends Pick<
   | 'filesOf'
   | 'matchNames'
   | 'catalogSettled'
+  | 'isCatalogIndexing'
   | 'lamport'
   | 'wall'
   | 'deletionTimes'

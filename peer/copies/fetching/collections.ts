@@ -39,7 +39,7 @@ export async function contentsOf(
       // The rules of a newer version select nothing here.
       const songs =
         playlist.rules === null
-          ? (await people.playlists.currentItems(playlist.id)).map(({ track }) => track)
+          ? (await people.playlists.items(playlist.id)).map(({ track }) => track)
           : await smartLists.songs(playlist.id).catch(() => []);
       return { id: playlist.id, name: playlist.shownName, songs };
     }

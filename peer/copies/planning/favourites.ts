@@ -8,6 +8,7 @@ import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { splitDisc } from '../../../lib/music/names.ts';
 import { albumIdOf } from '../../../storage/library/names.ts';
+import type { PlaylistContents } from '../../user-data/playlists/contents.ts';
 import type { People } from '../../user-data/user-data.ts';
 
 /** Plays and new files are frequent, and a pass over a long history is slow, so its result is reused for a while. */
@@ -19,7 +20,7 @@ const CHOSEN_KINDS: ReadonlySet<string> = new Set(['star', 'item', 'playlist']);
 
 export interface FavouritesOptions {
   readonly clock: Pick<Clock, 'now'>;
-  readonly catalog: Pick<Catalog, 'current'>;
+  readonly catalog: Pick<Catalog, 'current' | 'settled'>;
   readonly people: People;
 }
 
@@ -27,12 +28,17 @@ export interface FavouritesOptions {
 export const changesFavourites = (changed: readonly Operation[]): boolean =>
   changed.some(({ key }) => CHOSEN_KINDS.has(kindOf(key)));
 
-function* chosenSongs({ profiles, stars, playlists }: People, library: Library): Generator<SongId> {
+function* chosenSongs(
+  { profiles, stars, playlists }: People,
+  library: Library,
+  contents?: PlaylistContents,
+): Generator<SongId> {
   for (const { profile } of profiles.all()) {
     for (const { song } of stars.of(profile)) yield song;
     for (const { id } of stars.albumsOf(profile)) for (const song of library.album(id)?.songs ?? []) yield song.id;
   }
-  for (const { id } of playlists.all()) for (const song of playlists.storedSongs(id)) yield playlists.late.songOf(song);
+  for (const { id } of playlists.all())
+    for (const song of playlists.storedSongs(id)) yield contents?.songOf(song) ?? song;
 }
 
 const audioOf = (library: Library, song: SongId): SongId => library.song(library.recordings.idOf(song))?.audio ?? song;
@@ -44,6 +50,8 @@ export class Favourites {
   /** The liked and listed songs that are included in the weights, each with its encoding. */
   readonly #chosen = new Map<SongId, SongId>();
   #areChoicesStale = false;
+  /** The weights can't wait for a reading, so this one is kept. It follows the background task, which reports changes. */
+  #contents: PlaylistContents | undefined;
   #likedAlbums: ReadonlySet<string> = new Set();
 
   constructor(options: FavouritesOptions) {
@@ -69,7 +77,7 @@ export class Favourites {
   /** Looks up only the songs that were liked or listed since the last time, and leaves the history alone. */
   #updateChoices(library: Library): void {
     const { people } = this.#options;
-    const chosen = new Set(chosenSongs(people, library));
+    const chosen = new Set(chosenSongs(people, library, this.#contents));
     for (const [song, audio] of this.#chosen) {
       if (chosen.delete(song)) continue;
       this.#chosen.delete(song);
@@ -110,9 +118,10 @@ export class Favourites {
 
   /** Resolves when the weights include all likes and playlists. */
   async load(): Promise<void> {
-    const { people } = this.#options;
+    const { people, catalog } = this.#options;
     await people.settled();
-    await people.playlists.late.update(people.playlists.all());
+    await catalog.settled();
+    this.#contents = await people.playlists.contents(people.playlists.all());
     this.#expiresAt = -Infinity;
   }
 }

@@ -107,7 +107,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     },
     onRoomChange: onSpaceChange,
   });
-  people.playlists.late.on('change', () => copies.favouritesChanged());
+  people.playlists.onLateSongsChange(() => copies.favouritesChanged());
   places.on('change', () => {
     copies.disksChanged();
     emit('cache');

@@ -96,6 +96,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     filesOf: (song) => catalog.uncorrected(song),
     matchNames: (names) => matchNames(names, { files: machine.files, catalog }),
     catalogSettled: () => catalog.settled(),
+    isCatalogIndexing: () => catalog.indexingPercent !== null,
     write: (changes) => replica.writeForUser(changes),
     note: (changes) => replica.write(changes),
     lamport: () => replica.clock.time,
@@ -149,9 +150,9 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     const changes = people.playlists.following.all().map((playlist) => ({ kind: 'playlists', playlist }) as const);
     if (changes.length > 0) emit('userData', changes);
   });
-  people.playlists.late.on('change', () => {
+  people.playlists.onLateSongsChange(() => {
     smartLists.changed();
-    const withLateSongs = people.playlists.all().filter(({ id }) => people.playlists.lateNames(id).size > 0);
+    const withLateSongs = people.playlists.all().filter(({ id }) => people.playlists.hasLateSongs(id));
     const changes = withLateSongs.map(({ id }) => ({ kind: 'playlists', playlist: id }) as const);
     emit('userData', changes);
   });

@@ -180,7 +180,8 @@ export class Import {
     const [collection, { follow }] = [this.#collection, this.#options];
     const followed = follows ? await followLists({ people, collection }, { who: this.who, follow }) : [];
     const playlistFiles = collection.playlists.filter(({ file }) => file).length;
-    const options = { people, library, artistsByKey, header, collection, matches, parts, plays, followed };
+    const contents = await people.playlists.contents(people.playlists.all(profile));
+    const options = { people, contents, library, artistsByKey, header, collection, matches, parts, plays, followed };
     const plan = new Plan(options);
     const missing = await readMissingMusic(people, profile, await missingItems(people, profile));
     const steps = addingTo(missing, plan.steps(), header);

@@ -76,7 +76,7 @@ export class LateResolver {
     const { people, catalog } = this.#options;
     await Promise.all([people.settled(), catalog.settled()]);
     const startedAt = performance.now();
-    await people.playlists.late.update(people.playlists.all(), signal);
+    await people.playlists.matchLateSongs(signal);
     this.#playlists.restAfter(performance.now() - startedAt);
   }
 

@@ -1,22 +1,24 @@
 // Fits the songs of a newer export into the playlist that an earlier import created.
 import type { ItemId, SongId } from '../../../lib/ids.ts';
 import type { SavedItem, PlaylistLine } from '../../user-data/playlists/playlist-line.ts';
-import type { Item } from '../../user-data/playlists/playlist.ts';
+import type { Item, PlaylistContents } from '../../user-data/playlists/contents.ts';
 import { positionsBetween } from '../../user-data/playlists/position.ts';
-import type { People } from '../../user-data/user-data.ts';
 import { counter } from './step.ts';
 
-type Playlists = People['playlists'];
 type Entry = { readonly id: ItemId; readonly song: SongId };
 
 /** Finds the index of each listed item in the playlist: by its id, or else by its recording. */
-function indexesOf(listed: readonly Entry[], present: readonly Entry[], playlists: Playlists): (number | undefined)[] {
+function indexesOf(
+  listed: readonly Entry[],
+  present: readonly Entry[],
+  contents: PlaylistContents,
+): (number | undefined)[] {
   const keysOf = (items: readonly Entry[], others: readonly Entry[]): string[] => {
     const sharedIds = new Set(others.map(({ id }) => id));
     const count = counter();
     return items.map(({ id, song }) => {
       if (sharedIds.has(id)) return id;
-      const recording = playlists.recordingOf(song);
+      const recording = contents.recordingOf(song);
       return `${recording} ${count(recording)}`;
     });
   };
@@ -25,10 +27,13 @@ function indexesOf(listed: readonly Entry[], present: readonly Entry[], playlist
 }
 
 /** Puts each new song before the song that follows it in the export, or at the end. The existing songs don't move. */
-export function placeItems(record: PlaylistLine, playlists: Playlists): { items: SavedItem[]; alreadyThere: Item[] } {
-  const present = playlists.items(record.id);
+export function placeItems(
+  record: PlaylistLine,
+  present: readonly Item[],
+  contents: PlaylistContents,
+): { items: SavedItem[]; alreadyThere: Item[] } {
   if (present.length === 0) return { items: [...record.items], alreadyThere: [] };
-  const indexes = indexesOf(record.items, present, playlists);
+  const indexes = indexesOf(record.items, present, contents);
   const items: SavedItem[] = [];
   const waiting: SavedItem[] = [];
   const placeBefore = (index: number): void => {

@@ -110,10 +110,11 @@ export class PlaylistPlan {
   }
 
   #step(name: string, listed: PlaylistLine): Step {
-    const { people, library } = this.#options;
-    const { items, alreadyThere } = placeItems(listed, people.playlists);
+    const { people, contents, library } = this.#options;
+    const { items, alreadyThere } = placeItems(listed, people.playlists.storedItems(listed.id), contents);
     const record = { ...listed, items: items.map((item) => this.#withOwnFingerprint(listed.id, item)) };
-    const { changes, isNew } = mergePlaylist(record, { people, library, idOf: (song) => song, unknown: new Map() });
+    const target = { people, library, idOf: (song: SongId) => song, unknown: new Map() };
+    const { changes, isNew } = mergePlaylist(record, target, contents);
     const added = changes.flatMap(({ key, value }) => {
       const id = ITEM_KEY.parse(key)?.item;
       return value && id ? { ...ITEM.decode(value), id } : [];
@@ -160,11 +161,11 @@ export class PlaylistPlan {
 
   /** Returns one record for each playlist, however many files list it. */
   *#playlistsNamed(name: string, lists: readonly CollectedPlaylist[]): Generator<Step, Iterable<PlaylistLine>> {
-    const { people, header } = this.#options;
-    const idsOf = ({ id, song }: { id: ItemId; song: SongId }): EntryIds => [id, people.playlists.recordingOf(song)];
+    const { people, contents, header } = this.#options;
+    const idsOf = ({ id, song }: { id: ItemId; song: SongId }): EntryIds => [id, contents.recordingOf(song)];
     const { existing, wasPrivate, freeId } = this.#earlier(name);
     const namesakes = new SameNamePlaylists();
-    for (const id of existing.keys()) namesakes.add(id, people.playlists.items(id).map(idsOf));
+    for (const id of existing.keys()) namesakes.add(id, people.playlists.storedItems(id).map(idsOf));
     const isPrivate = this.arePrivate || wasPrivate || lists.some((list) => list.isPrivate);
     const wouldExpose = (id: PlaylistId): boolean =>
       isPrivate && (existing.get(id)?.visibility ?? 'private') !== 'private';

@@ -5,7 +5,8 @@ import type { Profile } from '../../user-data/base/profile.ts';
 import { type ItemsEntry, LISTED_PER_ENTRY, type PlaylistEntry, slices } from '../../user-data/imports/entries.ts';
 import type { Part } from '../../user-data/imports/past-imports.ts';
 import { copiedId } from '../../user-data/playlists/derived-ids.ts';
-import type { Item, Playlist } from '../../user-data/playlists/playlist.ts';
+import type { Item } from '../../user-data/playlists/contents.ts';
+import type { Playlist } from '../../user-data/playlists/playlist.ts';
 import type { People } from '../../user-data/user-data.ts';
 
 type Placed = Pick<Item, 'id' | 'addedAt' | 'position'>;

@@ -38,7 +38,7 @@ interface Start extends FollowRequest {
   readonly imported: ReadonlySet<PlaylistId>;
 }
 
-function followerOf({ people, files, file, songs, who }: Start): Playlist | undefined {
+async function followerOf({ people, files, file, songs, who }: Start): Promise<Playlist | undefined> {
   const { following } = people.playlists;
   const { reader, place, content } = file.source;
   const own = people.playlists.all(who.profile).filter(({ id }) => following.isOn(id));
@@ -50,18 +50,21 @@ function followerOf({ people, files, file, songs, who }: Start): Playlist | unde
     following.sourcesOf(id).some((source) => source.content === content) &&
     !hasFileHere(id) &&
     isExactCopy(people, id, { file, songs });
-  const isMoved = ({ id, fileProblem }: Playlist): boolean => {
+  const isMoved = async ({ id, fileProblem }: Playlist): Promise<boolean> => {
     if (fileProblem !== 'missing' || hasFileHere(id)) return false;
     const hasSameName = following.sourcesOf(id).some(({ name }) => name === file.source.name);
     return isExactCopy(people, id, { file, songs }) || (hasSameName && isEditedCopy(people, id, { file, songs }));
   };
   // A folder's hashes leave out its name, so the playlist's name has to tell it from an album with the same songs.
   const alike = own.filter(({ id, name }) => !following.isFolder(id) || comparable(name) === comparable(file.name));
-  return own.find(isSameFile) ?? alike.find(isSameElsewhere) ?? alike.find(isMoved);
+  const same = own.find(isSameFile) ?? alike.find(isSameElsewhere);
+  if (same) return same;
+  for (const playlist of alike) if (await isMoved(playlist)) return playlist;
+  return undefined;
 }
 
 /** An import doesn't record its file, so it is recognised as for a repeated import: by its name and its songs. */
-function earlierImport({ people, file, songs, who, name, imported }: Start): Playlist | undefined {
+async function earlierImport({ people, file, songs, who, name, imported }: Start): Promise<Playlist | undefined> {
   const { playlists } = people;
   const idOf = (song: SongId): SongId => people.recordings().idOf(song);
   const { reader, name: fileName, content } = file.source;
@@ -75,10 +78,13 @@ function earlierImport({ people, file, songs, who, name, imported }: Start): Pla
     comparable(playlist.name) === comparable(name ?? file.name) ||
     (name === undefined && imported.has(playlist.id)) ||
     (name === undefined && hasHadFile(playlist.id));
+  const copies = playlists
+    .all(who.profile)
+    .filter((playlist) => playlist.rules === null && !playlist.isFollowing && isCandidate(playlist));
+  const contents = await playlists.contents(copies);
   const candidates = new SameNamePlaylists();
-  for (const playlist of playlists.all(who.profile)) {
-    if (playlist.rules !== null || playlist.isFollowing || !isCandidate(playlist)) continue;
-    const entries = playlists.storedSongs(playlist.id).map((song) => [idOf(song), playlists.recordingOf(song)]);
+  for (const playlist of copies) {
+    const entries = playlists.storedSongs(playlist.id).map((song) => [idOf(song), contents.recordingOf(song)]);
     candidates.add(playlist.id, entries);
   }
   const wanted = file.entries.map((entry, i) => [
@@ -117,7 +123,7 @@ async function trashEarlierVersion(earlier: PlaylistId, start: Start): Promise<v
   const playlist = playlists.playlist(earlier);
   const isUpdatedByFile = playlist.isFollowing && playlist.fileProblem !== 'missing';
   if (isUpdatedByFile || !mayUndoEdits(earlier, start)) return;
-  const items = playlists.items(earlier);
+  const items = playlists.storedItems(earlier);
   const id = randomId<PlaylistId>();
   const createdAt = Math.round(people.imports.writer.wall());
   await people.imports.writer.write(playlists.recreation(id, { ...playlist, createdAt }, items));
@@ -127,7 +133,7 @@ async function trashEarlierVersion(earlier: PlaylistId, start: Start): Promise<v
 
 export const missingIn = ({ playlists }: People, id: PlaylistId): string[] =>
   playlists
-    .items(id)
+    .storedItems(id)
     .flatMap((item) => calledSongOf(item) ?? [])
     .map(describedSong);
 
@@ -137,8 +143,8 @@ export async function startFollowing(start: Start): Promise<Followed> {
   const name = playlistName(start.name ?? file.name);
   // The catalog knows which computers are forgotten.
   await people.imports.writer.settledRecordings();
-  const existing = followerOf(start) ?? earlierImport(start);
-  if (existing && file.isPartial && lacksSongsOf(people, existing.id, songs))
+  const existing = (await followerOf(start)) ?? (await earlierImport(start));
+  if (existing && file.isPartial && (await lacksSongsOf(people, existing.id, songs)))
     throw new PeerError('BUSY', `${file.name} is still being scanned, or is partly unreadable; try again later`);
   const id = existing?.id ?? freeId(start);
   // A private playlist of this name may be an earlier import whose songs have changed too much to recognise it.

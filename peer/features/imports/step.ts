@@ -6,6 +6,7 @@ import type { Change } from '../../replication/transaction.ts';
 import type { Entry } from '../../user-data/imports/entries.ts';
 import type { ImportedPlays } from '../../user-data/imported-plays.ts';
 import type { Part, PastImport } from '../../user-data/imports/past-imports.ts';
+import type { PlaylistContents } from '../../user-data/playlists/contents.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Collection } from './collected.ts';
 import type { FollowedList } from './follow-step.ts';
@@ -16,6 +17,8 @@ export interface PlanOptions {
   /** The library's song for each key of the collection that has one. */
   readonly matches: ReadonlyMap<string, SongId>;
   readonly people: People;
+  /** The person's playlists. */
+  readonly contents: PlaylistContents;
   readonly library: Library;
   readonly artistsByKey: (key: string) => readonly Artist[];
   /** The records of the person's earlier imports. */

@@ -124,7 +124,7 @@ export class Undo {
     const unchanged = creations.find(({ fingerprint }) => fingerprint === playlistFingerprint(playlist));
     const created = unchanged ?? creations[0];
     if (playlist.isFollowing) return this.#following({ ...own, playlist }, recorded, unchanged);
-    const present = people.playlists.items(playlist.id);
+    const present = people.playlists.storedItems(playlist.id);
     let removed = present.filter((item) => own.items.get(itemFingerprint(item)));
     const heirs = recorded.filter((other) => other !== own);
     for (const { from, entries, items, itemIds } of heirs) {

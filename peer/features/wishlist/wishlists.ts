@@ -45,9 +45,9 @@ function sizeOf({ ranking }: Pick<Cached, 'ranking'>): number {
 
 /** The late songs in a person's playlists that haven't arrived. */
 export async function missingItems(people: People, profile: Profile): Promise<CalledSong[]> {
-  const { playlists } = people;
-  await playlists.late.update(playlists.all(profile));
-  const items = playlists.all(profile).flatMap(({ id }) => playlists.items(id));
+  const own = people.playlists.all(profile);
+  const contents = await people.playlists.contents(own);
+  const items = own.flatMap(({ id }) => [...contents.items(id)]);
   return items.flatMap((item) => (people.recordings().playable(item.track) ? [] : (calledSongOf(item) ?? [])));
 }
 

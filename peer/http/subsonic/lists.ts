@@ -158,7 +158,7 @@ export const lists: Endpoints = {
       count: pageIn(call).limit,
       genre,
       years: { from, to },
-      without: await peer.people((people) => new Unwanted(people, who.profile, all, { chosen })),
+      without: await peer.people((people) => Unwanted.of(people, who.profile, all, { chosen })),
     });
     return { randomSongs: { song: await toSubsonicSongs(call, await songsOf(call, ids)) } };
   },

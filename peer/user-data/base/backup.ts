@@ -46,7 +46,9 @@ interface BackupCode<People, Saved extends { readonly type: string }, Restored> 
   readonly merger: (context: MergeContext<People>) => Merger<Restored>;
   /** Replaces that trial if the merger writes anything itself, or if a record holds many items. The result counts what
    *  the house never had of a record. The merger must then leave out deleted items itself, if `onlyMissing` is set. */
-  readonly unseenCounter?: (target: MergeTarget<People>) => (record: Restored) => Partial<Record<OfferedCount, number>>;
+  readonly unseenCounter?: (
+    target: MergeTarget<People>,
+  ) => (record: Restored) => Promise<Partial<Record<OfferedCount, number>>>;
   /** The songs whose tags the backup must include, apart from the record's `song`. */
   readonly songsIn?: (record: Restored) => readonly SongId[];
   /** The id of the picture that the backup must include; empty for none. */

@@ -58,10 +58,12 @@ export interface WriterOptions {
   /** The files of one encoding of a track, with their own tags. Default: none. */
   readonly filesOf?: (song: SongId) => Promise<readonly FileDescription[]>;
   /** Finds the songs of playlist entries that were stored by name. Default: finds none. */
-  readonly matchNames?: (names: ReadonlyMap<SongId, PlaylistEntry>) => NameMatches;
+  readonly matchNames?: (names: Iterable<[SongId, PlaylistEntry]>) => NameMatches;
   readonly recordings: () => SongRelations;
   /** Resolves when `recordings` includes every file that is known so far. Default: at once. */
   readonly catalogSettled?: () => Promise<void>;
+  /** Whether songs are arriving in bulk, so that `catalogSettled` would take long. Default: false. */
+  readonly isCatalogIndexing?: () => boolean;
   /** Logical time of the latest event. */
   readonly lamport: () => Lamport;
   /** Wall time, for display only. */
@@ -146,13 +148,17 @@ export class Writer {
     return (await this.#options.filesOf?.(song)) ?? [];
   }
 
-  async *matchNames(names: ReadonlyMap<SongId, PlaylistEntry>): NameMatches {
-    if (names.size > 0) yield* this.#options.matchNames?.(names) ?? [];
+  async *matchNames(names: Iterable<[SongId, PlaylistEntry]>): NameMatches {
+    yield* this.#options.matchNames?.(names) ?? [];
   }
 
   /** For queries, whose callers wait for the catalog. */
   get recordings(): SongRelations {
     return this.#options.recordings();
+  }
+
+  get isCatalogIndexing(): boolean {
+    return this.#options.isCatalogIndexing?.() ?? false;
   }
 
   /** For commands, which must not choose ids from a catalog that is still loading. */

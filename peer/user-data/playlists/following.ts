@@ -18,6 +18,7 @@ import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
 import type { NamedProfile } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
+import type { Item } from './contents.ts';
 import type { Details } from './playlist-details.ts';
 import {
   type CalledSong,
@@ -46,7 +47,6 @@ import {
   UNLISTED,
 } from './follow-records.ts';
 
-type Item = ItemRecord & { readonly id: ItemId };
 type NewRecord = Omit<PlaylistRecord, 'born'> & Details;
 
 export interface FollowingOptions {

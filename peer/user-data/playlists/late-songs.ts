@@ -1,5 +1,6 @@
 // A late song is a playlist entry that was stored by name, because the library didn't have it. This view caches the
 // song that each name matches now. It writes nothing, so an entry moves to a better match when one arrives.
+// It is private to the playlists, whose readers get the matches through contents.ts.
 import { EventEmitter } from 'node:events';
 import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import type { Writer } from '../base/writer.ts';
@@ -7,6 +8,8 @@ import type { CalledSong } from './playlist-records.ts';
 
 /** Late songs by their stored ids. */
 export type LateNames = ReadonlyMap<SongId, CalledSong>;
+
+export type SomePlaylists = readonly { readonly id: PlaylistId }[];
 
 /** About 100 ms of work. */
 const QUICK_MATCHES_MAX = 500;
@@ -30,10 +33,15 @@ export class LateSongs extends EventEmitter<{ change: [] }> {
   }
 
   /** Matches the names in these playlists that are new, or were matched before the library last changed. */
-  async update(playlists: readonly { readonly id: PlaylistId }[], signal?: AbortSignal): Promise<void> {
+  async update(playlists: SomePlaylists, signal?: AbortSignal): Promise<void> {
+    // Ordinary playlists don't wait for the library.
+    if (playlists.every(({ id }) => this.#namesIn(id).size === 0)) return;
     const recordings = await this.#writer.settledRecordings();
-    const [libraryVersion, before] = [recordings.version, this.version];
-    for await (const [stored, match] of this.#writer.matchNames(this.#outdated(playlists))) {
+    const libraryVersion = recordings.version;
+    const before = this.version;
+    const outdated = this.#outdated(playlists);
+    if (outdated.size === 0) return;
+    for await (const [stored, match] of this.#writer.matchNames(this.#stillOutdated(outdated, libraryVersion))) {
       if (signal?.aborted) return;
       const known = this.#matches.get(stored);
       if (known && known.libraryVersion > libraryVersion) continue;
@@ -45,18 +53,25 @@ export class LateSongs extends EventEmitter<{ change: [] }> {
     if (this.version !== before) this.emit('change');
   }
 
-  /** Lists of playlists don't wait for a long update, but leave it to the background task. */
-  async updateIfQuick(playlists: readonly { readonly id: PlaylistId }[]): Promise<void> {
+  /** Leaves it to the background task if there are many names, or if matching would have to wait for the library. */
+  async updateIfQuick(playlists: SomePlaylists): Promise<void> {
+    if (this.#writer.isCatalogIndexing) return;
     const { size } = this.#outdated(playlists);
     if (size > 0 && size <= QUICK_MATCHES_MAX) await this.update(playlists);
   }
 
-  #outdated(playlists: readonly { readonly id: PlaylistId }[]): LateNames {
+  #outdated(playlists: SomePlaylists): LateNames {
     const { version } = this.#writer.recordings;
     const names = new Map<SongId, CalledSong>();
     for (const { id } of playlists)
       for (const [stored, name] of this.#namesIn(id))
         if (this.#matches.get(stored)?.libraryVersion !== version) names.set(stored, name);
     return names;
+  }
+
+  /** Skips the names that another update has matched in the meantime, so that simultaneous readers share the work. */
+  *#stillOutdated(names: LateNames, libraryVersion: number): Generator<[SongId, CalledSong]> {
+    for (const [stored, name] of names)
+      if (this.#matches.get(stored)?.libraryVersion !== libraryVersion) yield [stored, name];
   }
 }

@@ -10,7 +10,8 @@ import type { ActionsOf } from '../base/kind.ts';
 import { restoredFollow } from './follow-records.ts';
 import { PLAYLIST_LINE, type PlaylistLine, type SavedItem } from './playlist-line.ts';
 import { adderOf, calledSongOf, ITEM, ITEM_KEY, PLAYLIST, withFileMark } from './playlist-records.ts';
-import type { Item, Playlist, playlists as playlistKind } from './playlist.ts';
+import type { Item, PlaylistContents } from './contents.ts';
+import type { Playlist, playlists as playlistKind } from './playlist.ts';
 import { copiedId, movedFinder, twinFinder } from './derived-ids.ts';
 import { strictest, strictestSince, visibilityByName } from './restored-visibility.ts';
 
@@ -39,15 +40,15 @@ function toItem(record: SavedItem, playlist: PlaylistId, { people, idOf, unknown
 }
 
 /** The items that the playlist lacks. A song that was removed and added again is not added a second time. */
-function lacking(items: readonly Item[], present: readonly Item[], { playlists }: People): Item[] {
+function lacking(items: readonly Item[], present: readonly Item[], contents: PlaylistContents): Item[] {
   const [wantedIds, presentIds] = [new Set(items.map(({ id }) => id)), new Set(present.map(({ id }) => id))];
   const added = new Map<SongId, number>();
   for (const { id, song } of present)
-    if (!wantedIds.has(id)) added.set(playlists.recordingOf(song), (added.get(playlists.recordingOf(song)) ?? 0) + 1);
+    if (!wantedIds.has(id)) added.set(contents.recordingOf(song), (added.get(contents.recordingOf(song)) ?? 0) + 1);
   return items.filter(({ id, song }) => {
     if (presentIds.has(id)) return false;
-    const count = added.get(playlists.recordingOf(song)) ?? 0;
-    added.set(playlists.recordingOf(song), Math.max(0, count - 1));
+    const count = added.get(contents.recordingOf(song)) ?? 0;
+    added.set(contents.recordingOf(song), Math.max(0, count - 1));
     return count === 0;
   });
 }
@@ -57,6 +58,12 @@ function firstIdOf({ id, profile, formerProfile }: PlaylistLine, { playlists }: 
   const owner = (playlists.find(playlists.currentId(id)) ?? playlists.deleted(id))?.profile;
   const isOwn = owner === undefined ? formerProfile === undefined : owner === profile;
   return isOwn ? id : copiedId(id, profile);
+}
+
+/** Reads the playlist that a saved one would merge into. */
+function contentsFor(record: PlaylistLine, people: People): Promise<PlaylistContents> {
+  const id = people.playlists.currentId(firstIdOf(record, people));
+  return people.playlists.contents([{ id }]);
 }
 
 interface MergedPlaylist {
@@ -71,7 +78,11 @@ interface MergedPlaylist {
 
 /** A playlist that exists keeps its name, settings and order, and gains no songs while it follows a file. One that was
  *  deleted returns under a derived id. */
-export function mergePlaylist(record: PlaylistLine, context: MergeTarget<People>): MergedPlaylist {
+export function mergePlaylist(
+  record: PlaylistLine,
+  context: MergeTarget<People>,
+  contents: PlaylistContents,
+): MergedPlaylist {
   const { playlists } = context.people;
   const first = firstIdOf(record, context.people);
   const id = playlists.currentId(first);
@@ -88,8 +99,8 @@ export function mergePlaylist(record: PlaylistLine, context: MergeTarget<People>
       : playlists.recreation(id, playlist, items);
     return { id, changes, isNew: true, visibility, songs: items.length, overflow: 0 };
   }
-  const present = playlists.items(id);
-  const wanted = playlists.following.isFollowed(id) ? [] : lacking(items, present, context.people);
+  const present = playlists.storedItems(id);
+  const wanted = playlists.following.isFollowed(id) ? [] : lacking(items, present, contents);
   const added = wanted.slice(0, Math.max(0, PLAYLIST_ITEMS_MAX - present.length));
   const changes = added.map((item) => ({
     key: ITEM_KEY.of({ playlist: id, item: item.id }),
@@ -129,14 +140,16 @@ function withoutDeleted(record: PlaylistLine, people: People): PlaylistLine | un
 }
 
 /** Returns a function that counts a playlist that never existed here, or else the songs that it never had here. */
-function unseenCounter(target: MergeTarget<People>): (saved: PlaylistLine) => Partial<Record<OfferedCount, number>> {
+function unseenCounter(
+  target: MergeTarget<People>,
+): (saved: PlaylistLine) => Promise<Partial<Record<OfferedCount, number>>> {
   const { people } = target;
   const withLocalId = localIdFinder(people);
-  return (saved) => {
+  return async (saved) => {
     const record = withoutDeleted(withLocalId(saved), people);
     if (!record) return {};
     if (!people.playlists.find(firstIdOf(record, people))) return { playlists: 1 };
-    return { playlistSongs: mergePlaylist(record, target).songs };
+    return { playlistSongs: mergePlaylist(record, target, await contentsFor(record, people)).songs };
   };
 }
 
@@ -149,7 +162,12 @@ function playlistMerger(context: MergeContext<People>): (record: PlaylistLine) =
     if (!record) return [];
     // A new playlist's register names the logical time at which it is written.
     await context.flush();
-    const merged = mergePlaylist({ ...record, visibility: strictest(record.visibility, ofNamesake(record)) }, context);
+    const contents = await contentsFor(record, people);
+    const merged = mergePlaylist(
+      { ...record, visibility: strictest(record.visibility, ofNamesake(record)) },
+      context,
+      contents,
+    );
     context.playlistIds.set(saved.id, merged.id);
     const visibility = strictest(record.visibility, merged.visibility);
     if (visibility !== merged.visibility) {
@@ -171,7 +189,7 @@ export const playlistBackup: Backup<People, PlaylistLine> = {
   parsers: { playlist: PLAYLIST_LINE.decode },
   async *export({ people }) {
     for (const { id, profile, name, createdAt, visibility, comment, cover, rules } of people.playlists.all()) {
-      const items = people.playlists.items(id).map((item) => ({
+      const items = people.playlists.storedItems(id).map((item) => ({
         id: item.id,
         song: item.song,
         position: item.position,

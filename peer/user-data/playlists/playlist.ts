@@ -26,13 +26,13 @@ import { concession } from '../base/privacy-choice.ts';
 import type { FileProblem } from '../../../lib/user-data/file-problems.ts';
 import { Following } from './following.ts';
 import { type FollowRecords, followRegister, isUnlisted } from './follow-records.ts';
-import { type LateNames, LateSongs } from './late-songs.ts';
+import { type ContentsSource, type Item, PlaylistContents, type ShownItem } from './contents.ts';
+import { type LateNames, LateSongs, type SomePlaylists } from './late-songs.ts';
 import { arrange } from './reorder.ts';
 import { place } from './placing.ts';
 import { type AllDetails, DETAIL_KEYS, detailChanges, detailRegister, type Details, detailsOf, restoredVisibility, VISIBILITY_SCALE } from './playlist-details.ts';
 import { byBirth, shownNames } from './playlist-names.ts';
 import {
-  adderOf,
   calledItem,
   type CalledSong,
   calledSongOf,
@@ -82,18 +82,6 @@ export interface Playlist extends PlaylistRecord, Details {
 
 export interface DeletedPlaylist extends Playlist {
   readonly deletion: Deletion;
-}
-
-export interface Item extends ItemRecord {
-  readonly id: ItemId;
-}
-
-export interface ShownItem extends Item {
-  /** The id under which the library lists the song now. `song` is the stored id, which edits write back. */
-  readonly track: SongId;
-  readonly adder: Profile | undefined;
-  /** Name of the profile that added it; null if unknown. */
-  readonly addedBy: string | null;
 }
 
 export interface NewPlaylist extends Partial<Details> {
@@ -171,18 +159,20 @@ const alphabetically = (a: string, b: string): number => (a < b ? -1 : a > b ? 1
 
 class Playlists {
   readonly following: Following;
-  readonly late: LateSongs;
+  readonly #lateSongs: LateSongs;
+  readonly #contentsSource: ContentsSource;
   readonly #writer: Writer;
   readonly #shown: () => Shown;
 
   constructor(writer: Writer, shown: () => Shown) {
     this.#writer = writer;
     this.#shown = shown;
-    this.late = new LateSongs(writer, (id) => this.lateNames(id));
+    this.#lateSongs = new LateSongs(writer, (id) => this.#lateNames(id));
+    this.#contentsSource = { writer, lateSongs: this.#lateSongs, storedItems: (id) => this.storedItems(id) };
     this.following = new Following({
       writer,
       data: shown,
-      items: (id) => this.#storedItems(id),
+      items: (id) => this.storedItems(id),
       isRemoved: (id, item) => this.isRemoved(id, item),
       newItem: (song, by) => this.#newItem(song, by),
       creation: (id, playlist) => this.recreation(id, playlist, []),
@@ -302,7 +292,7 @@ class Playlists {
     return revisions.get(playlist) ?? {};
   }
 
-  lateNames(playlist: PlaylistId): LateNames {
+  #lateNames(playlist: PlaylistId): LateNames {
     const revision = this.revisionOf(playlist);
     if (revision.lateNames) return revision.lateNames;
     const names = new Map<SongId, CalledSong>();
@@ -313,45 +303,45 @@ class Playlists {
     return (revision.lateNames = names);
   }
 
-  /** Like `items`, but first looks for late songs that have just arrived. */
-  async currentItems(id: PlaylistId): Promise<readonly ShownItem[]> {
-    await this.late.update([{ id }]);
-    return this.items(id);
+  hasLateSongs(playlist: PlaylistId): boolean {
+    return this.#lateNames(playlist).size > 0;
   }
 
-  /** The recording that an item's stored id stands for. */
-  recordingOf(stored: SongId): SongId {
-    return this.#writer.recordings.idOf(this.late.songOf(stored));
+  /** Items in the order of the list, with the songs that the library has for them now. */
+  async items(id: PlaylistId): Promise<readonly ShownItem[]> {
+    await this.#writer.settledRecordings();
+    return [...(await this.contents([{ id }])).items(id)];
   }
 
-  /** Items in the order of the list. */
-  items(playlist: PlaylistId): readonly ShownItem[] {
-    return [...this.eachItem(playlist)];
+  /** Reads several playlists at once, with every late song that has arrived. */
+  async contents(playlists: SomePlaylists): Promise<PlaylistContents> {
+    await this.#lateSongs.update(playlists);
+    return new PlaylistContents(this.#contentsSource, playlists);
   }
 
-  /** The same, one at a time. The library remembers the last song that it found, so looking up each track is free. */
-  *eachItem(playlist: PlaylistId): Generator<ShownItem> {
-    // Checking a profile is slow, and a long playlist has only a few.
-    const adders = new Map<unknown, Pick<ShownItem, 'adder' | 'addedBy'>>();
-    for (const item of this.#storedItems(playlist)) {
-      const { id, song, position, addedAt, rest } = item;
-      const stored = ITEM.readLater(item, 'adder');
-      let by = adders.get(stored);
-      if (!by) {
-        const adder = adderOf(item);
-        adders.set(stored, (by = { adder, addedBy: adder === undefined ? null : this.#writer.nameOf(adder) }));
-      }
-      yield { id, song, position, addedAt, rest, track: this.#trackOf(item), adder: by.adder, addedBy: by.addedBy };
-    }
+  /** For overviews such as Home, which must not wait for long. If matching the late songs would take more than a moment,
+   *  this has their previous matches, and `onLateSongsChange` reports the new ones. */
+  async contentsSoFar(playlists: SomePlaylists): Promise<PlaylistContents> {
+    await this.#lateSongs.updateIfQuick(playlists);
+    return new PlaylistContents(this.#contentsSource, playlists);
+  }
+
+  /** For the background task, which finds the late songs that nobody is asking for, so that open pages learn of them. */
+  matchLateSongs(signal: AbortSignal): Promise<void> {
+    return this.#lateSongs.update(this.all(), signal);
+  }
+
+  onLateSongsChange(listener: () => void): void {
+    this.#lateSongs.on('change', listener);
   }
 
   /** The stored ids of the songs, in the order of the list. */
   storedSongs(playlist: PlaylistId): readonly SongId[] {
-    return this.#storedItems(playlist).map(({ song }) => song);
+    return this.storedItems(playlist).map(({ song }) => song);
   }
 
   /** Items in the order of the list, without looking up their songs. */
-  #storedItems(playlist: PlaylistId): readonly Item[] {
+  storedItems(playlist: PlaylistId): readonly Item[] {
     const { playlists, items } = this.#shown();
     if (!playlists.has(playlist)) return [];
     const stored: Item[] = [];
@@ -359,14 +349,6 @@ class Playlists {
       stored.push({ id, song, position, addedAt, rest });
     });
     return stored.sort((a, b) => alphabetically(a.position, b.position) || alphabetically(a.id, b.id));
-  }
-
-  /** An item stays on the album that it was picked from, for as long as that album has the recording. */
-  #trackOf(item: ItemRecord): SongId {
-    const { recordings } = this.#writer;
-    const picked = ITEM.readLater(item, 'pickedTrack');
-    const isSame = picked !== undefined && recordings.idOf(picked) === recordings.idOf(item.song);
-    return recordings.trackOf(isSame ? picked : this.late.songOf(item.song));
   }
 
   /** @throws PeerError BAD_USAGE, EXISTS, NOT_FOUND */
@@ -401,7 +383,7 @@ class Playlists {
       const isNew = (_: unknown, i: number): boolean => !isUsed?.[i];
       const songs = all.filter(isNew);
       this.#writer.checkSongs(songs.filter((song) => typeof song === 'string'));
-      const items = this.#storedItems(id);
+      const items = this.storedItems(id);
       const { changes, added } = this.#insert(id, items, { songs, at, by, times: times?.filter(isNew), ids: ids?.filter(isNew) });
       const introduced = by === undefined ? [] : this.#writer.introduce(by);
       return { items: ids ?? added, acknowledged: await this.#writer.write([...introduced, ...changes]) };
@@ -412,7 +394,7 @@ class Playlists {
    *  @throws PeerError NOT_FOUND when none was */
   remove(id: PlaylistId, items: readonly ItemId[]): Promise<{ readonly removed: number; readonly acknowledged: Acknowledgement }> {
     return this.#itemsInTurn(id, async () => {
-      const there = new Set(this.#storedItems(id).map((item) => item.id));
+      const there = new Set(this.storedItems(id).map((item) => item.id));
       const removed = [...new Set(items)].filter((item) => there.has(item));
       if (removed.length === 0) throw new PeerError('NOT_FOUND', 'this item is no longer in the playlist');
       const acknowledged = await this.#writer.write(removed.flatMap((item) => removal(id, item)));
@@ -433,7 +415,7 @@ class Playlists {
    *  @throws PeerError NOT_FOUND */
   move(id: PlaylistId, { item, to }: { readonly item: ItemId; readonly to: number }): Promise<Acknowledgement> {
     return this.#itemsInTurn(id, async () => {
-      const items = this.#storedItems(id);
+      const items = this.storedItems(id);
       const moving = items.find((other) => other.id === item);
       if (!moving) throw new PeerError('NOT_FOUND', 'this item is no longer in the playlist');
       const others = items.filter((other) => other.id !== item);
@@ -448,7 +430,7 @@ class Playlists {
   arrange(id: PlaylistId, songs: readonly SongId[], shown: ReadonlySet<ItemId>): Promise<Acknowledgement> {
     return this.#itemsInTurn(id, async () => {
       if (songs.length > PLAYLIST_ITEMS_MAX) refuseSize();
-      const items = this.items(id).filter((item) => shown.has(item.id));
+      const items = (await this.items(id)).filter((item) => shown.has(item.id));
       // An app may send the ids of files that have been replaced since it loaded the list.
       const { moved, added, removed } = arrange(
         items.map((item) => ({ ...item, song: item.track })),

@@ -103,7 +103,7 @@ appTest('song lists', async (t, watch) => {
     await dragTo(page, inAlbum!('Tide D'), page.locator('.queue-panel h2'));
     await becomes(() => following(page), 'DCEBD');
     await dragTo(page, inAlbum!('Tide B'), page.locator('.side').getByRole('link', { name: 'Empty' }));
-    const items = () => peer.core.people(({ playlists }) => playlists.items(empty.id));
+    const items = () => peer.core.people(({ playlists }) => playlists.storedItems(empty.id));
     await until('the playlist has the song', SOON_MS, items, ([item]) => item?.song === songs[1]?.id);
   });
 

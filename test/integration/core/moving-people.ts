@@ -167,7 +167,7 @@ t.test('a namesake is brought under a new name, the same from every computer', a
     ],
   );
   const diary = await theirs.playlistOf('Anna-2');
-  t.equal(await theirs.as('Anna', ({ playlists }) => playlists.items(diary)[0]?.addedBy), 'Anna-2');
+  t.equal(await theirs.as('Anna', async ({ playlists }) => (await playlists.items(diary))[0]?.addedBy), 'Anna-2');
   t.match(await ours.run(['join', '--bring', '--same', 'Anna']), { code: 2, stderr: /already here as Anna-2/ });
 });
 
@@ -509,7 +509,7 @@ async function withBackup(t: Test, { hasAccounts }: { readonly hasAccounts: bool
 const everyoneOn = ({ peer }: Computer) =>
   peer.core.people(({ profiles, playlists, stars, plays }) =>
     profiles.all().map(({ profile, name }) => {
-      const lengths = playlists.all(profile).map(({ id }) => playlists.items(id).length);
+      const lengths = playlists.all(profile).map(({ id }) => playlists.storedItems(id).length);
       return [name, lengths, stars.of(profile).length, plays.of(profile).map(({ times }) => times)];
     }),
   );

@@ -340,10 +340,10 @@ t.test('what people make on one machine is on the other, and stays when the firs
   await a.core.people(({ stars }) => stars.star(anna, [{ what: 'song', id: alpha }]));
   await heard;
   const starred = (peer: Peer): Promise<readonly SongId[]> => peer.core.people(({ stars }) => stars.of(anna.profile).map(({ song }) => song));
-  const songsIn = (peer: Peer): Promise<readonly SongId[]> => peer.core.people(({ playlists }) => playlists.items(id).map(({ song }) => song));
+  const songsIn = (peer: Peer): Promise<readonly SongId[]> => peer.core.people(({ playlists }) => playlists.storedItems(id).map(({ song }) => song));
   const of = async (peer: Peer): Promise<unknown> => [await peer.core.people(({ playlists }) => playlists.all(anna.profile)), await starred(peer)];
   await until('both show the same', SOON_MS, () => Promise.all([of(a), of(b)]), ([mine, theirs]) => JSON.stringify(mine) === JSON.stringify(theirs) && JSON.stringify(theirs).includes(alpha));
-  const [, second] = await b.core.people(({ playlists }) => playlists.items(id));
+  const [, second] = await b.core.people(({ playlists }) => playlists.storedItems(id));
   await b.core.people(({ playlists }) => playlists.move(id, { item: second?.id as ItemId, to: 0 }));
   await b.core.people(({ stars }) => stars.unstar(anna, [{ what: 'song', id: alpha }]));
   await until('the other sees the move', SOON_MS, () => songsIn(a), ([first]) => first === beta);

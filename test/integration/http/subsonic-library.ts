@@ -128,7 +128,7 @@ t.test('on an open network', async (t) => {
       'Hi',
       true,
       '',
-      people.playlists.items(stored).map(({ track }) => track),
+      (await people.playlists.items(stored)).map(({ track }) => track),
     ]);
     const changedAt = await changeTimes.of(`playlist/${stored}`, released);
     t.equal(changedAt, Date.parse(playlist.changed), 'the contents are noted as earlier releases noted them');

@@ -126,7 +126,7 @@ async function dataOf({ peer }: Computer, person: string): Promise<object> {
   const titleOf = (song: SongId): string => library.song(song)?.title ?? 'missing';
   const all = await peer.core.people(({ playlists, stars, ratings, hidden, plays }) => ({
     lists: Object.fromEntries(
-      playlists.all(profile).map(({ id, name }) => [name, playlists.items(id).map(({ song }) => titleOf(song))]),
+      playlists.all(profile).map(({ id, name }) => [name, playlists.storedItems(id).map(({ song }) => titleOf(song))]),
     ),
     likes: stars.of(profile).map(({ song }) => titleOf(song)),
     names: [...stars.albumsOf(profile), ...stars.artistsOf(profile)].map(({ name }) => name),

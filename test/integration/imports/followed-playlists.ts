@@ -43,7 +43,7 @@ t.test('an edit that arrives during a conversion is refused, instead of being lo
   const trash = playlists.delete.bind(playlists);
   let edit: Promise<unknown> | undefined;
   replace(t, playlists, 'delete', (...args) => {
-    edit = playlists.move(id, { item: playlists.items(id)[0]!.id, to: 2 }).catch(messageOf);
+    edit = playlists.move(id, { item: playlists.storedItems(id)[0]!.id, to: 2 }).catch(messageOf);
     return trash(...args);
   });
   await follow(attic, folders.file);
@@ -76,7 +76,8 @@ t.test(
     await save(folders.file, ['Toad', 'Owl', 'Moth', 'Owl', 'Newt']);
     t.same(...(await shows(api, 'Evening (follows): Toad Owl Moth Owl Newt?')));
     await writeAlbum(folders.music, { ...DUSK, titles: ['Newt'] });
-    const lacking = () => attic.peer.core.people(({ playlists }) => playlists.items(id).filter(({ rest }) => rest[0]));
+    const lacking = () =>
+      attic.peer.core.people(({ playlists }) => playlists.storedItems(id).filter(({ rest }) => rest[0]));
     t.same(...(await eventually(lacking, [])), 'a song that arrives later is stored by its id');
 
     const withoutStatus = async () => (await storedOn(attic)).filter((line) => !line.includes('/status '));

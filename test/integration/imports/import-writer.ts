@@ -67,7 +67,12 @@ t.test('imports', async (t) => {
     t.same(await core.people(({ profiles }) => profiles.all()), []);
     t.same({ ...(await run('Anna', { export: records })), scanning: preview.scanning }, preview);
     await core.people(({ playlists, stars, ratings, hidden }) => {
-      t.match(playlists.items(playlists.all(profile)[0]!.id), [{ song: pier }, {}, { song: dunes }, { song: pier }]);
+      t.match(playlists.storedItems(playlists.all(profile)[0]!.id), [
+        { song: pier },
+        {},
+        { song: dunes },
+        { song: pier },
+      ]);
       t.same([stars.at(profile, dunes), stars.count(profile), ratings.ratingOf(profile, pier)], [MARCH, 3, 4]);
       t.same(hidden.songsOf(profile), [dunes]);
     });
@@ -90,7 +95,7 @@ t.test('imports', async (t) => {
     core.people(({ playlists }) =>
       playlists
         .all(profileNamed(name).profile)
-        .map(({ id }) => playlists.items(id).length)
+        .map(({ id }) => playlists.storedItems(id).length)
         .sort((a, b) => a - b),
     );
 

@@ -109,7 +109,7 @@ t.test('what the person did before or since stays', async (t) => {
     const [renamed, seaside, sorted] = playlists.all().map((playlist) => playlist.id);
     await playlists.rename(renamed!, 'Mine');
     await playlists.add(seaside!, { songs: [gull] });
-    await playlists.move(sorted!, { item: playlists.items(sorted!)[1]!.id, to: 0 });
+    await playlists.move(sorted!, { item: playlists.storedItems(sorted!)[1]!.id, to: 0 });
     await stars.star(anna, [{ what: 'song', id: pier }]);
     await ratings.rate(anna, { what: 'song', id: pier }, 4);
     await ratings.rate(anna, { what: 'song', id: dunes }, 5);

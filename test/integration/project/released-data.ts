@@ -66,7 +66,7 @@ async function shownBy(peer: Peer): Promise<Readonly<Record<string, string>>> {
   };
   await peer.core.people(async ({ profiles, playlists, stars, ratings, plays, queues }) => {
     for (const { id, owner, shownName } of playlists.all())
-      lists[`${owner}'s playlist ${shownName}`] = await titles(playlists.items(id));
+      lists[`${owner}'s playlist ${shownName}`] = await titles(playlists.storedItems(id));
     for (const { profile, name } of profiles.all()) {
       lists[`${name}'s stars`] = await titles(stars.of(profile));
       lists[`${name}'s ratings`] = await Promise.all(

@@ -204,7 +204,7 @@ t.test('backup lines accept the same fields, in the same order, and restore the 
   const kindBefore = (await earlierModule('playlist')).playlists;
   compare(t, 'restored playlists', samplesOf(line, 40).map(before.playlistBackup.parsers.playlist), {
     before: (record) => before.mergePlaylist(record, target(kindBefore)),
-    now: (record) => mergePlaylist(record, target(playlists)),
+    now: (record) => mergePlaylist(record, target(playlists), {} as Untyped),
   });
 
   const placed = fc.constantFrom(ID, 'others');

@@ -6,12 +6,15 @@ t.test('a like updates the weights without reading the history again', async (t)
   let [liked, historyReads] = [['played', 'dropped', 'kept'], 0];
   const favourites = new Favourites({
     clock: { now: () => 0 },
-    catalog: { current: { song: () => undefined, recordings: { idOf: (id: string) => id } } } as never,
+    catalog: {
+      settled: async () => undefined,
+      current: { song: () => undefined, recordings: { idOf: (id: string) => id } },
+    } as never,
     people: {
       plays: { ofAll: () => (historyReads++, new Map([['played', 3]])) },
       profiles: { all: () => [{ profile: 'ann' }] },
       stars: { of: () => liked.map((song) => ({ song })), albumsOf: () => [] },
-      playlists: { all: () => [], late: { update: async () => undefined } },
+      playlists: { all: () => [], contents: async () => ({}) },
       settled: async () => undefined,
     } as never,
   });

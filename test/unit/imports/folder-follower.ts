@@ -48,7 +48,7 @@ async function followedFolder(t: Test) {
     music.hasChangesToScan = !isFinished;
     follower.scanChanged();
     await follower.task.runNow();
-    return [playlists.items(ANNAS_PLAYLIST).length, playlists.following.problemOf(ANNAS_PLAYLIST)];
+    return [playlists.storedItems(ANNAS_PLAYLIST).length, playlists.following.problemOf(ANNAS_PLAYLIST)];
   };
   await afterScanning(3);
   return afterScanning;

@@ -10,7 +10,7 @@ const exported = (...songs: ImportedSong[]) => ({ Exportify: [{ type: 'playlist'
 
 async function itemsOn({ people }: ImportingComputer) {
   await people.settled();
-  return people.playlists.currentItems(people.playlists.all(anna.profile)[0]!.id);
+  return people.playlists.items(people.playlists.all(anna.profile)[0]!.id);
 }
 
 const tracksOn = async (one: ImportingComputer) => (await itemsOn(one)).map(({ track }) => track);

@@ -51,7 +51,7 @@ t.test('an import with sizes repeats no entry of one without them, as release 0.
     await computer.import({ server: [{ type: 'playlist', name: 'Rips', songs }] });
   }
   const { playlists } = computer.people;
-  const lengths = playlists.all(anna.profile).map(({ id }) => playlists.items(id).length);
+  const lengths = playlists.all(anna.profile).map(({ id }) => playlists.storedItems(id).length);
   t.strictSame(lengths, [2]);
 });
 

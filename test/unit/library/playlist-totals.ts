@@ -23,7 +23,7 @@ const IN_FIRST = { all: [{ field: 'playlist', op: 'is', value: 'First' }] };
 function house(t: Test) {
   const corrections = new Map<SongId, Correction>();
   const library = emptyLibrary({ of: ({ ids }) => ids.map((id) => corrections.get(id)).find(Boolean) });
-  const catalog = { library: async () => library, soFar: async () => library };
+  const catalog = { library: async () => library, soFar: async () => library, settled: async () => undefined };
   const { people, says } = peopleInMemory({
     knowsSong: () => true,
     recordings: () => library.recordings,
@@ -44,7 +44,7 @@ async function addedUp(
   { library, people, newSmartLists }: ReturnType<typeof house>,
   { id, rules }: Playlist,
 ): Promise<Totals> {
-  const items = people.playlists.items(id);
+  const items = await people.playlists.items(id);
   const songs = rules === null ? items.map(({ track }) => track) : await newSmartLists().songs(id);
   const present = songs.flatMap((song) => library.song(song) ?? []);
   return {
@@ -95,10 +95,11 @@ t.test('kept totals equal computed ones through edits, deleted songs and merges'
       add: (list) => playlists.add(list, { songs: [song(), song()], at: 0, by: oneOf(random, [anna, ben]) }),
       import: (list) => playlists.add(list, { songs: [{ artist: 'A', title: audio(), album: '', durationMs: 1 }] }),
       remove: (list) =>
-        playlists.items(list).length > 0 && playlists.remove(list, [oneOf(random, playlists.items(list)).id]),
+        playlists.storedItems(list).length > 0 &&
+        playlists.remove(list, [oneOf(random, playlists.storedItems(list)).id]),
       move: (list) =>
-        playlists.items(list).length > 0 &&
-        playlists.move(list, { item: oneOf(random, playlists.items(list)).id, to: 0 }),
+        playlists.storedItems(list).length > 0 &&
+        playlists.move(list, { item: oneOf(random, playlists.storedItems(list)).id, to: 0 }),
       'add elsewhere': (list) => {
         const item = { song: song(), position: 'a1' as Position, addedAt: 1e12 + below(1_000), rest: [] };
         says(OTHER, ITEM_KEY.of({ playlist: list, item: randomHalfId() }), ITEM.encode(item));

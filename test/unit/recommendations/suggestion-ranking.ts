@@ -67,7 +67,7 @@ function peopleOf({ plays = new Map(), loved = new Map(), alone = [] }: Listened
     recordings: () => UNRELATED,
     privacy: { isListeningPrivate: () => false },
     profiles: { all: () => [ANNA, BEN].map((profile) => ({ profile, name: profile })) },
-    playlists: { all: () => [], items: () => [], late: { version: 0 } },
+    playlists: { all: () => [], contentsSoFar: async () => ({ lateVersion: 0 }) },
   };
 }
 

@@ -53,7 +53,7 @@ function modelOf(plays: Plays, fetch: () => Promise<Archive | undefined> = async
     recordings: () => UNRELATED,
     plays: { shared: () => new Map(state.isPrivate ? [] : [[ANNA, timesOf(plays)]]) },
     profiles: { all: () => [] },
-    playlists: { all: () => [], late: { version: 0 } },
+    playlists: { all: () => [], contentsSoFar: async () => ({ lateVersion: 0 }) },
   };
   const build = async (times: TimesOfSongs): Promise<Archive> => {
     state.builds += 1;

@@ -152,8 +152,11 @@ t.test("a playlist that is restored to another profile leaves the first owner's 
   await playlists.remove(id, items);
   await playlists.changeDetails(id, { visibility: 'private' });
   for (const profile of ['Bea', 'bea']) await restore(here, backup, { profile });
+  const contents = await playlists.contents(playlists.all());
   t.strictSame(
-    playlists.all().map((one) => [one.owner, one.visibility, playlists.items(one.id).map(({ addedBy }) => addedBy)]),
+    playlists
+      .all()
+      .map((one) => [one.owner, one.visibility, Array.from(contents.items(one.id), ({ addedBy }) => addedBy)]),
     [
       ['Anna', 'private', []],
       ['Bea', 'private', ['Bea']],

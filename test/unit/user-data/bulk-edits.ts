@@ -30,7 +30,7 @@ t.test('a long playlist and many likes take a few reads of the database', async 
   await people.settled();
   t.ok(store.readings - before < 10, `${store.readings - before} reads`);
   t.same(
-    people.playlists.items(id).map(({ song }) => song),
+    people.playlists.storedItems(id).map(({ song }) => song),
     SONGS,
   );
   t.equal(people.stars.count(ANNA.profile), SONGS.length);

@@ -48,7 +48,7 @@ function start(t: Test, { store, replica }: Disk, library: Library, { hasSummari
     onError: (error) => t.error(error),
   });
   const model = new CooccurrenceModel({ people, fetch: async () => undefined, build: async (all) => archiveOf(all) });
-  const catalog = { soFar: async () => library };
+  const catalog = { soFar: async () => library, settled: async () => undefined };
   const playlists = new PlaylistTotals({ people, catalog, smartLists: { songs: async () => [] } });
   const kill = replica.listen({
     changed: (changes, winners) => {

@@ -87,12 +87,12 @@ t.test('what was deleted stays deleted when its deleter comes back with an old d
   await replica.write(before.map(({ key, value }) => ({ key, value })));
   await people.settled();
   t.same([...people.playlists.all()].map(({ name }) => name), ['kept']);
-  t.same(people.playlists.items(kept.id).map(({ id }) => id), [moved]);
+  t.same(people.playlists.storedItems(kept.id).map(({ id }) => id), [moved]);
   const fresh = openIndex(store, t);
   fresh.load();
   await fresh.settled();
   t.same([...fresh.playlists.all()].map(({ name }) => name), ['kept']);
-  t.same(fresh.playlists.items(kept.id).map(({ id }) => id), [moved], 'and when all is read anew');
+  t.same(fresh.playlists.storedItems(kept.id).map(({ id }) => id), [moved], 'and when all is read anew');
 });
 
 t.test('plays are counted from where the last start ended, whoever wrote them since, and anew when operations are gone', async (t) => {
@@ -437,7 +437,7 @@ function world(t: Test, options: Pick<PeopleOptions, 'formerAlbums'> = {}): Peop
     ...made,
     songs: async (id) => {
       await made.people.settled();
-      return made.people.playlists.items(id).map(({ song }) => song);
+      return made.people.playlists.storedItems(id).map(({ song }) => song);
     },
   };
 }
@@ -470,7 +470,7 @@ t.test('a playlist is made, filled, ordered and emptied, each command as one bat
   await people.playlists.delete(id);
   await people.settled();
   t.throws(() => people.playlists.playlist(id), { code: 'NOT_FOUND' });
-  t.same(people.playlists.items(id), [], 'nor is anything of it shown');
+  t.same(people.playlists.storedItems(id), [], 'nor is anything of it shown');
   says(BEN, ITEM_KEY.of({ playlist: id, item: itemId('9') }), ITEM.encode({ song: ONE, position: position('a0'), addedAt: 1, rest: [] }));
   t.same(await songs(id), [], 'not even what comes later');
   await t.rejects(people.playlists.add(id, { songs: [ONE] }), { code: 'NOT_FOUND' });
@@ -526,7 +526,7 @@ t.test('who moves, renames, stars or rates keeps what a newer version wrote besi
   const saved = SESSION.decode(mine(queueKey({ profile: NORA, device: DEVICE })));
   t.match(saved, { songs: [TWO], playing: true, rest: queue.rest });
   await people.settled();
-  t.same(people.playlists.items(id).map(({ song }) => song), [TWO, THREE, ONE]);
+  t.same(people.playlists.storedItems(id).map(({ song }) => song), [TWO, THREE, ONE]);
 });
 
 t.test('of a name that two sides of a partition gave, the older playlist keeps it through every edit', async (t) => {
@@ -723,7 +723,7 @@ t.test('what was made is there again from the disk, key by key', async (t) => {
   t.equal(fresh.profiles.all().length, 4);
   for (const { profile } of fresh.profiles.all()) {
     const [playlist] = fresh.playlists.all(profile);
-    t.same(fresh.playlists.items(playlist?.id as PlaylistId).map(({ song }) => song), [THREE, ONE, TWO]);
+    t.same(fresh.playlists.storedItems(playlist?.id as PlaylistId).map(({ song }) => song), [THREE, ONE, TWO]);
     t.same([fresh.stars.of(profile).length, fresh.ratings.of(profile).length, fresh.plays.of(profile).length, fresh.queues.of(profile).size], [1, 1, 1, 1], profile);
   }
   t.strictSame(await seen(fresh), await seen(people));

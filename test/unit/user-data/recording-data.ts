@@ -155,13 +155,13 @@ t.test('a playlist entry stays on its album, and falls back to the stored song w
   const { people, read, regroup, lastValue } = world(t);
   const { id, items } = await people.playlists.create(anna, { name: 'Mix', songs: [MP3, DELUXE] });
   t.equal(ITEM.decode(lastValue()).song, FLAC, 'older versions find a song that they know');
-  const tracks = async () => (await read()).playlists.items(id).map(({ track }) => track);
+  const tracks = async () => (await (await read()).playlists.items(id)).map(({ track }) => track);
   t.same(await tracks(), [FLAC, DELUXE]);
   await people.playlists.move(id, { item: items[1]!, to: 0 });
   t.same(await tracks(), [DELUXE, FLAC]);
   await people.playlists.arrange(id, [MP3, CONCERT, DELUXE], new Set(items));
   t.same(await tracks(), [FLAC, CONCERT, DELUXE]);
-  t.match(people.playlists.items(id), [{ id: items[0], song: MP3 }, {}, { id: items[1] }], 'the items are kept');
+  t.match(people.playlists.storedItems(id), [{ id: items[0], song: MP3 }, {}, { id: items[1] }], 'the items are kept');
   regroup(UNRELATED);
   t.same(await tracks(), [MP3, CONCERT, FLAC]);
 });

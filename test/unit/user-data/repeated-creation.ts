@@ -64,7 +64,7 @@ t.test('a late removal applies to an item that reaches the computer afterwards',
   await second.removeOnce(created.id, items);
   await sync();
   t.strictSame(
-    second.items(created.id).map(({ id }) => id),
+    second.storedItems(created.id).map(({ id }) => id),
     created.items,
   );
 });

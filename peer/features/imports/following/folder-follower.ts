@@ -78,7 +78,8 @@ export class FolderFollower {
         if (searched === this.#paths) this.#paths = before;
         return this.task.request();
       }
-      if (typeof found !== 'string' && found.isPartial && lacksSongsOf(people, id, found.songs)) found = 'unreadable';
+      if (typeof found !== 'string' && found.isPartial && (await lacksSongsOf(people, id, found.songs)))
+        found = 'unreadable';
       if (typeof found !== 'string') await following.update(id, found);
       await people.settled();
       const reader = typeof found === 'string' ? status?.reader : found.source.reader;
@@ -102,7 +103,8 @@ export class FolderFollower {
   async #movedPath(people: People, id: PlaylistId, before?: Map<string, string>): Promise<string | undefined> {
     const { playlists } = people;
     const sources = playlists.following.sourcesOf(id);
-    const sample = playlists.items(id).filter((_, i, { length }) => i % Math.ceil(length / SAMPLE_SONGS) === 0);
+    const items = await playlists.items(id);
+    const sample = items.filter((_, i, { length }) => i % Math.ceil(length / SAMPLE_SONGS) === 0);
     const paths = (await Promise.all(sample.map(({ track }) => this.#options.pathsOf(track)))).flat();
     const copies = [];
     for (const path of new Set(paths.map(dirname).flatMap(foldersUpFrom))) {
@@ -116,6 +118,6 @@ export class FolderFollower {
       if (isCopy) copies.push({ file, songs: file.songs });
     }
     const namesakes = copies.filter(({ file }) => file.name === playlists.find(id)?.name);
-    return movedFile(people, id, namesakes) ?? movedFile(people, id, copies);
+    return (await movedFile(people, id, namesakes)) ?? movedFile(people, id, copies);
   }
 }

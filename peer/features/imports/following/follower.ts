@@ -179,7 +179,7 @@ export class Follower {
       const songs = await match(file.entries.map((entry) => resolvedIn(dirname(path), entry)));
       for (const { candidates } of seekers) candidates.push({ file, songs });
     }
-    for (const { id, candidates } of lost) this.#paths.set(id, movedFile(people, id, candidates));
+    for (const { id, candidates } of lost) this.#paths.set(id, await movedFile(people, id, candidates));
   }
 
   async #report(people: People, self: PeerId): Promise<void> {

@@ -20,24 +20,29 @@ export function isExactCopy(people: People, id: PlaylistId, { file, songs }: Can
 }
 
 /** Whether the file keeps most of the playlist's songs, and at most doubles them. */
-export function isEditedCopy(people: People, id: PlaylistId, { songs }: Candidate): boolean {
+export async function isEditedCopy(people: People, id: PlaylistId, { songs }: Candidate): Promise<boolean> {
+  const items = await people.playlists.items(id);
   const recordings = people.recordings();
   const listed = new Set(songs.map((song) => song && recordings.idOf(song)));
-  const items = people.playlists.items(id);
   const kept = items.filter(({ track }) => listed.has(recordings.idOf(track))).length;
   return 2 * kept > items.length && 2 * kept >= songs.length;
 }
 
-export function lacksSongsOf(people: People, id: PlaylistId, songs: Candidate['songs']): boolean {
+export async function lacksSongsOf(people: People, id: PlaylistId, songs: Candidate['songs']): Promise<boolean> {
+  const items = await people.playlists.items(id);
   const recordings = people.recordings();
   const listed = new Set(songs.map((song) => song && recordings.idOf(song)));
-  return people.playlists.items(id).some(({ track }) => !listed.has(recordings.idOf(track)));
+  return items.some(({ track }) => !listed.has(recordings.idOf(track)));
 }
 
 /** Undefined unless one candidate fits better than all others. */
-export function movedFile(people: People, id: PlaylistId, candidates: readonly Candidate[]): string | undefined {
-  const exact = candidates.filter((one) => isExactCopy(people, id, one));
-  const fitting = exact.length > 0 ? exact : candidates.filter((one) => isEditedCopy(people, id, one));
+export async function movedFile(
+  people: People,
+  id: PlaylistId,
+  candidates: readonly Candidate[],
+): Promise<string | undefined> {
+  const fitting = candidates.filter((one) => isExactCopy(people, id, one));
+  if (fitting.length === 0) for (const one of candidates) if (await isEditedCopy(people, id, one)) fitting.push(one);
   const names = people.playlists.following.sourcesOf(id).map(({ name }) => name);
   const best = fitting.length > 1 ? fitting.filter(({ file }) => names.includes(file.source.name)) : fitting;
   return best.length === 1 ? best[0]?.file.path : undefined;

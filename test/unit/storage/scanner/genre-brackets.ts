@@ -49,8 +49,8 @@ t.test('hiding a genre covers its bracketed forms, but not the reverse', async (
     const hiddenBy = (_: string, what: string) => (what === 'genre' ? [{ what, id: genreIdOf(name) }] : []);
     return hiddenTracks({} as never, profileNamed('Anna').profile, library, { viewer: { hiddenBy } as never });
   };
-  t.same(hiding('Techno'), new Set([PEAK_TIME, 'Techno'].map(audioNamed)));
-  t.same(hiding(PEAK_TIME), new Set([audioNamed(PEAK_TIME)]));
+  t.same(await hiding('Techno'), new Set([PEAK_TIME, 'Techno'].map(audioNamed)));
+  t.same(await hiding(PEAK_TIME), new Set([audioNamed(PEAK_TIME)]));
 });
 
 t.test('an edited genre lapses when the tag changes, but not when more of it is read', async (t) => {

@@ -41,7 +41,7 @@ function storedPlays(
   profile: Profile,
   song?: SongId,
 ): AsyncGenerator<readonly [string, Winners]> {
-  const prefix = PLAY_KEY.prefix({ profile, ...(song && { song }) });
+  const prefix = PLAY_KEY.prefix({ profile, song });
   // `winnersByKey` adds the last slash itself.
   return winnersByKey(imports.writer, prefix.slice(0, -1));
 }

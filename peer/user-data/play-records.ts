@@ -1,24 +1,41 @@
-// The keys and the value of plays and skips (play.ts). A start or a join may read hundreds of thousands of values, and a
-// declaration would take over half as long again, so they are encoded by hand:
+// The keys and the value of plays and skips (play.ts). A start or a join may read hundreds of thousands, and
+// declarations are measurably slower, so they are encoded by hand:
 //
-// [wall ms, milliseconds listened, wall ms of a clearing or absent, …]
+// `play/<profile>/<song>/<play>` -> [wall ms, milliseconds listened, wall ms of a clearing or absent, …]
+// `skip/<profile>/<song>/<play>` -> the same
 //
 // The third element names a clearing that came before the play, although its time is not earlier.
 import { checker } from '../../lib/check.ts';
 import { decodeTuple, encode } from '../../lib/codec.ts';
-import type { PlayId, SongId } from '../../lib/ids.ts';
+import { isHalfId, isId, type PlayId, type SongId } from '../../lib/ids.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
-import { defineKey, halfIdPart, idPart } from '../../lib/records/keys.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import { readable } from './base/merge.ts';
 import { withElement } from './base/move.ts';
-import { profileInKey } from './base/profile.ts';
+import { parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 import type { StampedPlay } from './clearing.ts';
 
-const KEY_PARTS = { profile: profileInKey, song: idPart<SongId>(), play: halfIdPart<PlayId>() };
+export interface PlayKey {
+  readonly profile: Profile;
+  readonly song: SongId;
+  readonly play: PlayId;
+}
 
-export const PLAY_KEY = defineKey('play', KEY_PARTS);
-export const SKIP_KEY = defineKey('skip', KEY_PARTS);
+const keyFormat = (register: 'play' | 'skip') => ({
+  of: ({ profile, song, play }: PlayKey): string => `${register}/${profilePart(profile)}/${song}/${play}`,
+  /** What all keys of a person begin with, or those of one of their songs. */
+  prefix: ({ profile, song }: { readonly profile: Profile; readonly song?: SongId | undefined }): string =>
+    song === undefined ? `${register}/${profilePart(profile)}/` : `${register}/${profilePart(profile)}/${song}/`,
+  parse(key: string): PlayKey | undefined {
+    const [name, person, song, play, more] = key.split('/');
+    if (name !== register || !isId(song) || !isHalfId(play) || more !== undefined) return undefined;
+    const profile = parseProfilePart(person);
+    return profile && { profile, song: song as SongId, play: play as PlayId };
+  },
+});
+
+export const PLAY_KEY = keyFormat('play');
+export const SKIP_KEY = keyFormat('skip');
 export const HEARD_KEYS = { play: PLAY_KEY, skip: SKIP_KEY } as const;
 
 export interface PlayRecord {

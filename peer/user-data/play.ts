@@ -10,7 +10,6 @@ import { formatDuration } from '../../lib/text/duration-text.ts';
 import { contentId, hex, type PeerId, type PlayId, randomHalfId, type SongId } from '../../lib/ids.ts';
 import { SUMMARY_BYTES_MAX } from '../../lib/limits.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import type { PartsOf } from '../../lib/records/keys.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { RegisterChange } from '../replication/transaction.ts';
@@ -28,6 +27,7 @@ import {
   encodePlay,
   HEARD_KEYS,
   PLAY_KEY,
+  type PlayKey,
   type PlayRecord,
   SKIP_KEY,
   stampedPlay,
@@ -428,9 +428,9 @@ export type Report = Pick<PlayRecord, 'listenedMs'> & {
 };
 
 const registerOf = (what: PlayOrSkip, did: string) =>
-  defineRegister<Heard, PartsOf<typeof PLAY_KEY>>({
+  defineRegister<Heard, PlayKey>({
     parts: HEARD_KEYS[what].parse,
-    unit: ({ profile, song }) => HEARD_KEYS[what].prefix({ profile, song }),
+    unit: HEARD_KEYS[what].prefix,
     move: unchanged,
     put: (heard, { profile, song }, winners) =>
       setTimes(heard[what], { profile, song }, timesHeard(winners, heard.histories.get(profile))),

@@ -1,5 +1,5 @@
 // Formats protocol messages for the monitor, as JSON and as text.
-import { decodeElection, decodeHandover } from '../../lib/protocol/coordination-events.ts';
+import { ELECTION, HANDOVER } from '../../lib/protocol/coordination-events.ts';
 import { type PeerId, shortId } from '../../lib/ids.ts';
 import { isEvent, kindOf } from '../../lib/protocol/kinds.ts';
 import type { Beat, Message } from '../../lib/protocol/messages.ts';
@@ -136,12 +136,12 @@ function valueText({ key, value }: Pick<Operation, 'key'> & { readonly value: Ui
 /** @throws PeerError BAD_OPERATION for a form that this version does not know */
 function coordinationEvent(kind: string, value: Uint8Array, nameOf: NameOf): string | undefined {
   if (kind === 'election') {
-    const { coordinator, before, term, reason } = decodeElection(value);
+    const { coordinator, before, term, reason } = ELECTION.decode(value);
     const why = electionWords(reason, before === null ? undefined : nameOf(before));
     return `${nameOf(coordinator)} is now the coordinator, term ${term}: ${why}`;
   }
   if (kind !== 'handover') return undefined;
-  const { role, from: holder, to, why } = decodeHandover(value);
+  const { role, from: holder, to, why } = HANDOVER.decode(value);
   const from = holder === null ? undefined : nameOf(holder);
   return `${passedWords([role], { from, to: nameOf(to), again: holder === to })}: ${handOverWords(why, from)}`;
 }

@@ -1,12 +1,10 @@
 // The sound of a song, as machines tell each other: 32 numbers (storage/sound/ makes them). The machine that described
 // a song owns the register `holding/sound/<song>`. Machines of earlier versions skip such a key, and drop it with the
 // rest of `holding/`, because the numbers can be made again.
-//
-// `holding/sound/<song>` -> [version, 32 numbers of 16 bits]
-import { checker } from '../check.ts';
-import { decodeTuple, encode } from '../codec.ts';
 import { isId, type SongId } from '../ids.ts';
 import type { Value } from '../protocol/operation.ts';
+import * as codec from '../records/codecs.ts';
+import { defineValue } from '../records/values.ts';
 
 export const SOUND_PREFIX = 'holding/sound/';
 /** Numbers of one song. */
@@ -17,8 +15,7 @@ const VERSION = 1;
 /** Songs sound alike when the dot product of their numbers is large. */
 export type Sound = Int16Array;
 
-const check = checker('BAD_OPERATION');
-
+// A start reads this key for every song, and `defineKey` is measurably slower.
 export const soundKey = (song: SongId): string => `${SOUND_PREFIX}${song}`;
 
 export function parseSoundKey(key: string): SongId | undefined {
@@ -26,19 +23,27 @@ export function parseSoundKey(key: string): SongId | undefined {
   return isId(song) ? (song as string as SongId) : undefined;
 }
 
-export function encodeSound(sound: Sound): Value {
-  const bytes = Buffer.alloc(2 * SOUND_NUMBERS);
-  sound.forEach((number, i) => bytes.writeInt16LE(number, 2 * i));
-  return encode([VERSION, bytes]);
-}
+/** Numbers of 16 bits, little-endian. */
+const soundField: codec.Codec<Sound> = {
+  encode(sound) {
+    const bytes = Buffer.alloc(2 * SOUND_NUMBERS);
+    sound.forEach((number, i) => bytes.writeInt16LE(number, 2 * i));
+    return bytes;
+  },
+  decode(wire) {
+    const bytes = Buffer.from(codec.check.bytes(wire, { exactly: 2 * SOUND_NUMBERS }));
+    return Int16Array.from({ length: SOUND_NUMBERS }, (_, i) => bytes.readInt16LE(2 * i));
+  },
+};
+
+const SOUND = defineValue({ version: codec.oneOf([VERSION]), sound: soundField });
+
+export const encodeSound = (sound: Sound): Value => SOUND.encode({ version: VERSION, sound });
 
 /** Undefined for numbers of another version, and for what cannot be read. */
 export function decodeSound(value: Value): Sound | undefined {
   try {
-    const [version, numbers] = decodeTuple(value, 2);
-    if (version !== VERSION) return undefined;
-    const bytes = Buffer.from(check.bytes(numbers, { exactly: 2 * SOUND_NUMBERS }));
-    return Int16Array.from({ length: SOUND_NUMBERS }, (_, i) => bytes.readInt16LE(2 * i));
+    return SOUND.decode(value).sound;
   } catch {
     return undefined;
   }

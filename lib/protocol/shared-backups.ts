@@ -1,29 +1,16 @@
 // The register in which a computer names the backups that contain one of its music folders. It is below `holding/`,
 // which older releases pass on and don't log.
-//
-//     holding/shared-backups   [[[the backup's id, when its id file was created], …]]
-import { checker } from '../check.ts';
-import { decodeTuple, encode } from '../codec.ts';
-import type { Value } from './operation.ts';
+import * as codec from '../records/codecs.ts';
+import { defineValue } from '../records/values.ts';
 
 export const SHARED_BACKUPS_KEY = 'holding/shared-backups';
 
-export interface SharedBackup {
-  readonly id: string;
-  /** Tells a backup from a copy of it, which has the same id. 0 if the file system doesn't record it. */
-  readonly birthMs: number;
-}
+const backupField = codec.tuple({
+  id: codec.checked(String),
+  /** When its id file was created, which tells a backup from a copy of it. 0 if the file system doesn't record that. */
+  birthMs: codec.count,
+});
 
-const check = checker('BAD_OPERATION');
+export type SharedBackup = Readonly<codec.Decoded<typeof backupField>>;
 
-export const encodeSharedBackups = (backups: readonly SharedBackup[]): Value =>
-  encode([backups.map(({ id, birthMs }) => [id, birthMs])]);
-
-/** @throws PeerError BAD_OPERATION */
-export function decodeSharedBackups(value: Value): SharedBackup[] {
-  const [backups] = decodeTuple(value, 1);
-  return check.list(backups).map((backup) => {
-    const [id, birthMs] = check.list(backup, 2);
-    return { id: String(id), birthMs: check.count(birthMs) };
-  });
-}
+export const SHARED_BACKUPS = defineValue({ backups: codec.list(backupField) });

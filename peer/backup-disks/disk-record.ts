@@ -1,13 +1,12 @@
 // What a computer knows about a backup disk, and the register in which it tells the house. The register is below
 // `holding/`, which older releases pass on and don't log.
-//
-//     holding/disk/<id>   [a DiskRecord with its `report`, as JSON]
 import { basename } from 'node:path';
 import { DISK_STATES, type DiskJson, USER_DATA_STATES } from '../../lib/api/backup-disks.ts';
-import { decodeTuple, encode } from '../../lib/codec.ts';
 import { isId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
+import * as codec from '../../lib/records/codecs.ts';
+import { defineValue } from '../../lib/records/values.ts';
 import { displayPath } from '../../lib/system/path-bytes.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { DiskIdentity } from '../../storage/backup-disk/layout.ts';
@@ -111,17 +110,25 @@ export function parseReport(value: unknown): DiskReport {
   };
 }
 
+const jsonField: codec.Codec<Readonly<Record<string, unknown>>> = {
+  encode: (fields) => JSON.stringify(fields),
+  decode: (wire) => JSON.parse(String(wire)),
+};
+
+/** `disk` is a DiskRecord with its `report`. Their fields are declared by NEW_DISK and NO_REPORT. */
+const DISK = defineValue({ disk: jsonField }, { least: 1 });
+
+/** Leaves out the fields that only concern this computer. */
 export const encodeDisk = (
   { root, birthMs, house, decidedIn, separateFrom, ...record }: StoredDisk,
   report: DiskReport,
-): Value => encode([JSON.stringify({ ...record, report })]);
+): Value => DISK.encode({ disk: { ...record, report } });
 
 /** @throws if the value is malformed */
 export function decodeDisk(value: Value): (DiskRecord & { readonly report: DiskReport }) | undefined {
-  const [json] = decodeTuple(value, 1);
-  const fields = JSON.parse(String(json));
-  const record = parseStoredDisk(fields);
-  return record && { ...record, report: parseReport(fields.report) };
+  const { disk } = DISK.decode(value);
+  const record = parseStoredDisk(disk);
+  return record && { ...record, report: parseReport(disk['report']) };
 }
 
 export const isConnectedState = (state: DiskJson['state']): boolean =>

@@ -2,7 +2,7 @@
 // may stop being shared while its disk is unplugged, or while the peer isn't running.
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { decodeSharedBackups, encodeSharedBackups, type SharedBackup } from '../../lib/protocol/shared-backups.ts';
+import { SHARED_BACKUPS, type SharedBackup } from '../../lib/protocol/shared-backups.ts';
 import { birthOf, readIdentity } from '../../storage/backup-disk/layout.ts';
 import { type Database, section, type Section, written } from '../../storage/database.ts';
 import { skipIfSlow } from '../../storage/files/first-to-read.ts';
@@ -99,7 +99,7 @@ export class FoldersInBackups {
 
   async #load(): Promise<void> {
     for await (const [folder, row] of this.#rows.iterator()) {
-      const [backup] = readable(row, decodeSharedBackups) ?? [];
+      const [backup] = readable(row, SHARED_BACKUPS.decode)?.backups ?? [];
       if (backup) this.#backups.set(folder, backup);
     }
   }
@@ -109,7 +109,7 @@ export class FoldersInBackups {
     if (backup) this.#backups.set(folder, backup);
     else for (const map of [this.#backups, this.#flawed]) map.delete(folder);
     const saving = written(database, () =>
-      backup ? this.#rows.put(folder, encodeSharedBackups([backup])) : this.#rows.del(folder),
+      backup ? this.#rows.put(folder, SHARED_BACKUPS.encode({ backups: [backup] })) : this.#rows.del(folder),
     );
     await Promise.all([saving, onChange()]).catch(onError);
   }

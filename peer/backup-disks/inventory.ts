@@ -9,7 +9,7 @@ import { hex } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { type Database, section, type Section, written } from '../../storage/database.ts';
 import type { Disk } from '../../storage/disks/disk.ts';
-import { diskTuple, parseDisk } from '../copies/protection/layout-register.ts';
+import { diskField } from '../copies/protection/layout-register.ts';
 import { readable } from '../user-data/base/merge.ts';
 import type { StoredDisk } from './disk-record.ts';
 import type { Separation } from './separation.ts';
@@ -62,7 +62,7 @@ export class Inventories {
       // Release 0.5 put the folder in the first field, and its rows outlived the choice of another disk.
       if (isFormer && dirname(String(completeAtMs)) !== dirname(root)) return undefined;
       return {
-        drive: parseDisk(drive),
+        drive: diskField.decode(drive),
         separation: isSameDisk === null ? 'unknown' : isSameDisk ? 'same' : 'separate',
         seenAtMs: check.count(seenAtMs),
         completeAtMs: typeof completeAtMs === 'number' ? completeAtMs : null,
@@ -79,7 +79,7 @@ export class Inventories {
       if (saved === inventory) continue;
       const { completeAtMs, seenAtMs, drive, separation, payloads, unknown } = inventory;
       const isSameDisk = separation === 'unknown' ? null : separation === 'same';
-      const record = [completeAtMs, seenAtMs, diskTuple(whileAway(id, drive)), isSameDisk];
+      const record = [completeAtMs, seenAtMs, diskField.encode(whileAway(id, drive)), isSameDisk];
       await written(this.#database, async () => {
         if (saved?.payloads !== payloads)
           await this.#rows.put(`${id} payloads`, Buffer.from([...payloads].join(''), 'hex'));

@@ -5,12 +5,7 @@ import type { Tasks } from '../../lib/async/tasks.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Trouble } from '../../lib/log.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import {
-  decodeSharedBackups,
-  encodeSharedBackups,
-  SHARED_BACKUPS_KEY,
-  type SharedBackup,
-} from '../../lib/protocol/shared-backups.ts';
+import { SHARED_BACKUPS, SHARED_BACKUPS_KEY, type SharedBackup } from '../../lib/protocol/shared-backups.ts';
 import type { Millis } from '../../lib/time.ts';
 import { wereCreatedApart } from '../../storage/backup-disk/birth-time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
@@ -86,12 +81,14 @@ export class SharedBackups {
       this.#task.request(SCAN_WAIT_MS);
     } else if (ended.length > 0) await ownRegisters.reconcile();
     if (isDeepStrictEqual(backups, before)) return;
-    await replica.write([{ key: SHARED_BACKUPS_KEY, value: backups.length > 0 ? encodeSharedBackups(backups) : null }]);
+    await replica.write([
+      { key: SHARED_BACKUPS_KEY, value: backups.length > 0 ? SHARED_BACKUPS.encode({ backups: [...backups] }) : null },
+    ]);
   }
 
   #take(winners: readonly Operation[]): void {
     for (const { origin, value } of winners.filter(({ key }) => key === SHARED_BACKUPS_KEY)) {
-      const backups = value && readable(value, decodeSharedBackups);
+      const backups = value && readable(value, SHARED_BACKUPS.decode)?.backups;
       if (backups) this.#announced.set(origin, backups);
       else this.#announced.delete(origin);
     }

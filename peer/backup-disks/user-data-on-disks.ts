@@ -9,10 +9,11 @@ import type { SavedDataJson } from '../../lib/api/backup-disks.ts';
 import type { DataOnDiskJson } from '../../lib/api/backups.ts';
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
-import { encode } from '../../lib/codec.ts';
 import { type Network, storeOf } from '../../lib/crypto/network-key.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import type { Log } from '../../lib/log.ts';
+import * as codec from '../../lib/records/codecs.ts';
+import { defineValue } from '../../lib/records/values.ts';
 import { type Clock, type Millis, sleep } from '../../lib/time.ts';
 import { USER_DATA } from '../../storage/backup-disk/layout.ts';
 import { type Database, type Section, section, written } from '../../storage/database.ts';
@@ -33,7 +34,7 @@ import {
 import { type BackupSession, userDataOf } from '../recovery/backup/backups.ts';
 import { exportUserData, type UserData } from '../recovery/backup/export.ts';
 import { checkHeader, encodeBackup, type PrivateHouse, type Series } from '../recovery/backup/file.ts';
-import { includedSeries, inclusion, SERIES_PREFIX } from '../recovery/backup/included-series.ts';
+import { includedSeries, inclusion, SERIES_KEY } from '../recovery/backup/included-series.ts';
 import type { BackupRecord } from '../recovery/backup/records.ts';
 import { failureText } from '../recovery/target-folder.ts';
 import { hasAllOf } from '../recovery/disk-data/has-all.ts';
@@ -50,6 +51,7 @@ const SMALL_BYTES_MAX = 1_000_000;
 const STOP_WAIT_MS: Millis = 3_000;
 /** Writing `holding/disk-save/<id>` asks the computer that has this disk to save now. Its value is ignored. */
 const SAVE_PREFIX = 'holding/disk-save/';
+const SAVE_REQUEST = defineValue({ atMs: codec.count });
 const FAILURE = 'cannot save a backup on the backup disk';
 
 interface Disk {
@@ -171,9 +173,9 @@ export class UserDataOnDisks {
       if (!this.#isSaving && [...this.#attempts.values()].some(isWorthRenewing)) this.#renew(isWorthRenewing);
     });
     replica.listen({
-      prefix: SERIES_PREFIX,
+      prefix: SERIES_KEY.prefix({}),
       changed: (_, winners) => {
-        const names = new Set<unknown>(winners.map(({ key }) => key.slice(SERIES_PREFIX.length)));
+        const names = new Set<unknown>(winners.map(({ key }) => key.slice(SERIES_KEY.prefix({}).length)));
         const isIncludedNow = ({ outrankedBy }: Attempt): boolean => names.has(outrankedBy);
         if ([...this.#attempts.values()].some(isIncludedNow)) this.#renew(isIncludedNow);
       },
@@ -198,7 +200,8 @@ export class UserDataOnDisks {
 
   async requestSave(id: string): Promise<void> {
     const { replica } = await this.#options.session();
-    await replica.write([{ key: SAVE_PREFIX + id, value: encode([Math.round(this.#options.clock.wall())]) }]);
+    const value = SAVE_REQUEST.encode({ atMs: Math.round(this.#options.clock.wall()) });
+    await replica.write([{ key: SAVE_PREFIX + id, value }]);
   }
 
   async stop(): Promise<void> {

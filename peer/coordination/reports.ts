@@ -1,12 +1,13 @@
 // What people are told of coordination: as it happens by the log of each machine, and later by the event log of all, into which the
 // coordinator writes who was elected, and why a role moved.
-import { COORDINATION_SLOTS, electionKey, encodeElection, encodeHandover, handoverKey, parseElectionKey, parseHandoverKey, slotOf } from '../../lib/protocol/coordination-events.ts';
+import { COORDINATION_SLOTS, ELECTION, ELECTION_KEY, HANDOVER, HANDOVER_KEY, type Slot, slotOf } from '../../lib/protocol/coordination-events.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Change } from '../replication/transaction.ts';
 import type { Log } from '../../lib/log.ts';
 import { tokenText } from '../../lib/protocol/roles.ts';
+import type { KeyFormat } from '../../lib/records/keys.ts';
 import type { CoordinationNews } from './coordination.ts';
 import type { RoleChange } from './duties.ts';
 
@@ -18,14 +19,14 @@ export interface Written {
 
 /** @param registers of all origins, of both kinds */
 export async function writtenBefore(self: PeerId, registers: (prefix: string) => AsyncIterable<readonly Operation[]>): Promise<Written> {
-  const countOf = async (prefix: string, slotIn: (key: string) => number | undefined): Promise<number> => {
+  const countOf = async (key: KeyFormat<{ readonly slot: Slot }>): Promise<number> => {
     let latest: Operation | undefined;
-    for await (const operations of registers(prefix)) {
+    for await (const operations of registers(key.prefix({}))) {
       for (const operation of operations) if (operation.origin === self && operation.lamport > (latest?.lamport ?? 0)) latest = operation;
     }
-    return ((latest && slotIn(latest.key)) ?? COORDINATION_SLOTS - 1) + 1;
+    return ((latest && key.parse(latest.key)?.slot) ?? COORDINATION_SLOTS - 1) + 1;
   };
-  return { elections: await countOf('election/', parseElectionKey), handovers: await countOf('handover/', parseHandoverKey) };
+  return { elections: await countOf(ELECTION_KEY), handovers: await countOf(HANDOVER_KEY) };
 }
 
 export interface ReportsOptions {
@@ -67,8 +68,8 @@ export class CoordinationReports {
       case 'handOver': {
         const { role, from, to, token, why } = news;
         log('handover', { role, from, to, why, names: { from: this.#nameOf(from), to: this.#nameOf(to) } });
-        const value = encodeHandover({ role, from, to, token, why, at: this.#options.wall() });
-        this.#options.write({ key: handoverKey(slotOf(this.#handovers++)), value }, from);
+        const value = HANDOVER.encode({ role, from, to, token, why, at: this.#options.wall() });
+        this.#options.write({ key: HANDOVER_KEY.of({ slot: slotOf(this.#handovers++) }), value }, from);
         return;
       }
       case 'insaneTerm':
@@ -82,8 +83,8 @@ export class CoordinationReports {
     if (coordinator === null) return;
     this.#before = coordinator;
     if (coordinator !== this.#options.self || before === coordinator) return;
-    const value = encodeElection({ coordinator, before, term, reason, at: this.#options.wall() });
-    this.#options.write({ key: electionKey(slotOf(this.#elections++)), value }, before);
+    const value = ELECTION.encode({ coordinator, before, term, reason, at: this.#options.wall() });
+    this.#options.write({ key: ELECTION_KEY.of({ slot: slotOf(this.#elections++) }), value }, before);
   }
 
   #nameOf(peer: PeerId | null): string | null {

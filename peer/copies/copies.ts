@@ -7,7 +7,7 @@ import { OFFSITE_RATE } from '../../lib/limits.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { FencingToken } from '../../lib/protocol/roles.ts';
 import { SUSPECT_KEY, UNREADABLE_FOLDERS_KEY } from '../../lib/protocol/unreadable.ts';
-import { COPIES_SETTING, encodeCopies, mergeCopies } from '../../lib/protocol/setting.ts';
+import { COPIES, COPIES_SETTING, mergeCopies } from '../../lib/protocol/setting.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Millis } from '../../lib/time.ts';
 import { playersOf } from '../../storage/library/earlier-files.ts';
@@ -462,7 +462,7 @@ export class Copies {
   }
 
   async setWanted(machines: number): Promise<Acknowledgement> {
-    const acknowledgement = await this.#options.replica.writeForUser([{ key: COPIES_SETTING, value: encodeCopies(machines) }]);
+    const acknowledgement = await this.#options.replica.writeForUser([{ key: COPIES_SETTING, value: COPIES.encode({ machines }) }]);
     this.#wanted = machines;
     this.#membersChanged();
     return acknowledgement;

@@ -1,12 +1,11 @@
 // The names of computers that have songs. A name is normally learned by meeting the computer, but one that is known
 // only through others has to be nameable too, in order to forget or restore it.
 //
-// `holding/computer/name` -> [name, …]. It is below `holding/`, where older versions don't take it for user data.
-import { checker } from '../../lib/check.ts';
-import { decodeTuple, encode } from '../../lib/codec.ts';
+// The register is below `holding/`, where older versions don't take it for user data.
 import { NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Trouble } from '../../lib/log.ts';
-import type { Value } from '../../lib/protocol/operation.ts';
+import * as codec from '../../lib/records/codecs.ts';
+import { defineValue } from '../../lib/records/values.ts';
 import type { Shutdown } from '../../lib/async/shutdown.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
@@ -16,9 +15,7 @@ import { readable } from '../user-data/base/merge.ts';
 import type { Members } from './members.ts';
 
 const KEY = 'holding/computer/name';
-const check = checker('BAD_OPERATION');
-
-const decodeName = (value: Value): string => check.text(decodeTuple(value, 1)[0], NAME_CHARACTERS_MAX);
+const COMPUTER_NAME = defineValue({ name: codec.text(NAME_CHARACTERS_MAX) });
 
 export interface ComputerNamesOptions {
   readonly name: string;
@@ -45,7 +42,8 @@ export function shareComputerNames(options: ComputerNamesOptions): void {
     changed: (_, winners) => {
       for (const { origin, key, value } of winners) {
         // An online computer has already given its current name.
-        const name = key === KEY && value && !members.isOnline(origin) ? readable(value, decodeName) : undefined;
+        const name =
+          key === KEY && value && !members.isOnline(origin) ? readable(value, COMPUTER_NAME.decode)?.name : undefined;
         if (name) known.met(origin, name);
       }
     },
@@ -54,6 +52,6 @@ export function shareComputerNames(options: ComputerNamesOptions): void {
 
 async function publishName({ name, store, replica }: ComputerNamesOptions): Promise<void> {
   const [before] = await store.held([{ origin: replica.self, key: KEY }]);
-  if (!before?.value || readable(before.value, decodeName) !== name)
-    await replica.write([{ key: KEY, value: encode([name]) }]);
+  if (!before?.value || readable(before.value, COMPUTER_NAME.decode)?.name !== name)
+    await replica.write([{ key: KEY, value: COMPUTER_NAME.encode({ name }) }]);
 }

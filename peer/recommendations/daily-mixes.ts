@@ -8,7 +8,7 @@ import type { OperationStore } from '../../storage/operation-store.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { Change } from '../replication/transaction.ts';
-import { encodeMix, mixesOf, mixKey, mixPrefix } from './mix-records.ts';
+import { MIX, MIX_KEY, mixesOf } from './mix-records.ts';
 import type { Mix } from './mixes.ts';
 
 export interface DailyMixesOptions {
@@ -133,7 +133,7 @@ export class DailyMixes {
 
   async #stored(profile: Profile, edition: string): Promise<readonly Mix[] | undefined> {
     const operations: Operation[] = [];
-    for await (const some of this.#options.store.registers(mixPrefix(profile))) operations.push(...some);
+    for await (const some of this.#options.store.registers(MIX_KEY.prefix({ profile }))) operations.push(...some);
     return mixesOf(edition, operations);
   }
 
@@ -141,7 +141,10 @@ export class DailyMixes {
     const { make, isReady, write, onError } = this.#options;
     const wasReady = isReady();
     const mixes = await make(profile, day);
-    const changes = mixes.map((mix, number) => ({ key: mixKey(profile, number), value: encodeMix(edition, mix) }));
+    const changes = mixes.map((mix, number) => ({
+      key: MIX_KEY.of({ profile, number: String(number) }),
+      value: MIX.encode({ ...mix, edition }),
+    }));
     if (changes.length > 0 && wasReady) await write(changes).catch(onError);
     return mixes;
   }

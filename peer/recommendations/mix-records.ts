@@ -1,47 +1,41 @@
 // Mixes as registers, so that a house sees the same ones on every machine and keeps them when their maker is off.
-//
-// `holding/mix/<profile>/<number>` ->
-//   [edition, kind, about, times, [song 16, …], [song 16 that others are like, …]]
-import { checker } from '../../lib/check.ts';
-import { decodeTuple, encode } from '../../lib/codec.ts';
-import { idToBytes, type SongId } from '../../lib/ids.ts';
+import type { SongId } from '../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
-import { type Profile, profilePart } from '../user-data/base/profile.ts';
+import * as codec from '../../lib/records/codecs.ts';
+import { anyTextPart, defineKey } from '../../lib/records/keys.ts';
+import { defineValue } from '../../lib/records/values.ts';
+import { profileInKey } from '../user-data/base/profile.ts';
 import type { Mix } from './mixes.ts';
 
 /** Kinds by their numbers in a record. New ones are appended. */
 const KINDS = ['artist', 'forgotten', 'together', 'new', 'genre'] as const;
 export const EDITION_CHARACTERS_MAX = 64;
 
-const check = checker('BAD_OPERATION');
+export const MIX_KEY = defineKey('holding/mix', { profile: profileInKey, number: anyTextPart });
 
-export const mixPrefix = (profile: Profile): string => `holding/mix/${profilePart(profile)}/`;
-export const mixKey = (profile: Profile, number: number): string => `${mixPrefix(profile)}${number}`;
+/** A name that is longer than a tag is shortened when it is written. */
+const aboutField: codec.Codec<string> = {
+  ...codec.text(TAG_CHARACTERS_MAX),
+  encode: (about) => about.slice(0, TAG_CHARACTERS_MAX),
+};
+const songsField: codec.Codec<readonly SongId[]> = codec.list(codec.binaryId<SongId>());
 
-export const encodeMix = (edition: string, { kind, about, times, songs, like }: Mix): Value =>
-  encode([
-    edition,
-    KINDS.indexOf(kind),
-    about.slice(0, TAG_CHARACTERS_MAX),
-    times,
-    songs.map(idToBytes),
-    like.map(idToBytes),
-  ]);
+/** A Mix, and the edition that it belongs to. */
+export const MIX = defineValue({
+  edition: codec.text(EDITION_CHARACTERS_MAX),
+  kind: codec.indexIn(KINDS),
+  about: aboutField,
+  times: codec.count,
+  songs: songsField,
+  like: songsField,
+});
 
 /** Undefined for mixes of newer versions. */
 export function decodeMix(value: Value): { readonly edition: string; readonly mix: Mix } | undefined {
-  const songsIn = (ids: unknown): SongId[] => check.list(ids).map((song) => check.id<SongId>(song));
   try {
-    const [edition, kind, about, times, songs, like] = decodeTuple(value, 6);
-    const mix = {
-      kind: KINDS[check.count(kind)] ?? check.fail('a mix'),
-      about: check.text(about, TAG_CHARACTERS_MAX),
-      times: check.count(times),
-      songs: songsIn(songs),
-      like: songsIn(like),
-    };
-    return { edition: check.text(edition, EDITION_CHARACTERS_MAX), mix };
+    const { edition, ...mix } = MIX.decode(value);
+    return { edition, mix };
   } catch {
     return undefined;
   }

@@ -14,7 +14,7 @@ import type { ProcessService } from '../services/process-holding.ts';
 import { unknownMethod } from '../services/service.ts';
 import { checkProfile, type Profile } from '../user-data/base/profile.ts';
 import type { Builder } from './builder.ts';
-import { decodeMix, EDITION_CHARACTERS_MAX, encodeMix } from './mix-records.ts';
+import { decodeMix, EDITION_CHARACTERS_MAX, MIX } from './mix-records.ts';
 import type { Mix } from './mixes.ts';
 import { type Archive, decodeArchive, encodeArchive } from './sittings.ts';
 
@@ -44,7 +44,7 @@ export function recommendationsService({ mixes, archive, builder }: ServiceOptio
       const profile = checkProfile(person);
       if (method === 'mixes') {
         const edition = check.text(detail, EDITION_CHARACTERS_MAX);
-        return (await mixes(profile, edition))?.map((mix) => encodeMix(edition, mix)) ?? null;
+        return (await mixes(profile, edition))?.map((mix) => MIX.encode({ ...mix, edition })) ?? null;
       }
       const offset = check.count(detail);
       const found = await archive(profile);

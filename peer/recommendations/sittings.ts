@@ -1,10 +1,10 @@
 // Sittings: the songs that a person played in one go. The service turns a long history into an archive of finished
 // sittings, so that the main thread only has to sort the plays that came later.
-import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { hex, type SongId } from '../../lib/ids.ts';
 import { SITTINGS_BYTES_MAX } from '../../lib/limits.ts';
 import { mix } from '../../lib/mix.ts';
+import * as codec from '../../lib/records/codecs.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Times, TimesOfSongs } from '../user-data/play.ts';
 import { inOrder, type PlayColumns, playColumns } from './play-columns.ts';
@@ -13,8 +13,6 @@ import { END, type PackedLists } from './song-lists.ts';
 /** A pause after which a new sitting begins. Few songs last longer. */
 const PAUSE_MS: Millis = 45 * 60_000;
 const ID_BYTES = 16;
-
-const check = checker('BAD_MESSAGE');
 
 export interface Archive {
   /** The archive covers all plays before this time, which is when the last sitting began. */
@@ -101,26 +99,57 @@ export function archiveOfColumns(plays: PlayColumns): Archive {
 
 export const archiveOf = (times: TimesOfSongs): Archive => archiveOfColumns(playColumns(times));
 
-export function encodeArchive({ before, fingerprint, later, lists: { songs, members } }: Archive): Uint8Array {
-  const view = new DataView(new ArrayBuffer(members.byteLength));
-  members.forEach((row, i) => view.setUint32(4 * i, row, true));
-  return encode([before, fingerprint, later, Buffer.from(songs.join(''), 'hex'), Buffer.from(view.buffer)]);
+/** The bytes of a list whose items all have the same size. */
+function packedItems(wire: unknown, itemBytes: number): Uint8Array {
+  const bytes = codec.check.bytes(wire, { atMost: SITTINGS_BYTES_MAX });
+  return bytes.length % itemBytes === 0 ? bytes : codec.check.fail('an archive of sittings');
 }
+
+const songsField: codec.Codec<readonly SongId[]> = {
+  encode: (songs) => Buffer.from(songs.join(''), 'hex'),
+  decode(wire) {
+    const ids = packedItems(wire, ID_BYTES);
+    const songs: SongId[] = [];
+    for (let at = 0; at < ids.length; at += ID_BYTES) songs.push(hex(ids.subarray(at, at + ID_BYTES)) as SongId);
+    return songs;
+  },
+};
+
+/** Numbers of 32 bits, little-endian. */
+const membersField: codec.Codec<PackedLists['members']> = {
+  encode(members) {
+    const view = new DataView(new ArrayBuffer(members.byteLength));
+    members.forEach((row, i) => view.setUint32(4 * i, row, true));
+    return Buffer.from(view.buffer);
+  },
+  decode(wire) {
+    const rows = packedItems(wire, 4);
+    const view = new DataView(rows.buffer, rows.byteOffset, rows.byteLength);
+    const members = new Uint32Array(rows.length / 4);
+    for (let i = 0; i < members.length; i++) members[i] = view.getUint32(4 * i, true);
+    return members;
+  },
+};
+
+const ARCHIVE = codec.tuple({
+  before: codec.count,
+  fingerprint: codec.count,
+  later: codec.count,
+  songs: songsField,
+  members: membersField,
+});
+
+export const encodeArchive = ({ lists, ...about }: Archive): Uint8Array =>
+  encode(ARCHIVE.encode({ ...about, ...lists }));
 
 /** @throws PeerError BAD_MESSAGE */
 export function decodeArchive(bytes: Uint8Array): Archive {
-  const fields = check.list(decode(bytes, { bytesMax: SITTINGS_BYTES_MAX, code: 'BAD_MESSAGE' }), 5);
-  const ids = check.bytes(fields[3], { atMost: SITTINGS_BYTES_MAX });
-  const rows = check.bytes(fields[4], { atMost: SITTINGS_BYTES_MAX });
-  if (ids.length % ID_BYTES !== 0 || rows.length % 4 !== 0) check.fail('an archive of sittings');
-  const songs: SongId[] = [];
-  for (let at = 0; at < ids.length; at += ID_BYTES) songs.push(hex(ids.subarray(at, at + ID_BYTES)) as SongId);
-  const view = new DataView(rows.buffer, rows.byteOffset, rows.byteLength);
-  const members = new Uint32Array(rows.length / 4);
+  const { songs, members, ...about } = ARCHIVE.decode(
+    decode(bytes, { bytesMax: SITTINGS_BYTES_MAX, code: 'BAD_MESSAGE' }),
+  );
   for (let i = 0; i < members.length; i++) {
-    const row = view.getUint32(4 * i, true);
-    members[i] = row === END || row < songs.length ? row : check.fail('a song of the archive');
+    const row = members[i] as number;
+    if (row !== END && row >= songs.length) codec.check.fail('a song of the archive');
   }
-  const [before, fingerprint, later] = [check.count(fields[0]), check.count(fields[1]), check.count(fields[2])];
-  return { before, fingerprint, later, lists: { songs, members } };
+  return { ...about, lists: { songs, members } };
 }

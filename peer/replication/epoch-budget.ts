@@ -1,14 +1,14 @@
 // Every start that writes adds an epoch to its origin's vector for good. The records of elections and handovers are
 // the only thing that a start writes when nothing has changed, so they are left out while a peer keeps restarting.
 import type { EpochId, PeerId } from '../../lib/ids.ts';
-import { decodeElection, decodeHandover } from '../../lib/protocol/coordination-events.ts';
+import { ELECTION, HANDOVER } from '../../lib/protocol/coordination-events.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 
 /** A crash loop then uses under 3,000 epochs a year. The rings of records hold at least this many starts. */
 export const RECORDED_STARTS_PER_DAY = 8;
 const DAY_MS = 24 * 3_600_000;
-const DECODERS = { 'election/': decodeElection, 'handover/': decodeHandover };
+const DECODERS = { 'election/': ELECTION.decode, 'handover/': HANDOVER.decode };
 
 /** Whether the record of an election or a handover is worth a new epoch. */
 export async function mayOpenEpoch(

@@ -1,13 +1,13 @@
 // What the event log says of an operation beside its stamp: the parts of its key by their names, and what this version understands of its
 // value. Each kind says that itself, with the functions that the views use too, so the log tells nothing that the views would not show.
 // Kinds and forms of newer versions are shown by kind and key alone.
-import { decodeElection, decodeHandover, parseElectionKey, parseHandoverKey } from '../../lib/protocol/coordination-events.ts';
+import { ELECTION, ELECTION_KEY, HANDOVER, HANDOVER_KEY } from '../../lib/protocol/coordination-events.ts';
 import { forgottenPeer } from '../../lib/protocol/forget.ts';
 import { isId } from '../../lib/ids.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
 import { tokenText } from '../../lib/protocol/roles.ts';
-import { COPIES_SETTING, decodeCopies, TRASH_SETTING } from '../../lib/protocol/setting.ts';
+import { COPIES, COPIES_SETTING, TRASH_SETTING } from '../../lib/protocol/setting.ts';
 import type { Facts, Register } from './base/kind.ts';
 import { REGISTERS } from './kinds.ts';
 
@@ -32,25 +32,19 @@ const OF_MACHINES: Readonly<Record<string, Described>> = {
     },
   },
   election: {
-    parts: (key) => {
-      const slot = parseElectionKey(key);
-      return slot === undefined ? undefined : { slot };
-    },
-    facts: (value) => ({ ...decodeElection(value) }),
+    parts: ELECTION_KEY.parse,
+    facts: (value) => ({ ...ELECTION.decode(value) }),
   },
   handover: {
-    parts: (key) => {
-      const slot = parseHandoverKey(key);
-      return slot === undefined ? undefined : { slot };
-    },
+    parts: HANDOVER_KEY.parse,
     facts: (value) => {
-      const { token, ...facts } = decodeHandover(value);
+      const { token, ...facts } = HANDOVER.decode(value);
       return { ...facts, token: tokenText(token) };
     },
   },
   setting: {
     parts: (key) => (key === COPIES_SETTING ? { setting: 'copies' } : key === TRASH_SETTING ? { setting: 'trash' } : undefined),
-    facts: (value, { setting }: { readonly setting?: string }) => (setting === 'copies' ? { copies: decodeCopies(value) } : {}),
+    facts: (value, { setting }: { readonly setting?: string }) => (setting === 'copies' ? { copies: COPIES.decode(value).machines } : {}),
   },
 };
 /** What a Date can hold. */

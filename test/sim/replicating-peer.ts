@@ -2,7 +2,7 @@
 // machine: datagrams (letters.ts), streams (links.ts), questions (talk.ts), a disk, a music folder, a person.
 import type { Address } from '../../discovery/address.ts';
 import { createMembership, type Effect as MembershipEffect, isHere, type Input as MembershipInput, step as stepMembership, type Timer as MembershipTimer } from '../../discovery/membership.ts';
-import { answeredUntil, encodeHere, FORGET_VALUE, forgetKey, forgottenAt, HERE_KEY } from '../../lib/protocol/forget.ts';
+import { answeredUntil, HERE, FORGET_VALUE, forgetKey, forgottenAt, HERE_KEY } from '../../lib/protocol/forget.ts';
 import { peerOf } from '../../lib/crypto/identity.ts';
 import type { BootId, EpochId, NetworkId, PeerId } from '../../lib/ids.ts';
 import { uniteKey } from '../../lib/protocol/kinds.ts';
@@ -463,7 +463,7 @@ class Life {
     for (const key of truth) changes.push({ key, value: TRUE });
     const [here] = this.store.held([{ origin: this.self, key: HERE_KEY }]);
     const forgotten = forgottenAt(this.store.registers(forgetKey(this.self)));
-    if (answeredUntil(here) < forgotten) changes.push({ key: HERE_KEY, value: encodeHere(forgotten) });
+    if (answeredUntil(here) < forgotten) changes.push({ key: HERE_KEY, value: HERE.encode({ answered: forgotten }) });
     if (changes.length === 0) return;
     this.#isReconciling = true;
     this.#write(changes, false, () => {

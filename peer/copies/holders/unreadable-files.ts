@@ -8,13 +8,13 @@ import type { Trouble } from '../../../lib/log.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import {
-  encodeFolderNames,
-  encodeMarks,
   type FileIds,
   markOf,
   SUSPECT_KEY,
   SUSPECT_VALUE,
+  UNREADABLE_FOLDERS,
   UNREADABLE_FOLDERS_KEY,
+  UNREADABLE_GROUP,
   UNREADABLE_PREFIX,
   unreadableKey,
 } from '../../../lib/protocol/unreadable.ts';
@@ -110,7 +110,7 @@ export class UnreadableFiles {
     const truth = new Map<string, Value>();
     // Paths never leave a computer. The names go first, because they start the grace period for making new copies.
     const names = folders.map((folder) => displayPath(basename(folder) || folder));
-    if (names.length > 0) truth.set(UNREADABLE_FOLDERS_KEY, encodeFolderNames(names));
+    if (names.length > 0) truth.set(UNREADABLE_FOLDERS_KEY, UNREADABLE_FOLDERS.encode({ names }));
     const groups = new Map<string, string[]>();
     const wasSuspect = this.#options.suspicion.pending;
     const found = await this.#find(new Set(folders));
@@ -122,7 +122,7 @@ export class UnreadableFiles {
       if (!groups.has(key)) groups.set(key, []);
       groups.get(key)?.push(markOf({ song, file }));
     }
-    for (const [key, marks] of groups) truth.set(key, encodeMarks(marks));
+    for (const [key, marks] of groups) truth.set(key, UNREADABLE_GROUP.encode({ marks }));
     if (!this.#task.isStopped) await this.#announce(truth);
   }
 

@@ -1,21 +1,17 @@
 // The register in which a computer says which disks it uses. It is below `holding/`, which older releases don't log.
 //
-//     holding/computer/disks   [wall ms, disk of its spares, [disk of a music folder, …], [id of an address, …]]
-//     disk                     [is a share, [id, …], true if a person confirmed that it is separate]
-//
 // An id is 8 characters of a hash. The register is written once the library has songs, and renewed daily.
 import { createHash } from 'node:crypto';
-import { checker } from '../../../lib/check.ts';
-import { decodeTuple, encode } from '../../../lib/codec.ts';
 import { DISK_LAYOUT_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { defineValue } from '../../../lib/records/values.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Disk } from '../../../storage/disks/disk.ts';
 import type { Layout } from './rule.ts';
 
 export const LAYOUT_KEY = 'holding/computer/disks';
 const ID_CHARACTERS = 8;
-const check = checker('BAD_OPERATION');
 
 export interface DatedLayout {
   readonly layout: Layout;
@@ -45,25 +41,41 @@ export function opaque({ music, spares, addresses }: Layout): Layout {
   return { music: [...kinds.values()].map(opaqueDisk), spares: opaqueDisk(spares), addresses: hashed(addresses) };
 }
 
-export const diskTuple = ({ isShare, ids, isSeparate }: Disk): unknown => [isShare, ids, ...(isSeparate ? [true] : [])];
+/** A list whose items after the first `most` are ignored, even if they are damaged. */
+const firstItems = <T>(item: codec.Codec<T>, most: number): codec.Codec<readonly T[]> => ({
+  encode: (values) => values.map((value) => item.encode(value)),
+  decode(wire) {
+    const first = codec.check.list(wire).slice(0, most);
+    return first.map((one) => item.decode(one));
+  },
+});
 
-export const encodeLayout = ({ layout: { spares, music, addresses }, atMs }: DatedLayout): Value =>
-  encode([Math.round(atMs), diskTuple(spares), music.map(diskTuple), addresses]);
+const idsField = firstItems(codec.text(ID_CHARACTERS), DISK_LAYOUT_MAX.ids);
+const diskFields = { isShare: codec.flag, ids: idsField };
+const PLAIN_DISK = codec.tuple(diskFields);
+const SEPARATE_DISK = codec.tuple({ ...diskFields, isSeparate: codec.flag });
 
-const parseIds = (list: unknown): string[] =>
-  check
-    .list(list)
-    .slice(0, DISK_LAYOUT_MAX.ids)
-    .map((id) => check.text(id, ID_CHARACTERS));
+/** A disk only has `isSeparate` once a person has confirmed that, both in the register and when it is read. */
+export const diskField: codec.Codec<Disk> = {
+  encode: (disk) => (disk.isSeparate ? SEPARATE_DISK.encode({ ...disk, isSeparate: true }) : PLAIN_DISK.encode(disk)),
+  decode(wire) {
+    const { isSeparate, ...disk } = SEPARATE_DISK.decode(wire);
+    return isSeparate ? { ...disk, isSeparate } : disk;
+  },
+};
 
-export function parseDisk(tuple: unknown): Disk {
-  const [isShare, ids, isSeparate] = check.list(tuple, 2);
-  return { ids: parseIds(ids), isShare: isShare === true, ...(isSeparate === true && { isSeparate }) };
-}
+const LAYOUT = defineValue({
+  atMs: codec.count,
+  spares: diskField,
+  music: firstItems(diskField, DISK_LAYOUT_MAX.disks),
+  addresses: idsField,
+});
+
+export const encodeLayout = ({ layout, atMs }: DatedLayout): Value =>
+  LAYOUT.encode({ ...layout, atMs: Math.round(atMs) });
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeLayout(value: Value): DatedLayout {
-  const [atMs, spares, disks, addresses] = decodeTuple(value, 4);
-  const music = check.list(disks).slice(0, DISK_LAYOUT_MAX.disks).map(parseDisk);
-  return { atMs: check.count(atMs), layout: { music, spares: parseDisk(spares), addresses: parseIds(addresses) } };
+  const { atMs, ...layout } = LAYOUT.decode(value);
+  return { atMs, layout };
 }

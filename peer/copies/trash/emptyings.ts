@@ -1,31 +1,42 @@
 // Tracks the deletions emptied from the trash. An emptying names the deletion records that its computer had seen, so it
 // never reaches a song that was deleted later or elsewhere. The time in a record only serves as part of its name.
 //
-// `gone/trash/<random id>` -> [[[song 16, wall ms of its deletion record], …], …]
-// `setting/trash`          -> [wall ms at which the trash was emptied, true if the deletions were named, …]
-//
 // Release 0.3 reads and writes only the time, and ignores the `gone/trash` registers. Its emptying applies to the
 // deletions that are earlier in both wall time and logical time, and is ignored while it is more than a minute in the
 // future. Emptying part of the trash writes no time, so release 0.3 keeps those copies until they expire.
 //
 // A register names up to 256 deletions. A copy is deleted once all deletion records of its song are named.
-import { checker } from '../../../lib/check.ts';
-import { decodeTuple, encode } from '../../../lib/codec.ts';
-import { idToBytes, randomId, type SongId } from '../../../lib/ids.ts';
+import { randomId, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { decodeHolding, isGoneKey, parseDescriptionKey } from '../../../lib/music/song.ts';
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import { TRASH_SETTING } from '../../../lib/protocol/setting.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { defineValue } from '../../../lib/records/values.ts';
 import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
 import type { Change } from '../../replication/transaction.ts';
 import { readable } from '../../user-data/base/merge.ts';
 
-export interface Deletion {
-  readonly song: SongId;
-  readonly goneAtMs: WallClock;
-}
+const deletionField = codec.tuple({
+  song: codec.binaryId<SongId>(),
+  /** The wall time in its deletion record. */
+  goneAtMs: codec.count,
+});
+
+export type Deletion = Readonly<codec.Decoded<typeof deletionField>>;
+
+/** The value of `gone/trash/<random id>`. */
+const NAMED_EMPTYING = defineValue({ deletions: codec.list(deletionField) });
+
+/** The value of `setting/trash`. */
+const LAST_EMPTYING = defineValue({
+  /** The wall time at which the whole trash was emptied. */
+  atMs: codec.count,
+  /** Whether the deletions were also named, so that only release 0.3 needs the time. */
+  isNamed: codec.flag,
+});
 
 export interface EmptyingsOptions {
   readonly clock: Pick<Clock, 'wall'>;
@@ -44,18 +55,10 @@ const DELETIONS_PER_REGISTER = 256;
 /** A computer whose clock is further ahead would otherwise empty songs that it has not heard of. */
 const CLOCK_SKEW_MS: Millis = 60_000;
 
-const check = checker('BAD_OPERATION');
-const tupleIn = (value: Value): unknown[] => decodeTuple(value, 1);
-
-const decodeNamed = (value: Value): Deletion[] =>
-  check.list(tupleIn(value)[0]).map((pair) => {
-    const [song, goneAtMs] = check.list(pair, 2);
-    return { song: check.id<SongId>(song), goneAtMs: check.count(goneAtMs) };
-  });
-
+/** The time of an emptying by release 0.3. Undefined for one by a later release. */
 function decodeTime(value: Value): WallClock | undefined {
-  const [atMs, isNamed] = tupleIn(value);
-  return isNamed === true ? undefined : check.count(atMs);
+  const { atMs, isNamed } = LAST_EMPTYING.decode(value);
+  return isNamed ? undefined : atMs;
 }
 
 export const deletionName = ({ song, goneAtMs }: Deletion): string => `song:${song}:${goneAtMs}`;
@@ -92,7 +95,7 @@ export class Emptyings {
   learn({ key, value }: Operation): readonly SongId[] | 'unknown' {
     if (value === null) return [];
     if (key === TRASH_SETTING) return readable(value, decodeTime) === undefined ? [] : 'unknown';
-    const deletions = key.startsWith(NAMED_PREFIX) ? (readable(value, decodeNamed) ?? []) : [];
+    const deletions = key.startsWith(NAMED_PREFIX) ? (readable(value, NAMED_EMPTYING.decode)?.deletions ?? []) : [];
     for (const deletion of deletions) this.#named.add(deletionName(deletion));
     return deletions.map(({ song }) => song);
   }
@@ -118,8 +121,8 @@ export class Emptyings {
     const deletions = listed.filter((one) => !this.#named.has(deletionName(one)));
     const changes: Change[] = [];
     for (let i = 0; i < deletions.length; i += DELETIONS_PER_REGISTER) {
-      const pairs = deletions.slice(i, i + DELETIONS_PER_REGISTER).map((one) => [idToBytes(one.song), one.goneAtMs]);
-      changes.push({ key: NAMED_PREFIX + randomId<SongId>(), value: encode([pairs]) });
+      const value = NAMED_EMPTYING.encode({ deletions: deletions.slice(i, i + DELETIONS_PER_REGISTER) });
+      changes.push({ key: NAMED_PREFIX + randomId<SongId>(), value });
     }
     return changes;
   }
@@ -128,6 +131,7 @@ export class Emptyings {
    *  replace the record of that. */
   changesForAll(listed: readonly Deletion[]): Change[] {
     const changes = this.changesFor([...listed, ...this.#emptiedByTime.values()]);
-    return [...changes, { key: TRASH_SETTING, value: encode([Math.ceil(this.#options.clock.wall()), true]) }];
+    const value = LAST_EMPTYING.encode({ atMs: Math.ceil(this.#options.clock.wall()), isNamed: true });
+    return [...changes, { key: TRASH_SETTING, value }];
   }
 }

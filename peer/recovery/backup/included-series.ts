@@ -1,34 +1,35 @@
 // Records which backups on backup disks the house's user data includes. The record travels and gets lost together with
 // that data, so it also holds on another computer, under a new key, and in a database that has lost changes.
 //
-// `gone/series/<name>` -> [number of the series' latest included backup, …]. The highest number wins. The key is below
-// `gone/`, which older releases carry along without logging it.
+// The key is below `gone/`, which older releases carry along without logging it.
 import { basename, dirname } from 'node:path';
-import { decodeValue, encode } from '../../../lib/codec.ts';
-import type { Value } from '../../../lib/protocol/operation.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { defineKey, textPart } from '../../../lib/records/keys.ts';
+import { defineValue } from '../../../lib/records/values.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { parse } from '../../user-data/base/backup.ts';
 import { readable } from '../../user-data/base/merge.ts';
 import type { UserData } from './export.ts';
 import { type BackupFile, checkHeader, SERIES_NAME } from './file.ts';
 
-export const SERIES_PREFIX = 'gone/series/';
+export const SERIES_KEY = defineKey('gone/series', { series: textPart((name) => SERIES_NAME.test(name)) });
+/** `number` is that of the series' latest included backup. The highest one wins. */
+const INCLUDED = defineValue({ number: codec.count });
+
 /** A restore also stands for its series' later backups, or a second disk would restore the lost house's state for good. */
 const LATER_BACKUPS = 100_000;
 
-const decodeNumber = (value: Value): number => parse.count(parse.list(decodeValue(value))[0]);
-
 export const inclusion = (series: string, number: number): Change => ({
-  key: SERIES_PREFIX + series,
-  value: encode([number]),
+  key: SERIES_KEY.of({ series }),
+  value: INCLUDED.encode({ number }),
 });
 
 export async function includedSeries(store: UserData['store']): Promise<Record<string, number>> {
   const included: Record<string, number> = {};
-  for await (const operations of store.registers(SERIES_PREFIX))
+  for await (const operations of store.registers(SERIES_KEY.prefix({})))
     for (const { key, value } of operations) {
-      const [name, number] = [key.slice(SERIES_PREFIX.length), value && readable(value, decodeNumber)];
-      if (number && SERIES_NAME.test(name)) included[name] = Math.max(number, included[name] ?? 0);
+      const name = SERIES_KEY.parse(key)?.series;
+      const number = value && readable(value, INCLUDED.decode)?.number;
+      if (name && number) included[name] = Math.max(number, included[name] ?? 0);
     }
   return included;
 }

@@ -29,7 +29,7 @@ import { formatDuration } from '../../../lib/text/duration-text.ts';
 import type { BootId, EpochId, NetworkId, PeerId } from '../../../lib/ids.ts';
 import { program } from '../../../bin/program.ts';
 import { installLine, type System } from '../../../lib/programs.ts';
-import { electionKey, encodeElection, encodeHandover, handoverKey } from '../../../lib/protocol/coordination-events.ts';
+import { ELECTION, ELECTION_KEY, HANDOVER, HANDOVER_KEY } from '../../../lib/protocol/coordination-events.ts';
 import type { Pulse } from '../../../lib/protocol/coordination-messages.ts';
 import type { Message } from '../../../lib/protocol/messages.ts';
 import { ROLES } from '../../../lib/protocol/roles.ts';
@@ -364,10 +364,10 @@ t.test('every election and hand-over stands in the event log as a sentence with 
     slept: 'after waking from sleep',
   };
   for (const [reason, words] of Object.entries(electionReasons)) {
-    t.equal(await said(electionKey(3), encodeElection({ coordinator: kitchen, before: study, term: 7, reason, at: 1_000 })), `peer aa is now the coordinator, term 7: ${words}`);
+    t.equal(await said(ELECTION_KEY.of({ slot: 3 }), ELECTION.encode({ coordinator: kitchen, before: study, term: 7, reason, at: 1_000 })), `peer aa is now the coordinator, term 7: ${words}`);
   }
-  t.match(await said(electionKey(3), encodeElection({ coordinator: kitchen, before: null, term: 7, reason: 'silent', at: 1_000 })), /: the previous coordinator stopped responding$/);
-  t.match(await said(electionKey(3), encodeElection({ coordinator: kitchen, before: null, term: 7, reason: 'constructor', at: 1_000 })), /: constructor$/, 'a reason of a newer version is shown as it is');
+  t.match(await said(ELECTION_KEY.of({ slot: 3 }), ELECTION.encode({ coordinator: kitchen, before: null, term: 7, reason: 'silent', at: 1_000 })), /: the previous coordinator stopped responding$/);
+  t.match(await said(ELECTION_KEY.of({ slot: 3 }), ELECTION.encode({ coordinator: kitchen, before: null, term: 7, reason: 'constructor', at: 1_000 })), /: constructor$/, 'a reason of a newer version is shown as it is');
   const handOverReasons: Readonly<Record<HandOverReason, string>> = {
     first: 'it was unassigned',
     died: "the process on peer bb exited",
@@ -384,10 +384,10 @@ t.test('every election and hand-over stands in the event log as a sentence with 
     superseded: 'it had been reassigned',
   };
   const handover = { role: 'users', from: study, to: attic, token: { term: 7, coordinator: kitchen, number: 2 }, at: 1_000 } as const;
-  for (const [why, words] of Object.entries(handOverReasons)) t.equal(await said(handoverKey(3), encodeHandover({ ...handover, why })), `users moved from peer bb to peer cc: ${words}`);
-  t.equal(await said(handoverKey(3), encodeHandover({ ...handover, from: null, why: 'first' })), 'users assigned to peer cc: it was unassigned');
-  t.equal(await said(handoverKey(3), encodeHandover({ ...handover, from: attic, why: 'expired' })), 'users stays on peer cc: the lease expired on peer cc');
-  t.equal(await said(handoverKey(3), new Uint8Array(1)), 'wrote handover/03', 'a form of a newer version');
+  for (const [why, words] of Object.entries(handOverReasons)) t.equal(await said(HANDOVER_KEY.of({ slot: 3 }), HANDOVER.encode({ ...handover, why })), `users moved from peer bb to peer cc: ${words}`);
+  t.equal(await said(HANDOVER_KEY.of({ slot: 3 }), HANDOVER.encode({ ...handover, from: null, why: 'first' })), 'users assigned to peer cc: it was unassigned');
+  t.equal(await said(HANDOVER_KEY.of({ slot: 3 }), HANDOVER.encode({ ...handover, from: attic, why: 'expired' })), 'users stays on peer cc: the lease expired on peer cc');
+  t.equal(await said(HANDOVER_KEY.of({ slot: 3 }), new Uint8Array(1)), 'wrote handover/03', 'a form of a newer version');
 });
 
 t.test('what the log named once is named again, and asked for once', async (t) => {

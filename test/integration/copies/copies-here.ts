@@ -9,7 +9,7 @@ import { type EpochId, type FileId, type PayloadId, type PeerId, randomEpochId, 
 import { FORGET_VALUE, forgetKey } from '../../../lib/protocol/forget.ts';
 import { LEAVING_KEY, LEAVING_VALUE } from '../../../lib/protocol/leaving.ts';
 import { compareTokens, type FencingToken } from '../../../lib/protocol/roles.ts';
-import { COPIES_DEFAULT, COPIES_SETTING, encodeCopies, mergeCopies } from '../../../lib/protocol/setting.ts';
+import { COPIES, COPIES_DEFAULT, COPIES_SETTING, mergeCopies } from '../../../lib/protocol/setting.ts';
 import { copyKey, decodeCopy, encodeCopy, encodeHolding, type FileDescription, holdingKey, sizeOf } from '../../../lib/music/song.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import { Shutdown } from '../../../lib/async/shutdown.ts';
@@ -877,12 +877,12 @@ t.test('whether another machine still reads its folders it says itself', { buffe
 t.test('the newest word on how many copies there are counts, and one that cannot be read is none', { buffered: true }, async (t) => {
   const by = (origin: PeerId, lamport: number, value: Value | null) => operationOf({ origin, lamport, key: COPIES_SETTING, value });
   t.equal(mergeCopies([]), COPIES_DEFAULT);
-  t.equal(mergeCopies([by(ANN, 5, encodeCopies(3)), by(BEN, 4, encodeCopies(1))]), 3);
-  t.equal(mergeCopies([by(ANN, 5, encodeCopies(3)), by(BEN, 6, null)]), COPIES_DEFAULT);
-  t.equal(mergeCopies([by(ANN, 5, encodeCopies(3)), by(BEN, 6, Uint8Array.of(0xf5)), by(BEN, 7, encodeCopies(9))]), 3);
+  t.equal(mergeCopies([by(ANN, 5, COPIES.encode({ machines: 3 })), by(BEN, 4, COPIES.encode({ machines: 1 }))]), 3);
+  t.equal(mergeCopies([by(ANN, 5, COPIES.encode({ machines: 3 })), by(BEN, 6, null)]), COPIES_DEFAULT);
+  t.equal(mergeCopies([by(ANN, 5, COPIES.encode({ machines: 3 })), by(BEN, 6, Uint8Array.of(0xf5)), by(BEN, 7, COPIES.encode({ machines: 9 }))]), 3);
   const it = await machine(t);
   t.equal(it.copies.wanted, COPIES_DEFAULT);
-  await it.says(ANN, COPIES_SETTING, encodeCopies(4));
+  await it.says(ANN, COPIES_SETTING, COPIES.encode({ machines: 4 }));
   await until('it is taken', SOON_MS, () => it.copies.wanted, (wanted) => wanted === 4);
   t.equal(await it.copies.setWanted(1), 'local only');
   t.equal(it.copies.wanted, 1);
@@ -905,7 +905,7 @@ class SlowStore extends OperationStore {
 t.test('of two readings of the setting the later one counts, however long the first one takes', { buffered: true }, async (t) => {
   const disk = await openReplica(t, SlowStore);
   const it = await machine(t, { before: disk });
-  await it.says(ANN, COPIES_SETTING, encodeCopies(4));
+  await it.says(ANN, COPIES_SETTING, COPIES.encode({ machines: 4 }));
   // time enough for one that would not wait for the first
   await new Promise((resolve) => setTimeout(resolve, 50));
   disk.store.release();

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Task } from '../../../lib/async/task.ts';
 import { type NetworkId, type PayloadId, type PeerId, randomEpochId, randomId, type SongId } from '../../../lib/ids.ts';
-import { encodeHere, forgetKey, HERE_KEY } from '../../../lib/protocol/forget.ts';
+import { forgetKey, HERE, HERE_KEY } from '../../../lib/protocol/forget.ts';
 import { LEAVING_KEY } from '../../../lib/protocol/leaving.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Session } from '../../../peer/core/session/session.ts';
@@ -114,7 +114,7 @@ t.test(
       await peer.core.session()
     ).replica.write([
       { key: forgetKey(randomId()), value: TRUE },
-      { key: HERE_KEY, value: encodeHere(1) },
+      { key: HERE_KEY, value: HERE.encode({ answered: 1 }) },
     ]);
     for (const { id } of await songsOf(peer))
       await api.post('plays', { profile: 'Anna', song: id, listenedMs: 12_000 });

@@ -9,20 +9,8 @@ import { type EpochId, idToBytes, type PeerId, type PlaylistId, randomId, type S
 import { LAMPORT_LEAP_MAX, LAMPORT_MAX } from '../../../lib/lamport.ts';
 import { TERM_MAX } from '../../../lib/limits.ts';
 import { sha256 } from '../../../lib/music/content.ts';
-import {
-  COORDINATION_SLOTS,
-  decodeElection,
-  decodeHandover,
-  electionKey,
-  type ElectionRecord,
-  encodeElection,
-  encodeHandover,
-  handoverKey,
-  type HandoverRecord,
-  parseElectionKey,
-  parseHandoverKey,
-  slotOf,
-} from '../../../lib/protocol/coordination-events.ts';
+import { COORDINATION_SLOTS, ELECTION, ELECTION_KEY, HANDOVER, HANDOVER_KEY, slotOf } from '../../../lib/protocol/coordination-events.ts';
+import type { Decoded } from '../../../lib/records/codecs.ts';
 import { isEvent, isUserData } from '../../../lib/protocol/kinds.ts';
 import { compareStamps, type Operation, type Stamp } from '../../../lib/protocol/operation.ts';
 import { stampFromText, stampToText } from '../../../lib/protocol/stamp-text.ts';
@@ -162,11 +150,11 @@ t.test('a log is read backwards, and only for some kinds, a person or a machine'
   const [song, list, other] = [randomId<SongId>(), randomId<PlaylistId>(), randomId<PeerId>()];
   const [position] = positionsBetween(null, null, 1) as [Position];
   const item = (adder: string) => ITEM.encode({ song, position, addedAt: 1, rest: [null, adder] });
-  const election = encodeElection({ coordinator: other, before: null, term: 1, reason: 'first', at: 1 });
+  const election = ELECTION.encode({ coordinator: other, before: null, term: 1, reason: 'first', at: 1 });
   const made: [string, Uint8Array][] = [
     [`item/${list}/${'1'.repeat(16)}`, item('anna')],
     [`item/${list}/${'2'.repeat(16)}`, item('ben')],
-    [electionKey(0), election],
+    [ELECTION_KEY.of({ slot: 0 }), election],
     [`star/anna/song/${song}`, MARK.encode({ number: 1, rest: [] })],
   ];
   // One answer looks through fewer events than these.
@@ -448,35 +436,35 @@ t.test('while own writes are on their way to the disk, the committed time stays 
 
 t.test('elections and hand-overs are events that a program may drop, in a ring of registers that does not grow', async (t) => {
   const a = await peer(t);
-  const [first, later] = [0, 1].map((round) => Array.from({ length: COORDINATION_SLOTS }, (_, i) => electionKey(slotOf(round * COORDINATION_SLOTS + i)))) as [string[], string[]];
+  const [first, later] = [0, 1].map((round) => Array.from({ length: COORDINATION_SLOTS }, (_, i) => ELECTION_KEY.of({ slot: slotOf(round * COORDINATION_SLOTS + i) }))) as [string[], string[]];
   t.same(later, first);
   t.equal(new Set(first).size, COORDINATION_SLOTS);
   for (const key of [...first, ...later.slice(0, 5)]) await write(a, key);
   const log = keysOf(await a.store.eventLog.after(null, ALL));
   t.same(log, [...first.slice(5), ...first.slice(0, 5)], 'the latest of each slot, in the order in which they were written');
-  for (const key of [electionKey(0), handoverKey(0)]) t.ok(isEvent(key) && !isUserData(key), key);
+  for (const key of [ELECTION_KEY.of({ slot: 0 }), HANDOVER_KEY.of({ slot: 0 })]) t.ok(isEvent(key) && !isUserData(key), key);
   for (const key of ['elections/00', 'handovers/00', 'handed/00']) t.ok(isUserData(key), `${key} is a kind that only newer versions know`);
 });
 
 t.test('what a coordinator writes is read as it was written, and whatever else is there is refused', async (t) => {
   const [a, b] = ['aa'.repeat(16), 'bb'.repeat(16)] as [PeerId, PeerId];
-  const election: ElectionRecord = { coordinator: a, before: b, term: TERM_MAX, reason: 'stepped-down', at: 1_000 };
-  const handover: HandoverRecord = { role: 'recommendations', from: b, to: a, token: { term: 7, coordinator: a, number: 3 }, why: 'balance', at: 2_000 };
-  t.same(decodeElection(encodeElection(election)), election);
-  t.same(decodeElection(encodeElection({ ...election, before: null })), { ...election, before: null });
-  t.same(decodeHandover(encodeHandover(handover)), handover);
-  t.same(decodeHandover(encodeHandover({ ...handover, from: null })), { ...handover, from: null });
-  for (const key of [electionKey(0), electionKey(9), electionKey(63)]) t.equal(electionKey(parseElectionKey(key) as number), key);
-  t.equal(parseElectionKey(handoverKey(1)), undefined);
-  t.equal(parseHandoverKey(electionKey(1)), undefined);
+  const election: Decoded<typeof ELECTION> = { coordinator: a, before: b, term: TERM_MAX, reason: 'stepped-down', at: 1_000 };
+  const handover: Decoded<typeof HANDOVER> = { role: 'recommendations', from: b, to: a, token: { term: 7, coordinator: a, number: 3 }, why: 'balance', at: 2_000 };
+  t.same(ELECTION.decode(ELECTION.encode(election)), election);
+  t.same(ELECTION.decode(ELECTION.encode({ ...election, before: null })), { ...election, before: null });
+  t.same(HANDOVER.decode(HANDOVER.encode(handover)), handover);
+  t.same(HANDOVER.decode(HANDOVER.encode({ ...handover, from: null })), { ...handover, from: null });
+  for (const key of [ELECTION_KEY.of({ slot: 0 }), ELECTION_KEY.of({ slot: 9 }), ELECTION_KEY.of({ slot: 63 })]) t.equal(ELECTION_KEY.of({ slot: ELECTION_KEY.parse(key)?.slot as number }), key);
+  t.equal(ELECTION_KEY.parse(HANDOVER_KEY.of({ slot: 1 })), undefined);
+  t.equal(HANDOVER_KEY.parse(ELECTION_KEY.of({ slot: 1 })), undefined);
   const id = idToBytes(a);
   for (const bad of [[id, null, 7, 'died'], [id.subarray(1), null, 7, 'died', 1], [id, 0, 7, 'died', 1], [id, null, TERM_MAX + 1, 'died', 1], [id, null, -1, 'died', 1], [id, null, 7, 'di\ned', 1], [id, null, 7, '', 1], [id, null, 7, 'a'.repeat(33), 1], [id, null, 7, 'died', 'now']]) {
-    t.throws(() => decodeElection(encode(bad)), { code: 'BAD_OPERATION' });
+    t.throws(() => ELECTION.decode(encode(bad)), { code: 'BAD_OPERATION' });
   }
   const token = [7, id, 3];
-  t.equal(decodeElection(encode([id, null, 7, 'of-a-newer-version', 1, 'more'])).reason, 'of-a-newer-version');
+  t.equal(ELECTION.decode(encode([id, null, 7, 'of-a-newer-version', 1, 'more'])).reason, 'of-a-newer-version');
   for (const bad of [['leader', null, id, token, 'first', 1], ['users', null, id, [7, id], 'first', 1], ['users', null, id, [7, id, 0], 'first', 1], ['users', null, null, token, 'first', 1], ['users', null, id, token, 7, 1], ['users', null, id, token, 'first']]) {
-    t.throws(() => decodeHandover(encode(bad)), { code: 'BAD_OPERATION' });
+    t.throws(() => HANDOVER.decode(encode(bad)), { code: 'BAD_OPERATION' });
   }
 });
 
@@ -510,9 +498,9 @@ t.test('an event is told by the parts of its key and by its value, and what is n
   t.match(facts(`session/anna/${id}`, SESSION.encode({ ...queue, songs: [] })), { song: null, songs: 0 });
   const [from, to] = ['aa'.repeat(16), 'bb'.repeat(16)] as [PeerId, PeerId];
   const election = { coordinator: to, before: from, term: 7, reason: 'silent', at: 6_000 };
-  t.same(facts('election/07', encodeElection(election)), { ...election, kind: 'election', key: 'election/07', slot: 7, at: '1970-01-01T00:00:06.000Z' });
+  t.same(facts('election/07', ELECTION.encode(election)), { ...election, kind: 'election', key: 'election/07', slot: 7, at: '1970-01-01T00:00:06.000Z' });
   const handover = { role: 'users', from: null, to, token: { term: 7, coordinator: to, number: 3 }, why: 'first', at: 7_000 } as const;
-  t.same(facts('handover/63', encodeHandover(handover)), { ...handover, kind: 'handover', key: 'handover/63', slot: 63, token: '7.bbbbbbbb.3', at: '1970-01-01T00:00:07.000Z' });
+  t.same(facts('handover/63', HANDOVER.encode(handover)), { ...handover, kind: 'handover', key: 'handover/63', slot: 63, token: '7.bbbbbbbb.3', at: '1970-01-01T00:00:07.000Z' });
   const strange = ['mood/of/anna', 'star', `star/anna/album/${id}`, `star/anna/song/${id}/more`, `star/nora%20b/song/${id}`, 'profile/%zz', 'forget/me', `item/${id}/1122`, 'election', 'election/64', 'election/7', 'election/007', 'election/07/1', 'election/-1', 'handover/x7', '__proto__/x', 'constructor'];
   for (const key of strange) t.same(facts(key), { kind: key.split('/')[0], key, at: null }, key);
 });

@@ -4,7 +4,7 @@ import t, { type Test } from 'tap';
 import { digestOf } from '../../../lib/protocol/digest.ts';
 import { hex, type NetworkId, type PeerId, type PlaylistId, randomId, type SongId } from '../../../lib/ids.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
-import { encodeCopies, COPIES_SETTING } from '../../../lib/protocol/setting.ts';
+import { COPIES, COPIES_SETTING } from '../../../lib/protocol/setting.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { Known } from '../../../peer/transport/known-peers.ts';
 import { FormerNetworks } from '../../../peer/core/networks/former.ts';
@@ -235,7 +235,7 @@ t.test(
       OPEN,
       OTHER,
       [ANN, [NORA_PROFILE, playlist(), star(), play]],
-      [BEN, [...holdings(3), star(SONG, false), { key: COPIES_SETTING, value: encodeCopies(5) }]],
+      [BEN, [...holdings(3), star(SONG, false), { key: COPIES_SETTING, value: COPIES.encode({ machines: 5 }) }]],
     );
     await disk.write(CLOSED, HOUSE, [CAT, [...holdings(2)]]);
     const there = await disk.held(OPEN);

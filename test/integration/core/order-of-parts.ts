@@ -1,6 +1,6 @@
 // The order in which the parts of a peer learn of changes and stop. Both follow from the order in which they open.
 import t from 'tap';
-import { COPIES_SETTING, encodeCopies } from '../../../lib/protocol/setting.ts';
+import { COPIES, COPIES_SETTING } from '../../../lib/protocol/setting.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 /** Records the first call of each method, which is given as `[label, object, method name]`. */
@@ -29,7 +29,7 @@ t.test('the catalog and the user data learn of a change before the parts that re
   ]);
   const keys: string[] = [];
   replica.listen({ prefix: COPIES_SETTING, changed: (_, winners) => keys.push(...winners.map(({ key }) => key)) });
-  const value = encodeCopies(3);
+  const value = COPIES.encode({ machines: 3 });
   await replica.write([
     { key: 'holding/unrelated', value },
     { key: COPIES_SETTING, value },

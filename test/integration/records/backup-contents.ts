@@ -20,7 +20,7 @@ const PATHS = ['contents', 'copies', 'paths'].map((name) => `peer/recovery/disk/
 const WRITTEN_MS = 1_700_000_000_000;
 const HEADER_BYTES = 44;
 const NESTED = 'spotify-peer backup/Music/';
-const NAMES = ['A/x.wav', 'A/x.wav', 'A/x (2).wav', 'B/y.wav', `${NESTED.repeat(2)}A/x.wav`];
+const NAMES = ['A/x.wav', 'A/x.wav', 'A/x (2).wav', 'B/y.wav', `${NESTED}A/x.wav`, `${NESTED.repeat(2)}A/x.wav`];
 const STRAYS = [
   ...['Music/Stray/z.wav', 'Music/Stray/notes.pdf', 'Music/Thumbs.db', 'Music/.hidden/z.wav', 'README.txt'],
   ...['Deleted/2026-01-01/z.wav', 'Deleted/z.wav', `Deleted/2026-01-01/${NESTED.repeat(2)}z.wav`, 'Musical/z.wav'],

@@ -146,13 +146,13 @@ export const LOG_MUTATIONS: readonly Mutation[] = [
     name: 'here-for-the-latest-forget',
     why: 'Who is forgotten answers the forget that it meets, and no longer an earlier one of a clock that is far ahead.',
     patches: [
-      { file: REPLICATION, find: 'import { forgetKey }', replace: 'import { encodeHere, forgetKey }' },
+      { file: REPLICATION, find: 'import { forgetKey }', replace: 'import { HERE, forgetKey }' },
       {
         file: REPLICATION,
         find: 'if (returned > 0 || isForgotten)\n            effects.push(...this.#reconcileSoon(now));',
         replace: `for (const { origin, key, lamport } of after) {
             if (origin === self || key !== forgetKey(self)) continue;
-            effects.push(...this.#task({ kind: 'write', id: 0, changes: [{ key: 'here', value: encodeHere(lamport) }] }, now));
+            effects.push(...this.#task({ kind: 'write', id: 0, changes: [{ key: 'here', value: HERE.encode({ answered: lamport }) }] }, now));
         }`,
       },
     ],
@@ -162,7 +162,7 @@ export const LOG_MUTATIONS: readonly Mutation[] = [
   {
     name: 'here-without-the-answered-time',
     why: 'Who is forgotten answers without saying what: a forget whose clock leaps far ahead is not answered by any later write.',
-    patches: [{ file: PEER, find: 'encodeHere(forgotten)', replace: 'encodeHere(1)' }],
+    patches: [{ file: PEER, find: 'HERE.encode({ answered: forgotten })', replace: 'HERE.encode({ answered: 1 })' }],
     family: 'forgotten',
     seeds: 60,
   },

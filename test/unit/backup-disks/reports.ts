@@ -7,7 +7,7 @@ import { NEW_DISK, type StoredDisk } from '../../../peer/backup-disks/disk-recor
 import type { KnownDisks } from '../../../peer/backup-disks/known-disks.ts';
 import { DiskReports } from '../../../peer/backup-disks/reports.ts';
 import { UserDataStates } from '../../../peer/backup-disks/user-data-states.ts';
-import { diskTuple, opaqueDisk } from '../../../peer/copies/protection/layout-register.ts';
+import { diskField, opaqueDisk } from '../../../peer/copies/protection/layout-register.ts';
 import { BackupIndex } from '../../../storage/backup-disk/backup-index.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import { MUSIC, OLD_TAGS } from '../../../storage/backup-disk/layout.ts';
@@ -106,7 +106,7 @@ t.test("the record of release 0.5 doesn't count for a newly chosen folder", asyn
   const record = [
     '/media/red/spotify-peer copies (laptop)',
     clock.wall(),
-    diskTuple(opaqueDisk(driveNamed('usb'))),
+    diskField.encode(opaqueDisk(driveNamed('usb'))),
     false,
   ];
   await rows.put('disk', Buffer.from(JSON.stringify(record)));

@@ -6,7 +6,7 @@ import { LEAVING_KEY, LEAVING_VALUE } from '../../../lib/protocol/leaving.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import { copyKey, decodeHolding, descriptionKey, encodeHolding, type FileDescription, holdingKey, parseDescriptionKey } from '../../../lib/music/song.ts';
 import { soundKey } from '../../../lib/music/audio-features.ts';
-import { encodeSharedBackups, SHARED_BACKUPS_KEY } from '../../../lib/protocol/shared-backups.ts';
+import { SHARED_BACKUPS, SHARED_BACKUPS_KEY } from '../../../lib/protocol/shared-backups.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { OwnRegisters } from '../../../peer/replication/own-registers.ts';
 import { FileStore } from '../../../storage/file-store.ts';
@@ -419,7 +419,7 @@ t.test('a copy that is gone and could not be said to be is not settled while all
 t.test('a file that went unannounced leaves no deletion record while a backup is shared', async (t) => {
   const { replica, ownRegisters, says } = await machine(t);
   const file = describeFile({ title: 'on the backup disk' });
-  await replica.write([{ key: SHARED_BACKUPS_KEY, value: encodeSharedBackups([{ id: randomId(), birthMs: 0 }]) }]);
+  await replica.write([{ key: SHARED_BACKUPS_KEY, value: SHARED_BACKUPS.encode({ backups: [{ id: randomId(), birthMs: 0 }] }) }]);
   ownRegisters.found(file);
   await ownRegisters.settled();
   await ownRegisters.reconcile();

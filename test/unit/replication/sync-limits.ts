@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import t from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
 import { idToBytes, type PeerId, randomEpochId, randomId } from '../../../lib/ids.ts';
-import { electionKey, encodeElection, slotOf } from '../../../lib/protocol/coordination-events.ts';
+import { ELECTION, ELECTION_KEY, slotOf } from '../../../lib/protocol/coordination-events.ts';
 import { hashVector } from '../../../lib/protocol/vector.ts';
 import { mayOpenEpoch, RECORDED_STARTS_PER_DAY } from '../../../peer/replication/epoch-budget.ts';
 import { Replica } from '../../../peer/replication/replica.ts';
@@ -79,8 +79,8 @@ t.test('a crash loop spends only a few epochs a day on records of elections', as
     const at = hour * HOUR_MS;
     if (!(await mayOpenEpoch(store, self, at))) continue;
     const started = await Replica.open(replicaOptions(self, store));
-    const value = encodeElection({ coordinator: self, before: null, term: hour + 1, reason: 'start', at });
-    await started.write([{ key: electionKey(slotOf(written++)), value }]);
+    const value = ELECTION.encode({ coordinator: self, before: null, term: hour + 1, reason: 'start', at });
+    await started.write([{ key: ELECTION_KEY.of({ slot: slotOf(written++) }), value }]);
     await started.close();
   }
   t.equal((await store.load()).vectors.get(self)?.size, 3 * RECORDED_STARTS_PER_DAY);

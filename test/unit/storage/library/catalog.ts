@@ -4,7 +4,7 @@ import t, { type Test } from 'tap';
 import { type EpochId, type PayloadId, type PeerId, randomEpochId, type SongId } from '../../../../lib/ids.ts';
 import type { Operation, Value } from '../../../../lib/protocol/operation.ts';
 import { copyKey, encodeCopy, encodeHolding, type FileDescription, holdingKey } from '../../../../lib/music/song.ts';
-import { encodeMarks, markOf, unreadableKey } from '../../../../lib/protocol/unreadable.ts';
+import { UNREADABLE_GROUP, markOf, unreadableKey } from '../../../../lib/protocol/unreadable.ts';
 import { Catalog } from '../../../../storage/library/catalog.ts';
 import { OperationStore } from '../../../../storage/operation-store.ts';
 import { describeFile } from '../../../fixtures/description.ts';
@@ -103,7 +103,7 @@ t.test("a file that its computer can't read has no owner there, and stays in the
   };
   for (const peer of [ANN, BEN]) await holds(peer, early);
   await catalog.encoding(early.song);
-  const marks = encodeMarks([early, late].map(markOf));
+  const marks = UNREADABLE_GROUP.encode({ marks: [early, late].map(markOf) });
   for (const { song } of [early, late]) await says(ANN, unreadableKey(song), marks);
   await holds(ANN, late);
   await says(BEN, unreadableKey(early.song), TRUE);

@@ -1,34 +1,40 @@
 // Backs up the records of imports, so that they can still be undone after a restore.
+import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import { type Backup, type Fields, type MergeContext, parse, winnersByKey } from './base/backup.ts';
+import * as codec from '../../lib/records/codecs.ts';
+import { defineLine } from './base/backup-line.ts';
+import { type Backup, type Fields, type MergeContext, winnersByKey } from './base/backup.ts';
 import { isDeleted } from './base/merge.ts';
-import { checkProfile, type Profile } from './base/profile.ts';
+import { type Profile, profileField } from './base/profile.ts';
 import { playBackup } from './play-backup.ts';
 import { HEARD_KEYS } from './play-records.ts';
 import { Batches } from './imports/batches.ts';
-import { type Entry, isListening, isMarkEntry, isPlayEntry, parseEntries } from './imports/entries.ts';
+import { entriesField, type Entry, isListening, isMarkEntry, isPlayEntry } from './imports/entries.ts';
 import { isStillOwned, readMarks, type StoredMarks } from './imported-marks.ts';
 import { hasClearedPlays, ImportedPlays, type PlayKinds } from './imported-plays.ts';
-import { encodePart, parseCounts, parseHeader, type Part, partKey } from './imports/past-imports.ts';
+import { countsField, encodePart, HEADER_FIELDS, PART_KEY } from './imports/part-records.ts';
 
-interface ImportRecord extends Omit<Part, 'clearedAt'> {
-  readonly type: 'import';
+const IMPORT_LINE = defineLine('import', {
+  ...HEADER_FIELDS,
+  profile: profileField,
+  id: codec.hexId<string>(),
+  part: codec.hexHalfId<string>(),
+  added: countsField,
+  entries: entriesField,
   /** Whether it is the person's last record in the file. */
-  readonly isLast: boolean;
-}
+  isLast: codec.boolean,
+});
 
+/** A backup leaves out `clearedAt`, and a restore takes it from the library's own history. */
+type ImportRecord = Omit<codec.Decoded<typeof IMPORT_LINE>, 'clearedAt'>;
+
+/** A part has to fit into a register, whichever `clearedAt` it gets. */
 function parseImport(line: Fields): ImportRecord {
-  const part: Part = {
-    ...parseHeader(line),
-    profile: checkProfile(line['profile']),
-    id: parse.id(line['id']),
-    part: parse.halfId(line['part']),
-    added: parseCounts(line['added']),
-    entries: parseEntries(line['entries']),
-  };
-  if (encodePart({ ...part, clearedAt: Number.MAX_SAFE_INTEGER }).byteLength > VALUE_BYTES_MAX) parse.fail('too large');
-  return { type: 'import', ...part, isLast: parse.flag(line['isLast']) };
+  const record = IMPORT_LINE.decode(line);
+  const largest = encodePart({ ...record, clearedAt: Number.MAX_SAFE_INTEGER });
+  if (largest.byteLength > VALUE_BYTES_MAX) throw new PeerError('BAD_FILE', 'malformed: too large');
+  return record;
 }
 
 function songIn(entry: Entry): SongId | [] {
@@ -85,7 +91,7 @@ export const importBackup: Backup<PlayKinds, ImportRecord> = {
         return { ...mark, isOwned: mark.isOwned && (marks(mark)?.lamport ?? 0) > startedAt };
       });
       const part = { ...record, entries, clearedAt: people.plays.historyOf(profile).clearedAt };
-      if (!people.imports.has(part)) await batches.add([{ key: partKey(part), value: encodePart(part) }]);
+      if (!people.imports.has(part)) await batches.add([{ key: PART_KEY.of(part), value: encodePart(part) }]);
       if (!record.isLast) return [];
       await batches.flush();
       await people.imports.inTurn(profile, () => recount(profile, context, batches));

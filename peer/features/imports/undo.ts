@@ -15,7 +15,8 @@ import {
   type StoredMarks,
 } from '../../user-data/imported-marks.ts';
 import { ImportedPlays } from '../../user-data/imported-plays.ts';
-import { partChanges, partKey, type PastImport, type StoredPart } from '../../user-data/imports/past-imports.ts';
+import { PART_KEY } from '../../user-data/imports/part-records.ts';
+import { partChanges, type PastImport, type StoredPart } from '../../user-data/imports/past-imports.ts';
 import { lateLikeId } from '../../user-data/late-likes.ts';
 import type { People } from '../../user-data/user-data.ts';
 import { undoneDates } from './dates-added.ts';
@@ -82,7 +83,7 @@ export class Undo {
     const { id, profile } = past;
     await this.removeData();
     const own = parts.filter((part) => part.id === id);
-    await this.#batches.add(own.map((part) => ({ key: partKey(part), value: null })));
+    await this.#batches.add(own.map((part) => ({ key: PART_KEY.of(part), value: null })));
     await this.#batches.flush();
     return {
       id,

@@ -7,9 +7,10 @@ import { formatBytes } from '../../../lib/text/bytes-text.ts';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
 import { JsonLimits, type JsonLine, jsonLines } from '../../../lib/text/json-limits.ts';
 import { BACKUP_BYTES_MAX, BACKUP_LINE_CHARACTERS_MAX, BACKUP_SERIES_MAX } from '../../../lib/limits.ts';
+import * as codec from '../../../lib/records/codecs.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { blocksOf } from '../../../storage/gate/fs.ts';
-import { parse } from '../../user-data/base/backup.ts';
+import { defineLine, tagField } from '../../user-data/base/backup-line.ts';
 import { profileNamed } from '../../user-data/base/profile.ts';
 import { type BackupRecord, parseRecord } from './records.ts';
 
@@ -22,22 +23,60 @@ const GZIP_START = 0x1f;
 /** A backup's path, or its contents. */
 export type BackupFile = string | Buffer;
 
-/** What a backup disk records about a private network, so that it can be set up again. */
-export interface PrivateHouse {
-  readonly accounts: readonly { readonly name: string; readonly rank: 'member' | 'owner' }[];
-}
-
 /** The hash of a network's key, and the id of a database. */
 export const SERIES_NAME = /^[0-9a-f]{8}-[0-9a-f]{8}$/;
 
+const ACCOUNT = codec.object({
+  name: codec.checked((wire) => profileNamed(tagField.decode(wire)).name),
+  /** Any other rank is read as the lower one. */
+  rank: codec.checked((wire): 'member' | 'owner' => (wire === 'owner' ? wire : 'member')),
+});
+
+/** What a backup disk records about a private network, so that it can be set up again. */
+const PRIVATE_HOUSE = codec.object({ accounts: codec.list(ACCOUNT) });
+
+const integerField = codec.checked((wire) =>
+  Number.isSafeInteger(wire) ? Number(wire) : codec.check.fail('a number'),
+);
+
 /** A backup's place among the others on a backup disk. */
-export interface Series {
-  readonly name: string;
+const SERIES = codec.object({
+  name: codec.text(Infinity),
   /** The series whose latest backup has the highest rank is restored. */
-  readonly rank: number;
+  rank: integerField,
   /** For each series, the number of the latest backup whose data this one includes. */
-  readonly includes: Readonly<Record<string, number>>;
-}
+  includes: codec.checked((wire) => {
+    const numbers = Object.values(Object(wire));
+    const isValid = wire && numbers.length <= BACKUP_SERIES_MAX && numbers.every(Number.isSafeInteger);
+    return isValid ? (wire as Readonly<Record<string, number>>) : codec.check.fail('the included series');
+  }),
+});
+
+export type PrivateHouse = Readonly<codec.Decoded<typeof PRIVATE_HOUSE>>;
+export type Series = Readonly<codec.Decoded<typeof SERIES>>;
+
+const privateHouseField = codec.checked((wire): PrivateHouse | undefined => {
+  try {
+    return wire === undefined ? undefined : PRIVATE_HOUSE.decode(wire);
+  } catch (cause) {
+    throw refused("this backup's list of people is invalid", cause);
+  }
+});
+
+/** The first line. It is the only one without a `type`. */
+const HEADER_LINE = codec.object({
+  format: codec.oneOf([FORMAT]),
+  version: codec.oneOf([VERSION]),
+  createdAtMs: codec.checked((wire): WallClock => Math.max(0, integerField.decode(wire))),
+  /** Whether it has only one person's data. It is left out otherwise. */
+  personal: { encode: (isPersonal: boolean) => isPersonal || undefined, decode: (wire) => Boolean(wire) },
+  privateHouse: privateHouseField,
+  /** An invalid series counts as none, because the data can be restored without it. */
+  series: codec.checked(codec.lenient(SERIES).decode),
+});
+
+/** The last line. Any value but the true number of records means that the file is damaged. */
+const END_LINE = defineLine('end', { records: codec.unchecked });
 
 export type Header = {
   readonly type: 'header';
@@ -74,7 +113,7 @@ function lineOf(record: BackupRecord): string {
 export function encodeBackup(
   records: AsyncIterable<BackupRecord>,
   createdAtMs: WallClock,
-  { isPersonal, privateHouse, series }: Partial<Pick<Header, 'isPersonal' | 'privateHouse' | 'series'>> = {},
+  { isPersonal = false, privateHouse, series }: Partial<Pick<Header, 'isPersonal' | 'privateHouse' | 'series'>> = {},
 ): Readable {
   let bytes = 0;
   const counted = (text: string): Buffer => {
@@ -83,14 +122,14 @@ export function encodeBackup(
     return piece;
   };
   async function* pieces(): AsyncGenerator<Buffer> {
-    const header = {
+    const header = HEADER_LINE.encode({
       format: FORMAT,
       version: VERSION,
       createdAtMs,
-      ...(isPersonal && { personal: true }),
+      personal: isPersonal,
       privateHouse,
       series,
-    };
+    });
     let text = `${JSON.stringify(header)}\n`;
     let count = 0;
     for await (const record of records) {
@@ -100,7 +139,8 @@ export function encodeBackup(
       yield counted(text);
       text = '';
     }
-    yield counted(`${text}${JSON.stringify({ type: 'end', records: count })}\n`);
+    const end: codec.Decoded<typeof END_LINE> = { type: 'end', records: count };
+    yield counted(`${text}${JSON.stringify(end)}\n`);
   }
   // A failure also destroys the returned stream, so the callback has nothing to do.
   return pipeline(Readable.from(pieces(), { highWaterMark: 1 }), createGzip(), () => {});
@@ -155,38 +195,19 @@ function parseJson(line: string): Readonly<Record<string, unknown>> | undefined 
   }
 }
 
-function parsePrivateHouse(value: unknown): PrivateHouse {
-  try {
-    const accounts = parse.list(parse.object(value)['accounts']).map(parse.object);
-    return {
-      accounts: accounts.map(({ name, rank }) => ({
-        name: profileNamed(parse.tag(name)).name,
-        rank: rank === 'owner' ? rank : 'member',
-      })),
-    };
-  } catch (cause) {
-    throw refused("this backup's list of people is invalid", cause);
-  }
-}
-
-/** An invalid series counts as none, because the data can be restored without it. */
-function parseSeries(value: unknown): Series | undefined {
-  const { name, rank, includes } = Object(value) as Series;
-  const numbers = Object.values(Object(includes));
-  const isValid = typeof name === 'string' && includes && [rank, ...numbers].every(Number.isSafeInteger);
-  return isValid && numbers.length <= BACKUP_SERIES_MAX ? { name, rank, includes } : undefined;
-}
-
 function parseHeader(line: string): Header {
-  const { format, version, createdAtMs, personal, privateHouse, series } = parseJson(line) ?? {};
-  if (format !== FORMAT || !Number.isSafeInteger(createdAtMs)) throw refused('this file is not a spotify-peer backup');
-  if (version !== VERSION) throw refused('this backup needs a newer version of spotify-peer');
+  const json = parseJson(line) ?? {};
+  // These come first, because the other fields may mean something else in another format or version.
+  const isBackup = json['format'] === FORMAT && Number.isSafeInteger(json['createdAtMs']);
+  if (!isBackup) throw refused('this file is not a spotify-peer backup');
+  if (json['version'] !== VERSION) throw refused('this backup needs a newer version of spotify-peer');
+  const { createdAtMs, personal, privateHouse, series } = HEADER_LINE.decode(json);
   return {
     type: 'header',
-    createdAtMs: Math.max(0, createdAtMs as number),
-    isPersonal: Boolean(personal),
-    ...(privateHouse !== undefined && { privateHouse: parsePrivateHouse(privateHouse) }),
-    ...(series !== undefined && { series: parseSeries(series) }),
+    createdAtMs,
+    isPersonal: personal,
+    ...(privateHouse && { privateHouse }),
+    ...(series && { series }),
   };
 }
 
@@ -204,7 +225,7 @@ export async function* decodeBackup(file: BackupFile): AsyncGenerator<Header | B
     if (json === undefined || isComplete) throw refused(`this backup is incomplete or damaged (line ${number})`);
     if (json['type'] === 'end') {
       isComplete = true;
-      if (json['records'] !== count) throw refused('this backup is incomplete or damaged');
+      if (END_LINE.decode(json).records !== count) throw refused('this backup is incomplete or damaged');
       continue;
     }
     count += 1;

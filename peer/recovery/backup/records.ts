@@ -1,23 +1,37 @@
 // The records of a backup. Songs and covers are shared, and each kind of user data supplies its other records.
 import type { SongId } from '../../../lib/ids.ts';
+import * as codec from '../../../lib/records/codecs.ts';
 import { DECLARATIONS, offeredCountsOf } from '../../../lib/user-data/kinds.ts';
-import { type Backup, parse, parseTags, type PeopleMap, type SongTags } from '../../user-data/base/backup.ts';
+import { defineLine, SONG_TAG_FIELDS } from '../../user-data/base/backup-line.ts';
+import type { Backup, Fields, PeopleMap } from '../../user-data/base/backup.ts';
 import { piecesOf } from '../../user-data/base/chosen-cover.ts';
 import { type Profile, profileNamed } from '../../user-data/base/profile.ts';
 import { type Actions, BACKUPS } from '../../user-data/kinds.ts';
 
-export interface SongRecord extends SongTags {
-  readonly type: 'song';
-  readonly id: SongId;
+const songField = codec.hexId<SongId>();
+
+const SONG_LINE = defineLine('song', {
+  id: songField,
   /** The song that an unfinished file grew into. A rebuilt library only knows that one. */
-  readonly grewInto?: SongId;
-}
+  grewInto: codec.withDefault<SongId | undefined>(songField, undefined),
+  ...SONG_TAG_FIELDS,
+});
+
+const pictureField = codec.checked((wire) => {
+  const base64 = codec.check.text(wire, Infinity);
+  // This refuses a picture that is too large.
+  piecesOf(Buffer.from(base64, 'base64'));
+  return base64;
+});
 
 /** A chosen cover. It comes before the first record that refers to it. */
-interface CoverRecord {
-  readonly type: 'cover';
-  readonly base64: string;
-}
+const COVER_LINE = defineLine('cover', { base64: pictureField });
+
+/** What every line has. */
+const ANY_LINE = codec.object({ type: codec.text(Infinity) });
+
+export type SongRecord = codec.Decoded<typeof SONG_LINE>;
+type CoverRecord = codec.Decoded<typeof COVER_LINE>;
 
 type RecordOf<Code> = Code extends { readonly parsers: Readonly<Record<string, (line: never) => infer Saved>> }
   ? Saved
@@ -58,19 +72,9 @@ export const withPeople = <Saved extends KindRecord>(record: Saved, map: PeopleM
 
 /** @returns undefined for a type that a later version has added @throws PeerError */
 export function parseRecord(value: unknown): BackupRecord | undefined {
-  const line = parse.object(value);
-  const type = line['type'];
-  if (typeof type !== 'string') return parse.fail('a type');
-  if (type === 'song')
-    return {
-      type,
-      id: parse.id(line['id']),
-      ...(line['grewInto'] !== undefined && { grewInto: parse.id(line['grewInto']) }),
-      ...parseTags(line),
-    };
-  if (type !== 'cover') return BY_TYPE.get(type)?.parsers[type as KindRecord['type']](line);
-  const base64 = parse.text(line['base64'], Infinity);
-  // This refuses a picture that is too large.
-  piecesOf(Buffer.from(base64, 'base64'));
-  return { type, base64 };
+  const { type } = codec.failingAs('BAD_FILE', () => ANY_LINE.decode(value));
+  const line = value as Fields;
+  if (type === 'song') return SONG_LINE.decode(line);
+  if (type === 'cover') return COVER_LINE.decode(line);
+  return BY_TYPE.get(type)?.parsers[type as KindRecord['type']](line);
 }

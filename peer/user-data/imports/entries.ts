@@ -2,100 +2,133 @@
 // already, because undoing another import must leave that in place.
 import type { ItemId, PlaylistId, SongId } from '../../../lib/ids.ts';
 import { IMPORT_PLAYS_MAX } from '../../../lib/limits.ts';
-import type { WallClock } from '../../../lib/time.ts';
-import { type Fields, parse, parseTags } from '../base/backup.ts';
-import type { CalledSong } from '../playlists/playlist-records.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import { labelField, type Line, SONG_TAG_FIELDS, tagField } from '../base/backup-line.ts';
 
-interface Owned {
+interface EntryFormat<Type, Decoded> {
+  readonly types: readonly Type[];
+  readonly decode: (fields: Readonly<Record<string, unknown>>) => Decoded;
+}
+
+/** An entry is stored as the object that it is, with its fields in this order. A field without a value is left out,
+ *  because it would take room. Only `lastAt` has always been stored even then. */
+function defineEntry<const Type extends string, T extends object>(
+  types: readonly Type[],
+  fields: codec.FieldCodecs<T>,
+): EntryFormat<Type, Line<Type, T>> {
+  const codecs = Object.entries<codec.Codec<unknown>>(fields);
+  return {
+    types,
+    decode(stored) {
+      const entry: Record<string, unknown> = { type: stored['type'] };
+      for (const [name, field] of codecs) {
+        const value = field.decode(stored[name]);
+        if (value !== undefined || name === 'lastAt') entry[name] = value;
+      }
+      return entry as Line<Type, T>;
+    },
+  };
+}
+
+/** May be missing, but not null. */
+const omittable = <T>(field: codec.Codec<T>): codec.Codec<T | undefined> =>
+  codec.withDefault<T | undefined>(field, undefined);
+const listOf = <T>(item: codec.Codec<T>): codec.Codec<readonly T[]> => codec.list(item);
+
+const songField = codec.hexId<SongId>();
+const playlistField = codec.hexId<PlaylistId>();
+const fingerprintField = codec.hexHalfId<string>();
+const tagsField = codec.object(SONG_TAG_FIELDS);
+
+const OWNED_FIELDS = {
   /** Whether this import added it, or took it over from an import that was undone. */
-  readonly isOwned: boolean;
-}
+  isOwned: codec.boolean,
+};
 
-export interface HistoryEntry {
-  readonly type: 'plays';
-  readonly song: SongId;
-  readonly format: string;
+const HISTORY_FIELDS = {
+  format: tagField,
   /** The start and the length of each play, in turn. */
-  readonly times: readonly number[];
+  times: listOf(codec.count),
   /** For each play, how much later Spotify logged it. Absent if none was late. */
-  readonly delays?: readonly number[];
-}
+  delays: codec.optional(listOf(codec.count)),
+};
 
-export interface CountEntry {
-  readonly type: 'playCount';
-  readonly song: SongId;
-  readonly count: number;
-  readonly lastAt: WallClock | undefined;
-}
-
-export interface MarkEntry extends Owned {
-  readonly type: 'star' | 'rating' | 'hidden';
-  readonly what: 'song' | 'album' | 'artist';
-  readonly id: string;
-  readonly name: string;
-  /** The rating, or the time at which it was liked or hidden. */
-  readonly value: number;
-}
-
-export interface LateLikeEntry extends Owned {
-  readonly type: 'lateLike';
-  readonly tags: CalledSong;
-  readonly at: WallClock;
-}
-
-export interface PlaylistEntry extends Owned {
-  readonly type: 'playlist';
-  readonly playlist: PlaylistId;
-  /** Its name in the export. */
-  readonly name: string;
-  readonly fingerprint: string;
-  readonly isPrivate: boolean;
-  /** Set if this import made it follow its file. */
-  readonly startedFollowing?: true;
-}
-
-export interface ItemsEntry extends Owned {
-  readonly type: 'items';
-  readonly playlist: PlaylistId;
-  readonly fingerprints: readonly string[];
-  readonly ids: readonly ItemId[];
-}
-
-export interface DateEntry {
-  readonly type: 'dateAdded';
-  readonly track: SongId;
-  readonly at: WallClock;
-}
+const COUNT_FIELDS = {
+  count: codec.checked((wire) => Math.min(codec.count.decode(wire), IMPORT_PLAYS_MAX)),
+  /** The wall time of the last play. */
+  lastAt: codec.optional(codec.count),
+};
 
 /** An export's description of a song that the library doesn't have yet. */
-export interface MissingSong {
-  readonly tags: CalledSong;
-  readonly path?: string;
-  readonly track?: number;
-  readonly advisory?: 'clean' | 'explicit';
-  readonly sizeBytes?: number;
-}
+const MISSING_SONG_FIELDS = {
+  tags: tagsField,
+  path: omittable(labelField),
+  track: omittable(codec.count),
+  advisory: codec.checked((wire) => (wire === 'clean' || wire === 'explicit' ? wire : undefined)),
+  sizeBytes: omittable(codec.count),
+};
 
-export interface WaitingHistoryEntry extends MissingSong, Omit<HistoryEntry, 'type' | 'song'> {
-  readonly type: 'waitingPlays';
-}
-
-export interface WaitingCountEntry extends MissingSong, Omit<CountEntry, 'type' | 'song'> {
-  readonly type: 'waitingCount';
-}
+const HISTORY = defineEntry(['plays'], { song: songField, ...HISTORY_FIELDS });
+const COUNT = defineEntry(['playCount'], { song: songField, ...COUNT_FIELDS });
+const WAITING_HISTORY = defineEntry(['waitingPlays'], { ...MISSING_SONG_FIELDS, ...HISTORY_FIELDS });
+const WAITING_COUNT = defineEntry(['waitingCount'], { ...MISSING_SONG_FIELDS, ...COUNT_FIELDS });
 
 /** A like of an album or artist that the library doesn't have yet. It is dated at the import. */
-export interface WaitingLikeEntry {
-  readonly type: 'waitingLike';
-  readonly artist: string;
+const WAITING_LIKE = defineEntry(['waitingLike'], {
+  artist: labelField,
   /** Absent in a like of the artist. */
-  readonly album?: string;
-}
+  album: codec.optional(labelField),
+});
+
+const MARK = defineEntry(['star', 'rating', 'hidden'], {
+  what: codec.oneOf(['song', 'album', 'artist'] as const),
+  id: tagField,
+  name: labelField,
+  /** The rating, or the time at which it was liked or hidden. */
+  value: codec.count,
+  ...OWNED_FIELDS,
+});
+
+const DATE = defineEntry(['dateAdded'], { track: songField, at: codec.count });
+const LATE_LIKE = defineEntry(['lateLike'], { tags: tagsField, at: codec.count, ...OWNED_FIELDS });
+
+const PLAYLIST = defineEntry(['playlist'], {
+  playlist: playlistField,
+  /** Its name in the export. */
+  name: tagField,
+  fingerprint: fingerprintField,
+  isPrivate: codec.boolean,
+  /** Set if this import made it follow its file. */
+  startedFollowing: codec.checked((wire) => (wire === true ? wire : undefined)),
+  ...OWNED_FIELDS,
+});
+
+const itemIdsField = listOf(codec.hexHalfId<ItemId>());
+
+const ITEMS = defineEntry(['items'], {
+  playlist: playlistField,
+  fingerprints: listOf(fingerprintField),
+  ids: codec.checked((wire) => itemIdsField.decode(wire ?? [])),
+  ...OWNED_FIELDS,
+});
+
+const FORMATS = [HISTORY, COUNT, WAITING_HISTORY, WAITING_COUNT, WAITING_LIKE, MARK, DATE, LATE_LIKE, PLAYLIST, ITEMS];
+
+export type Entry = codec.Decoded<(typeof FORMATS)[number]>;
+export type HistoryEntry = codec.Decoded<typeof HISTORY>;
+export type CountEntry = codec.Decoded<typeof COUNT>;
+export type WaitingHistoryEntry = codec.Decoded<typeof WAITING_HISTORY>;
+export type WaitingCountEntry = codec.Decoded<typeof WAITING_COUNT>;
+export type WaitingLikeEntry = codec.Decoded<typeof WAITING_LIKE>;
+export type MarkEntry = codec.Decoded<typeof MARK>;
+export type DateEntry = codec.Decoded<typeof DATE>;
+export type PlaylistEntry = codec.Decoded<typeof PLAYLIST>;
+export type ItemsEntry = codec.Decoded<typeof ITEMS>;
+export type MissingSong = Pick<WaitingHistoryEntry, keyof typeof MISSING_SONG_FIELDS>;
 
 export type PlayEntry = HistoryEntry | CountEntry;
 export type WaitingPlayEntry = WaitingHistoryEntry | WaitingCountEntry;
 export type WaitingEntry = WaitingPlayEntry | WaitingLikeEntry;
-export type Entry = PlayEntry | WaitingEntry | MarkEntry | LateLikeEntry | PlaylistEntry | ItemsEntry | DateEntry;
 
 /** Plays in one entry, which has to fit into a register. A playlist item takes twice the room. */
 export const LISTED_PER_ENTRY = 200;
@@ -113,82 +146,25 @@ export const isWaitingEntry = (entry: Entry): entry is WaitingEntry =>
 /** Whether clearing the history clears this entry. */
 export const isListening = (entry: Entry): boolean => isPlayEntry(entry) || isWaitingPlayEntry(entry);
 
-function parseHistory(fields: Fields): Omit<HistoryEntry, 'type' | 'song'> {
-  const times = parse.list(fields['times']).map((time) => parse.count(time));
-  const delays = parse.optional(fields['delays'], parse.list)?.map((delay) => parse.count(delay));
-  return { format: parse.tag(fields['format']), times, ...(delays && { delays }) };
+const ID_OF = { song: /^[0-9a-f]{32}$/, album: /^al-[0-9a-f]{32}$/, artist: /^ar-[0-9a-f]{32}$/ };
+
+/** A mark's id must suit what it marks, and a rating has one to five stars. */
+function isValidMark({ type, what, id, value }: MarkEntry): boolean {
+  return ID_OF[what].test(id) && (type !== 'rating' || (value >= 1 && value <= 5));
 }
 
-const parseCount = ({ count, lastAt }: Fields): Omit<CountEntry, 'type' | 'song'> => ({
-  count: Math.min(parse.count(count), IMPORT_PLAYS_MAX),
-  lastAt: parse.optional(lastAt, parse.count),
-});
+const FORMAT_OF_TYPE = new Map<unknown, EntryFormat<string, Entry>>(
+  FORMATS.flatMap((format) => format.types.map((type) => [type, format] as const)),
+);
 
-const parseMissing = ({ tags, path, track, advisory, sizeBytes }: Fields): MissingSong => ({
-  tags: parseTags(tags),
-  ...(path !== undefined && { path: parse.label(path) }),
-  ...(track !== undefined && { track: parse.count(track) }),
-  ...((advisory === 'clean' || advisory === 'explicit') && { advisory }),
-  ...(sizeBytes !== undefined && { sizeBytes: parse.count(sizeBytes) }),
-});
-
-function parseMark(type: MarkEntry['type'], { what, id, name, value, isOwned }: Fields): MarkEntry {
-  const [, prefix] = /^(|al-|ar-)[0-9a-f]{32}$/.exec(parse.tag(id)) ?? parse.fail('an ID');
-  const thing = prefix === '' ? 'song' : prefix === 'al-' ? 'album' : 'artist';
-  if (what !== thing || (type === 'rating' && parse.count(value, 1) > 5)) parse.fail('a mark');
-  return {
-    type,
-    what: thing,
-    id: parse.tag(id),
-    name: parse.label(name),
-    value: parse.count(value),
-    isOwned: parse.flag(isOwned),
-  };
+/** @returns undefined for a type that a later version has added */
+function decodeEntry(wire: unknown): Entry | undefined {
+  if (typeof wire !== 'object' || wire === null) return codec.check.fail('an object');
+  const fields = wire as Readonly<Record<string, unknown>>;
+  const entry = FORMAT_OF_TYPE.get(fields['type'])?.decode(fields);
+  return entry && isMarkEntry(entry) && !isValidMark(entry) ? codec.check.fail('a mark') : entry;
 }
 
-function parseEntry(fields: Fields): Entry | undefined {
-  const { type, song, playlist, isOwned } = fields;
-  switch (type) {
-    case 'plays':
-      return { type, song: parse.id(song), ...parseHistory(fields) };
-    case 'playCount':
-      return { type, song: parse.id(song), ...parseCount(fields) };
-    case 'waitingPlays':
-      return { type, ...parseMissing(fields), ...parseHistory(fields) };
-    case 'waitingCount':
-      return { type, ...parseMissing(fields), ...parseCount(fields) };
-    case 'waitingLike': {
-      const album = parse.optional(fields['album'], parse.label);
-      return { type, artist: parse.label(fields['artist']), ...(album !== undefined && { album }) };
-    }
-    case 'star':
-    case 'rating':
-    case 'hidden':
-      return parseMark(type, fields);
-    case 'dateAdded':
-      return { type, track: parse.id(fields['track']), at: parse.count(fields['at']) };
-    case 'lateLike':
-      return { type, tags: parseTags(fields['tags']), at: parse.count(fields['at']), isOwned: parse.flag(isOwned) };
-    case 'playlist':
-      return {
-        type,
-        playlist: parse.id(playlist),
-        name: parse.tag(fields['name']),
-        fingerprint: parse.halfId(fields['fingerprint']),
-        isPrivate: parse.flag(fields['isPrivate']),
-        ...(fields['startedFollowing'] === true && { startedFollowing: true }),
-        isOwned: parse.flag(isOwned),
-      };
-    case 'items': {
-      const fingerprints = parse.list(fields['fingerprints']).map(parse.halfId);
-      const ids = parse.list(fields['ids'] ?? []).map(parse.halfId<ItemId>);
-      return { type, playlist: parse.id(playlist), fingerprints, ids, isOwned: parse.flag(isOwned) };
-    }
-    default:
-      return undefined;
-  }
-}
-
-/** Skips the types that a later version has added. @throws PeerError */
-export const parseEntries = (value: unknown): Entry[] =>
-  parse.list(value).flatMap((entry) => parseEntry(parse.object(entry)) ?? []);
+export const entriesField = codec.checked((wire): readonly Entry[] =>
+  codec.check.list(wire).flatMap((entry) => decodeEntry(entry) ?? []),
+);

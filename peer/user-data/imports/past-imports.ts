@@ -1,34 +1,24 @@
 // The records of past imports. A record consists of parts, each written in one batch with the data that it describes.
 // Every part repeats the header, so whatever has arrived of an import can be listed and undone.
-//
-// `import/<profile>/<import>/<part>` -> [header, counts of what was added, encoded entries, whether any of them waits,
-//                                        logical time of the original if this is a rewrite, …]
-import { decodeValue, encode } from '../../../lib/codec.ts';
-import { isHalfId, isId, type PeerId, randomHalfId } from '../../../lib/ids.ts';
+import { encode } from '../../../lib/codec.ts';
+import { type PeerId, randomHalfId } from '../../../lib/ids.ts';
 import { type ImportCounts, importCounts } from '../../../lib/user-data/import-counts.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
+import type * as codec from '../../../lib/records/codecs.ts';
+import type { PartsOf } from '../../../lib/records/keys.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { parse, winnersByKey } from '../base/backup.ts';
+import { winnersByKey } from '../base/backup.ts';
 import { defineKind, defineRegister } from '../base/kind.ts';
 import { readable, setOrDelete, setWithin, type Winners } from '../base/merge.ts';
 import { type Move, subjectOf } from '../base/move.ts';
 import { parseProfilePart, type Profile, profilePart } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
-import { type Entry, isListening, isWaitingEntry, parseEntries } from './entries.ts';
+import { type Entry, isListening, isWaitingEntry } from './entries.ts';
+import { encodePart, ENTRIES, type Header, PART, PART_KEY } from './part-records.ts';
 import { currentVersions, mergeEntries, overruledEntries, rankOf } from './part-versions.ts';
-
-export interface Header {
-  readonly atMs: WallClock;
-  /** The names of the first few files. */
-  readonly files: readonly string[];
-  readonly fileCount: number;
-  readonly formats: readonly string[];
-  /** When the history had last been cleared. Once that changes, the import's plays are cleared too. */
-  readonly clearedAt: WallClock;
-}
 
 export interface PastImport extends Header {
   readonly profile: Profile;
@@ -60,7 +50,7 @@ export interface ChangingPart {
   readonly contested: readonly PeerId[];
 }
 
-type PartKey = Pick<Part, 'profile' | 'id' | 'part'>;
+type PartKey = PartsOf<typeof PART_KEY>;
 
 interface Index {
   /** The parts of each import. Their entries stay on the disk. */
@@ -73,52 +63,16 @@ export const ENTRIES_BYTES_MAX = VALUE_BYTES_MAX - 2_048;
 /** The most that a waiting like can grow when it becomes an ordinary one. Waiting plays only shrink. */
 const LIKE_GROWTH_BYTES = 96;
 
-export const partKey = ({ profile, id, part }: PartKey): string => `import/${profilePart(profile)}/${id}/${part}`;
-
-function parsePartKey(key: string): PartKey | undefined {
-  const [, name, id = '', part = '', more] = key.split('/');
-  const profile = isId(id) && isHalfId(part) && more === undefined ? parseProfilePart(name) : undefined;
-  return profile && { profile, id, part };
-}
-
-export function parseHeader(value: unknown): Header {
-  const { atMs, files, fileCount, formats, clearedAt = 0 } = parse.object(value);
-  return {
-    atMs: parse.count(atMs),
-    files: parse.list(files).map(parse.tag),
-    fileCount: parse.count(fileCount),
-    formats: parse.list(formats).map(parse.tag),
-    clearedAt: parse.count(clearedAt),
-  };
-}
-
-export const parseCounts = (value: unknown): ImportCounts =>
-  importCounts((name) => parse.count(parse.object(value)[name] ?? 0));
-
-export function encodePart(part: Omit<Part, keyof PartKey>, rewriteOf: Lamport | null = null): Value {
-  return encode([parseHeader(part), part.added, encode(part.entries), part.entries.some(isWaitingEntry), rewriteOf]);
-}
-
 export const rewrittenPart = (part: CurrentPart): Change => ({
-  key: partKey(part),
+  key: PART_KEY.of(part),
   value: encodePart(part, part.rank),
 });
 
-function decodePart(value: Value) {
-  const [header, added, entries, isWaiting, rewriteOf] = parse.list(decodeValue(value), 3);
-  return {
-    about: { ...parseHeader(header), added: parseCounts(added) },
-    entries: parse.bytes(entries, { atMost: VALUE_BYTES_MAX }),
-    isWaiting: isWaiting === true,
-    rewriteOf: parse.optional(rewriteOf, parse.count),
-  };
-}
-
-type PartVersion = ReturnType<typeof decodePart> & { readonly operation: Operation };
+type PartVersion = codec.Decoded<typeof PART> & { readonly operation: Operation };
 
 function versionsIn(winners: Winners): { current: PartVersion[]; rewrites: PartVersion[] } {
   const all = winners.flatMap((operation) => {
-    const decoded = operation.value && readable(operation.value, decodePart);
+    const decoded = operation.value && readable(operation.value, PART.decode);
     return decoded ? { ...decoded, operation } : [];
   });
   const deletions = winners.filter(({ value }) => value === null);
@@ -126,10 +80,17 @@ function versionsIn(winners: Winners): { current: PartVersion[]; rewrites: PartV
 }
 
 function mergedPart(key: string, versions: readonly PartVersion[]): StoredPart | undefined {
-  const [named, newest] = [parsePartKey(key), versions[0]];
+  const named = PART_KEY.parse(key);
+  const [newest] = versions;
   if (!named || !newest) return undefined;
-  const lists = versions.map(({ entries }) => readable(entries, (bytes) => parseEntries(decodeValue(bytes))) ?? []);
-  return { ...named, ...newest.about, entries: mergeEntries(lists), lamport: newest.operation.lamport };
+  const lists = versions.map(({ entries }) => readable(entries, ENTRIES.decode) ?? []);
+  return {
+    ...named,
+    ...newest.header,
+    added: newest.added,
+    entries: mergeEntries(lists),
+    lamport: newest.operation.lamport,
+  };
 }
 
 export async function winnersUnder(writer: Writer, prefix: string): Promise<Winners> {
@@ -141,11 +102,11 @@ export async function winnersUnder(writer: Writer, prefix: string): Promise<Winn
 /** A part as another network gets it: without cleared plays, and unaffected by an earlier clearing there.
  *  @throws PeerError */
 function movedPart(value: Value, clearedAt: { readonly from: WallClock; readonly to: WallClock }): Value {
-  const { about, entries, rewriteOf } = decodePart(value);
-  const isCleared = about.clearedAt !== clearedAt.from;
+  const { header, added, entries, rewriteOf } = PART.decode(value);
+  const isCleared = header.clearedAt !== clearedAt.from;
   if (!isCleared && clearedAt.from === clearedAt.to) return value;
-  const kept = parseEntries(decodeValue(entries)).filter((entry) => !isCleared || !isListening(entry));
-  return encodePart({ ...about, clearedAt: clearedAt.to, entries: kept }, rewriteOf);
+  const kept = ENTRIES.decode(entries).filter((entry) => !isCleared || !isListening(entry));
+  return encodePart({ ...header, clearedAt: clearedAt.to, added, entries: kept }, rewriteOf);
 }
 
 const moveImport: Move = (operation, to) => {
@@ -176,7 +137,7 @@ export function partChanges(past: PastImport, entries: readonly Entry[]): Change
   if (groups.length === 0) groups.push([]);
   return groups.map((group, i) => {
     const part = { ...past, part: randomHalfId(), entries: group, added: i === 0 ? past.added : importCounts() };
-    return { key: partKey(part), value: encodePart(part) };
+    return { key: PART_KEY.of(part), value: encodePart(part) };
   });
 }
 
@@ -198,8 +159,8 @@ function putPart({ imports, changing }: Index, named: PartKey, winners: Winners)
   const { profile, id, part } = named;
   const { current, rewrites } = versionsIn(winners);
   const [newest] = current;
-  setWithin(imports, `${id} ${profile}`, part, newest && { ...newest.about, profile, id });
-  const key = partKey(named);
+  setWithin(imports, `${id} ${profile}`, part, newest && { ...newest.header, added: newest.added, profile, id });
+  const key = PART_KEY.of(named);
   const isWaiting = newest?.isWaiting ?? false;
   const origins = current.map(({ operation }) => operation.origin);
   const contested = rewrites.flatMap((one) => (one === newest ? [] : one.operation.origin)).sort();
@@ -210,7 +171,7 @@ function putPart({ imports, changing }: Index, named: PartKey, winners: Winners)
 export const pastImports = defineKind({
   registers: {
     import: defineRegister<Index, PartKey>({
-      parts: parsePartKey,
+      parts: PART_KEY.parse,
       move: moveImport,
       put: putPart,
     }),

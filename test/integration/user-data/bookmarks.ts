@@ -18,6 +18,10 @@ const [ATTIC, HALL] = [contentId<PeerId>('attic'), contentId<PeerId>('hall')];
 const KEY = BOOKMARK_KEY.of({ profile: ANNA.profile, song: MP3 });
 const options = { knowsSong: () => true, onError: (error: unknown) => t.error(error) };
 
+// This comes before the first test, because tap would end the file if all tests so far finished while the peer starts.
+const { apps, as, songs } = await privateHouse(t);
+const id = `so-${songs[0]}`;
+
 t.test('the last write wins, including a removal, and unreadable values are ignored', async (t) => {
   const { people, says } = peopleInMemory(options);
   const after = async (origin: PeerId, fields: readonly unknown[] | null): Promise<number | undefined> => {
@@ -47,9 +51,6 @@ t.test('a bookmark follows its recording to a better file, with its comment, dat
 t.test("bookmarks stay out of the event log, and don't keep two networks apart", async (t) => {
   t.same([isEvent(KEY), isDecided(KEY)], [false, false]);
 });
-
-const { apps, as, songs } = await privateHouse(t);
-const id = `so-${songs[0]}`;
 
 t.test('an app creates, moves and deletes the bookmarks of its own user', async (t) => {
   const listed = async (app = apps.Ben): Promise<unknown[]> => (await app.ask('getBookmarks')).bookmarks.bookmark;

@@ -42,7 +42,9 @@ function reading(kind: Untyped, { key, value }: { key: string; value: Uint8Array
   const operation = { key, value, origin: ID, lamport: 1 };
   const data = kind.empty();
   if (parts) register.put(data, parts, [operation]);
-  return { parts, data, moved: register.move(operation, destination, data) };
+  // A privacy choice has another shape in memory now, so its effect is compared.
+  const visibility = data.visibility && kind.actions({}, () => data).visibilityOf(ID);
+  return { parts, data: { ...data, visibility }, moved: register.move(operation, destination, data) };
 }
 
 t.test('every register reads and moves the same keys and values', needsHistory, async (t) => {

@@ -70,11 +70,18 @@ export const ownerOf = (record: PersonalRecord): Profile =>
 export const withPeople = <Saved extends KindRecord>(record: Saved, map: PeopleMap): Saved =>
   (backupOf(record).withPeople?.(record, map) ?? record) as Saved;
 
+/** Only a song that has grown has the field `grewInto`. */
+function parseSong(line: Fields): SongRecord {
+  const song = SONG_LINE.decode(line);
+  const { grewInto, ...withoutGrowth } = song;
+  return grewInto === undefined ? withoutGrowth : song;
+}
+
 /** @returns undefined for a type that a later version has added @throws PeerError */
 export function parseRecord(value: unknown): BackupRecord | undefined {
   const { type } = codec.failingAs('BAD_FILE', () => ANY_LINE.decode(value));
   const line = value as Fields;
-  if (type === 'song') return SONG_LINE.decode(line);
+  if (type === 'song') return parseSong(line);
   if (type === 'cover') return COVER_LINE.decode(line);
   return BY_TYPE.get(type)?.parsers[type as KindRecord['type']](line);
 }

@@ -1,11 +1,13 @@
 // The project's own oxlint rules, enabled in .oxlintrc.json.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 /** tap's assertions that compare only what the pattern mentions. For them, `[]` matches every array. */
 const PARTIAL_ASSERTION =
   /^(match|matchStrict|has|hasStrict|notMatch|notMatchStrict|notHas|notHasStrict|resolveMatch|throws|rejects)$/;
 
 /** @typedef {{type: string, [key: string]: any}} Node */
-/** @typedef {{report(problem: {node: Node, message: string}): void}} Context */
+/** @typedef {{filename: string, report(problem: {node: Node, message: string}): void}} Context */
 
 /**
  * The empty array literals that become part of a pattern's value.
@@ -128,12 +130,50 @@ const noTypedListing = {
   },
 };
 
+const ROOT = join(import.meta.dirname, '..');
+
+/** The files that are older than the formatter keep their style until they are rewritten. */
+const UNFORMATTED_FILES = new Set(
+  readFileSync(join(ROOT, '.oxfmtignore'), 'utf8')
+    .split(/\r?\n/)
+    .filter((line) => line.startsWith('/'))
+    .map((line) => join(ROOT, line)),
+);
+
+/**
+ * Whether an array is written out element by element. One that spreads another list really has to be taken apart.
+ * @param {Node | null | undefined} node
+ * @returns {boolean}
+ */
+function isWrittenOutArray(node) {
+  if (node?.type === 'TSAsExpression' || node?.type === 'TSSatisfiesExpression')
+    return isWrittenOutArray(node.expression);
+  if (node?.type !== 'ArrayExpression') return false;
+  return node.elements.every((/** @type {Node | null} */ element) => element?.type !== 'SpreadElement');
+}
+
+/** In `const [a, b] = [x, y]`, the reader has to count positions to learn which value belongs to which name. */
+const noPackedDeclarations = {
+  /** @param {Context} context */
+  create(context) {
+    if (UNFORMATTED_FILES.has(context.filename)) return {};
+    return {
+      /** @param {Node} node */
+      VariableDeclarator(node) {
+        if (node.id.type === 'ArrayPattern' && isWrittenOutArray(node.init))
+          context.report({ node, message: 'Declare each variable on a line of its own.' });
+      },
+    };
+  },
+};
+
 export default {
   meta: { name: 'project' },
   rules: {
     'no-bare-timer': noBareTimer,
     'no-empty-array-pattern': noEmptyArrayPattern,
     'no-location-path': noLocationPath,
+    'no-packed-declarations': noPackedDeclarations,
     'no-typed-listing': noTypedListing,
     'no-wait-for-string': noWaitForString,
   },

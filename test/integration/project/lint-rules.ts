@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import t from 'tap';
+import t, { type Test } from 'tap';
 
 const ROOT = join(import.meta.dirname, '../../../..');
 
@@ -56,21 +56,43 @@ const RULES = [
     ],
     allowed: ['entriesOf(folder);', "readdir(folder, { encoding: 'buffer' });", 'mkdir(folder, { recursive: true });'],
   },
+  {
+    rule: 'no-packed-declarations',
+    mistake: 'declarations that are packed into an array',
+    folder: 'lib',
+    forbidden: [
+      'const [identity, writer] = [await open(), await create()];',
+      'let [low, high] = [0, size];',
+      'const [from, to] = [first, second] as [PeerId, PeerId];',
+    ],
+    allowed: [
+      'const [song, album] = await Promise.all([readSong(), readAlbum()]);',
+      'const [oldest] = [...files];',
+      '[low, high] = [high, low];',
+    ],
+  },
 ];
+
+function lint(t: Test, folder: string, code: string, unformatted = '') {
+  const cwd = t.testdir({
+    '.oxlintrc.json': readFileSync(join(ROOT, '.oxlintrc.json')),
+    '.oxfmtignore': unformatted,
+    scripts: { 'lint-rules.mjs': readFileSync(join(ROOT, 'scripts/lint-rules.mjs')) },
+    [folder]: { 'sample.ts': code },
+  });
+  const oxlint = join(ROOT, 'node_modules/oxlint/bin/oxlint');
+  return spawnSync(process.execPath, [oxlint, '--format=unix', `${folder}/sample.ts`], { cwd, encoding: 'utf8' });
+}
+
+t.test('a file that is older than the formatter may keep its packed declarations', async (t) => {
+  const { status, stdout } = lint(t, 'lib', 'export const [low, high] = [0, 1];', '/lib/sample.ts\n');
+  t.equal(status, 0, stdout);
+});
 
 for (const { rule, mistake, folder = 'test', forbidden, allowed } of RULES)
   t.test(`the linter reports ${mistake}`, async (t) => {
     const lines = [...forbidden, ...allowed];
-    const cwd = t.testdir({
-      '.oxlintrc.json': readFileSync(join(ROOT, '.oxlintrc.json')),
-      scripts: { 'lint-rules.mjs': readFileSync(join(ROOT, 'scripts/lint-rules.mjs')) },
-      [folder]: { 'sample.ts': lines.join('\n') },
-    });
-    const oxlint = join(ROOT, 'node_modules/oxlint/bin/oxlint');
-    const { status, stdout } = spawnSync(process.execPath, [oxlint, '--format=unix', `${folder}/sample.ts`], {
-      cwd,
-      encoding: 'utf8',
-    });
+    const { status, stdout } = lint(t, folder, lines.join('\n'));
     const reported = [...stdout.matchAll(new RegExp(`sample\\.ts:(\\d+):.*${rule}`, 'g'))].map(
       ([, line]) => lines[Number(line) - 1],
     );

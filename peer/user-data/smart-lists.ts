@@ -160,7 +160,7 @@ const listNames = new WeakMap<readonly Playlist[], Map<Profile, { version: strin
  *  since two might refer to each other. */
 async function namesOfLists(people: People, owner: Profile): Promise<ListNames> {
   const { playlists } = people;
-  const contents = await playlists.contentsSoFar(playlists.all());
+  const contents = await playlists.contents(playlists.all());
   const all = playlists.all();
   const version = `${people.recordings().linksVersion} ${contents.lateVersion}`;
   const kept = listNames.get(all)?.get(owner);

@@ -5,6 +5,7 @@ import { missingItems } from '../../../peer/features/wishlist/wishlists.ts';
 import { CooccurrenceModel } from '../../../peer/recommendations/cooccurrence-model.ts';
 import { playlistBackup } from '../../../peer/user-data/playlists/playlist-backup.ts';
 import { PLAYLIST_LINE } from '../../../peer/user-data/playlists/playlist-line.ts';
+import { SmartLists } from '../../../peer/user-data/smart-lists.ts';
 import { hiddenTracks } from '../../../peer/user-data/unwanted.ts';
 import { anna, importingComputer } from '../../fixtures/importing-computer.ts';
 import { audioNamed, file } from '../../fixtures/library.ts';
@@ -13,16 +14,17 @@ const PIER = audioNamed('Pier');
 const CLIFF = audioNamed('Cliff');
 
 /** A playlist was imported and read, and then its two songs arrived. No background task runs here. */
-async function afterArrival(t: Test) {
+async function afterArrival(t: Test, neverArriving = 0) {
   const computer = importingComputer(t);
   const { people, library } = computer;
-  const songs = ['Pier', 'Cliff'].map((title) => ({ artist: 'Ida Marsh', title }));
+  const titles = ['Pier', 'Cliff', ...Array.from({ length: neverArriving }, (_, index) => `Unknown ${index}`)];
+  const songs = titles.map((title) => ({ artist: 'Ida Marsh', title }));
   await computer.import({ Exportify: [{ type: 'playlist', name: 'Walk', songs }] });
   await people.settled();
   const playlist = people.playlists.all()[0]!;
   await people.hidden.hide(anna, [{ what: 'playlist', id: playlist.id }]);
   await people.settled();
-  t.equal((await missingItems(people, anna.profile)).length, 2, 'both songs are missing at first');
+  t.equal((await missingItems(people, anna.profile)).length, songs.length, 'every song is missing at first');
   computer.addMusic([file('Pier'), file('Cliff')]);
   return { people, library, playlist, id: playlist.id };
 }
@@ -41,6 +43,20 @@ t.test('the wishlist no longer asks for it', async (t) => {
 t.test('a hidden playlist keeps it out of shuffles', async (t) => {
   const { people, library } = await afterArrival(t);
   t.strictSame([...(await hiddenTracks(people, anna.profile, library))], [PIER, CLIFF]);
+});
+
+t.test('a smart playlist finds it in the playlist, however many songs are still missing', async (t) => {
+  const { people, library } = await afterArrival(t, 600);
+  const rules = { all: [{ field: 'playlist', op: 'is', value: 'Walk' }] };
+  const { id } = await people.playlists.create(anna, { name: 'From Walk', rules });
+  await people.settled();
+  const smartLists = new SmartLists({
+    people,
+    catalog: { library: async () => library },
+    wall: () => 0,
+    patienceMs: 60_000,
+  });
+  t.strictSame(new Set(await smartLists.songs(id)), new Set([PIER, CLIFF]));
 });
 
 t.test('recommendations link it with the rest of the playlist', async (t) => {

@@ -11,7 +11,7 @@ import {
   type Tally,
 } from '../../../lib/user-data/import-counts.ts';
 import { plainName } from '../../../lib/music/names.ts';
-import { parse } from '../../user-data/base/backup.ts';
+import { labelOf } from '../../user-data/base/backup-line.ts';
 import { combinePlays } from '../../user-data/imports/combine-plays.ts';
 import type { MarkEntry, PlayEntry } from '../../user-data/imports/entries.ts';
 import { MARK_COUNTS, MARK_TYPES, markChange } from '../../user-data/imported-marks.ts';
@@ -210,7 +210,7 @@ export class Plan {
     const found = marked ?? all.at(0);
     if (found === undefined) {
       this.#tallies[MARK_COUNTS[type]].missing += 1;
-      const names = { artist: parse.label(mark.artist), ...(what === 'album' && { album: parse.label(name) }) };
+      const names = { artist: labelOf(mark.artist), ...(what === 'album' && { album: labelOf(name) }) };
       return type === 'star' ? { changes: [], entries: [{ type: 'waitingLike', ...names }] } : NO_STEP;
     }
     if (this.#timesMarked(`${type} ${found.id}`) > 0) return NO_STEP;

@@ -26,9 +26,9 @@ export function defineLine<const Type extends string, T extends object>(
 export const tagField = codec.text(TAG_CHARACTERS_MAX);
 
 /** A name that is made from several tags, such as a list of artists, can be longer than a tag. */
-export const labelField = codec.checked((wire) =>
-  codec.check.text(wire, Infinity).slice(0, TAG_CHARACTERS_MAX).toWellFormed(),
-);
+export const labelOf = (name: string): string => name.slice(0, TAG_CHARACTERS_MAX).toWellFormed();
+
+export const labelField = codec.checked((wire) => labelOf(codec.check.text(wire, Infinity)));
 
 /** What a backup says about a song, so that another library can find it. */
 export const SONG_TAG_FIELDS = { artist: labelField, title: labelField, album: labelField, durationMs: codec.count };

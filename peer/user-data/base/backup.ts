@@ -1,8 +1,6 @@
 // The contract between a kind of user data and backups. docs/reference/backup-format.md describes the records for
 // other programs.
-import { checker } from '../../../lib/check.ts';
-import { isHalfId, isId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
-import { TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { SkipReason } from '../../../lib/user-data/restore-skips.ts';
 import type { Millis } from '../../../lib/time.ts';
@@ -107,33 +105,6 @@ export interface SongTags {
 }
 
 export type Fields = Readonly<Record<string, unknown>>;
-
-const check = checker('BAD_FILE');
-
-/** Validators for the fields of a record. They throw PeerError BAD_FILE. */
-export const parse = {
-  ...check,
-  object: (value: unknown): Fields =>
-    typeof value === 'object' && value !== null ? (value as Fields) : check.fail('an object'),
-  id: <T extends string>(value: unknown): T => (isId(value) ? (value as T) : check.fail('an ID')),
-  halfId: <T extends string>(value: unknown): T => (isHalfId(value) ? (value as T) : check.fail('an ID')),
-  tag: (value: unknown): string => check.text(value, TAG_CHARACTERS_MAX),
-  /** A name that is made from several tags, such as a list of artists, can be longer than a tag. */
-  label: (value: unknown): string => check.text(value, Infinity).slice(0, TAG_CHARACTERS_MAX).toWellFormed(),
-  flag: (value: unknown): boolean => (typeof value === 'boolean' ? value : check.fail('true or false')),
-  optional: <T>(value: unknown, read: (value: unknown) => T): T | undefined =>
-    value == null ? undefined : read(value),
-};
-
-export function parseTags(value: unknown): SongTags {
-  const { artist, title, album, durationMs } = parse.object(value);
-  return {
-    artist: parse.label(artist),
-    title: parse.label(title),
-    album: parse.label(album),
-    durationMs: parse.count(durationMs),
-  };
-}
 
 /** The values that all computers have written under each key of a kind. */
 export async function* winnersByKey(

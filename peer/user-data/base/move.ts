@@ -1,12 +1,11 @@
 // How the values of user data change on their way to another network, where people and playlists may have other ids.
 // peer/core/networks/people/transfer.ts decides what may go, and renames the profile or playlist in each key.
-import { encode } from '../../../lib/codec.ts';
+import { decodeTuple, encode } from '../../../lib/codec.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
-import type { Operation } from '../../../lib/protocol/operation.ts';
+import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { ListFormat } from '../../../lib/records/values.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { readable } from './merge.ts';
-import { elementsOf } from './privacy-choice.ts';
 import type { Profile } from './profile.ts';
 
 export interface Destination {
@@ -32,6 +31,9 @@ export const unchanged: Move = (operation) => operation;
 
 /** The second part of a key, which names the profile, playlist or station that the register belongs to. */
 export const subjectOf = ({ key }: Operation): string => key.split('/')[1] ?? '';
+
+/** The elements of a value as they are stored, without checking them. */
+export const elementsOf = (value: Value): unknown[] => decodeTuple(value, 1);
 
 /** Replaces one element of a value, and keeps any that a newer version has added. */
 export function withElement(operation: Operation, index: number, change: (element: unknown) => unknown): Operation {

@@ -3,7 +3,6 @@
 //
 // Releases up to 0.4.0 write no choice, but copy that of the value they replace, so a choice only counts if its author
 // and level match. A value without one replaces all earlier ones.
-import { decodeTuple } from '../../../lib/codec.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { PRIVACY_WRITERS_MAX } from '../../../lib/limits.ts';
@@ -49,8 +48,6 @@ export interface Choices {
   /** Each computer's choice, the latest write first. */
   readonly all: readonly Choice[];
 }
-
-export const elementsOf = (value: Value): unknown[] => decodeTuple(value, 1);
 
 /** A value from a newer version may restrict access in some way, so the safe reading is the strictest. */
 const levelOf = (scale: Scale, setting: unknown): number =>

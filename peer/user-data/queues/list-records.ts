@@ -14,8 +14,7 @@ import { valueOf } from '../../../lib/records/values.ts';
 import { type Position, positionField } from '../playlists/position.ts';
 import type { LibraryShuffle, QueueEntry, Radio, Source } from './queue.ts';
 import { readable } from '../base/merge.ts';
-import type { Move } from '../base/move.ts';
-import { elementsOf } from '../base/privacy-choice.ts';
+import { elementsOf, type Move } from '../base/move.ts';
 
 /** At 26 bytes each, this many entries fit into a register. */
 export const PAGE_ENTRIES = 250;

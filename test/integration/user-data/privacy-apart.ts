@@ -2,7 +2,7 @@
 import t from 'tap';
 import { winnersByKey } from '../../../peer/core/networks/people/stored-people.ts';
 import { newest } from '../../../peer/user-data/base/merge.ts';
-import { elementsOf } from '../../../peer/user-data/base/privacy-choice.ts';
+import { elementsOf } from '../../../peer/user-data/base/move.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { closedPeer } from '../../fixtures/closed-house.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';

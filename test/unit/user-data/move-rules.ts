@@ -5,7 +5,7 @@ import { contentId, type PlaylistId } from '../../../lib/ids.ts';
 import { kindOf } from '../../../lib/protocol/kinds.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { Destination } from '../../../peer/user-data/base/move.ts';
-import { elementsOf } from '../../../peer/user-data/base/privacy-choice.ts';
+import { elementsOf } from '../../../peer/user-data/base/move.ts';
 import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { REGISTERS } from '../../../peer/user-data/kinds.ts';
 

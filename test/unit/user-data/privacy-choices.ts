@@ -4,7 +4,7 @@ import type { Visibility } from '../../../lib/api/playlists.ts';
 import { encode } from '../../../lib/codec.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { newest } from '../../../peer/user-data/base/merge.ts';
-import { elementsOf } from '../../../peer/user-data/base/privacy-choice.ts';
+import { elementsOf } from '../../../peer/user-data/base/move.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { peopleInMemory, type PeopleInMemory } from '../../fixtures/people.ts';
 

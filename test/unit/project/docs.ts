@@ -153,6 +153,11 @@ t.test('every room of peer and storage is in ARCHITECTURE.md, and no other', asy
   t.same([...documented].sort(), folders.sort());
 });
 
+t.test('every feature is in ARCHITECTURE.md, and no other', async (t) => {
+  const documented = rowsOf(section(architecture, 'Features'), 'in `peer/features/`').map(([cell]) => (cell as string).slice(1, -2));
+  t.strictSame(documented.sort(), foldersIn('peer/features').sort());
+});
+
 t.test('every folder of the web app is in ARCHITECTURE.md, and no other', async (t) => {
   const documented = rowsOf(section(architecture, 'The web app'), 'in `web/`').flatMap(([cell]) => /^`(.+)\/`$/.exec(cell as string)?.[1] ?? []);
   const folders = foldersIn('web');
@@ -177,21 +182,18 @@ t.test('every register key that is written or read is in PROTOCOL.md', async (t)
   const documented = registerKeys;
   const named = sources.flatMap(({ text }) => [...text.matchAll(/[`'](\w+\/)(?:\$\{(?:song|payload|peer|self|id)\}|')/g)].map((match) => match[1] as string));
   // timers and texts that are signed
+  const declared = sources.flatMap(({ text }) => [...text.matchAll(/defineKey\(\s*'([\w/-]+)'/g)].map((match) => `${match[1]}/`));
   const registers = named.filter((key) => !['acknowledge/', 'keep/', 'spotify-peer/'].includes(key) && !REGISTERS.has(key.slice(0, -1)));
   t.ok(registers.length > 0);
   t.same([...new Set(registers)].filter((key) => !documented.includes(key)), []);
-  const isNamed = (key: string): boolean => sources.some(({ text }) => (key.endsWith('/') ? [`'${key}`, `\`${key}`] : [`'${key}'`]).some((literal) => text.includes(literal)));
+  t.same(declared.filter((key) => !REGISTERS.has(kindOf(key)) && !documented.some((known) => known.startsWith(key))), []);
+  const isNamed = (key: string): boolean => declared.includes(key) || sources.some(({ text }) => (key.endsWith('/') ? [`'${key}`, `\`${key}`] : [`'${key}'`]).some((literal) => text.includes(literal)));
   for (const key of documented) t.ok(isNamed(key), `${key} is in the code`);
 });
 
 t.test('every kind of register is in CONSISTENCY.md, and no other', async (t) => {
   const documented = rowsOf(section(consistency, 'Each kind of data'), 'kind').flatMap(([cell]) => [...(cell as string).matchAll(/`([\w-]+)`/g)].map(([, kind]) => kind as string));
   t.same([...documented].sort(), [...new Set([...REGISTERS.keys(), ...OWNED_KINDS, ...QUIET_KINDS, kindOf(COPIES_SETTING)])].sort());
-});
-
-t.test('every kind that people make says its key at the head of its file', async (t) => {
-  const heads = sources.filter(({ path }) => path.startsWith('peer/user-data/')).map(({ text }) => text.slice(0, text.indexOf('\nimport ')));
-  for (const kind of REGISTERS.keys()) t.ok(heads.some((head) => head.includes(`\n// \`${kind}/`)), kind);
 });
 
 t.test('the kinds that PROTOCOL.md calls owned are those that a program may drop', async (t) => {

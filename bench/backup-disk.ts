@@ -132,7 +132,8 @@ async function measureCpuTime(running: Running): Promise<void> {
     backupMs.push(cpuMs(running.peer) - beforeMs);
   }
   await emptyDisk(running);
-  const [loop, backup] = [quantile(loopMs, 0.5), quantile(backupMs, 0.5)];
+  const loop = quantile(loopMs, 0.5);
+  const backup = quantile(backupMs, 0.5);
   console.log(`| CPU time of a Node loop that reads, hashes, writes and syncs | ${duration(loop)} | |`);
   console.log(
     `| CPU time of a backup; of the first after a start | ${duration(backup)}; ${duration(backupMs[0]!)} | |`,

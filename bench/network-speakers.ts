@@ -34,7 +34,8 @@ async function takeover(kind: RendererKind): Promise<void> {
   // The other computers need a moment to learn who drives.
   await speaker.renderer.hear('the album has settled', 0, ({ toSeconds }) => toSeconds > 5);
   for (const fault of ['kill', 'cable'] as const) {
-    const [silences, skips]: [number[], number[]] = [[], []];
+    const silences: number[] = [];
+    const skips: number[] = [];
     for (let round = 0; round < TAKEOVERS; round += 1) {
       const { passages } = await loseDriver(house, speaker, fault);
       console.error(`${kind}, ${fault}: ${describe(passages)}`);
@@ -52,7 +53,8 @@ async function borders(kind: RendererKind): Promise<void> {
   const seconds = 40;
   const house = await SpeakerHouse.open({ name: `borders-${kind}`, kinds: [kind], songs: album(2, seconds) });
   const [speaker] = house.speakers as [Speaker];
-  const [silences, repeats]: [number[], number[]] = [[], []];
+  const silences: number[] = [];
+  const repeats: number[] = [];
   for (const left of [0.5, 1, 1.5, 2, 3, 4]) {
     const atMs = await speaker.play(1, { positionMs: (seconds - left - 6) * 1_000 });
     await speaker.renderer.hear(

@@ -27,7 +27,8 @@ const POLL_MS = 500;
 const { values } = parseArgs({
   options: { songs: { type: 'string', default: '2000,20000' }, 'full-size': { type: 'string', default: '500' } },
 });
-const [sizes, fullSize] = [values.songs.split(',').map(Number), Number(values['full-size'])];
+const sizes = values.songs.split(',').map(Number);
+const fullSize = Number(values['full-size']);
 if (![...sizes, fullSize].every((count) => Number.isInteger(count) && count > 0))
   throw new Error('--songs and --full-size take positive whole numbers');
 if (skip || !mpdVersion()) throw new Error(skip || 'MPD is not installed (Debian: apt-get install mpd)');

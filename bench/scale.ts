@@ -90,7 +90,8 @@ async function measureChanges(data: string, songs: number, emptyMs: number): Pro
       ...Object.values(appRequests(app, samples, songs)).map((pathOf) => pathOf(0)),
     ];
     const change = async (index: number): Promise<void> => {
-      const [before, id = ''] = [await count(), samples[3 * index + 1]?.id];
+      const before = await count();
+      const id = samples[3 * index + 1]?.id ?? '';
       writeMusic(music, { first: songs + 100 * index, count: 1, soundBytes: SMALL_BYTES });
       while ((await count()) === before) await pause(200);
       for (const path of [app('star', { id }), app('scrobble', { id }), ...paths]) await download(http + path);
@@ -114,7 +115,8 @@ try {
   const mpd = mpdVersion();
   for (const [column, songs] of sizes.entries()) {
     console.error(`\n${songs} songs`);
-    const [data, empty] = [join(folder, `data-${column}`), join(folder, `empty-${column}`)];
+    const data = join(folder, `data-${column}`);
+    const empty = join(folder, `empty-${column}`);
     cpSync(await cachedDataFolder(songs), data, { recursive: true });
     await withPeer(empty, 0);
     const emptyMs = await medianRestartMs(empty, 0);

@@ -122,9 +122,11 @@ async function measureCost(folder: string): Promise<void> {
     const readers = [new SoundReader(), new SoundReader()];
     await Promise.all(readers.map((reader) => reader.describe(file)));
     const spent = (): number => readers.reduce((sum, { pid }) => sum + processorMs(pid as number), 0);
-    const [before, begun] = [spent(), performance.now()];
+    const before = spent();
+    const begun = performance.now();
     await Promise.all(readers.flatMap((reader) => Array.from({ length: SONGS / 2 }, () => reader.describe(file))));
-    const [cpuMs, ms] = [(spent() - before) / SONGS, (performance.now() - begun) / SONGS];
+    const cpuMs = (spent() - before) / SONGS;
+    const ms = (performance.now() - begun) / SONGS;
     const minutes = (each: number): string => ((each * LIBRARY) / 60_000).toFixed(0);
     const library = `${LIBRARY} songs take ${minutes(cpuMs / 2)} min on two free cores, ${minutes(ms)} as measured`;
     console.log(`${name}: ${cpuMs.toFixed(0)} ms of processor each; ${library}`);

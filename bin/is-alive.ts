@@ -13,6 +13,7 @@ export async function isAlive(pid: number): Promise<boolean> {
   // A process that has exited remains until its parent collects it, or until a share lets it close its files.
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '');
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  const [state, flags] = [fields[0], Number(fields[6])];
+  const state = fields[0];
+  const flags = Number(fields[6]);
   return state !== 'Z' && !(state !== 'R' && flags & EXITING);
 }

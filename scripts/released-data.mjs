@@ -118,7 +118,8 @@ for (const [name, titles] of Object.entries(SONGS)) {
 
 // --- the open network: Nora listens in the attic, Theo in the hall
 
-const [attic, hall] = [await start('attic'), await start('hall')];
+const attic = await start('attic');
+const hall = await start('hall');
 const all = Object.values(SONGS).flat();
 const ids = new Map();
 for (const { ask } of [attic, hall]) {
@@ -251,7 +252,8 @@ async function addFormat3Data({ ask }) {
 
 /** Adds a station and an inbox with one upload. Jo sets an alarm, scrobbles, and becomes Johanna. */
 async function addFormat4Data({ http, ask }) {
-  const [profile, password] = ['Jo', 'seven red boats'];
+  const profile = 'Jo';
+  const password = 'seven red boats';
   const owner = new Browser(http);
   await owner.logIn('Nora', password);
   await owner.ask('/api/users/add', { name: profile, rank: 'member', password });
@@ -313,7 +315,9 @@ async function addFormat6Data({ ask }) {
   const [, thaw] = (await ask(`wishlist?profile=${profile}`)).albums;
   await ask('wishlist/dismiss', { profile, id: thaw.id, dismissed: true });
 
-  const [artist, title, album] = ['Nora Feld', 'Postcard', 'Abroad'];
+  const artist = 'Nora Feld';
+  const title = 'Postcard';
+  const album = 'Abroad';
   services.releases.push(edition({ title: album, artist, titles: [title], trackCount: 1, cover: placeholder() }));
   services.tracks.push({ trackName: title, artistName: artist, albumName: album, duration: 2, plainLyrics: 'Dear Jo' });
   await ask('network/set', { lookup: true });

@@ -90,7 +90,8 @@ export class HeardPlaces {
 
   #anywhere(window: Float32Array): number {
     const coarse = coarseOf(window);
-    let [most, at] = [0, 0];
+    let most = 0;
+    let at = 0;
     for (let i = 0; i < this.#coarse.length - coarse.length; i += 1) {
       const product = productOf(coarse, this.#coarse, i);
       if (product > most) [most, at] = [product, i];

@@ -88,12 +88,14 @@ export interface Move {
 
 /** Music that moves from one loudspeaker to the other. */
 export function moveOf(at: number, to: number, recording: Recording, places: HeardPlaces): Move | undefined {
-  const [next, last] = [recording.speakers[to], recording.speakers[1 - to]] as [Float32Array, Float32Array];
+  const next = recording.speakers[to] as Float32Array;
+  const last = recording.speakers[1 - to] as Float32Array;
   const pressed = recording.sampleAt(at);
   const begin = firstWhere(next, pressed, (loudness) => loudness > SILENT);
   const end = firstWhere(last, pressed, (loudness) => loudness < SILENT);
   if (begin === undefined || end === undefined) return undefined;
-  const [was, is] = [places.at(last, end - WINDOW), places.at(next, begin + WINDOW)];
+  const was = places.at(last, end - WINDOW);
+  const is = places.at(next, begin + WINDOW);
   if (was === undefined || is === undefined) return undefined;
   const silent = Math.max(0, begin - end);
   // While both sound, the song goes on. Whatever one of them is ahead is left out.

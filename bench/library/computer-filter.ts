@@ -16,7 +16,8 @@ const PAGES = 40;
 const limit = 50;
 assert(SONGS >= 4_000, 'full pages need at least 4000 songs');
 
-const [desk, laptop] = [contentId<PeerId>('desk'), contentId<PeerId>('laptop')];
+const desk = contentId<PeerId>('desk');
+const laptop = contentId<PeerId>('laptop');
 const library = emptyLibrary();
 let added = 0;
 
@@ -37,7 +38,8 @@ const session = {
   people: { settled: async () => undefined, plays: { timesOf: () => 0 } },
   isOnline: () => true,
 } as unknown as SongListOptions;
-const [api, songList] = [new LibraryApi(session), new SongList(session)];
+const api = new LibraryApi(session);
+const songList = new SongList(session);
 
 type List = (page: Page, computer: PeerId | undefined) => Promise<{ readonly total: number }>;
 
@@ -65,7 +67,8 @@ async function compare(title: string, measure: (computer?: PeerId) => Promise<nu
     all.push(await measure());
     filtered.push(await measure(laptop));
   }
-  const [allMs, filteredMs] = [quantile(all, 0.5), quantile(filtered, 0.5)];
+  const allMs = quantile(all, 0.5);
+  const filteredMs = quantile(filtered, 0.5);
   const ratio = filteredMs / allMs;
   console.log(`${title}: ${filteredMs.toFixed(2)} ms against ${allMs.toFixed(2)} ms, ${ratio.toFixed(1)} times`);
   return ratio;

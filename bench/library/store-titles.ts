@@ -19,8 +19,11 @@ interface Song extends Named {
   readonly durationMs: number;
 }
 
-const [SAME, OTHER, ABSENT] = [1_400, 300, 300];
-const [MISSES, BATCH] = [50_000, 5_000];
+const SAME = 1_400;
+const OTHER = 300;
+const ABSENT = 300;
+const MISSES = 50_000;
+const BATCH = 5_000;
 const seed = process.argv[2] ?? '1';
 
 const nameOf = ({ artist, title }: Named): string => `${plainName(artist)} ${plainName(title)}`;
@@ -34,7 +37,8 @@ const shuffled = (file: string): Song[] =>
     .flatMap(({ song }) => (song.title !== '' && song.artist !== '' ? song : []));
 
 // Half of the titles come from each catalog, and the rest of both is in the library too.
-const [commercial, free] = [shuffled('chinook_tracks.csv'), shuffled('freemusi_tracks.csv')];
+const commercial = shuffled('chinook_tracks.csv');
+const free = shuffled('freemusi_tracks.csv');
 const half = (SAME + OTHER + ABSENT) / 2;
 /** Adding "Live" to a song from a concert doesn't make it another recording, so those cases use studio songs. */
 const isStudio = ({ title, album }: Song): boolean => !/\b(?:live|vivo|unplugged)\b/i.test(`${title} ${album}`);
@@ -89,7 +93,9 @@ const percent = (part: number, whole: number): string => `${part} of ${whole} ($
 console.log(`${songs.length} songs in the library, seed ${seed}`);
 for (const [kind, exported] of Object.entries(EXPORTS)) {
   const found = await matcher.match(cases.map(({ entry }, i) => exported(entry, i)));
-  let [right, wrong, namesakes] = [0, 0, 0];
+  let right = 0;
+  let wrong = 0;
+  let namesakes = 0;
   for (const [i, { name, entry, tagged, original, isSame }] of cases.entries()) {
     const song = byId.get(found[i] as SongId);
     // The catalogs have some songs twice. An exact namesake counts as the song, unless its length shows otherwise.

@@ -30,7 +30,8 @@ const CHECK_EVERY_MS = 20;
 export async function costOf(server: Measured, call: (index: number) => Promise<unknown>): Promise<number> {
   let index = 0;
   const measure = async (): Promise<number> => {
-    const [firstIndex, beforeMs] = [index, cpuMs(server)];
+    const firstIndex = index;
+    const beforeMs = cpuMs(server);
     while (cpuMs(server) - beforeMs < MEASURED_MS) {
       const until = performance.now() + CHECK_EVERY_MS;
       do await call(index++);

@@ -21,7 +21,8 @@ const JOIN_MS_MAX = 600_000;
 const byAge = ({ ages: [young, old] }: Fixtures): string => `year ${old} relative to year ${young}`;
 
 export async function measureRestoring(fixtures: Fixtures): Promise<void> {
-  const [young, old] = [await fixtures.restore(fixtures.ages[0]), await fixtures.restore(fixtures.ages[1])];
+  const young = await fixtures.restore(fixtures.ages[0]);
+  const old = await fixtures.restore(fixtures.ages[1]);
   const cpu = { value: old.cpuMs, baseline: young.cpuMs, format: time, goal: 10 };
   printRatio(`restoring a backup, ${byAge(fixtures)}`, cpu);
   printRatio('bytes written for that, likewise', {
@@ -42,7 +43,8 @@ async function costOfHome({ child, http, event }: Started): Promise<number> {
 
 /** The two houses take turns, so that other load on the computer affects both alike. */
 export async function measureHome(fixtures: Fixtures): Promise<void> {
-  const [young, old]: [number[], number[]] = [[], []];
+  const young: number[] = [];
+  const old: number[] = [];
   for (let round = 0; round < HOME_ROUNDS; round++) {
     young.push(await withPeer({ data: await fixtures.house(fixtures.ages[0]) }, costOfHome));
     old.push(await withPeer({ data: await fixtures.house(fixtures.ages[1]) }, costOfHome));

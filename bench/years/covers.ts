@@ -31,7 +31,8 @@ async function gridOn(peer: Peer): Promise<number> {
 }
 
 export async function measureCovers(fixtures: Fixtures): Promise<void> {
-  const [music, data] = [await fixtures.grid(), fixtures.emptyFolder()];
+  const music = await fixtures.grid();
+  const data = fixtures.emptyFolder();
   const lab = await Lab.create({ name: 'years', hosts: 2 });
   const startOwner = async (): Promise<Peer> => {
     const peer = await startPeer(lab.host(1), { data, folders: [music], args: NO_COPIES });

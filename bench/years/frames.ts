@@ -18,7 +18,8 @@ export async function framesPerSecond(page: Page, durationMs: number): Promise<n
     readonly traceEvents: readonly { readonly name: string; readonly ts: number }[];
   };
   const microsOf = (wanted: string): number[] => traceEvents.filter(({ name }) => name === wanted).map(({ ts }) => ts);
-  const [[start], [end]] = [microsOf('frames-start'), microsOf('frames-end')];
+  const [start] = microsOf('frames-start');
+  const [end] = microsOf('frames-end');
   if (start === undefined || end === undefined) throw new Error('the trace lacks its marks');
   return microsOf('DrawFrame').filter((at) => at >= start && at < end).length / ((end - start) / 1e6);
 }

@@ -92,7 +92,8 @@ export async function listen(
   const response = await fetch(`${streamUrl}&id=${toSubsonicSongId(song)}&format=mp3&maxBitRate=192`);
   const type = response.headers.get('content-type');
   if (type !== 'audio/mpeg' || response.body === null) throw new Error(`no MP3: ${await response.text()}`);
-  let [bytes, startMs] = [0, Infinity];
+  let bytes = 0;
+  let startMs = Infinity;
   for await (const part of response.body) {
     bytes += (part as Uint8Array).byteLength;
     if (bytes < START_BYTES) continue;

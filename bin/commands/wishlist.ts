@@ -47,7 +47,8 @@ export async function dismiss(
   options: ProfileOptions & { readonly undo?: boolean; readonly artist?: boolean },
 ): Promise<void> {
   const { undo = false, artist = false } = options;
-  const [profile, asked] = [profileOf(options), words.join(' ').trim()];
+  const profile = profileOf(options);
+  const asked = words.join(' ').trim();
   if (asked === '') throw new PeerError('BAD_USAGE', 'specify an album or artist');
   const client = await Client.any(dataFolder(options));
   const listed = async (dismissed: boolean): Promise<readonly WishlistAlbumJson[]> =>

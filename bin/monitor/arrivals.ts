@@ -41,7 +41,8 @@ export class Arrivals {
 
   /** Index of the first that does not come before it. */
   #placeOf(operation: Operation): number {
-    let [low, high] = [0, this.#inOrder.length];
+    let low = 0;
+    let high = this.#inOrder.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (compareStamps((this.#inOrder[middle] as Arrival).operation, operation) < 0) low = middle + 1;

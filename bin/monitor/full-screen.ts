@@ -66,7 +66,8 @@ export class FullScreen {
 
   #paint(): void {
     const { heard, view, title, status, now } = this.#options;
-    const [first, last] = [this.#samples[0], this.#samples.at(-1)];
+    const first = this.#samples[0];
+    const last = this.#samples.at(-1);
     const rate = first && last && last.at > first.at ? ((last.count - first.count) / (last.at - first.at)) * 1_000 : 0;
     // Some consoles do not know their size.
     const look = { width: process.stdout.columns || 80, height: process.stdout.rows || 24, colors: this.#colors };

@@ -16,8 +16,10 @@ export const RAW = 101;
 const IPV4_BYTES = 20;
 const UDP_BYTES = 8;
 export const UDP = 17;
-/** Groups of peers cross no router. mDNS says 255, which shows the same (RFC 6762, section 11). */
-const [TTL, MDNS_TTL] = [1, 255];
+/** Groups of peers cross no router. */
+const TTL = 1;
+/** mDNS says 255, which shows the same (RFC 6762, section 11). */
+const MDNS_TTL = 255;
 
 /** A block: type, length, body padded to 32 bits, length again. All numbers are little-endian. */
 function block(type: number, body: Uint8Array): Buffer {

@@ -8,7 +8,8 @@ import { formatBytes, plural, printable } from './text.ts';
 const COMPUTERS_SHOWN = 3;
 
 function remedy({ id, name, bytes, suggestedCacheBytes, isDiskTooSmall }: ShortfallJson['computers'][number]): string {
-  const [computer, offer] = [printable(name) || shortId(id), `To make room for ${formatBytes(bytes)}`];
+  const computer = printable(name) || shortId(id);
+  const offer = `To make room for ${formatBytes(bytes)}`;
   if (suggestedCacheBytes === null) return `${offer}, restart ${computer} with a larger --cache`;
   const size = formatBytes(suggestedCacheBytes).replace(' ', '');
   return isDiskTooSmall

@@ -60,7 +60,8 @@ function guessLine({ name, format, headings }: { name: string; format: string; h
 function tallyLines(summary: ImportSummaryJson, isPreview: boolean, look: Look): string[] {
   const rows = IMPORT_COUNTS.flatMap((name) => {
     const { added, known, missing } = shownTally(summary, name);
-    const [label, counts] = [LABELS[name].row, [added, known, missing]];
+    const label = LABELS[name].row;
+    const counts = [added, known, missing];
     return counts.some((count) => count > 0) ? [[label, ...counts.map((count) => count.toLocaleString('en'))]] : [];
   });
   if (rows.length === 0) return ['Found nothing to import.'];

@@ -15,7 +15,8 @@ function headline({
   topAlbums = Math.min(total, TOP_ALBUMS),
 }: WishlistJson): string {
   if (plays === 0) return 'Music from your likes and playlists that is not in your library:';
-  const [now, then] = [percent(ownedShare), percent(shareWithTopTen)];
+  const now = percent(ownedShare);
+  const then = percent(shareWithTopTen);
   const albums = topAlbums === 1 ? 'album' : plural(topAlbums, 'album');
   const these = `${total > topAlbums ? 'The first' : total === 1 ? 'This' : 'These'} ${albums}`;
   return `You own ${now} of what you played.${now === then ? '' : ` ${these} would make it ${then}.`}`;

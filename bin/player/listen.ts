@@ -45,7 +45,8 @@ export async function heardSongs(
   { profile, shuffle, source }: Pick<ListenOptions, 'profile' | 'shuffle' | 'source'>,
 ): Promise<readonly SongJson[]> {
   const { songs: ids, notShuffled, explicitOff } = await hiddenSongs(client, profile);
-  const [hidden, leftOut] = [new Set(ids), new Set(shuffle ? notShuffled : [])];
+  const hidden = new Set(ids);
+  const leftOut = new Set(shuffle ? notShuffled : []);
   const playable = songs.filter(({ id }) => !hidden.has(id));
   const wanted = songsToShuffle(playable, ({ id }) => leftOut.has(id), source?.href);
   const left = songs.length - wanted.length;

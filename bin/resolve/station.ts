@@ -8,7 +8,8 @@ import { program } from '../program.ts';
 
 /** @throws PeerError BAD_USAGE, NOT_FOUND */
 export async function findStation(client: Client, words: readonly string[]): Promise<StationJson> {
-  const [all, wanted] = [await client.api('GET /api/stations'), comparable(words.join(' ').trim())];
+  const all = await client.api('GET /api/stations');
+  const wanted = comparable(words.join(' ').trim());
   const exact = all.filter(({ id, name }) => id === wanted || comparable(name) === wanted);
   const found = exact.length > 0 ? exact : all.filter(({ name }) => wanted && comparable(name).includes(wanted));
   if (!found[0]) throw new PeerError('NOT_FOUND', printable(`no station matches "${wanted}"; see: ${program} station`));

@@ -68,7 +68,8 @@ export function windowsService({ home }: Account): Service {
   const local = process.env.LOCALAPPDATA || win32.join(home, 'AppData', 'Local');
   const file = win32.join(local, 'spotify-peer', 'start-at-logon.js');
   const system = win32.join(process.env.SystemRoot || 'C:\\Windows', 'System32');
-  const [reg, wscript] = [win32.join(system, 'reg.exe'), win32.join(system, 'wscript.exe')];
+  const reg = win32.join(system, 'reg.exe');
+  const wscript = win32.join(system, 'wscript.exe');
   return {
     kind: 'windows-logon',
     title: 'startup app spotify-peer',

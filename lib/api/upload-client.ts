@@ -69,7 +69,10 @@ export async function uploadFiles<File extends OfferedFile>(options: UploadOptio
   if (files.length > UPLOAD_FILES_MAX)
     throw new UploadError('TOO_LARGE', `an upload can have at most ${UPLOAD_FILES_MAX} files; send them in parts`);
   const totalBytes = files.reduce((sum, { bytes }) => sum + bytes, 0);
-  let [sentBytes, pieceBytes, retryMs, url] = [0, PIECE_BYTES.max, RETRY_MS.first, ''];
+  let sentBytes = 0;
+  let pieceBytes = PIECE_BYTES.max;
+  let retryMs = RETRY_MS.first;
+  let url = '';
   const report = (state: UploadProgress['state'], underWay = 0): void =>
     onProgress?.({ state, sentBytes: sentBytes + underWay, totalBytes });
 

@@ -15,7 +15,8 @@ const COMPARISONS_PER_STEP = 16_384;
 
 /** Sorts the numbers below `count` with a stable merge sort. */
 export function* sortedIndexes(count: number, compare: (a: number, b: number) => number): Steps<Uint32Array> {
-  let [from, to] = [new Uint32Array(count).map((_, i) => i), new Uint32Array(count)];
+  let from = new Uint32Array(count).map((_, i) => i);
+  let to = new Uint32Array(count);
   let comparisons = 0;
   for (let width = 1; width < count; width *= 2) {
     for (let start = 0; start < count; start += 2 * width) {

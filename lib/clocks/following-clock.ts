@@ -37,7 +37,8 @@ export async function compare(
   ask: () => Promise<Millis>,
   exactMs = -Infinity,
 ): Promise<ClockOffset | undefined> {
-  let [least, most] = [-Infinity, Infinity];
+  let least = -Infinity;
+  let most = Infinity;
   for (let asked = 0; asked < QUESTIONS && most - least > exactMs; asked += 1) {
     const before = now();
     const other = await ask();

@@ -86,11 +86,9 @@ export function encryptText(network: Network, place: string, text: string): Uint
 
 /** @returns undefined if the text can't be authenticated, for example because the network key has changed */
 export function decryptText(network: Network, place: string, sealed: Uint8Array): string | undefined {
-  const [nonce, body, tag] = [
-    sealed.subarray(0, NONCE_BYTES),
-    sealed.subarray(NONCE_BYTES, -TAG_BYTES),
-    sealed.subarray(-TAG_BYTES),
-  ];
+  const nonce = sealed.subarray(0, NONCE_BYTES);
+  const body = sealed.subarray(NONCE_BYTES, -TAG_BYTES);
+  const tag = sealed.subarray(-TAG_BYTES);
   if (sealed.byteLength < NONCE_BYTES + TAG_BYTES) return undefined;
   const cipher = createDecipheriv(CIPHER, cipherKey(network), nonce, { authTagLength: TAG_BYTES });
   cipher.setAAD(Buffer.from(place), { plaintextLength: body.byteLength }).setAuthTag(tag);

@@ -23,7 +23,8 @@ export function creditIn(
   if (artist === '') return { artist, title: text };
   if (artist !== undefined && text.startsWith(`${artist} - `)) return { artist, title: text.slice(artist.length + 3) };
   const parts = text.split(SEPARATOR);
-  const [first, last] = [parts[0] as string, parts.at(-1) as string];
+  const first = parts[0] as string;
+  const last = parts.at(-1) as string;
   if (parts.length === 1) return { artist: artist ?? '', title: text };
   if (isReversed(first, last, path)) return { artist: last, title: text.slice(0, -last.length - 3) };
   return { artist: first, title: text.slice(first.length + 3) };

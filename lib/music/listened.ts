@@ -17,7 +17,8 @@ export class ListeningTime {
 
   /** @returns seconds that were heard since the last look */
   to(position: number, at: number): number {
-    const [moved, passed] = [position - this.#position, at - this.#at];
+    const moved = position - this.#position;
+    const passed = at - this.#at;
     this.from(position, at);
     return moved > 0 && moved <= passed + SLACK_SECONDS ? moved : 0;
   }

@@ -72,7 +72,8 @@ export function decodeMeasurement(value: Value): Measurement | undefined {
 }
 
 function meanAbove(gateLufs: number, levels: readonly Level[]): number {
-  let [energy, count] = [0, 0];
+  let energy = 0;
+  let count = 0;
   for (const { lufs, blocks } of levels) {
     if (lufs < gateLufs) continue;
     energy += blocks * Math.exp((lufs * Math.LN10) / 10);

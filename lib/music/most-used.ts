@@ -1,6 +1,7 @@
 /** The text that counts most; of equal ones the smallest, so that every machine shows the same. */
 export function mostUsed(texts: Iterable<readonly [text: string, count: number]>): string {
-  let [best, most] = ['', 0];
+  let best = '';
+  let most = 0;
   for (const [text, count] of texts) if (count > most || (count === most && text < best)) [best, most] = [text, count];
   return best;
 }

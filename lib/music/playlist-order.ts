@@ -30,7 +30,8 @@ export function sortedRows<Row extends Readonly<Record<Key, string | number>>>(
   }));
   keyed.sort((a, b) => {
     for (let i = 0; i < keys.length; i += 1) {
-      const [x = 0, y = 0] = [a.values[i], b.values[i]];
+      const x = a.values[i] ?? 0;
+      const y = b.values[i] ?? 0;
       const order = typeof x === 'string' ? compareSortTexts(x, y as string) : x - (y as number);
       if (order !== 0) return order * (descending && i === 0 ? -1 : 1);
     }

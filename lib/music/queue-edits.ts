@@ -134,7 +134,8 @@ export function nextPlayable<Entry extends Listed>(
 
 /** Continues in the list's original order from the current song. */
 export function unshuffled<Entry extends Listed>({ entries, index }: EntryList<Entry>): EntryList<Entry> {
-  const [played, upcoming] = [entries.slice(0, index + 1), entries.slice(index + 1)];
+  const played = entries.slice(0, index + 1);
+  const upcoming = entries.slice(index + 1);
   const isListed = ({ isAdded }: Entry): boolean => !isAdded;
   const list = entries.filter(isListed).sort((a, b) => a.id - b.id);
   const at = indexOfEntry(list, played.findLast(isListed)?.id) + 1;

@@ -5,7 +5,8 @@ const COLOUR_TYPES = { grey: 0, rgb: 2 } as const;
 
 function chunk(name: string, bytes: Buffer): Buffer {
   const body = Buffer.concat([Buffer.from(name, 'latin1'), bytes]);
-  const [length, sum] = [Buffer.alloc(4), Buffer.alloc(4)];
+  const length = Buffer.alloc(4);
+  const sum = Buffer.alloc(4);
   length.writeUInt32BE(bytes.byteLength);
   sum.writeUInt32BE(crc32(body));
   return Buffer.concat([length, body, sum]);

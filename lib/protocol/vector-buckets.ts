@@ -34,7 +34,8 @@ export function differenceFrom(vector: Vector, otherHashes: Uint8Array): BucketD
   const hashes = bucketHashes(vector);
   const differing = new Set<number>();
   for (let bucket = 0; bucket < BUCKETS; bucket++) {
-    const [start, end] = [bucket * VECTOR_HASH_BYTES, (bucket + 1) * VECTOR_HASH_BYTES];
+    const start = bucket * VECTOR_HASH_BYTES;
+    const end = (bucket + 1) * VECTOR_HASH_BYTES;
     if (hashes.compare(otherHashes, start, end, start, end) !== 0) differing.add(bucket);
   }
   const heads = new Map<EpochId, number>();

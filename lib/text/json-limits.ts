@@ -8,8 +8,14 @@ import {
   PARSED_VALUES_MAX,
 } from '../limits.ts';
 
-const [QUOTE, COMMA, COLON, BACKSLASH] = [0x22, 0x2c, 0x3a, 0x5c];
-const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
+const QUOTE = 0x22;
+const COMMA = 0x2c;
+const COLON = 0x3a;
+const BACKSLASH = 0x5c;
+const OPEN_ARRAY = 0x5b;
+const CLOSE_ARRAY = 0x5d;
+const OPEN_OBJECT = 0x7b;
+const CLOSE_OBJECT = 0x7d;
 
 export const entryTooLarge = (): PeerError => new PeerError('TOO_LARGE', 'one of its entries is too large');
 export const nestedTooDeeply = (): PeerError => new PeerError('TOO_LARGE', 'it is nested too deeply');
@@ -76,8 +82,10 @@ export interface JsonLine {
  *  @throws PeerError TOO_LARGE */
 export async function* jsonLines(pieces: AsyncIterable<string>, charactersMax: number): AsyncGenerator<JsonLine> {
   let limits = new JsonLimits({ charactersMax });
-  let [line, number] = ['', 1];
-  let [read, inEntries] = [0, 0];
+  let line = '';
+  let number = 1;
+  let read = 0;
+  let inEntries = 0;
   for await (const piece of pieces) {
     for (const [i, part] of piece.split('\n').entries()) {
       if (i > 0 && line !== '') {

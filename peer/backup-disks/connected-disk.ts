@@ -154,7 +154,8 @@ export class ConnectedDisk {
   async isThere(): Promise<boolean> {
     try {
       await probe(this.root);
-      const [identity, writer] = [await readIdentity(this.root), await readWriter(this.root)];
+      const identity = await readIdentity(this.root);
+      const writer = await readWriter(this.root);
       return (
         identity?.id === this.id &&
         isDeepStrictEqual(writer, this.connection.writer) &&

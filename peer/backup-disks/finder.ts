@@ -50,7 +50,8 @@ export class DiskFinder {
     const { self, known } = this.#options;
     const identity = await readIdentity(root);
     if (identity) return identity;
-    const [writer, birthMs] = [await readWriter(root), await birthOf(root)];
+    const writer = await readWriter(root);
+    const birthMs = await birthOf(root);
     const disk = known.lastAt(root).find((one) => birthMs > 0 && one.birthMs === birthMs && one.turn === writer?.turn);
     if (!disk || writer?.computer !== self || (await this.#isClone(disk)) || (await this.#hasMusicFolder(root)))
       return undefined;

@@ -154,7 +154,8 @@ export class KnownDisks {
   /** Keeps the house's latest decision here too, and tells the house about any change. */
   async publish(id: string, report: DiskReport): Promise<void> {
     const { self, keys, replica } = this.#options;
-    const [own, merged] = [this.#own(id), this.get(id)];
+    const own = this.#own(id);
+    const merged = this.get(id);
     if (!own || !merged) return;
     const { withData, isForgotten, decidedAtMs } = merged;
     if (decidedAtMs > own.decidedAtMs)

@@ -24,7 +24,9 @@ export const isFullCopy = ({ full, lastDisk, areDisksPaused }: StoredMode): bool
 
 /** @throws PeerError BAD_USAGE */
 export function translateOption(option: ReleasedOption, stored: StoredMode): StorageChange {
-  const [cache, disk, full] = [cacheModeOf(stored), chosenDisk(stored), isFullCopy(stored)];
+  const cache = cacheModeOf(stored);
+  const disk = chosenDisk(stored);
+  const full = isFullCopy(stored);
   if ('folder' in option) {
     if (option.folder !== null && full) return { addDisk: option.folder };
     // The cache takes over from the backup disks, which keep what they have.

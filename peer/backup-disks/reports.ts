@@ -262,7 +262,8 @@ export class DiskReports {
       if (!holders.copiesOf(payload).some(({ peer }) => stays(peer) && !(peer === self && connected.has(id))))
         onlyThere += 1;
     }
-    const [held, unknown] = [new Set<SongId>(), new Set<SongId>()];
+    const held = new Set<SongId>();
+    const unknown = new Set<SongId>();
     const inventory = this.inventories.get(id);
     const remembered = inventory?.unknown?.map((song) => ({ song: song as SongId, state: 'current' }));
     for (const { song, state } of connected.get(id)?.backup.index.songs.filter(isInMusic) ?? remembered ?? []) {

@@ -32,7 +32,8 @@ export async function describeDrives(
   connected: readonly ConnectedDisk[],
 ): Promise<DriveJson[]> {
   const describe = async (path: string): Promise<DriveJson[]> => {
-    const [stats, { bavail, blocks, bsize }] = [await stat(path), await statfs(path)];
+    const stats = await stat(path);
+    const { bavail, blocks, bsize } = await statfs(path);
     if (!stats.isDirectory() || blocks === 0) return [];
     const isInUse = connected.some(({ root }) => root.startsWith(join(path, sep)));
     await access(path, constants.W_OK);

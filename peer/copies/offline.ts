@@ -234,7 +234,9 @@ export class Offline {
     let roomBytes: number | undefined;
     const fits = (bytes: number): boolean =>
       bytes <= cache.unusedBytes || bytes <= (roomBytes ??= cache.roomFor(evict));
-    let [slots, skips, isAny] = [QUEUED_MAX - queued.length, SKIPPED_MAX, false];
+    let slots = QUEUED_MAX - queued.length;
+    let skips = SKIPPED_MAX;
+    let isAny = false;
     for (const { id, shown, files, owners } of songs) {
       isAny = true;
       if (slots <= 0 || skips <= 0) break;

@@ -108,7 +108,8 @@ export class Spares {
     const library = await catalog.library();
     const underWay = new Set(copying.jobs.map(({ payload }) => payload));
     let leftBytes = copying.jobs.reduce((left, { bytes }) => left - bytes - OVERHEAD_BYTES, roomBytes);
-    let [slots, skips] = [QUEUED_MAX - underWay.size, SKIPPED_MAX];
+    let slots = QUEUED_MAX - underWay.size;
+    let skips = SKIPPED_MAX;
     for (const { id, shown, files, owners } of library.encodings((holders) => groups.has(holders))) {
       if (slots <= 0 || skips <= 0 || this.#task.isStopped) break;
       const { description } =

@@ -176,7 +176,8 @@ export class Internet {
     if (allowed.length === 0) throw this.#refusal(url, resolved);
     const addresses = allowed.map((address) => ({ address, family: isIP(address) }));
     const checked: LookupFunction = (_name, _options, done) => process.nextTick(done, null, addresses);
-    const [host, isTls] = [hostnameOf(url), url.protocol === 'https:'];
+    const host = hostnameOf(url);
+    const isTls = url.protocol === 'https:';
     const to = { host, port: Number(url.port || (isTls ? 443 : 80)), lookup: checked, ...EACH_ADDRESS_IN_TURN };
     const socket = isTls ? connectTls({ ...to, servername: isIP(host) ? '' : host }) : connect(to);
     return signal ? addAbortSignal(signal, socket).on('error', () => {}) : socket;

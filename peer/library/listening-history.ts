@@ -47,7 +47,8 @@ export function recentlyPlayed(plays: TimesOfSongs, options: ListOptions): Recen
   const songs = new Map<SongId, RecentJson['songs'][number]>();
   const albums = new Set<Album>();
   for (const i of latestFirst(ids, lastTimes)) {
-    const [id, at] = [ids[i] as SongId, lastTimes[i] as WallClock];
+    const id = ids[i] as SongId;
+    const at = lastTimes[i] as WallClock;
     if (songs.size === limit && albums.size === limit) break;
     const track = library.recordings.trackOf(id);
     const album = albums.size < limit ? albumOrOthersWith(library, track) : undefined;

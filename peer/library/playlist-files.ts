@@ -32,7 +32,8 @@ export async function* matchNames(
   names: Iterable<[SongId, PlaylistEntry]>,
   among: KnownSongsOptions,
 ): AsyncGenerator<[stored: SongId, match: SongId | undefined]> {
-  const [known, { index }] = [await knownSongs(among), await among.catalog.library()];
+  const known = await knownSongs(among);
+  const { index } = await among.catalog.library();
   // A search that finds nothing is slow, because it goes on to try other spellings.
   const songs = { ...known, search: async (words: string) => (index.hasWords(words) ? known.search(words) : []) };
   for await (const [stored, name] of inTurns(names)) yield [stored, (await matchEntries([name], { songs }))[0]?.song];

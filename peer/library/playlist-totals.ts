@@ -134,7 +134,8 @@ export class PlaylistTotals {
     const songs: SongId[] = [];
     const absent: SongId[] = [];
     const adders = new Set<Profile>();
-    let [durationMs, lastAddedAt] = [0, 0];
+    let durationMs = 0;
+    let lastAddedAt = 0;
     const add = (track: SongId, item?: ShownItem): void => {
       const song = library.song(track);
       songs.push(track);

@@ -47,7 +47,8 @@ export class SongLookup {
 
   /** Like `getMany`, for the entries of a queue, which may also be internet radio stations. */
   async getPlayable(ids: readonly SongId[]): Promise<readonly (SongJson | null)[]> {
-    const [songs, { people }] = [await this.getMany(ids), await this.#session()];
+    const songs = await this.getMany(ids);
+    const { people } = await this.#session();
     return ids
       .map((id) => people.stations.get(id))
       .map((station, i) => (station ? stationAsSong(station) : (songs[i] ?? null)));

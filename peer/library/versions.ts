@@ -67,7 +67,8 @@ export function split(whole: Grouped, { part, name }: { readonly part: SongId; r
 
 /** An album keeps the name and artist of `id`. @throws PeerError BAD_USAGE, NOT_FOUND */
 export function merged(library: Library, { id, other }: { readonly id: string; readonly other: string }): Grouped {
-  const [one, two] = [groupOf(library, id), groupOf(library, other)];
+  const one = groupOf(library, id);
+  const two = groupOf(library, other);
   const first = one.songs[0] as LibrarySong;
   if (one.field !== two.field || two.songs.includes(first))
     throw new PeerError('BAD_USAGE', 'choose two different songs, or two different albums');

@@ -27,7 +27,8 @@ export function lrclibPaths(file: FileDescription): LrclibPaths | undefined {
   // Release 0.1 sends no details, so its titles may be file names.
   if (details.addedMs === 0 && details.changedMs === 0) return undefined;
   const tagged = (field: 'title' | 'artist' | 'album'): string => (details.guessed.includes(field) ? '' : tags[field]);
-  const [title, artist] = [tagged('title'), tagged('artist')];
+  const title = tagged('title');
+  const artist = tagged('artist');
   const seconds = Math.round(durationMs / 1_000);
   if (title === '' || artist === '' || isVague(file)) return undefined;
   if (seconds < 1 || seconds > SECONDS_MAX || tags.genre.some(isAudiobookGenre)) return undefined;

@@ -16,7 +16,8 @@ export class RemainingSongs {
 
   async recount(library: Library): Promise<void> {
     const { version } = library.measurements;
-    let [seen, songs] = [0, 0];
+    let seen = 0;
+    let songs = 0;
     for (const song of library.allEntries()) {
       if (unmeasured(song, library)) songs += 1;
       if (++seen % SONGS_PER_TURN === 0) await setImmediate();

@@ -26,7 +26,8 @@ export function onlineDevices(activities: ReadonlyMap<PeerId, Activity>): readon
   const found = new Map<DeviceId, OnlineDevice>();
   for (const [machine, { devices }] of activities) {
     for (const device of devices) {
-      const [earlier, entry] = [found.get(device.id), { ...device, machine }];
+      const earlier = found.get(device.id);
+      const entry = { ...device, machine };
       found.set(device.id, earlier ? merged(earlier, entry) : entry);
     }
   }

@@ -32,7 +32,8 @@ export function strandedAlarms(
   activities: Activities,
   { alarms, now }: { readonly alarms: readonly Alarm[]; readonly now: WallClock },
 ): readonly Alarm[] {
-  const [before, after] = [speakersOf(activities.values()), speakersWithout(off, activities)];
+  const before = speakersOf(activities.values());
+  const after = speakersWithout(off, activities);
   const ringsOn = (speakers: ReadonlySet<DeviceId | null>, { device, fallback }: Alarm): boolean =>
     speakers.has(device) || speakers.has(fallback);
   return alarms.filter(

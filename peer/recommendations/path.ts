@@ -39,7 +39,8 @@ function stepsBySound(
   { from, to }: Ends,
   { count, sources: { library, sounds, isHere }, unwanted }: Options,
 ): SongId[] | undefined {
-  const [begin, end] = [sounds.of(from), sounds.of(to)];
+  const begin = sounds.of(from);
+  const end = sounds.of(to);
   if (begin === undefined || end === undefined) return undefined;
   const taken = new Set([from, to, ...unwanted]);
   const row = [from, to].flatMap((song) => library.song(song) ?? []);

@@ -13,7 +13,8 @@ export interface PlayColumns {
 export function playColumns(times: TimesOfSongs): PlayColumns {
   const lists = [...times.values()];
   const count = lists.reduce((sum, { length }) => sum + length, 0);
-  const [starts, rows] = [new Float64Array(count), new Uint32Array(count)];
+  const starts = new Float64Array(count);
+  const rows = new Uint32Array(count);
   let play = 0;
   lists.forEach((all, row) => {
     for (let i = 0; i < all.length; i++, play++) {

@@ -63,7 +63,9 @@ function group({ songs, starts, rows }: PlayColumns, count = starts.length): Pac
   const members = new Uint32Array(2 * count);
   // For each song, the number of the latest sitting that has it.
   const latest = new Uint32Array(songs.length);
-  let [sitting, first, end] = [1, 0, 0];
+  let sitting = 1;
+  let first = 0;
+  let end = 0;
   for (let play = 0; play < count; play++) {
     const row = rows[play] as number;
     if (latest[row] !== sitting) members[end++] = row;

@@ -16,7 +16,8 @@ export interface SongPath {
 }
 
 function truncated(name: string): string {
-  let [kept, bytes] = ['', 0];
+  let kept = '';
+  let bytes = 0;
   for (const character of name) {
     if ((bytes += Buffer.byteLength(character)) > NAME_BYTES_MAX) break;
     kept += character;

@@ -143,7 +143,8 @@ export class Restore {
     const { catalog, trash } = await this.#options.session();
     await catalog.complete();
     await trash.settled();
-    const [listed, library] = [new Set(trash.songs.map(({ id }) => id)), await catalog.library()];
+    const listed = new Set(trash.songs.map(({ id }) => id));
+    const library = await catalog.library();
     const deleted = songs.filter((song) => listed.has(song));
     const plan = await ownFilesIn(planForDeleted(deleted, library, trash), this.#options.self(), catalog);
     const target = await this.#inPlace().catch((error: unknown) => {
@@ -198,7 +199,8 @@ export class Restore {
   }
 
   async #inPlace(): Promise<Target> {
-    const [self, roots] = [this.#options.self(), await this.#presentRoots()];
+    const self = this.#options.self();
+    const roots = await this.#presentRoots();
     const destinationsOf = async (source: Source): Promise<Destination[] | undefined> => {
       const names = await this.#namesOf(source, roots);
       const holdings = await (await this.#options.session()).catalog.holdingsOf(source.planned.song);

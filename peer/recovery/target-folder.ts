@@ -52,7 +52,8 @@ export const removePartial = (path: string): Promise<void> => rm(partialOf(path)
 
 /** @throws PeerError EXISTS, and whatever `contents` or the disk throws */
 export async function writeNewFile(path: string, contents: Contents, changedMs = 0): Promise<void> {
-  const [temporary, whole] = [partialOf(path), pathOnDisk(path)];
+  const temporary = partialOf(path);
+  const whole = pathOnDisk(path);
   await rm(temporary, { force: true });
   try {
     const handle = await open(temporary, 'wx');

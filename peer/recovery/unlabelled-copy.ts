@@ -21,7 +21,8 @@ const joined = (parts: readonly (readonly [source: ByteSource, start: number, by
     const pieces: Buffer[] = [];
     let at = offset;
     for (const [source, start, bytes] of offset < 0 ? [] : parts) {
-      const [from, to] = [Math.max(0, at), Math.min(bytes, at + length)];
+      const from = Math.max(0, at);
+      const to = Math.min(bytes, at + length);
       if (from < to) pieces.push(source.read(start + from, to - from));
       at -= bytes;
     }
@@ -40,7 +41,8 @@ async function withCopy<T>(
       const header = edgesFromHeader(payload, file, edges.read(0, EDGES_AT), edges.size);
       const entry = await readEntry(payload, async (length) => chunks.read(0, length));
       if (!header || !entry) throw new PeerError('SONG_UNAVAILABLE', 'the stored copy is damaged');
-      const [{ prefixBytes, suffixBytes }, { payloadBytes }] = [header, entry];
+      const { prefixBytes, suffixBytes } = header;
+      const { payloadBytes } = entry;
       const whole = joined([
         [edges, EDGES_AT, prefixBytes],
         [chunks, entry.positionOf(0), payloadBytes],

@@ -11,7 +11,8 @@ import { isSharedWith } from '../../storage/scanner/folders/is-shared.ts';
 /** Puts folders that somebody has named behind gates while `work` runs. It is left to refuse relative paths. */
 export function withTypedFolders<T>([typed, ...others]: readonly string[], work: () => Promise<T>): Promise<T> {
   if (typed === undefined) return work();
-  const [folder, rest] = [expandHome(typed), () => withTypedFolders(others, work)];
+  const folder = expandHome(typed);
+  const rest = () => withTypedFolders(others, work);
   return isAbsolute(folder) ? withGate(resolve(folder), rest) : rest();
 }
 

@@ -36,7 +36,8 @@ export class FileAnnouncer {
   }
 
   async announce({ before, after, ...cause }: ScanChange, registers: OwnRegisters): Promise<void> {
-    const [old, current] = [before?.description, after?.description];
+    const old = before?.description;
+    const current = after?.description;
     const shared = current ? await this.#sharedOf(current) : undefined;
     const remaining = old && old.file !== current?.file ? await this.#sharedOf(old) : shared;
 

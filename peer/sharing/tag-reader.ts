@@ -45,7 +45,8 @@ export class TagReader {
 
   async #head({ payload, payloadBytes }: FileDescription, signal: AbortSignal): Promise<Uint8Array> {
     const parts: Uint8Array[] = [];
-    let [bytes, wanted] = [0, HEAD_BYTES];
+    let bytes = 0;
+    let wanted = HEAD_BYTES;
     // A reader that leaves before the end is not followed by the rest of the song.
     for await (const part of this.#payloads.open({ payload, payloadBytes, start: 0, end: payloadBytes, signal })) {
       if (bytes === 0 && ASF_HEADER.equals(part.subarray(0, ASF_HEADER.byteLength)))

@@ -25,7 +25,8 @@ export class DeviceVolume {
   }
 
   async set(percent: number): Promise<void> {
-    const [renderer, isRaised] = [this.#renderer(), percent > (this.#percent ?? 0)];
+    const renderer = this.#renderer();
+    const isRaised = percent > (this.#percent ?? 0);
     await renderer.setVolume(percent);
     this.#changes += 1;
     this.#percent = percent;

@@ -230,7 +230,9 @@ export class RendererOutput implements Output<SongJson> {
 
   async #goTo(jump: Jump): Promise<void> {
     const { song, seconds, needsLoad } = jump;
-    const [stream, sentAt, position] = [this.#stream, this.#clock.now(), this.#position.at(this.#clock.now())];
+    const stream = this.#stream;
+    const sentAt = this.#clock.now();
+    const position = this.#position.at(this.#clock.now());
     const isLoaded = stream?.song.id === song.id && this.#state !== 'stopped' && seconds >= stream.media.startSeconds;
     if (!isLoaded || song.isStation || needsLoad || this.#aim?.isFresh || this.#replacedUrls.size > 0)
       return this.#load(jump);
@@ -264,12 +266,10 @@ export class RendererOutput implements Output<SongJson> {
     }
     if (isCancelled()) return;
     this.#replaceStream({ song, media });
-    const [renderer, clock, replacedUrls, sentAt] = [
-      this.#renderer,
-      this.#clock,
-      this.#replacedUrls,
-      this.#clock.now(),
-    ];
+    const renderer = this.#renderer;
+    const clock = this.#clock;
+    const replacedUrls = this.#replacedUrls;
+    const sentAt = this.#clock.now();
     this.#aimAt(fromSeconds, { isFresh: true, sentAt });
     this.#wakingUntil = sentAt + RENDERER_START_MS_MAX;
     const outcome = await new Startup({ renderer, media, clock, replacedUrls, isCancelled }).run();
@@ -431,7 +431,8 @@ export class RendererOutput implements Output<SongJson> {
 
   /** The song is over, and the device has not gone on with a stream of ours. */
   async #end(nextFromSeconds = 0): Promise<void> {
-    const [next, jump] = [this.#next, this.#jump];
+    const next = this.#next;
+    const jump = this.#jump;
     if (!next && this.#state !== 'stopped') await accepts(this.#renderer.stop());
     this.#replaceStream(undefined);
     this.#state = 'stopped';

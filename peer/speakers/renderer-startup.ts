@@ -106,7 +106,9 @@ export class Startup {
   async #play(patienceMs: Millis): Promise<Outcome | undefined> {
     const { renderer, media, clock, isCancelled } = this.#options;
     let refusal = await this.#send(() => renderer.play());
-    let [since, playedAt, repeatMs] = [clock.now(), clock.now(), REPEAT_MS];
+    let since = clock.now();
+    let playedAt = clock.now();
+    let repeatMs = REPEAT_MS;
     let wasAccepted = !refusal;
     for (; !isCancelled(); await sleep(clock, POLL_MS)) {
       const status = await this.#status();

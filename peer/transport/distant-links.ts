@@ -147,7 +147,8 @@ export class DistantLinks {
     let isNear = false;
     for (let i = 0; i < ROUND_TRIPS && !isNear; i++) isNear = await comesWithin(1, ROUND_TRIP_MS);
     if (!isNear) return 'slow';
-    let [quick, slow] = [0, 0];
+    let quick = 0;
+    let slow = 0;
     while (quick < PIECES / 2 && slow <= PIECES / 2) {
       if (await comesWithin(PIECE_BYTES, PIECE_MS)) quick += 1;
       else slow += 1;

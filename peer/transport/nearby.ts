@@ -64,7 +64,8 @@ export class NearbyNetworks {
 
   /** One of the `namesakes`, with the address from which it announced itself. */
   find(peer: PeerId): (Announcement & Pick<Sighting, 'networkHash'>) | undefined {
-    const [announcement, networkHash] = [this.#names.peek(peer), this.networkOf(peer)];
+    const announcement = this.#names.peek(peer);
+    const networkHash = this.networkOf(peer);
     return announcement && networkHash !== undefined ? { ...announcement, networkHash } : undefined;
   }
 

@@ -60,7 +60,8 @@ export const importBackup: Backup<PlayKinds, ImportRecord> = {
   async *export({ people }) {
     const { imports } = people;
     for (const profile of new Set(imports.all().map((past) => past.profile))) {
-      const [parts, marks] = [await imports.partsOf(profile), await readMarks(imports.writer, profile)];
+      const parts = await imports.partsOf(profile);
+      const marks = await readMarks(imports.writer, profile);
       for (const part of parts) {
         const { lamport, clearedAt: _, ...fields } = part;
         const entries = part.entries

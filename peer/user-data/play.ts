@@ -94,7 +94,8 @@ function byRecording(stored: TimesOfSongs | undefined, recordings: SongRelations
 /** Most plays are stored under the id of their recording. Only the others are left for `regroup`. */
 function newGroup(stored: TimesOfSongs, recordings: SongRelations): Grouped {
   const idOf = recordingIdsIn(recordings);
-  const [times, changed] = [new Map<SongId, Times>(), new Set<SongId>()];
+  const times = new Map<SongId, Times>();
+  const changed = new Set<SongId>();
   stored.forEach((all, song) => {
     const id = idOf(song);
     if (id === song) times.set(id, all);

@@ -117,7 +117,8 @@ export class SmartLists {
     const playlist = smart.get(id);
     if (!playlist) return;
     try {
-      const [rules, now] = [decodeRules(playlist.rules), wall()];
+      const rules = decodeRules(playlist.rules);
+      const now = wall();
       const key = JSON.stringify([playlist.profile, rules, dayOf(now)]);
       const last = this.#results.get(id)?.search;
       const before = last?.key === key && last.library.deref() === library ? last.matches : undefined;

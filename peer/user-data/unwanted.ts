@@ -86,7 +86,8 @@ function* recordingsWithOnly(tracks: ReadonlySet<SongId>, library: Library): Gen
       yield track;
       continue;
     }
-    const [id, all] = [library.recordings.idOf(track), library.recordings.tracksOf(track)];
+    const id = library.recordings.idOf(track);
+    const all = library.recordings.tracksOf(track);
     if (id === track && all.every((one) => one === track)) soleTracks.add(track);
     if (all.every((one) => tracks.has(one))) yield id;
   }

@@ -28,7 +28,8 @@ export class VisibleChanges {
   of(changes: readonly UserDataChange[] | undefined, people: People): readonly UserDataChange[] | undefined {
     const viewer = new Viewer(people, this.#identity);
     const playlists = viewer.playlists();
-    const [before, now] = [this.#playlists, statesOf(playlists, viewer)];
+    const before = this.#playlists;
+    const now = statesOf(playlists, viewer);
     this.#playlists = now;
     if (changes === undefined) return undefined;
     const edited = new Set(changes.flatMap(({ kind, playlist }) => (kind === 'hidden' ? [] : playlist)));

@@ -64,7 +64,10 @@ export class DepartureCheck {
     const isHere = (holders: Holders): boolean => isStoredOn(holders, self);
     const queue: RemoteFile[][] = [];
     const damagedSongs: LeavingVerificationJson['damagedSongs'][number][] = [];
-    let [seen, verified, unchecked, damaged] = [0, 0, 0, 0];
+    let seen = 0;
+    let verified = 0;
+    let unchecked = 0;
+    let damaged = 0;
     for await (const songs of catalog.encodings(isHere)) {
       for (const song of songs) {
         seen += 1;
@@ -97,7 +100,8 @@ export class DepartureCheck {
     if (this.#isWorking) return;
     this.#isWorking = true;
     for (let files = this.#queue.pop(); files; files = this.#queue.pop()) {
-      const [answers, { signal }] = [this.#answers, this.#abort];
+      const answers = this.#answers;
+      const { signal } = this.#abort;
       for (const file of files) {
         const answer = answers.get(keyOf(file)) ?? (await this.#options.verify(file, signal));
         if (answer !== 'unavailable') answers.set(keyOf(file), answer);

@@ -20,7 +20,8 @@ function fetchSources(scratch) {
   const format = `deb-src [signed-by=${KEYRING}] $(REPO_URI) $(RELEASE) main`;
   const mirrors = run('apt-get', ['indextargets', '--format', format, 'Origin: Debian']);
   if (!mirrors) throw new Unavailable('ffmpeg is built on Debian, after `apt-get update`. --fast leaves it out.');
-  const [state, sources] = [join(scratch, 'apt'), join(scratch, 'ffmpeg-sources')];
+  const state = join(scratch, 'apt');
+  const sources = join(scratch, 'ffmpeg-sources');
   for (const folder of [join(state, 'lists/partial'), sources]) mkdirSync(folder, { recursive: true });
   writeFileSync(join(state, 'sources.list'), [...new Set(mirrors.split('\n'))].join('\n'));
   const options = [
@@ -46,7 +47,8 @@ function build(sources) {
   for (const name of readdirSync(sources).sort()) hash.update(readFileSync(join(sources, name)));
   const result = join(CACHE, hash.digest('hex'));
   if (existsSync(result)) return result;
-  const [cwd, unfinished] = [`${sources}-build`, `${result}.new`];
+  const cwd = `${sources}-build`;
+  const unfinished = `${result}.new`;
   cpSync(sources, cwd, { recursive: true });
   run('sh', [SCRIPT], { cwd, stdio: ['ignore', 'ignore', 'pipe'], maxBuffer: Infinity });
   cpSync(join(cwd, 'ffmpeg/ffmpeg.exe'), join(unfinished, 'tools/ffmpeg.exe'));

@@ -36,7 +36,8 @@ async function readRenames(backup: Backup): Promise<Rename[]> {
 export async function undoHalfRenames(backup: Backup): Promise<void> {
   for (const [temporary = '', path] of await readRenames(backup)) {
     if (backup.index.at(path)) continue;
-    const [before, after] = [await backup.statOf(temporary), await backup.statOf(path)];
+    const before = await backup.statOf(temporary);
+    const after = await backup.statOf(path);
     if (!before || !after?.isFile()) continue;
     const isSameFile = (['dev', 'size', 'mtimeMs', 'birthtimeMs'] as const).every((key) => before[key] === after[key]);
     if (isSameFile) await unlink(backup.pathOf(path));

@@ -131,7 +131,8 @@ export async function birthOf(root: string): Promise<number> {
 
 /** Rewrites whichever of the two files lacks the id. */
 export async function repairIdentity(root: string, { id, library }: DiskIdentity): Promise<void> {
-  const [first, spare] = [join(root, IDENTITY), join(root, SPARE_IDENTITY)];
+  const first = join(root, IDENTITY);
+  const spare = join(root, SPARE_IDENTITY);
   if ((await identityIn(first))?.id !== id) await overwrite(first, JSON.stringify({ id, library }), constants.O_TRUNC);
   if ((await identityIn(spare))?.id === id) return;
   const birthMs = await birthOf(root);

@@ -50,7 +50,8 @@ export async function moveCache(folder: string, from: string, to: string): Promi
   await makeFolder(join(folder, to), 0o777);
   const existing = new Set(await namesIn(join(folder, to)));
   for (const name of names) {
-    const [path, target] = [join(folder, from, name), join(folder, to, name)];
+    const path = join(folder, from, name);
+    const target = join(folder, to, name);
     if (!existing.has(name) || (await contentOf(path)) >= (await contentOf(target))) await rename(path, target);
   }
   // This does what `putInPlace` does, but waits for the folder only once, because no music plays meanwhile.
@@ -63,7 +64,8 @@ export async function moveCache(folder: string, from: string, to: string): Promi
 export async function shareSongs(from: string, to: string, payloads: ReadonlySet<PayloadId>): Promise<void> {
   await makeFolder(to, 0o777);
   for (const name of namesOfSongs(await namesIn(from), payloads)) {
-    const [path, target] = [join(from, name), join(to, name)];
+    const path = join(from, name);
+    const target = join(to, name);
     if ((await contentOf(path)) <= (await contentOf(target))) continue;
     await link(path, target).catch(() => copyDurably(path, target));
   }
@@ -76,7 +78,8 @@ export async function copyCaches(from: string, to: string): Promise<void> {
   for (const network of await cachesIn(from)) {
     await makeFolder(join(to, network), 0o777);
     for (const name of await namesIn(join(from, network))) {
-      const [path, target] = [join(from, network, name), join(to, network, name)];
+      const path = join(from, network, name);
+      const target = join(to, network, name);
       if (!(await isOutdated(target, path))) continue;
       await copyDurably(path, target).catch(async (error: unknown) => {
         // The song may have just been evicted.

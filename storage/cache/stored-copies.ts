@@ -41,7 +41,8 @@ export async function* readStoredFile(
   signal?: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   const { payload, file, payloadBytes, prefixBytes } = layout;
-  const [edges, chunks] = [join(cache, edgesName(payload, file)), join(cache, chunksName(payload))];
+  const edges = join(cache, edgesName(payload, file));
+  const chunks = join(cache, chunksName(payload));
   if ((await statRegular(chunks)).size < payloadBytes) throw unavailable();
   const audio = [chunks, new CacheEntry(payload, payloadBytes, 0).positionOf(0)] as const;
   yield* readVerified({ prefix: [edges, EDGES_AT], audio, suffix: [edges, EDGES_AT + prefixBytes] }, layout, signal);

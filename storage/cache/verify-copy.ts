@@ -46,7 +46,8 @@ export async function verifyCopy(copy: CopyOnDisk, pace: Pace): Promise<CopyVerd
   if (!found?.hashes.equals(manifest)) {
     await files.close(name);
     for (let index = 0; index < song.chunks; index++) {
-      const [start, end] = [index * HASH_BYTES, (index + 1) * HASH_BYTES];
+      const start = index * HASH_BYTES;
+      const end = (index + 1) * HASH_BYTES;
       if (found?.hashes.subarray(start, end).equals(manifest.subarray(start, end))) continue;
       if ((await cache.read(song.payload, index)) === null) isIntact = false;
     }

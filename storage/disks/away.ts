@@ -31,7 +31,8 @@ export const interrupted = new WeakSet<Gate>();
  * @throws DiskAway
  */
 export async function throwIfAway(path: string, error?: unknown): Promise<void> {
-  const [gate, code] = [gateOf(path), codeOf(error)];
+  const gate = gateOf(path);
+  const code = codeOf(error);
   if (!gate || isShortage(error) || code === 'ENOSPC') return;
   // Many files may be missing, and a large cache must not be listed for each.
   const checked = code === 'ENOENT' && path !== gate.folder ? dirname(path) : path;

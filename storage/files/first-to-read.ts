@@ -30,7 +30,9 @@ export const isDiskAway = (error: unknown): boolean => codeOf(error) === 'UNREAD
  */
 export function firstToRead<T>(sources: readonly ReadSource<T>[], outer?: Race): Promise<T | null> {
   return new Promise((resolve, reject) => {
-    let [started, running, hasDelivered] = [0, 0, false];
+    let started = 0;
+    let running = 0;
+    let hasDelivered = false;
     let failure: unknown;
     const isOver = (): boolean => hasDelivered || outer?.isOver() === true;
 

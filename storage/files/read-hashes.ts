@@ -52,7 +52,8 @@ async function eachBlock(
 ): Promise<void> {
   if (bytes === 0) return;
   const takeBuffer = (): Buffer => spareBuffers.pop() ?? Buffer.allocUnsafe(BLOCK_BYTES);
-  let [filling, other] = [takeBuffer(), takeBuffer()];
+  let filling = takeBuffer();
+  let other = takeBuffer();
   const readFrom = (offset: number): Promise<Buffer> => {
     [filling, other] = [other, filling];
     const reading = fill(handle, filling.subarray(0, Math.min(BLOCK_BYTES, bytes - offset)), position + offset);

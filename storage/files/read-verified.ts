@@ -77,7 +77,8 @@ export function readVerified(parts: SongParts, layout: StoredLayout, signal?: Ab
 
 async function* readParts(parts: SongParts, layout: StoredLayout, signal?: AbortSignal): AsyncGenerator<Uint8Array> {
   const { payload, file } = layout;
-  const [prefix, suffix] = [createHash('sha256'), createHash('sha256')];
+  const prefix = createHash('sha256');
+  const suffix = createHash('sha256');
   const hashes: Buffer[] = [];
   yield* readPart(parts.prefix, layout.prefixBytes, (chunk) => prefix.update(chunk), signal);
   yield* readPart(parts.audio, layout.payloadBytes, (chunk) => hashes.push(sha256(chunk)), signal);
@@ -93,7 +94,8 @@ export async function layoutAsItIs(path: string, signal?: AbortSignal, part?: Ra
   let payloadBytes = 0;
   const pieces = readPart([path, part?.start ?? 0], size, (chunk) => hashes.push(sha256(chunk)), signal);
   for await (const piece of inTurn(path, size, pieces)) payloadBytes += piece.byteLength;
-  const [payload, empty] = [payloadIdOf(Buffer.concat(hashes)), sha256(Buffer.alloc(0))];
+  const payload = payloadIdOf(Buffer.concat(hashes));
+  const empty = sha256(Buffer.alloc(0));
   const file = fileIdOf({ payload, prefixHash: empty, suffixHash: empty });
   return { file, payload, prefixBytes: 0, payloadBytes, suffixBytes: 0 };
 }

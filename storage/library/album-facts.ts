@@ -28,7 +28,8 @@ export function describeAlbum(album: Album): void {
     },
   } = album;
   const songs = [...album.songs];
-  const [names, sorts] = [new Map<string, number>(), new Map<string, number>()];
+  const names = new Map<string, number>();
+  const sorts = new Map<string, number>();
   for (const { albumTags } of isOthers ? [] : songs) {
     tally(names, splitDisc(albumTags.name).album);
     tally(sorts, albumTags.sort);
@@ -54,8 +55,10 @@ const albumArtistsOf = (song: LibrarySong): readonly Credited[] =>
   song.album ? song.albumArtists : song.artists.slice(0, 1);
 
 export function totalsOf(songs: Iterable<LibrarySong>): AlbumTotals {
-  const [artists, genres] = [new Set<Artist>(), new Set<Genre>()];
-  let [durationMs, sizeBytes] = [0, 0];
+  const artists = new Set<Artist>();
+  const genres = new Set<Genre>();
+  let durationMs = 0;
+  let sizeBytes = 0;
   for (const song of [...songs].sort((a, b) => a.place - b.place || (a.id < b.id ? -1 : 1))) {
     for (const { of } of albumArtistsOf(song)) artists.add(of);
     for (const { of } of song.genres) genres.add(of);

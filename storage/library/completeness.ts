@@ -14,8 +14,10 @@ function guessedIn({ details: { guessed } }: FileDescription, filled: number): n
 
 /** @returns a negative number if `a` is more complete: by tagged fields, then guessed fields, then the latest edit */
 export function compareCompleteness(a: FileDescription, b: FileDescription): number {
-  const [filledA, filledB] = [filledIn(a), filledIn(b)];
-  const [guessedA, guessedB] = [guessedIn(a, filledA), guessedIn(b, filledB)];
+  const filledA = filledIn(a);
+  const filledB = filledIn(b);
+  const guessedA = guessedIn(a, filledA);
+  const guessedB = guessedIn(b, filledB);
   const difference =
     filledB - guessedB - (filledA - guessedA) ||
     guessedB - guessedA ||

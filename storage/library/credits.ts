@@ -95,12 +95,15 @@ export class Credits {
   }
 
   describe(artist: Artist): Description {
-    const [names, sorts, ids] = [new Map<string, number>(), new Map<string, number>(), new Map<string, number>()];
+    const names = new Map<string, number>();
+    const sorts = new Map<string, number>();
+    const ids = new Map<string, number>();
     const formerIds = new Set<string>();
     const name = this.#namesakes.nameOf(artist.row) ?? artist.row;
     if (name !== artist.row && !artist.isEmpty) formerIds.add(this.#artists.rows.idOf(name));
     for (const { row, value: position } of this.#links.to(artist.row)) {
-      const [credit, songs] = [this.#values.at(row), this.songs.get(row)];
+      const credit = this.#values.at(row);
+      const songs = this.songs.get(row);
       tally(names, credit.names[position - 1], songs + this.albumSongs.get(row));
       tally(sorts, credit.sorts?.[position - 1], songs + this.albumSongs.get(row));
       if (credit.ids && credit.ids.length === this.artistsOf(row).length) tally(ids, credit.ids[position - 1], songs);

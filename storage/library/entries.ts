@@ -82,7 +82,8 @@ const namesAlbum = ({ description: { tags, details } }: SongFile): boolean =>
 
 /** An album may have the same audio twice, as a reprise. Elsewhere, another number is only a differently tagged copy. */
 function isReprise(file: SongFile, first: SongFile): boolean {
-  const [a, b] = [file.description, first.description];
+  const a = file.description;
+  const b = first.description;
   const areNumbered = [a, b].every(({ tags, details }) => tags.track > 0 && !details.guessed.includes('track'));
   const areTogether = a.details.folder !== '' && a.details.folder === b.details.folder;
   return areNumbered && areTogether && positionOf(file) !== positionOf(first);

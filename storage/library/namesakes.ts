@@ -48,7 +48,8 @@ export class Namesakes {
       .filter(({ songs }) => songs > 0);
     const ids = new Map<string, number>();
     for (const { musicBrainzId, songs } of mentions) tally(ids, musicBrainzId, songs);
-    const [shared, largest] = [this.#rows.idOf(name), mostUsed(ids)];
+    const shared = this.#rows.idOf(name);
+    const largest = mostUsed(ids);
     return mentions.flatMap((mention) => {
       const to = ids.size > 1 ? this.#rows.rowOf(namesakeIdOf(shared, mention.musicBrainzId || largest)) : name;
       if (this.nameOf(to) === undefined) this.#artists.add({ from: name, to }, 1);

@@ -54,7 +54,8 @@ export class SongLoudness {
   }
 
   #ofAlbum(album: Album): Loudness | null {
-    const [libraryVersion, tableVersion] = [this.#libraryVersion(), this.#table.version];
+    const libraryVersion = this.#libraryVersion();
+    const tableVersion = this.#table.version;
     if (this.#albums.libraryVersion !== libraryVersion || this.#albums.tableVersion !== tableVersion)
       this.#albums = { libraryVersion, tableVersion, byRow: new Map() };
     const { byRow } = this.#albums;
@@ -67,7 +68,8 @@ export class SongLoudness {
   #computeAlbum(album: Album): Loudness | null {
     const levels: Level[] = [];
     let tag: Loudness | null = null;
-    let [peak, isMeasured] = [0, false];
+    let peak = 0;
+    let isMeasured = false;
     for (const track of album.songs) {
       let counted: readonly Level[] | undefined;
       for (const song of withVersions(track)) {

@@ -170,7 +170,8 @@ export function lettersOf(
 ): { letter: string; offset: number }[] {
   const named = letters[NAMELESS] ?? 0;
   const found = LETTERS.flatMap((letter, i) => {
-    const [start, end] = [letters[i] ?? 0, letters[i + 1] ?? 0];
+    const start = letters[i] ?? 0;
+    const end = letters[i + 1] ?? 0;
     return start === end ? [] : [{ letter, offset: descending ? named - end : start }];
   });
   return descending ? found.reverse() : found;

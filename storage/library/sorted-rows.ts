@@ -4,7 +4,8 @@ import type { Archive } from './snapshot/archive.ts';
 
 /** The index of the first row that fails a test, which all rows before it pass. */
 export function partitionPoint(rows: Uint32Array, isBefore: (row: number) => boolean): number {
-  let [low, high] = [0, rows.length];
+  let low = 0;
+  let high = rows.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (isBefore(rows[middle] as number)) low = middle + 1;

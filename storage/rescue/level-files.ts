@@ -52,7 +52,8 @@ function unpackSnappy(input: Cursor): Buffer {
   const output = Buffer.alloc(input.varint());
   for (let at = 0; input.rest.length > 0;) {
     const tag = input.integer(1);
-    const [kind, size] = [tag & 3, tag >> 2];
+    const kind = tag & 3;
+    const size = tag >> 2;
     if (kind === 0) {
       at += input.take(1 + (size < 60 ? size : input.integer(size - 59))).copy(output, at);
       continue;
@@ -82,7 +83,9 @@ function* entriesOf(block: Buffer): Generator<[key: Buffer, value: Buffer]> {
   const restartPoints = block.readUInt32LE(block.length - 4);
   const input = new Cursor(block.subarray(0, -4 * (restartPoints + 1)));
   for (let key = Buffer.alloc(0); input.rest.length > 0;) {
-    const [sharedBytes, ownBytes, valueBytes] = [input.varint(), input.varint(), input.varint()];
+    const sharedBytes = input.varint();
+    const ownBytes = input.varint();
+    const valueBytes = input.varint();
     key = Buffer.concat([key.subarray(0, sharedBytes), input.take(ownBytes)]);
     yield [key, input.take(valueBytes)];
   }
@@ -115,7 +118,8 @@ export function* rowsOfLog(log: Buffer): Generator<Row> {
   for (let start = 0; start < log.length; start += LOG_BLOCK_BYTES) {
     const input = new Cursor(log.subarray(start, start + LOG_BLOCK_BYTES));
     while (input.rest.length >= LOG_HEADER_BYTES) {
-      const [checksum, record] = [input.integer(4), input.take(input.integer(2) + 1)];
+      const checksum = input.integer(4);
+      const record = input.take(input.integer(2) + 1);
       const kind = record[0];
       if (checksum !== checksumOf(record)) fragments = undefined;
       else if (kind === FRAGMENT.whole || kind === FRAGMENT.first) fragments = [];

@@ -82,7 +82,8 @@ function* intactFiles(rows: ReadonlyMap<string, Buffer>): Generator<FileWrite> {
     const { file, hasCue } = ifReadable(() => decodeFile(path, row)) ?? {};
     if (!file?.description) continue;
     const { description } = file;
-    const [manifest, cueRow] = [rows.get(`!manifests!${description.payload}`), rows.get(`!cues!${path}`)];
+    const manifest = rows.get(`!manifests!${description.payload}`);
+    const cueRow = rows.get(`!cues!${path}`);
     const cue = hasCue && cueRow && ifReadable(() => decodeCue(description, cueRow));
     if (manifest && (cue || !hasCue)) yield { path, file: cue ? { ...file, cue } : file, manifest };
   }
@@ -114,7 +115,8 @@ export async function rescue(folder: string, target: Database, network: Network)
   for (const [name, state] of states) batch.put(`!replication@${name}!state`, encodeState(state));
   await written(target, () => batch.write({ sync: true }));
   for (const [name, { generation }] of states) {
-    const [sections, commits] = [operationSections(target, name, generation), new CommitLog(target, name)];
+    const sections = operationSections(target, name, generation);
+    const commits = new CommitLog(target, name);
     // Accounts under an open house's name mean that the row that assigned them to a private house was lost.
     if (name === current && network.open && hadAccounts) await sections.registers.clear();
     await commits.load();

@@ -49,7 +49,8 @@ async function isOutdated({ before, after }: Rescan): Promise<boolean> {
 }
 
 async function isDamage({ before, after, manifest, store }: Rescan): Promise<boolean> {
-  const [good, found] = [before.description, after.description];
+  const good = before.description;
+  const found = after.description;
   const wasDamaged = before.isDamaged === true;
   if (found?.file === good.file) return wasDamaged && manifest === null;
 

@@ -9,7 +9,8 @@ import { readAt } from '../open-files.ts';
 
 /** Whether a file is longer than before, and begins with all of its earlier audio. False if it can't be read. */
 export async function hasGrown({ before, after }: Readonly<Record<'before' | 'after', Original>>): Promise<boolean> {
-  const [old, current] = [before.description, after.description];
+  const old = before.description;
+  const current = after.description;
   const isLonger = after.sizeBytes > before.sizeBytes || current.payloadBytes > old.payloadBytes;
   if (!isLonger || current.song === old.song) return false;
   // New tags move the audio. A file that ended within its tags was a payload as a whole, and those bytes haven't moved.

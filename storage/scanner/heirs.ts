@@ -14,7 +14,8 @@ export interface Inheritance {
 const albumOf = ({ path, description }: Original): string => description.tags.album || path;
 
 function hasSamePlace({ deleted, heir }: Inheritance): boolean {
-  const [before, after] = [deleted.description.tags, heir.description.tags];
+  const before = deleted.description.tags;
+  const after = heir.description.tags;
   return before.track === 0 || before.track === after.track || before.album === after.album;
 }
 

@@ -85,7 +85,8 @@ const descriptionsIn = ({ description, cue }: KnownFile): FileDescription[] =>
   description ? [description, ...(cue?.tracks ?? [])] : [];
 
 function isDescribedAlike(a: KnownFile, b: KnownFile): boolean {
-  const [these, those] = [descriptionsIn(a), descriptionsIn(b)];
+  const these = descriptionsIn(a);
+  const those = descriptionsIn(b);
   return these.length === those.length && these.every((one, i) => isSameDescription(one, those[i] as FileDescription));
 }
 

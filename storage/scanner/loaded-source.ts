@@ -22,7 +22,8 @@ async function load(path: string, start: number, length: number) {
 /** @throws DiskAway, and the errors of the file and of `parse` */
 export async function withSource<T>(path: string, parse: (source: ByteSource) => Promise<T>): Promise<T> {
   const first = await readFromDisk(path, () => load(path, 0, FIRST_READ_BYTES));
-  const [parts, { size }] = [[first], first];
+  const parts = [first];
+  const { size } = first;
   for (;;) {
     const lacking: [offset: number, length: number][] = [];
     const read = (offset: number, length: number): Buffer => {

@@ -48,7 +48,9 @@ async function run(input: readonly string[], { descriptor, onProgress }: RunOpti
   });
   const { stdout, stderr } = child as ChildProcessByStdio<null, Readable, Readable>;
   const counts = new Map<number, number>();
-  let [blocks, peak, said] = [0, 0, ''];
+  let blocks = 0;
+  let peak = 0;
+  let said = '';
   stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-4_096)));
   createInterface({ input: stdout }).on('line', (line) => {
     const [, name, text] = REPORTED.exec(line) ?? [];

@@ -11,7 +11,8 @@ const UNREADABLE_TABLE = /\.ldb: (?:Invalid argument|Input\/output error)/;
 /** @returns what is wrong with the database, if that is the cause of this error */
 export function damageBehind(error: unknown): string | undefined {
   for (let cause = error; cause; cause = (cause as Error).cause) {
-    const [code, message] = [codeOf(cause), messageOf(cause)];
+    const code = codeOf(cause);
+    const message = messageOf(cause);
     if (cause instanceof DatabaseDamage || code === 'LEVEL_CORRUPTION') return message;
     if (code === 'LEVEL_IO_ERROR' && UNREADABLE_TABLE.test(message)) return message;
   }

@@ -24,7 +24,10 @@ import {
 import { makeFolder, syncFolder } from '../files/durable.ts';
 import { type FileHandle, open } from '../gate/fs.ts';
 
-const [START, RUN, MORE, CHECKPOINT] = [0, 1, 2, 3];
+const START = 0;
+const RUN = 1;
+const MORE = 2;
+const CHECKPOINT = 3;
 const HEADER_BYTES = 8;
 const RECORD_BYTES_MAX = 2 * VECTOR_BYTES_MAX;
 const check = checker('BAD_FILE');

@@ -56,7 +56,8 @@ t.test(
     const lab = await Lab.create({ name: 'phone-offline', hosts: 3 });
     t.teardown(() => lab.close());
     const [study, attic, phone] = lab.hosts as [Host, Host, Host];
-    const [url, folders] = [`http://${study.address}:7700`, [musicFolder(study)]];
+    const url = `http://${study.address}:7700`;
+    const folders = [musicFolder(study)];
     writeCodedAlbum(folders[0]!, 'Road', SONGS);
     let peer = await startPeer(study, { folders });
     const api = await apiOf(peer);
@@ -73,7 +74,8 @@ t.test(
       songs: [ids[2], ids[1], ids[4]],
     });
 
-    const [card, transcript] = [await SoundCard.start(join(phone.directory, 'card')), new Transcript()];
+    const card = await SoundCard.start(join(phone.directory, 'card'));
+    const transcript = new Transcript();
     t.teardown(() => card.stop());
     transcript.follow(card);
     const hears = (song: number, seconds = 0, since = transcript.nowMs) =>

@@ -34,7 +34,8 @@ t.test('a station', { skip: missing, ...patient }, async (t) => {
     songs: [{ number: 1, seconds: 90 }],
   });
   t.teardown(() => house.close());
-  const [speaker, host] = [house.speakers[0]!, house.spareHost];
+  const speaker = house.speakers[0]!;
+  const host = house.spareHost;
   const { renderer } = speaker;
   const address = { host: host.address, port: 8_000 };
   const origin = `http://${address.host}:${address.port}`;

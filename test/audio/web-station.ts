@@ -30,7 +30,8 @@ t.test('a station plays in a browser', { skip: missing, timeout: TEST_MS }, asyn
   const lab = await Lab.create({ name: 'web-station', hosts: 4 });
   t.teardown(() => lab.close());
   const [sofa, ...hosts] = lab.hosts as [Host, Host, Host, Host];
-  const [address, tone] = [{ host: sofa.address, port: 8000 }, join(sofa.directory, 'tone.mp3')];
+  const address = { host: sofa.address, port: 8000 };
+  const tone = join(sofa.directory, 'tone.mp3');
   const server = `http://${address.host}:${address.port}`;
   const admin = (path: string): Promise<string> => {
     const script = `fetch('${server}/admin/${path}', { headers: { authorization: 'Basic ${btoa('source:secret')}' } })`;

@@ -30,7 +30,8 @@ appTest('a rebuild that a restart interrupts is offered again, and brings everyt
   const { disk, files, data, listDrives, fresh } = await newComputerWithDisk(t, { songs: 24, isPrivate: false });
   const onDisk = await hashesIn(disk);
   const page = await watch.open();
-  const [card, dialog] = [page.locator('.restore-card'), page.getByRole('dialog')];
+  const card = page.locator('.restore-card');
+  const dialog = page.getByRole('dialog');
   await page.goto(fresh.peer.loginLink());
   await card.getByText('Elements has 24 songs, 2 playlists, 2 likes and 2 plays that aren’t here.').waitFor();
   await press(card, 'Restore');
@@ -151,7 +152,8 @@ appTest(
     const desk = await computer(t, 'desk', folders);
     await hasSongs(fresh, 2);
     const page = await watch.open();
-    const [card, dialog] = [page.locator('.restore-card'), page.getByRole('dialog')];
+    const card = page.locator('.restore-card');
+    const dialog = page.getByRole('dialog');
     const confirm = dialog.getByRole('button', { name: 'Restore', exact: true });
     await page.goto(fresh.peer.loginLink());
     await card.getByText('Elements has 2 playlists').waitFor();

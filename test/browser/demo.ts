@@ -58,7 +58,8 @@ else
     await until('the others hold all roles', SOON_MS, holders, (all) => all.every((one) => others.includes(one)));
     await page.locator('.demo-roles .moved', { hasText: 'Coordinator' }).getByText(`was ${name}`).waitFor();
 
-    const [house, player] = [await page.locator('.floors').boundingBox(), await page.locator('.player').boundingBox()];
+    const house = await page.locator('.floors').boundingBox();
+    const player = await page.locator('.player').boundingBox();
     t.ok(house!.y >= 0 && house!.y + house!.height <= player!.y + 1, 'every window is in view', { house, player });
 
     const title = page.locator('.playing-song strong');

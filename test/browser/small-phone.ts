@@ -104,7 +104,8 @@ appTest('a phone shows a playlist’s search on request, and closing it shows al
   const { json: playlist } = await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Car', songs });
   const page = await watch.open(SMALL_PHONE);
   const titles = (): Promise<string[]> => page.locator('.item .song-title').allTextContents();
-  const [toggle, field] = [page.getByLabel('Search and sort'), page.getByLabel('Search in playlist')];
+  const toggle = page.getByLabel('Search and sort');
+  const field = page.getByLabel('Search in playlist');
   await visit(page, `${peer.httpUrl}/playlists/${playlist.id}`, 'Anna');
   await titlesBecome(titles, ['Ebb', 'Fog']);
   t.notOk(await field.isVisible());

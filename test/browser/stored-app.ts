@@ -41,7 +41,8 @@ t.test(
     const program = releasedProgramWithWebApp(FOURTH);
     // The friend has the same songs, so would accept their plays.
     const friend = await toneHouse(t, [ALBUM]);
-    const [folders, network] = [await home(t), networkNamed('upgrade')];
+    const folders = await home(t);
+    const network = networkNamed('upgrade');
     cpSync(friend.music, folders.music, { recursive: true });
     const options = ['--data', folders.data, '--network', network, '--group', `${GROUP.host}:${GROUP.port}`];
     const old = await startProgram(t, program, [folders.music, ...options]);

@@ -116,7 +116,8 @@ appTest('a computer’s settings are only on its own page, also after a failover
 appTest('keeping the changes to one file leaves another to be repaired', async (t, watch) => {
   const folders = await home(t);
   const paths = [await writeSong(folders, 'Rain'), await writeSong(folders, 'Wind')];
-  const [attic] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+  const attic = await computer(t, 'attic', folders);
+  await computer(t, 'hall');
   await protectedSongs(attic, 2);
   for (const path of paths) damage(path);
   await attic.run('verify');

@@ -117,8 +117,12 @@ t.test(`a private house of ${SIXTH} loses nothing in the upgrade`, options, asyn
   const released = releasedProgramWithWebApp(SIXTH);
   const tones = await toneHouse(t, [ALBUM]);
   await tones.peer.stop();
-  const [laptopHome, deskHome, { music: media, data: drawer }] = [await home(t), await home(t), await home(t)];
-  const [red, blue, unplugged] = [join(media, 'RED'), join(media, 'BLUE'), `${drawer}-BLUE`];
+  const laptopHome = await home(t);
+  const deskHome = await home(t);
+  const { music: media, data: drawer } = await home(t);
+  const red = join(media, 'RED');
+  const blue = join(media, 'BLUE');
+  const unplugged = `${drawer}-BLUE`;
   await cp(tones.music, laptopHome.music, { recursive: true });
   await fill(deskHome.music, DESK_MUSIC);
   const allFiles = async () => ({ ...(await hashesIn(laptopHome.music)), ...(await hashesIn(deskHome.music)) });

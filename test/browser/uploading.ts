@@ -69,7 +69,9 @@ async function weakLink(t: Test, to: string): Promise<{ url: string; stalled: Pr
 }
 
 appTest('an album from a phone survives a cut link, and plays after the inbox computer is killed', async (t, watch) => {
-  const [device, atticHome, hallHome] = [await home(t), await home(t), await home(t)];
+  const device = await home(t);
+  const atticHome = await home(t);
+  const hallHome = await home(t);
   await addAlbums(device, [WINDOW]);
   const files = await filesIn(join(device.music, 'album 0'));
   const [attic, hall] = await Promise.all([
@@ -124,9 +126,11 @@ appTest('an album from a phone survives a cut link, and plays after the inbox co
 });
 
 appTest('dropped folders and ZIPs can be refused, cancelled, and continued after a reload', async (t, watch) => {
-  const [device, where] = [await home(t), await home(t)];
+  const device = await home(t);
+  const where = await home(t);
   const song = (title: string): Buffer => wav({ title, artist: 'Ada', album: 'Tides' }, title, 100_000);
-  const [folder, zip] = [join(device.music, 'Tides'), join(device.music, 'shop.zip')];
+  const folder = join(device.music, 'Tides');
+  const zip = join(device.music, 'shop.zip');
   await mkdir(join(folder, 'Disc 1'), { recursive: true });
   for (const title of ['Ebb', 'Flow']) await writeFile(join(folder, 'Disc 1', `${title}.wav`), song(title));
   const entries = { 'a.wav': song('Ebb'), 'b.wav': song('Neap'), [`${MARKUP}.html`]: Buffer.from('Thank you') };

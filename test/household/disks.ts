@@ -111,7 +111,8 @@ export class Disks {
     return filesBelow(music).flatMap((path) => {
       const stats = path.endsWith('.wav') && statSync(path, { throwIfNoEntry: false });
       if (!stats) return [];
-      const [stamp, known] = [`${stats.ino} ${stats.ctimeMs}`, this.#known.get(path)];
+      const stamp = `${stats.ino} ${stats.ctimeMs}`;
+      const known = this.#known.get(path);
       if (known?.stamp === stamp) return known.found;
       const isSettled = Date.now() - stats.ctimeMs > TIME_PRECISION_MS;
       const bytes = read(path);

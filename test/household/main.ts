@@ -46,7 +46,8 @@ function parse() {
         mutant: { type: 'string' },
       },
     });
-    const [first, count] = [whole(positionals[0]), whole(positionals[1] ?? '1', 1)];
+    const first = whole(positionals[0]);
+    const count = whole(positionals[1] ?? '1', 1);
     const mutants = MUTANTS.filter(({ name }) => values.mutants || name === values.mutant);
     if (values.mutant !== undefined && mutants.length === 0)
       throw new Error(`the mutants are ${MUTANTS.map(({ name }) => name).join(', ')}`);

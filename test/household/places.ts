@@ -76,7 +76,8 @@ export class Places {
     for (const to of this.#model.sharersOf(computer).map(({ name }) => this.musicOf(name))) {
       const names = [from, to].flatMap((folder) => filesBelow(folder).map((path) => relative(folder, path)));
       for (const name of new Set(names.filter((each) => each.endsWith('.wav')))) {
-        const [source, target] = [join(from, name), join(to, name)];
+        const source = join(from, name);
+        const target = join(to, name);
         if (!existsSync(source)) rmSync(target);
         else if (!existsSync(target) || !readFileSync(source).equals(readFileSync(target)))
           cpSync(source, target, { preserveTimestamps: true });

@@ -135,7 +135,8 @@ export function disagreements(model: Model, views: ReadonlyMap<string, View>): B
   return [...views].flatMap(([name, view]) =>
     model.onlineOthersOf(name).flatMap((other) =>
       (['songs', 'likes', 'playlists', 'stations'] as const).flatMap((part) => {
-        const [own, theirs] = [view[part], views.get(other.name)?.[part]];
+        const own = view[part];
+        const theirs = views.get(other.name)?.[part];
         if (isDeepStrictEqual(own, theirs)) return [];
         const difference = `${JSON.stringify(own)} and ${JSON.stringify(theirs)}`;
         return { rule: 'agreement', text: `${name} and ${other.name} show different ${part}: ${difference}` };

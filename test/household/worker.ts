@@ -55,7 +55,8 @@ async function explain(
 async function carryOut(order: Order): Promise<Report> {
   const { seed, only, without, patienceMs, isVerbose } = order;
   const story = storyOf(seed);
-  const [startedAt, cpuBefore] = [performance.now(), process.cpuUsage()];
+  const startedAt = performance.now();
+  const cpuBefore = process.cpuUsage();
   const log = (line: string): void => {
     if (isVerbose) console.log(`${Math.round(performance.now() - startedAt)} ms ${line}`);
   };

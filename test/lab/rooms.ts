@@ -39,7 +39,8 @@ export const SILENT = 0.001;
 
 /** Longest silence of a loudspeaker. */
 export function silenceOf({ speakers }: Recording, speaker: number): number {
-  let [longest, run] = [0, 0];
+  let longest = 0;
+  let run = 0;
   for (const sample of speakers[speaker] ?? []) {
     run = Math.abs(sample) > SILENT ? 0 : run + 1;
     longest = Math.max(longest, run);
@@ -65,7 +66,8 @@ export async function openRooms(
   const lab = await Lab.create({ name, hosts: count + loud + rooms.length });
   t.teardown(() => lab.close());
   const { hosts } = lab;
-  const [servers, speakers] = [hosts.slice(0, count), hosts.slice(count, count + loud)];
+  const servers = hosts.slice(0, count);
+  const speakers = hosts.slice(count, count + loud);
   for (const [i, title] of songs.entries()) {
     const tags = { title, artist: 'Nora Feld', album: 'Tones', track: i + 1 };
     const song = wav({ seconds: SONG_SECONDS, frequency: 441 + i, tags });

@@ -14,7 +14,8 @@ t.test('two computers form one library, which outlives one of them and a restart
     const peer = await startProgram(t, PROGRAM, [folders.music, '--data', folders.data, '--name', name, ...network]);
     return { ...peer, api: new Listener(peer.http, folders) };
   };
-  const [atticHome, hallHome] = [await home(t), await home(t)];
+  const atticHome = await home(t);
+  const hallHome = await home(t);
   const file = wav({ seconds: 1, frequency: 440, tags: tags('Lantern Street') });
   await writeFile(join(atticHome.music, 'lantern.wav'), file);
   await writeFile(join(hallHome.music, 'boats.wav'), wav({ seconds: 1, frequency: 330, tags: tags('Paper Boats') }));

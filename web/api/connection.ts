@@ -133,7 +133,8 @@ export class Connection {
   }
 
   async #probeAll(): Promise<void> {
-    const [responses, startedAt] = [this.#responses, performance.now()];
+    const responses = this.#responses;
+    const startedAt = performance.now();
     const end = new AbortController();
     const cancel = setDeadline(() => end.abort(), PROBE_TIMEOUT_MS);
     await this.#probe(end.signal).then(

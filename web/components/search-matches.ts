@@ -41,6 +41,7 @@ export function containsWords(text: string, filter: string): boolean {
 /** Whether each searched word begins a word of a name. */
 export function beginsWords(name: string, searched: string): boolean {
   const split = (text: string): string[] => plain(text).match(/[\p{L}\p{N}]+/gu) ?? [];
-  const [words, wanted] = [split(name), split(searched)];
+  const words = split(name);
+  const wanted = split(searched);
   return wanted.length > 0 && wanted.every((one) => words.some((word) => word.startsWith(one)));
 }

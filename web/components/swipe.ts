@@ -46,7 +46,8 @@ export function followSwipe(start: PointerEvent, actions: Partial<Record<Directi
   const move = ({ touches }: TouchEvent): void => {
     const touch = touches[0];
     if (!touch || touches.length > 1 || isMenuOpen()) return stop();
-    const [x, y] = [touch.clientX - start.clientX, touch.clientY - start.clientY];
+    const x = touch.clientX - start.clientX;
+    const y = touch.clientY - start.clientY;
     if (!direction && Math.hypot(x, y) < START_PIXELS) return;
     direction ??= Math.abs(x) > 2 * Math.abs(y) ? (x < 0 ? 'left' : 'right') : y < 0 ? 'up' : 'down';
     const action = actions[direction];

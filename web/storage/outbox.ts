@@ -107,7 +107,8 @@ export class Outbox {
       if (!('ids' in report)) this.add(report);
       // Songs come back one by one, so each gets its own report, with only its latest like or unlike.
       for (const id of 'ids' in report ? [...report.ids].reverse() : []) {
-        const [earlier, like] = [likes.get(id), { ...report, ids: [id] }];
+        const earlier = likes.get(id);
+        const like = { ...report, ids: [id] };
         if (earlier) this.remove(earlier);
         this.add(like);
         likes.set(id, like);

@@ -126,7 +126,9 @@ async function* songRecords(call: Call, onSong: (songs: number) => void): AsyncG
   for await (const song of allSongs(call)) {
     checkCount((songs += 1), IMPORT_SERVER_ITEMS_MAX, 'song');
     onSong(songs);
-    const [rating, count, lastAt] = [countOf(song['userRating']), countOf(song['playCount']), timeOf(song['played'])];
+    const rating = countOf(song['userRating']);
+    const count = countOf(song['playCount']);
+    const lastAt = timeOf(song['played']);
     if (rating >= 1 && rating <= 5) yield { type: 'rating', song: songOf(song), rating };
     if (count > 0) yield { type: 'playCount', song: songOf(song), count, ...(lastAt && { lastAt }) };
     const at = timeOf(song['created']);

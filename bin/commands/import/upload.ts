@@ -36,7 +36,8 @@ async function filesOf(typed: readonly string[]): Promise<LocalFile[]> {
   const seen = new Set<string>();
   async function add(onDisk: string, path: string): Promise<void> {
     try {
-      const [real, stats] = [await realpath(onDisk), await stat(onDisk)];
+      const real = await realpath(onDisk);
+      const stats = await stat(onDisk);
       if (seen.has(real) || files.length > UPLOAD_FILES_MAX) return;
       seen.add(real);
       if (stats.isFile()) files.push({ onDisk, path, bytes: stats.size, modifiedMs: stats.mtimeMs });
@@ -87,7 +88,8 @@ export async function upload(typed: readonly string[], options: UploadOptions): 
   if (options.to !== undefined && typed.length === 0) throw new PeerError('BAD_USAGE', '--to only works with files');
   if (options.list) return listUploads(options);
   if (options.undo !== undefined) return undo(options.undo, options);
-  const [profile, files] = [profileOf(options), await filesOf(typed)];
+  const profile = profileOf(options);
+  const files = await filesOf(typed);
   const client = await Client.any(dataFolder(options));
   const progress = progressLine(process.stderr);
   const print = (lines: readonly string[]): void => {

@@ -65,7 +65,8 @@ async function chooseMusic(client: Client, profile: string, options: AddOptions)
 }
 
 export async function add(typed: string, options: AddOptions): Promise<void> {
-  const [time, profile] = [typed.padStart(5, '0'), profileOf(options)];
+  const time = typed.padStart(5, '0');
+  const profile = profileOf(options);
   if (typed.length < 4 || !ALARM_TIME.test(time)) throw usage(`invalid time '${typed}'; use one like 7:00 or 19:30`);
   const settings = {
     timeZone: options.timeZone ?? new Intl.DateTimeFormat().resolvedOptions().timeZone,
@@ -86,7 +87,8 @@ export async function add(typed: string, options: AddOptions): Promise<void> {
 }
 
 export async function list(options: ProfileOptions): Promise<void> {
-  const [profile, client] = [profileOf(options), await Client.any(dataFolder(options))];
+  const profile = profileOf(options);
+  const client = await Client.any(dataFolder(options));
   const alarms = await client.api('GET /api/alarms', { query: { profile } });
   if (options.json) return print(JSON.stringify(alarms));
   if (alarms.length === 0) return print(`${profile} has no alarms. To add one: ${program} alarm add 7:00 --on SPEAKER`);
@@ -116,7 +118,8 @@ export async function list(options: ProfileOptions): Promise<void> {
 }
 
 export async function remove(asked: string | undefined, options: ProfileOptions): Promise<void> {
-  const [profile, client] = [profileOf(options), await Client.any(dataFolder(options))];
+  const profile = profileOf(options);
+  const client = await Client.any(dataFolder(options));
   const [alarm, another] = (await client.api('GET /api/alarms', { query: { profile } })).filter(
     ({ id, time }) => asked === undefined || (asked[3] && (time === asked.padStart(5, '0') || id.startsWith(asked))),
   );

@@ -30,7 +30,8 @@ async function readSecrets(prompts: readonly string[], { tokenStdin }: Options):
   if (tokenStdin) return (await text(process.stdin)).split('\n');
   if (!process.stdin.isTTY)
     throw new PeerError('BAD_USAGE', "can't prompt for a token without a terminal; use --token-stdin");
-  const [reader, answers] = [new Passwords({ fromStdin: false }), [] as string[]];
+  const reader = new Passwords({ fromStdin: false });
+  const answers = [] as string[];
   try {
     for (const prompt of prompts) answers.push(await reader.secret(`${prompt}: `));
     return answers;
@@ -40,7 +41,8 @@ async function readSecrets(prompts: readonly string[], { tokenStdin }: Options):
 }
 
 export async function connect(service: ServiceName, options: Options): Promise<void> {
-  const [client, profile] = [await Client.local(dataFolder(options)), profileOf(options)];
+  const client = await Client.local(dataFolder(options));
+  const profile = profileOf(options);
   await hintAtNewProfile(client, options);
   const prompts = service === 'lastfm' ? ['API key', 'Shared secret'] : ['User token'];
   const [first, apiSecret] = await readSecrets(prompts, options);
@@ -65,7 +67,8 @@ function skippedLines({ skipped, skippedPlays = [] }: ScrobblingJson): string[] 
 }
 
 export async function status(options: Options): Promise<void> {
-  const [client, profile] = [await Client.any(dataFolder(options)), profileOf(options)];
+  const client = await Client.any(dataFolder(options));
+  const profile = profileOf(options);
   const all = await client.api('GET /api/scrobbling', { query: { profile } });
   const lines = all.flatMap((link) => {
     const { service, user, url, computer, sent, waiting, skipped, problem } = link;
@@ -81,7 +84,8 @@ export async function status(options: Options): Promise<void> {
 }
 
 export async function disconnect(service: ServiceName | undefined, options: Options): Promise<void> {
-  const [client, body] = [await Client.local(dataFolder(options)), { profile: profileOf(options), service }];
+  const client = await Client.local(dataFolder(options));
+  const body = { profile: profileOf(options), service };
   const line = 'Disconnected. If another computer was sending, it stops once it has synced.';
   tellWritten(options, await client.api('POST /api/scrobbling/disconnect', { body }), line);
 }

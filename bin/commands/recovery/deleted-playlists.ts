@@ -38,7 +38,8 @@ export async function list(options: ProfileOptions): Promise<void> {
 /** Restores a playlist. If several have the name, it prefers the profile's own, then the one deleted last. */
 export async function restore(words: readonly string[], options: ProfileOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const [asked, profile] = [words.join(' '), comparable(await currentName(client, profileOf(options)))];
+  const asked = words.join(' ');
+  const profile = comparable(await currentName(client, profileOf(options)));
   const found = (await client.api('GET /api/playlists/deleted')).filter(
     ({ id, name }) =>
       comparable(name) === comparable(folded(asked)) || (asked.length >= 4 && id.startsWith(asked.toLowerCase())),

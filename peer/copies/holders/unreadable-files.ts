@@ -157,7 +157,8 @@ export class UnreadableFiles {
 
   /** Yields the files that have become stubs or stopped being stubs. */
   async *#updateStubs(): AsyncGenerator<FileIds> {
-    const [before, now] = [this.#stubs, this.#options.stubs()];
+    const before = this.#stubs;
+    const now = this.#options.stubs();
     this.#stubs = now;
     const paths = before === now ? [] : [...before, ...now].filter((path) => before.has(path) !== now.has(path));
     while (paths.length > 0 && !this.#task.isStopped)

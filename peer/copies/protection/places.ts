@@ -118,7 +118,8 @@ export class Places extends EventEmitter<{ change: [] }> {
     const hasChanged = !isDeepStrictEqual(layout, this.#own);
     this.#own = layout;
     if (hasChanged) this.emit('change');
-    const [before, atMs] = [this.#published.get(self), clock.wall()];
+    const before = this.#published.get(self);
+    const atMs = clock.wall();
     const isCurrent = before && isDeepStrictEqual(layout, before.layout) && Math.abs(atMs - before.atMs) < RENEW_MS;
     // After a change, the previous layout may still be on its way to the register.
     if ((isCurrent && (isFirst || !hasChanged)) || !this.#hasSongs) return;

@@ -304,7 +304,8 @@ export class NetworkApi {
     const { current, settings, former, migration, leftBehind } = this.#options;
     migration.came = undefined;
     migration.songsCame = 0;
-    const [from, to] = [storeOf(current.key), storeOf(network)];
+    const from = storeOf(current.key);
+    const to = storeOf(network);
     if (from === to) return this.show();
     await migration.settled();
     const isSeparate = this.#heldBack().some(({ move }) => move.from === to);

@@ -135,7 +135,8 @@ export class FormerNetworks {
     { from, to }: Move,
     { exposed, keepsSource }: { readonly exposed: Exposed; readonly keepsSource: boolean },
   ): Promise<UserDataCounts> {
-    const [there, here] = [await this.#open(from), await this.#open(to)];
+    const there = await this.#open(from);
+    const here = await this.#open(to);
     try {
       // What stays behind is found again by its id, which a computer lacks just after its first start.
       if (keepsSource && there.replica.networks.size === 0) await there.replica.enter(randomId<NetworkId>());

@@ -25,7 +25,8 @@ export function openMembers(
   const { network, settings, port, replica, lans, emit, shutdown, afterReplica, trouble } = context;
   const [openNetwork] = settings.openNetworks(network.name);
   // Deriving these takes three HKDF runs, and `wasOpen` is called every second while this computer is alone.
-  const [openHash, ownHash] = [storeOf(openNetwork), storeOf(network)];
+  const openHash = storeOf(openNetwork);
+  const ownHash = storeOf(network);
   const household: Household = new Household({
     ...context,
     openNetwork,

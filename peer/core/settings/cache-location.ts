@@ -122,7 +122,8 @@ export class CacheLocation {
   /** Chooses the folder for a session, and moves any other copies there. Call this while no session is running. */
   async open(): Promise<void> {
     const { settings, log } = this.#options;
-    const [next, fallback] = [this.#next, this.defaultFolder];
+    const next = this.#next;
+    const fallback = this.defaultFolder;
     this.#next = this.moveProblem = undefined;
     const former = this.#held;
     const left = new Set([fallback]);

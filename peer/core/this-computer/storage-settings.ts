@@ -306,7 +306,8 @@ async function isMountPoint(folder: string): Promise<boolean> {
 async function checkFits(what: string, neededBytes: number, folder: string): Promise<void> {
   const roomBytes = await fullCopyBytes(folder);
   if (neededBytes <= roomBytes) return;
-  const [needed, free] = [formatBytes(neededBytes), formatBytes(roomBytes)];
+  const needed = formatBytes(neededBytes);
+  const free = formatBytes(roomBytes);
   const sizes = `${needed} needed, ${free} available`;
   throw new PeerError(
     'TOO_LARGE',

@@ -91,7 +91,8 @@ export class FollowedFiles {
 
   followFolder(file: ReadFolder, request: FollowRequest): Promise<Followed> {
     return this.#queue.run(async () => {
-      const [people, files] = [await this.#options.people(), this.folderFollower];
+      const people = await this.#options.people();
+      const files = this.folderFollower;
       await files.search();
       const followed = await startFollowing({
         ...request,

@@ -177,7 +177,8 @@ export class Import {
     const parts = await people.imports.partsOf(profile);
     const plays = await ImportedPlays.read(people, profile, parts);
     const artistsByKey = await artistsByName(library);
-    const [collection, { follow }] = [this.#collection, this.#options];
+    const collection = this.#collection;
+    const { follow } = this.#options;
     const followed = follows ? await followLists({ people, collection }, { who: this.who, follow }) : [];
     const playlistFiles = collection.playlists.filter(({ file }) => file).length;
     const contents = await people.playlists.contents(people.playlists.all(profile));

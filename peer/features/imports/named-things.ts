@@ -12,7 +12,8 @@ const SINGLE = /[-([] ?single\W*$/i;
 const SINGLE_SONGS_MAX = 3;
 
 export function artistsNamed(name: string, { library, artistsByKey }: Among): Artist[] {
-  const [key, exact] = [matchName(name), library.artist(artistIdOf(name))];
+  const key = matchName(name);
+  const exact = library.artist(artistIdOf(name));
   const others = artistsByKey(key).filter((one) => matchName(one.name) === key || latinKeysOf(one).includes(key));
   return [...new Set(exact ? [exact, ...others] : others)];
 }

@@ -19,7 +19,8 @@ export interface Version {
 }
 
 function hasPlayNear({ times }: Version, at: WallClock): boolean {
-  let [low, high] = [0, times.length];
+  let low = 0;
+  let high = times.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if ((times[middle] as WallClock) < at - SAME_PLAY_MS) low = middle + 1;

@@ -37,7 +37,8 @@ export function placeItems(
   const items: SavedItem[] = [];
   const waiting: SavedItem[] = [];
   const placeBefore = (index: number): void => {
-    const [before, after] = [present[index - 1]?.position ?? null, present[index]?.position ?? null];
+    const before = present[index - 1]?.position ?? null;
+    const after = present[index]?.position ?? null;
     const positions = positionsBetween(before, after, waiting.length);
     items.push(...waiting.splice(0).map((item, i) => ({ ...item, position: positions?.[i] ?? item.position })));
   };

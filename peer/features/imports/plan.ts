@@ -166,7 +166,8 @@ export class Plan {
   #lateLike({ song, likedAt }: Collected): Step {
     if (likedAt === undefined) return NO_STEP;
     const { people, header } = this.#options;
-    const [tags, at] = [storedTags(calledBy(song)), whole(likedAt)];
+    const tags = storedTags(calledBy(song));
+    const at = whole(likedAt);
     const { key, isWaiting } = people.lateLikes.slotOf(header.profile, tags);
     if (this.#timesMarked(key) > 0) return NO_STEP;
     this.#newLateLikes += Number(!isWaiting);

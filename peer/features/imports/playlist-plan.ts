@@ -144,7 +144,8 @@ export class PlaylistPlan {
     const isDeleted = (id: PlaylistId): boolean => playlists.currentId(id) !== id;
     const isUsed = (id: PlaylistId): boolean => isDeleted(id) || playlists.find(id) !== undefined;
     const ids = new Set([...(this.#recorded.get(name) ?? []), ...(this.#following.get(name) ?? [])]);
-    let [used, wasPrivate] = [0, false];
+    let used = 0;
+    let wasPrivate = false;
     for (; isUsed(idAt(used)); used += 1) {
       let id = idAt(used);
       for (; isDeleted(id); id = restoredId(id)) wasPrivate ||= !playlists.wasShared(id);

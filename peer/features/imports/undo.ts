@@ -179,7 +179,8 @@ export class Undo {
     const all = [...this.#entries(type), ...(type === 'star' ? await this.#arrivedLikes(marks) : [])];
     const thingOf = ({ what, id }: MarkEntry): string =>
       what === 'song' ? people.recordings().idOf(id as SongId) : (people.imports.writer.albumOrArtist(id)?.id ?? id);
-    const [done, removed] = [new Set<string>(), new Set<string>()];
+    const done = new Set<string>();
+    const removed = new Set<string>();
     for (const { entry, from, heir } of this.#withHeirs<MarkEntry>(all, thingOf)) {
       if (done.has(entry.id) || !isStillOwned(entry, from.lamport, marks)) continue;
       done.add(entry.id);

@@ -48,7 +48,9 @@ interface Segment {
 function segmentsIn(text: string): Segment[] {
   const segments: Segment[] = [];
   const first = numberIn(text, 'MEDIA-SEQUENCE');
-  let [timeline, isDiscontinuous, isEncrypted] = [numberIn(text, 'DISCONTINUITY-SEQUENCE'), false, false];
+  let timeline = numberIn(text, 'DISCONTINUITY-SEQUENCE');
+  let isDiscontinuous = false;
+  let isEncrypted = false;
   let header: string | undefined;
   for (const line of linesOf(text)) {
     if (line === '#EXT-X-DISCONTINUITY') [timeline, isDiscontinuous] = [timeline + 1, true];

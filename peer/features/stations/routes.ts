@@ -30,7 +30,8 @@ export const stationRelayHandlers = (relay: StationRelay): Handlers<typeof stati
   'GET /api/stations/:id/now': async (call) => {
     const { core, params } = call;
     const playsIt = ({ queue, place }: HouseQueue): boolean => place.playing && queue.songs[place.index] === params.id;
-    const [all, visible] = [await core.remote.queues(), await queuesFor(core, await viewerOf(call))];
+    const all = await core.remote.queues();
+    const visible = await queuesFor(core, await viewerOf(call));
     // A title would reveal which station someone is listening to in private.
     if (all.some(playsIt) && !visible.some(playsIt)) return { title: null, problem: null };
     return relay.statusOf(params.id);

@@ -20,7 +20,8 @@ class StationEntries extends Entries {
 
 /** @throws PeerError BAD_USAGE, TOO_LARGE */
 export function stationsIn(bytes: Uint8Array): StationEntries['stations'] {
-  const [text, entries] = [textOf(bytes), new StationEntries()];
+  const text = textOf(bytes);
+  const entries = new StationEntries();
   if (/#EXT-X-(TARGETDURATION|STREAM-INF)/.test(text))
     throw new PeerError('BAD_USAGE', 'this file is part of an HLS stream; add the address that it came from instead');
   (/^[ \t]*File ?\d+[ \t]*=/im.test(text) ? readPls : readM3u)(text, entries);

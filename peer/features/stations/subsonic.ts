@@ -44,7 +44,8 @@ async function enteredAddress({ peer, parameters }: Call): Promise<string> {
 
 async function save(call: Call, id?: SongId): Promise<Content> {
   const { peer, parameters } = call;
-  const [name, url] = [parameters.text('name'), await enteredAddress(call)];
+  const name = parameters.text('name');
+  const url = await enteredAddress(call);
   await saveStation(peer, { id, name, url, homePage: parameters.maybeText('homepageUrl') });
   return {};
 }

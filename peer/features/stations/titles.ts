@@ -43,7 +43,8 @@ function withoutFields(title: string): string {
 
 export async function* withoutIcyBlocks(stream: Bytes, interval: number, onTitle: OnTitle): Bytes {
   const report = decodingTitles(onTitle);
-  let [audioLeft, rest] = [interval, Buffer.alloc(0)];
+  let audioLeft = interval;
+  let rest = Buffer.alloc(0);
   for await (const part of stream) {
     rest = Buffer.concat([rest, part]);
     while (rest.length > 0) {

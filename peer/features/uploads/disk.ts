@@ -64,7 +64,8 @@ export async function bytesBelow(folder: string): Promise<number> {
 export const freeBytesAt = (folder: string): Promise<number> => statfs(folder).then(usableBytes, () => 0);
 
 export async function areSameFiles(one: string, other: string): Promise<boolean> {
-  const [a, b] = [await statsOf(one), await statsOf(other)];
+  const a = await statsOf(one);
+  const b = await statsOf(other);
   if (!a?.isFile() || !b?.isFile() || a.size !== b.size) return false;
   return (await hashOfFile(one)) === (await hashOfFile(other));
 }

@@ -225,7 +225,8 @@ export class Inbox {
 
   #store(record: UploadRecord, staging: Staging): void {
     const { library, onStored, onError } = this.#options;
-    const [root, { signal }] = [this.setting.path as string, staging.abort];
+    const root = this.setting.path as string;
+    const { signal } = staging.abort;
     const reserve: PlanOptions['reserve'] = async ({ packed, unpacked }) => {
       staging.reservedBytes += unpacked - packed;
       await this.#checkRoom({ quota: 0, disk: unpacked });

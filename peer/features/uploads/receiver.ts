@@ -71,7 +71,8 @@ export class LocalReceiver implements Receiver {
 
   async list(): Promise<UploadsJson> {
     const { core } = this.#context;
-    const [inbox, network] = [await this.#inbox(), await this.#network()];
+    const inbox = await this.#inbox();
+    const network = await this.#network();
     const recent: UploadsJson['recent'][number][] = [];
     for (const { id, person, atMs, results, ...record } of inbox.records.values()) {
       if (record.state !== 'done' || !this.#context.areOneHouse(record.network, network)) continue;
@@ -111,7 +112,8 @@ export class LocalReceiver implements Receiver {
   }
 
   async act(upload: UploadRef, action: Action): Promise<UploadJson> {
-    const [inbox, record] = [await this.#inbox(), await this.#find(upload)];
+    const inbox = await this.#inbox();
+    const record = await this.#find(upload);
     if (action === 'finish') inbox.finish(record);
     if (action === 'cancel') await inbox.cancel(record);
     return this.#toJson(record);
@@ -199,7 +201,8 @@ export class LocalReceiver implements Receiver {
 
   async #toJson(record: UploadRecord): Promise<UploadJson> {
     const { core, clock } = this.#context;
-    const [inbox, session] = [await this.#inbox(), await core.session()];
+    const inbox = await this.#inbox();
+    const session = await core.session();
     const { catalog, members } = session;
     const { id, state, error } = record;
     const files = record.files.map(({ path, bytes }, i) => ({

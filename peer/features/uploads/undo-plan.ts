@@ -53,7 +53,8 @@ export async function filesToRemove(
     .flatMap(({ results }) => results.filter(({ json, undone }) => json.storedAs !== null && !undone));
   const needed = new Set(later.map(pathOf));
 
-  const [free, staying]: [Result[], Result[]] = [[], later.filter(({ audio }) => audio)];
+  const free: Result[] = [];
+  const staying: Result[] = later.filter(({ audio }) => audio);
   for (const file of record.results.filter(isAdded)) {
     const isNeeded = needed.has(pathOf(file)) || (file.audio !== undefined && known.has(file.audio.file));
     if (!isNeeded && (await isUnchanged(root, file))) free.push(file);

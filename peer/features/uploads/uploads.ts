@@ -33,7 +33,8 @@ const PIECES_UNDER_WAY_MAX = 8;
 
 /** Regroups a body into pieces that fit a frame. If the body is cut, the bytes before the cut are still passed on. */
 async function* piecesOf(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-  let [piece, filled] = [Buffer.allocUnsafe(PIECE_BYTES_MAX), 0];
+  let piece = Buffer.allocUnsafe(PIECE_BYTES_MAX);
+  let filled = 0;
   try {
     for await (const bytes of body) {
       for (let at = 0; at < bytes.length;) {
@@ -182,7 +183,8 @@ export class MusicUploads {
   undo(id: string, undoer: Undoer): Promise<Outcome> {
     return this.#undoing.run([id, undoer], async () => {
       const { core } = this.#context;
-      const [{ members }, peer] = [await core.session(), id.slice(0, 2 * ID_BYTES) as PeerId];
+      const { members } = await core.session();
+      const peer = id.slice(0, 2 * ID_BYTES) as PeerId;
       return this.#receiverOf(id)
         .then((receiver) => receiver.undo(id, undoer))
         .catch((error: unknown) => stoppedBy(error, shownName(members, peer)))

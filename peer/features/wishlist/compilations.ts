@@ -7,7 +7,8 @@ import { byText, type Release } from './releases.ts';
 
 const ARTISTS_MIN = 3;
 /** Shorter names, such as "Freedom" or "Let Go", are often shared by chance. */
-const [LETTERS_MIN, WORDS_MIN] = [10, 3];
+const LETTERS_MIN = 10;
+const WORDS_MIN = 3;
 /** Releases that repeat more of each other's titles are covers, or recordings of one classical work. */
 const DISTINCT_TITLES_MIN = 0.75;
 

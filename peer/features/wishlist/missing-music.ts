@@ -107,7 +107,9 @@ export class MissingMusic {
 
   /** Call this once, after everything was added. The order of the additions doesn't matter. */
   async rank(): Promise<Ranking> {
-    let [songs, ownedPlays, missingPlays] = [0, 0, 0];
+    let songs = 0;
+    let ownedPlays = 0;
+    let missingPlays = 0;
     for (const listed of this.#owned.values()) {
       ownedPlays += playTimes(listed).length;
       if (++songs % SONGS_PER_TURN === 0) await setImmediate();

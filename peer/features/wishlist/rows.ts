@@ -115,7 +115,8 @@ export function rankRows(albums: readonly (readonly Release[])[], dismissedIds: 
   const artistsOf = remembering(artistsIn);
   const dismissedArtist = ({ artist }: Release) => artistsOf(artist).find(({ id }) => dismissedIds.has(id));
   const rows = albums.flatMap((releases) => {
-    const [ids, kept] = [releases.map(({ id }) => id), releases.filter((one) => !dismissedArtist(one))];
+    const ids = releases.map(({ id }) => id);
+    const kept = releases.filter((one) => !dismissedArtist(one));
     const isDismissed = ids.some((id) => dismissedIds.has(id));
     return kept.length > 0 ? rowOf(ids, kept, isDismissed) : [];
   });

@@ -66,7 +66,8 @@ export async function readMissingMusic(
 const lastRows = new WeakMap<Ranking, { readonly dismissed: string; readonly rows: Rows }>();
 
 function rowsOf(ranking: Ranking, dismissedIds: ReadonlySet<string>): Rows {
-  const [last, dismissed] = [lastRows.get(ranking), [...dismissedIds].join()];
+  const last = lastRows.get(ranking);
+  const dismissed = [...dismissedIds].join();
   const rows = last?.dismissed === dismissed ? last.rows : rankRows(ranking.albums, dismissedIds);
   lastRows.set(ranking, { dismissed, rows });
   return rows;

@@ -37,7 +37,8 @@ export const isOwner = ({ access, core, request }: Caller): Promise<boolean> =>
 
 /** The profile with this name, if the caller may act as it. @throws PeerError FORBIDDEN */
 export async function ownProfile(caller: Caller, name: string, things: string): Promise<Profile> {
-  const [{ profile }, viewer] = [await caller.core.person(name), await viewerOf(caller)];
+  const { profile } = await caller.core.person(name);
+  const viewer = await viewerOf(caller);
   if (viewer.isUnrestricted || viewer.profile === profile) return profile;
   throw new PeerError('FORBIDDEN', `you can only see your own ${things}`);
 }

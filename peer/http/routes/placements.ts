@@ -14,7 +14,8 @@ const folderNamed = (text: string): string =>
 
 export const placementHandlers: Handlers<typeof placementRoutes> = {
   'GET /api/playlists/placements': async (call) => {
-    const [{ profile }, viewer] = [await call.core.person(call.query.profile), await viewerOf(call)];
+    const { profile } = await call.core.person(call.query.profile);
+    const viewer = await viewerOf(call);
     if (!viewer.isUnrestricted && viewer.profile !== profile)
       throw new PeerError('FORBIDDEN', 'you can only see your own pins and folders');
     return call.core.people((people) => {

@@ -127,7 +127,9 @@ async function search(call: Call, form: AlbumForm): Promise<Content> {
   const { library } = await call.peer.session();
   const words = wordsIn(call, 'query');
   const pageOf = (what: string): Page => pageIn(call, { size: `${what}Count`, offset: `${what}Offset`, usual: FOUND });
-  const [artistPage, albumPage, page] = [pageOf('artist'), pageOf('album'), pageOf('song')];
+  const artistPage = pageOf('artist');
+  const albumPage = pageOf('album');
+  const page = pageOf('song');
   const albumQuery = { words, order: 'artist', seed: 0, otherSongs: true, ...albumPage } as const;
   const { artists } = artistPage.limit === 0 ? { artists: [] } : await library.artists(words, artistPage);
   const { albums } = albumPage.limit === 0 ? { albums: [] } : await library.findAlbums(albumQuery);
@@ -147,7 +149,8 @@ export const lists: Endpoints = {
   getStarred2: starredAs('starred2', 'album'),
   getRandomSongs: async (call) => {
     const { parameters, peer, who } = call;
-    const [from, to] = [parameters.maybeWhole('fromYear', YEARS), parameters.maybeWhole('toYear', YEARS)];
+    const from = parameters.maybeWhole('fromYear', YEARS);
+    const to = parameters.maybeWhole('toYear', YEARS);
     const genreName = parameters.maybeText('genre');
     const genre = genreName ? genreIdOf(genreName) : undefined;
     const { library, catalog } = await peer.session();

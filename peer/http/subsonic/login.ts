@@ -15,7 +15,8 @@ const same = (a: string, b: string): boolean => timingSafeEqual(digest(a), diges
 
 /** All tokens have the same length, so they can be compared in constant time without hashing them first. */
 function isTokenOf(token: string, { password, salt }: { readonly password: string; readonly salt: string }): boolean {
-  const [given, right] = [Buffer.from(token.toLowerCase()), Buffer.from(hash('md5', password + salt))];
+  const given = Buffer.from(token.toLowerCase());
+  const right = Buffer.from(hash('md5', password + salt));
   return given.length === right.length && timingSafeEqual(given, right);
 }
 

@@ -132,7 +132,8 @@ async function lyricsOf(call: Call, song: SongJson): Promise<LyricsJson | null> 
 
 async function lyricsByNames(call: Call): Promise<Content> {
   const { peer, parameters } = call;
-  const [artist = '', title = ''] = [parameters.maybeText('artist'), parameters.maybeText('title')];
+  const artist = parameters.maybeText('artist') ?? '';
+  const title = parameters.maybeText('title') ?? '';
   const { songs } =
     title === '' ? { songs: [] } : await peer.songs.search(`${artist} ${title}`, { limit: 1, offset: 0 });
   const [song] = songs;

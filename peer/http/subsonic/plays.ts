@@ -23,7 +23,8 @@ const appOf = ({ parameters }: Call): string => parameters.maybeText('c') || 'mu
 const playerOf = (call: Call): string => `${appOf(call)} of ${call.who.name}`;
 
 function setPlaying(call: Call, song: SongId, how: { readonly state: PlayerState; readonly positionMs: Millis }): void {
-  const [person, app] = [call.who.name, appOf(call)];
+  const person = call.who.name;
+  const app = appOf(call);
   const isHere = isLocalRequest(call.request);
   call.peer.house.players.set({ player: playerOf(call), person, app, song, isHere, at: Date.now(), ...how });
 }

@@ -65,7 +65,8 @@ export const similar: Endpoints = {
   },
   findSonicPath: async (call) => {
     const { peer, parameters, who } = call;
-    const [from, to] = [songIdOf(parameters.text('startSongId')), songIdOf(parameters.text('endSongId'))];
+    const from = songIdOf(parameters.text('startSongId'));
+    const to = songIdOf(parameters.text('endSongId'));
     const { suggestions } = await peer.session();
     return matches(call, await suggestions.path(from, to, { limit: countIn(call, PATH), profile: who.profile }));
   },

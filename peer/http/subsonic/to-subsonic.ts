@@ -51,7 +51,8 @@ const ratingShown = ({ people, profile }: Person, id: string, storedIds?: readon
 
 /** The average counts only people whose listening the caller may see, so that it reveals no private rating. */
 function averageRatingShown({ people, visible }: Asker, id: string, storedIds: readonly SongId[]): number | undefined {
-  let [sum, count] = [0, 0];
+  let sum = 0;
+  let count = 0;
   for (const profile of visible) {
     const rating = people.ratings.ratingOf(profile, id, storedIds);
     if (rating === undefined) continue;
@@ -66,7 +67,8 @@ const playedShown = (count: Count | undefined): string | undefined =>
 
 /** The person's own plays of an album's songs. */
 function albumCountOf({ people, profile, library }: Omit<Asker, 'visible'>, id: string): Count | undefined {
-  let [times, lastAt] = [0, 0];
+  let times = 0;
+  let lastAt = 0;
   for (const song of albumOrOthers(library, id)?.songs ?? []) {
     const { id: songId } = song;
     const storedIds = library.recordings.standsAlone(song) && !song.is('reissue') ? [songId] : undefined;

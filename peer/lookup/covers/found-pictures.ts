@@ -71,7 +71,8 @@ export class FoundPictures {
   readonly handle: ByteHandler = async (params) => {
     const { store, sourceOf } = this.#options;
     const [id, start] = check.list(params, 2);
-    const [cover, offset] = [check.id<string>(id), check.count(start)];
+    const cover = check.id<string>(id);
+    const offset = check.count(start);
     const picture = sourceOf(cover) && (await store.read(cover));
     if (!picture) throw new PeerError('NOT_FOUND', 'this computer does not have that cover');
     return { bytes: picture.subarray(offset, offset + PIECE_BYTES_MAX) };

@@ -69,7 +69,9 @@ async function candidates(
 /** Searches for the tagged names, and then for plainer ones. @returns undefined unless exactly one album fits */
 async function identify(asking: Asking, query: AlbumQuery): Promise<Release | undefined> {
   // MusicBrainz usually keeps "Deluxe Edition" out of the title.
-  const [name, plain, artist] = [withoutEdition(query.name), plainAlbum(query.name), query.artist];
+  const name = withoutEdition(query.name);
+  const plain = plainAlbum(query.name);
+  const artist = query.artist;
   const searches = [{ name, artist }];
   if (plain !== name) searches.push({ name: plain, artist });
   if (firstArtist(artist) !== artist) searches.push({ name: plain, artist: firstArtist(artist) });

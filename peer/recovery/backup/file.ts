@@ -214,7 +214,8 @@ function parseHeader(line: string): Header {
 /** Yields the header, then the records. Only the end shows that a file is complete, so read it once before acting on it.
  *  @throws PeerError BAD_FILE */
 export async function* decodeBackup(file: BackupFile): AsyncGenerator<Header | BackupRecord | Unknown> {
-  let [count, isComplete] = [-1, false];
+  let count = -1;
+  let isComplete = false;
   for await (const { number, text: line } of linesOf(file)) {
     if (count < 0) {
       count = 0;

@@ -18,7 +18,8 @@ export async function moveOldSeries(root: string, check: () => Promise<void>): P
     for (const old of await new SeriesReader().seriesBeside(cache)) {
       const folder = join(root, USER_DATA, basename(old));
       for (const name of await backupsIn(old)) {
-        const [from, to] = [join(old, name), join(folder, name)];
+        const from = join(old, name);
+        const to = join(folder, name);
         await check();
         await makeSeriesFolder(root, basename(old));
         await saveFile(to, blocksOf(from), { temporary: join(folder, UNFINISHED) });

@@ -72,7 +72,8 @@ async function checkedHouse(request: DiskRequest): Promise<DiskHouse> {
 }
 
 async function makePlan(request: DiskRequest, musicFolders: readonly string[]): Promise<DiskPlan> {
-  const [from, house] = [expandHome(request.from), await checkedHouse(request)];
+  const from = expandHome(request.from);
+  const house = await checkedHouse(request);
   const to = await writableFolder(request.to);
   const [disk, root, isShared] = await Promise.all([realpath(from), realpath(to), isSharedIn(to, musicFolders)]);
   return { house, from, disk, root, to, isShared, withDeleted: request.withDeleted === true };

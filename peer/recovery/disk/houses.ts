@@ -118,7 +118,8 @@ export async function housesOn(disk: string): Promise<DiskHouse[]> {
 }
 
 async function payloadsOf(house: DiskHouse): Promise<{ all: Set<string>; current: Set<string> }> {
-  const [all, current] = [new Set<string>(), new Set<string>()];
+  const all = new Set<string>();
+  const current = new Set<string>();
   const add = (payload: string, isCurrent: boolean): void => {
     all.add(payload);
     if (isCurrent) current.add(payload);

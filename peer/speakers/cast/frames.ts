@@ -44,7 +44,8 @@ function decodeFrame(bytes: Buffer): Frame {
   };
   const texts = new Map<number, string>();
   while (at < bytes.length) {
-    const [tag, value] = [readVarint(), readVarint()];
+    const tag = readVarint();
+    const value = readVarint();
     if ((tag & 7) === WIRE.varint) continue;
     if ((tag & 7) !== WIRE.bytes || at + value > bytes.length) throw new RangeError('invalid field');
     texts.set(tag >>> 3, bytes.toString('utf8', at, (at += value)));

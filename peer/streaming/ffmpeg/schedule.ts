@@ -92,7 +92,8 @@ export function schedule<R extends Run>(
   let freeProcesses = processes - started.length;
   // Half of the processes are reserved for listeners, because a process can't be taken back.
   let freeForOthers = Math.ceil(processes / 2) - started.filter(({ isListener }) => !isListener).length;
-  const [released, blocked]: [R[], R[]] = [[], []];
+  const released: R[] = [];
+  const blocked: R[] = [];
   for (const { run, rank, isListener } of claims) {
     // Runs that are running low don't use up a core, because one with slow input would keep it for the whole song.
     if (rank === 'runningLow') {

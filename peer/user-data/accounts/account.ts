@@ -211,7 +211,8 @@ export class Accounts {
 
   /** An owner has none until their password is set or used under this key, on release 0.6 or later. */
   joinRecordOf(id: AccountId): JoinRecord | undefined {
-    const [network, hash] = [this.#writer.privateNetwork, this.passwordOf(id)];
+    const network = this.#writer.privateNetwork;
+    const hash = this.passwordOf(id);
     if (!network || !hash || this.account(id)?.rank !== 'owner') return undefined;
     return this.#shown()
       .joinRecords.get(id)

@@ -71,7 +71,8 @@ export class Invitations {
       const replaced = pending.filter((one) => one.profile === profile);
       if (pending.length - replaced.length >= INVITATIONS_MAX)
         throw new PeerError('TOO_LARGE', `at most ${INVITATIONS_MAX} invitations can be pending; revoke one first`);
-      const [id, secret] = [randomHalfId<InvitationId>(), hex(randomBytes(SECRET_BYTES))];
+      const id = randomHalfId<InvitationId>();
+      const secret = hex(randomBytes(SECRET_BYTES));
       const record: InvitationRecord = {
         hash: this.#hashOf(secret),
         network: networkHash(network),

@@ -33,7 +33,8 @@ export function isTimeZone(name: unknown): name is string {
 
 /** A repeated time means the first one, and a skipped time moves on with the clocks, as in calendars (RFC 5545). */
 function momentOf(local: number, timeZone: string): WallClock {
-  const [before, after] = [offsetAt(timeZone, local - DAY_MS), offsetAt(timeZone, local + DAY_MS)];
+  const before = offsetAt(timeZone, local - DAY_MS);
+  const after = offsetAt(timeZone, local + DAY_MS);
   return local - ([before, after].find((offset) => offsetAt(timeZone, local - offset) === offset) ?? before);
 }
 

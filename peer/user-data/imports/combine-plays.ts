@@ -32,7 +32,8 @@ const isStreamed = ({ format }: History): boolean => format.startsWith('Spotify'
 
 /** Each known play stands for at most one of `times`, so a song on repeat keeps all its plays. Both are in order. */
 function timesNotIn(times: readonly WallClock[], known: readonly WallClock[]): WallClock[] {
-  const [offered, exact] = [new Set(times), new Set(known)];
+  const offered = new Set(times);
+  const exact = new Set(known);
   const others = known.filter((at) => !offered.has(at));
   let next = 0;
   return times.filter((at) => {

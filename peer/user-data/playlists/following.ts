@@ -325,7 +325,8 @@ export class Following {
     const positions = new Map<string, Item['position']>(moved);
     for (const { song, position } of added) positions.set(song, position);
     const written = ids.flatMap((id, i) => {
-      const [item, found] = [byId.get(id), songs[i]];
+      const item = byId.get(id);
+      const found = songs[i];
       const isSameSong = item && (!found || recordings.idOf(found) === recordings.idOf(item.song));
       if (isSameSong && !positions.has(id) && hasFileMark(item)) return [];
       const { song, rest } = isSameSong ? item : newItem(found ?? describe(entries[i] ?? {}), owner);

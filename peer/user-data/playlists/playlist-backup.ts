@@ -41,7 +41,8 @@ function toItem(record: SavedItem, playlist: PlaylistId, { people, idOf, unknown
 
 /** The items that the playlist lacks. A song that was removed and added again is not added a second time. */
 function lacking(items: readonly Item[], present: readonly Item[], contents: PlaylistContents): Item[] {
-  const [wantedIds, presentIds] = [new Set(items.map(({ id }) => id)), new Set(present.map(({ id }) => id))];
+  const wantedIds = new Set(items.map(({ id }) => id));
+  const presentIds = new Set(present.map(({ id }) => id));
   const added = new Map<SongId, number>();
   for (const { id, song } of present)
     if (!wantedIds.has(id)) added.set(contents.recordingOf(song), (added.get(contents.recordingOf(song)) ?? 0) + 1);

@@ -90,7 +90,8 @@ class QueuesOfPeople {
   nextAfter(song: SongId): readonly SongId[] {
     const { recordings } = this.#writer;
     const next = this.all().flatMap(({ queue: { playing, songs, index } }) => {
-      const [current, following] = [songs[index], songs[index + 1]];
+      const current = songs[index];
+      const following = songs[index + 1];
       return playing && current && following && recordings.idOf(current) === recordings.idOf(song) ? [following] : [];
     });
     return [...new Set(next)];

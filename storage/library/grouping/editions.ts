@@ -47,7 +47,8 @@ const differ = <T>(a: ReadonlySet<T>, b: ReadonlySet<T>): boolean => a.size > 0 
 
 /** How well a part fits an edition; undefined if it is another album. */
 function fitOf<T extends Row>(part: Edition<T>, edition: Edition<T>): number | undefined {
-  let [agreeing, contradicting] = [0, 0];
+  let agreeing = 0;
+  let contradicting = 0;
   for (const [place, songs] of part.positions) {
     const there = edition.positions.get(place);
     if (there?.some((one) => songs.some((song) => fitSamePosition(one, song)))) agreeing += 1;

@@ -28,7 +28,8 @@ const valuesOf = (songs: readonly Row[], trait: Trait): string[] => [
 ];
 
 function differ(a: Row, b: Row, trait: Trait): boolean {
-  const [x, y] = [trait(a), trait(b)];
+  const x = trait(a);
+  const y = trait(b);
   return x !== y && x !== undefined && y !== undefined;
 }
 

@@ -26,7 +26,8 @@ export function numbersOf(length: number, numberOf: (index: number) => number): 
  */
 export function indexesBy(length: number, valueOf: (index: number) => number): Uint32Array {
   const values = numbersOf(length, valueOf);
-  let [order, spare] = [new Uint32Array(length), new Uint32Array(length)];
+  let order = new Uint32Array(length);
+  let spare = new Uint32Array(length);
   for (let i = 0; i < length; i++) order[i] = i;
   for (let shift = 0; shift < 32; shift += DIGIT_BITS) {
     sortByDigit(values, shift, { from: order, to: spare });
@@ -63,7 +64,8 @@ export function compareTexts(a: number, b: number, { texts, vocabulary }: TextSo
   const other = texts.sortWords(b);
   if (one.length === 0 || other.length === 0) return other.length - one.length;
   for (let i = 0; i < one.length && i < other.length; i++) {
-    const [x, y] = [one[i] as number, other[i] as number];
+    const x = one[i] as number;
+    const y = other[i] as number;
     if (x !== y) return vocabulary.letterOf(x) - vocabulary.letterOf(y) || vocabulary.compare(x, y);
   }
   return one.length - other.length;
@@ -106,8 +108,10 @@ export async function sortTexts(ids: Uint32Array, { texts, vocabulary }: TextSou
   const wordAt = (i: number, word: number): number =>
     word < lengthOf(i) ? (words[(starts[i] as number) + word] as number) : 0;
   const compare = (a: number, b: number): number => {
-    const [startA, startB] = [starts[a] as number, starts[b] as number];
-    const [lengthA, lengthB] = [lengthOf(a), lengthOf(b)];
+    const startA = starts[a] as number;
+    const startB = starts[b] as number;
+    const lengthA = lengthOf(a);
+    const lengthB = lengthOf(b);
     for (let i = 0; i < lengthA && i < lengthB; i++) {
       const difference = (words[startA + i] as number) - (words[startB + i] as number);
       if (difference !== 0) return difference;

@@ -93,7 +93,8 @@ export async function readSnapshot(
   const file = await open(path, 'r');
   try {
     const read = async (batch: Uint8Array[]): Promise<number> => (await file.readv(batch)).bytesRead;
-    const [head, tail] = [new Uint32Array(2), new Uint32Array(1)];
+    const head = new Uint32Array(2);
+    const tail = new Uint32Array(1);
     await transfer([bytesOf(head)], 0, read);
     const [length = 0, expected = 0] = head;
     const contents = Buffer.allocUnsafe(Math.min(length, (await file.stat()).size));

@@ -98,7 +98,8 @@ export class HolderTable {
     const cells = this.#holdings;
     const rows = this.#holdingRows(audio).filter((row) => cells.get(row, HOLDING.part) === 0);
     const holdings = rows.map((row): Holding<HeldFile> => {
-      const [origin, description] = [this.#originOf(row), this.#fileAt(row, audio)];
+      const origin = this.#originOf(row);
+      const description = this.#fileAt(row, audio);
       return this.forgotten.includes(origin) ? { origin, description, forgotten: true } : { origin, description };
     });
     return holdings.sort((a, b) => (a.description.file + a.origin < b.description.file + b.origin ? -1 : 1));

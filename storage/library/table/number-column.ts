@@ -48,7 +48,9 @@ export class NumberColumn {
 
   /** The rows whose numbers have all bits of a mask, which must not be 0. */
   rowsWithBits(mask: number): number[] {
-    const [words, bits, length] = [this.#words, this.#bits, this.#length];
+    const words = this.#words;
+    const bits = this.#bits;
+    const length = this.#length;
     const rows: number[] = [];
     for (let row = 0; row < length; row++)
       if ((mask & ~(bits === 32 ? (words[row] as number) : read(words, bits, row))) === 0) rows.push(row);

@@ -50,7 +50,8 @@ export class RowIndex {
     const key = this.#keyOf(row);
     if (key === 0) return;
     const chain = this.#chainOf(key);
-    const [previous, next] = [this.#before(row, chain), this.#next.get(row)];
+    const previous = this.#before(row, chain);
+    const next = this.#next.get(row);
     if (previous === 0) this.#heads.set(chain, next);
     else this.#next.set(previous, next);
     if (this.#previous.get(next) !== 0) this.#previous.set(next, previous);

@@ -17,7 +17,8 @@ export class SharedValues<T> {
   numberOf(value: T): number {
     const last = this.#last.get(value);
     if (last !== undefined) return last;
-    const [key, numbers] = [keyOf(value), this.#byKey()];
+    const key = keyOf(value);
+    const numbers = this.#byKey();
     if (!numbers.has(key)) numbers.set(key, this.#values.push(value) - 1);
     return this.#last.set(value, numbers.get(key) as number);
   }

@@ -30,7 +30,8 @@ function findCueBlock(source: ByteSource, flacAt: number): Buffer | undefined {
   for (let i = 0; i < CONTAINER_PARTS_MAX; i++) {
     const header = source.read(offset, 4);
     if (header.byteLength < 4) return undefined;
-    const [type, length] = [header.readUInt8(0), header.readUIntBE(1, 3)];
+    const type = header.readUInt8(0);
+    const length = header.readUIntBE(1, 3);
     if ((type & ~LAST_BLOCK) === CUE_BLOCK) return source.read(offset + 4, Math.min(length, CUE_SHEET_BYTES_MAX));
     if (type & LAST_BLOCK) return undefined;
     offset += 4 + length;

@@ -87,7 +87,8 @@ async function readFolder(folder: string, tagEncoding: CodePage | undefined): Pr
       const found = audio.find(written) ?? (isImage ? namesakes : undefined);
       if (found === undefined) missing.push(cleanText(written));
       for (const name of dividesFiles(sheet) ? (found ?? []) : []) {
-        const [others, own] = [matches.get(name) ?? [], { path, sheet, file }];
+        const others = matches.get(name) ?? [];
+        const own = { path, sheet, file };
         matches.set(name, namesakes?.includes(name) ? [own, ...others] : [...others, own]);
       }
     }

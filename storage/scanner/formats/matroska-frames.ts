@@ -35,7 +35,9 @@ function readBlock(source: ByteSource, { body }: Element): { readonly ticks: num
 export function readMatroskaFrames(source: ByteSource, payload: Range, each: (bytes: Buffer) => void): number {
   const segment = readSegment(source, { at: leadingTags(source).end, clustersEnd: payload.end });
   if (segment === undefined) throw damaged('its Matroska header is invalid');
-  let [clusterTicks, firstTicks, lastTicks] = [0, Infinity, 0];
+  let clusterTicks = 0;
+  let firstTicks = Infinity;
+  let lastTicks = 0;
   for (let at = segment.clustersAt; at < payload.end;) {
     const element = elementAt(source, at);
     const isParent = element?.id === ID.cluster || element?.id === ID.blockGroup;

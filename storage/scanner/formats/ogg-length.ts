@@ -51,7 +51,8 @@ export class OggLength {
   /** The stream's starting position: 0 unless it was captured mid-stream. */
   #start(): number {
     if (this.#first === undefined || !isInMidStream(this.#first, this.#packetSamplesMax)) return 0;
-    const [granule, packets] = [Number(this.#first.granule), this.#first.packetsEnded];
+    const granule = Number(this.#first.granule);
+    const packets = this.#first.packetsEnded;
     // Decreasing positions are corrupt, and say nothing about the start.
     if (this.#granule < granule) return 0;
     // The packets of the first page are assumed to be of average length.

@@ -122,9 +122,11 @@ interface Place {
 }
 
 function placeOf(path: readonly string[]): Place {
-  let [disc, year] = [0, 0];
+  let disc = 0;
+  let year = 0;
   const takeNumber = (text: string): boolean => {
-    const [discFound, yearFound] = [DISC.exec(text)?.[1], YEAR.exec(text)?.[1]];
+    const discFound = DISC.exec(text)?.[1];
+    const yearFound = YEAR.exec(text)?.[1];
     disc = Number(discFound ?? disc);
     year = Number(yearFound ?? year);
     return (discFound ?? yearFound) !== undefined;
@@ -190,7 +192,8 @@ function aroundNumber(name: string, numbers: ReadonlySet<string>): Names | undef
 /** Parses "Artist - Title". */
 function namesIn(text: string, { artist, album }: Place): Names {
   const parts = text.split(SEPARATOR);
-  const [first, last] = [parts[0] as string, parts.at(-1) as string];
+  const first = parts[0] as string;
+  const last = parts.at(-1) as string;
   const whole = { artist: '', album: '', title: text, track: 0 };
   const isArtist = isBy(first, artist);
   if (parts.length === 1) return whole;

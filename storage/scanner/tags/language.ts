@@ -71,7 +71,8 @@ export class Language {
   costOf(text: string): number {
     let bits = 0;
     let capitals = 0;
-    let [earlier, before] = [' ', ' '];
+    let earlier = ' ';
+    let before = ' ';
     for (const now of `${text} `) {
       if (isAscii(now) && isAscii(before)) bits += ASCII_BITS;
       else {

@@ -22,7 +22,8 @@ export function utf16OrderOf(bytes: Uint8Array): 'le' | 'be' | undefined {
 
 /** Whether the text is UTF-8 with a few corrupt bytes. In another code page, hardly any character is valid UTF-8. */
 function isMostlyUtf8(text: string): boolean {
-  let [damaged, good] = [0, 0];
+  let damaged = 0;
+  let good = 0;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);
     if (unit === 0xfffd) damaged += 1;

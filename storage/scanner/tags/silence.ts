@@ -86,7 +86,8 @@ function silenceOfMp4(source: ByteSource): Silence {
     const at = bytes[0] === 1 ? 20 : 12;
     return bytes.byteLength < at + 4 ? 0 : bytes.readUInt32BE(at);
   };
-  const [samplesPerSecond, movieScale] = [scaleOf(media), scaleOf(movie)];
+  const samplesPerSecond = scaleOf(media);
+  const movieScale = scaleOf(movie);
   const samples = timeAt(source, media, { short: 16, long: 24 });
   const edited = timeAt(source, edits, { short: 8, long: 8 });
   const delay = timeAt(source, edits, { short: 12, long: 16 });

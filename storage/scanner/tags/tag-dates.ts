@@ -39,7 +39,9 @@ export function parseDate(text: string): string | undefined {
     return dateOf(first[1] as string, Number(first[2] ?? first[4] ?? 0), Number(first[3] ?? first[5] ?? 0));
   const last = YEAR_LAST.exec(text);
   if (last === null) return parseWords(text);
-  const [a, b, year] = [Number(last[1]), Number(last[3]), last[4] as string];
+  const a = Number(last[1]);
+  const b = Number(last[3]);
+  const year = last[4] as string;
   if (b > 12) return dateOf(year, a, b);
   // 03/04/1981 is in March in America, and in April elsewhere. Those who write dots put the day first.
   return a > 12 || a === b || last[2] === '.' ? dateOf(year, b, a) : year;

@@ -29,7 +29,8 @@ appTest('in an open house, a phone scans a code, puts back an album and adds a b
   const original = await hashesIn(folders.music);
   await rm(album, { recursive: true });
 
-  const [desktop, phone] = [await watch.open(), await watch.open(PHONE)];
+  const desktop = await watch.open();
+  const phone = await watch.open(PHONE);
   await visit(phone, `${httpUrl}/recovery`, 'Anna');
   await phone.getByRole('link', { name: recovery.allowDevice }).tap();
   await phone.getByText(logins.whereToScan('study')).waitFor();

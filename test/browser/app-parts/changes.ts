@@ -14,7 +14,8 @@ appTest('an open page follows changes', async (t, watch) => {
   const page = await watch.open();
   const peer = await machineWith(t, [SALT]);
   const { core } = peer;
-  const [nora, ben] = [profileNamed('Nóra'), profileNamed('Ben')];
+  const nora = profileNamed('Nóra');
+  const ben = profileNamed('Ben');
   const songs = (await songsOf(peer)).map(({ id }) => id as SongId);
   const things = songs.map((id) => ({ what: 'song', id }) as const);
   const { id } = await core.people(({ playlists }) => playlists.create(ben, { name: 'Draft', songs }));

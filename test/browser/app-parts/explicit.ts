@@ -15,7 +15,8 @@ appTest('explicit songs are marked, and the browser never loads one once they ar
   await eventually(async () => (await songsOf(peer)).length, ALL_SONGS);
   const songs = await songsOf(peer);
   const named = (label: string) => songs.find((song) => labelOf(song) === label) as SongJson;
-  const [page, guest] = [await watch.open(), await watch.open()];
+  const page = await watch.open();
+  const guest = await watch.open();
   for (const [each, name] of [
     [page, 'Nora'],
     [guest, 'Gast'],

@@ -37,9 +37,11 @@ const knowsOf = (page: Page, { httpPort }: Peer) =>
 const http = { port: 0 };
 
 appTest('from an empty peer to a playing song, then a second folder comes and goes', async (t, watch) => {
-  const [page, other] = [await watch.open(), await watch.open()];
+  const page = await watch.open();
+  const other = await watch.open();
   const folders = await home(t);
-  const [first, second] = [folders.music, join(dirname(folders.music), 'More <b>music')];
+  const first = folders.music;
+  const second = join(dirname(folders.music), 'More <b>music');
   await mkdir(second);
   await writeFile(join(first, 'Morning.wav'), wav({ seconds: 30, frequency: 330 }));
   await writeFile(join(second, 'Evening.wav'), wav({ seconds: 1, frequency: 550 }));
@@ -137,7 +139,8 @@ appTest('the setup returns after the library has been indexed, and ends on anoth
 });
 
 appTest('a new computer offers to join the private network that it finds', async (t, watch) => {
-  const [page, other] = [await watch.open(), await watch.open()];
+  const page = await watch.open();
+  const other = await watch.open();
   const kitchen = await machineWith(t, [SALT], { name: 'kitchen', http });
   const { code } = await kitchen.core.network.close({ newKey: false });
   await addPeople(kitchen, { Nora: 'owner' });

@@ -32,8 +32,10 @@ appTest('going private ends with an owner, and the laptop joins without the join
     () => asMachine(laptop, '/api/playlists'),
     ({ json }) => json.length === 1,
   );
-  const [page, other] = [await watch.open(), await watch.open()];
-  const [dialog, otherDialog] = [page.getByRole('dialog'), other.getByRole('dialog')];
+  const page = await watch.open();
+  const other = await watch.open();
+  const dialog = page.getByRole('dialog');
+  const otherDialog = other.getByRole('dialog');
   await visit(page, kitchen.loginLink(), 'Ana');
   await page.goto(`${kitchen.httpUrl}/house`);
   await page.getByRole('link', { name: 'To invite someone' }).click();
@@ -124,7 +126,8 @@ appTest('what an unnamed browser saved belongs to the owner afterwards', async (
 appTest('an owner invites a person in four taps on a phone, and the link works once', async (t, watch) => {
   const peer = await closedPeer(t, { Nora: 'owner' });
   await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'His' });
-  const [page, ben] = [await watch.open(SMALL_PHONE), await watch.open(SMALL_PHONE)];
+  const page = await watch.open(SMALL_PHONE);
+  const ben = await watch.open(SMALL_PHONE);
   const dialog = page.getByRole('dialog');
   // The fixture has no address on a LAN.
   const lan = 'http://192.0.2.7:7700';

@@ -184,7 +184,8 @@ appTest('search leads to the genres, shows albums beside songs, and narrows to o
   await page.getByRole('heading', { level: 1, name: common.genresPage }).waitFor();
   await reads(page, '.genre-cards b', ['Folk']);
   await page.getByRole('searchbox').fill('rain');
-  const [albums, songs] = [page.locator('.found-albums li'), page.locator('.song')];
+  const albums = page.locator('.found-albums li');
+  const songs = page.locator('.song');
   t.ok((await albums.first().boundingBox())!.y < (await songs.last().boundingBox())!.y);
   await press(page, common.albumsPage);
   await albums.nth(8).waitFor();

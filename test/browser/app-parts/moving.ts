@@ -26,7 +26,8 @@ async function household(t: Test, playlist: string): Promise<Peer> {
 }
 
 appTest('opening a network and moving in with namesakes ask about the people first', async (t, watch) => {
-  const [ours, theirs] = [await household(t, 'Ours'), await household(t, 'Theirs')];
+  const ours = await household(t, 'Ours');
+  const theirs = await household(t, 'Theirs');
   const backup = await buffer(await ours.core.backups.create(profileNamed('Dad').profile));
   await theirs.core.backups.merge(backup, { profile: 'Tom' });
   const lists = () =>
@@ -68,7 +69,8 @@ appTest('opening a network and moving in with namesakes ask about the people fir
 });
 
 appTest('copying to a network without accounts says whose private data it shows', async (t, watch) => {
-  const [ours, theirs] = [await household(t, 'Ours'), await startPeerOf(t, await home(t))];
+  const ours = await household(t, 'Ours');
+  const theirs = await startPeerOf(t, await home(t));
   await theirs.core.network.close({ newKey: false });
   await ours.core.network.join((await theirs.core.network.show()).code as string);
   const page = await watch.open();

@@ -32,7 +32,8 @@ async function rowsAboveFirstCover(page: Page): Promise<number> {
   const boxes = await page
     .locator('.frame :is(a, button, input, select):visible')
     .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
-  let [rows, rowEnd] = [0, -Infinity];
+  let rows = 0;
+  let rowEnd = -Infinity;
   for (const { top, bottom } of boxes.filter((box) => box.bottom <= end).sort((a, b) => a.top - b.top))
     if (top >= rowEnd) [rows, rowEnd] = [rows + 1, bottom];
   return rows;

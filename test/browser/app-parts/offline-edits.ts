@@ -14,7 +14,9 @@ void tap.test('songs that are added to playlists offline show at once, and sync 
   const house = await toneHouse(t);
   const create = async (name: string): Promise<string> =>
     (await house.api('playlists', { name, songs: [house.songId('Low Tide')] })).id;
-  const [gone, trip, chores] = [await create('Gone'), await create('Trip'), await create('Chores')];
+  const gone = await create('Gone');
+  const trip = await create('Trip');
+  const chores = await create('Chores');
   const phone = await Phone.start(t, house);
   const shown = () => phone.page.locator('.item-list .song-title').allTextContents();
   const choose = async (title: string, playlist: string): Promise<void> => {

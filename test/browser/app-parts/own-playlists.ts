@@ -30,7 +30,8 @@ appTest('Add to playlist offers your own first, follows pins, and leaves out hid
 appTest('a collaborator is not offered Delete, and the maker is told of a deletion', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
   const make = async (name: string) => (await asMachine(peer, '/api/playlists', { profile: 'Anna', name })).json.id;
-  const [chill, old] = [await make('Chill'), await make('Old')];
+  const chill = await make('Chill');
+  const old = await make('Old');
   const page = await watch.open();
   for (const [person, offered] of Object.entries({ Ben: 0, Anna: 1 })) {
     await visit(page, `${peer.httpUrl}/playlists/${chill}`, person);

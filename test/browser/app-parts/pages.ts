@@ -105,7 +105,8 @@ appTest('texts of tags and people stay texts', async (t, watch) => {
   await page.goto(peer.httpUrl);
   await logIn(page, 'Nora');
   await page.locator('main h2').first().waitFor();
-  const [album, artist] = [idOf(albums, ODD.name), idOf(artists, ODD.artist)];
+  const album = idOf(albums, ODD.name);
+  const artist = idOf(artists, ODD.artist);
   for (const path of [`/albums/${album}`, `/artists/${artist}`, `/playlists/${playlist}`]) {
     await go(page, path);
     await page.locator('main h1', { hasText: MARKUP }).waitFor();

@@ -86,7 +86,8 @@ appTest('a party on an open network', async (t, watch) => {
   t.teardown(() => speaker.body?.cancel().catch(() => undefined));
   // The page shows no QR code at 127.0.0.1, but it does at this name for the same address.
   const url = peer.httpUrl.replace('127.0.0.1', 'hall.localhost');
-  const [host, phone] = [await watch.open(), await watch.open(PHONE)];
+  const host = await watch.open();
+  const phone = await watch.open(PHONE);
   const button = (page: Page, name: string) => page.locator('main').getByRole('button', { name, exact: true });
 
   await t.test('the player of the person who started it controls the party on a speaker', async () => {

@@ -19,7 +19,8 @@ appTest('a person exports their data, and another house asks whose it is', async
   ]);
   t.match(download.suggestedFilename(), /^spotify-peer-Anna-.*\.jsonl\.gz$/);
   const folder = t.testdir();
-  const [own, whole] = [join(folder, 'own'), join(folder, 'whole')];
+  const own = join(folder, 'own');
+  const whole = join(folder, 'whole');
   await download.saveAs(own);
   await writeFile(whole, await peer.core.backups.create());
 

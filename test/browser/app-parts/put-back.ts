@@ -84,7 +84,8 @@ appTest("an owner's phone puts an album back and undoes an upload on another com
 appTest('in an open house, only the browser that uploaded an album can undo that', async (t, watch) => {
   const { peer, api, music } = await computer(t, 'attic');
   await api.post('inbox', { path: music });
-  const [uploader, namesake] = [await watch.open(SMALL_PHONE), await watch.open(SMALL_PHONE)];
+  const uploader = await watch.open(SMALL_PHONE);
+  const namesake = await watch.open(SMALL_PHONE);
   await visit(uploader, peer.httpUrl, 'Anna');
   await uploadWrongAlbum(uploader);
   await visit(namesake, `${peer.httpUrl}/upload`, 'Anna');

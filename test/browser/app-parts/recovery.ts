@@ -21,7 +21,8 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   const folders = await home(t);
   const album = await writeAlbum(folders.music, DELUXE);
   const hashes = Object.values(await hashesIn(album)).sort();
-  const [attic, hall] = [await computer(t, 'attic', folders), await computer(t, 'hall', undefined, { cacheBytes: 0 })];
+  const attic = await computer(t, 'attic', folders);
+  const hall = await computer(t, 'hall', undefined, { cacheBytes: 0 });
   const songs = await hall.api.album(DELUXE.album, 5);
   const button = (name: string) => page.getByRole('button', { name, exact: true });
 
@@ -83,7 +84,8 @@ appTest('a damaged file is announced, and repaired with a button', async (t, wat
   const folders = await home(t);
   const rain = await writeSong(folders, 'Rain');
   const good = await readFile(rain);
-  const [attic] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+  const attic = await computer(t, 'attic', folders);
+  await computer(t, 'hall');
   await protectedSongs(attic, 1);
   await logIn(page, attic, '/');
   await truncate(rain, 300_000);
@@ -103,7 +105,8 @@ appTest("the house page names a folder that another computer can't read", async 
   const page = await watch.open();
   const folders = await home(t);
   await writeSong(folders, 'Rain');
-  const [attic, hall] = [await computer(t, 'attic', folders, { cacheBytes: 0 }), await computer(t, 'hall')];
+  const attic = await computer(t, 'attic', folders, { cacheBytes: 0 });
+  const hall = await computer(t, 'hall');
   await protectedSongs(hall, 1);
   await logIn(page, hall, '/house');
   await rename(attic.music, `${attic.music}-away`);

@@ -20,7 +20,8 @@ appTest('a corrected name keeps its likes and its music, on all devices', async 
   );
   const like = (starred: boolean) => asMachine(peer, '/api/stars', { profile: 'Ana', songs: [songs[0]!.id], starred });
   await like(true);
-  const [page, phone] = [await watch.open(), await watch.open(PHONE)];
+  const page = await watch.open();
+  const phone = await watch.open(PHONE);
   for (const each of [page, phone]) await visit(each, `${peer.httpUrl}/liked`, 'Ana');
   await page.locator('.song-title', { hasText: 'Lantern' }).dblclick();
   await heardTo(page, 1);

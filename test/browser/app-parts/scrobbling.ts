@@ -10,7 +10,8 @@ import { appTest } from './app-test.ts';
 import { PHONE, visit } from './visitor.ts';
 
 appTest('a person connects to both services, sees waiting and refused plays, and disconnects', async (t, watch) => {
-  const [server, page] = [await scrobbleServer(t), await watch.open(PHONE)];
+  const server = await scrobbleServer(t);
+  const page = await watch.open(PHONE);
   const where = await home(t);
   await writeFile(join(where.music, 'Bad.wav'), longSong('Bad', 0));
   const peer = await startPeerOf(t, where, { internet: TEST_INTERNET });

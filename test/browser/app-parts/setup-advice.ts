@@ -12,7 +12,8 @@ appTest('a refused folder and the firewall of Windows are explained in Spanish',
   await page.getByRole('button', { name: 'Añadir carpeta' }).click();
   await page.getByRole('list', { name: 'Carpetas', exact: true }).waitFor();
   watch.expect(/status of 400.*\/api\/folders/);
-  const [field, file] = [page.getByRole('dialog').getByRole('textbox'), join(music, '0.wav')];
+  const field = page.getByRole('dialog').getByRole('textbox');
+  const file = join(music, '0.wav');
   await field.fill(file);
   await field.press('Enter');
   await page.getByText(`No se puede leer ${file}.`).waitFor();

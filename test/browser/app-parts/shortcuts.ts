@@ -60,7 +60,8 @@ appTest("an album's tile and a playlist in the sidebar have the menus of their p
     await page.getByRole('menu').waitFor({ state: 'hidden' });
     return items;
   };
-  const [tile, playlist] = [page.locator('.tile h3'), page.locator('.side-playlist')];
+  const tile = page.locator('.tile h3');
+  const playlist = page.locator('.side-playlist');
   await visit(page, `${peer.httpUrl}/albums`, 'Anna');
   // The menus load shortly after the first page.
   const isTaken = `!document.querySelector('.tile a')

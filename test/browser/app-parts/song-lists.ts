@@ -27,7 +27,8 @@ appTest('song lists', async (t, watch) => {
     peer.core.people(({ playlists }) =>
       playlists.create(profileNamed('Anna'), { name, songs: some.map(({ id }) => id as SongId) }),
     );
-  const [full, empty] = [await create('Full', songs), await create('Empty', [])];
+  const full = await create('Full', songs);
+  const empty = await create('Empty', []);
   const album = `${peer.httpUrl}/albums/${songs[0]?.albumId}`;
   const page = await watch.open({ viewport: { width: 1440, height: 900 } });
   const lamp = (label: string): Promise<void> => page.locator(`.player .lamp[aria-label=${label}]`).waitFor();

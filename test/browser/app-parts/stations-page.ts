@@ -12,7 +12,8 @@ appTest('stations are added, found, imported, edited and removed, on all devices
   const jazz = { name: '<b>Jazz</b>', url: 'http://radio.example/jazz', countrycode: 'NL', codec: 'MP3', bitrate: 128 };
   const { internet, paths } = await stationDirectory(t, [jazz]);
   const peer = await startPeerOf(t, await home(t), { internet });
-  const [page, phone] = [await watch.open(), await watch.open(PHONE)];
+  const page = await watch.open();
+  const phone = await watch.open(PHONE);
   for (const each of [page, phone]) {
     await visit(each, `${peer.httpUrl}/albums`, 'Anna');
     await each.getByRole('link', { name: labels.frame.stations }).click();

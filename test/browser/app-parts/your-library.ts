@@ -25,7 +25,8 @@ appTest("pins, folders and hidden playlists reach a person's other devices, and 
     ['Ben', 'Swing'],
   ])
     await asMachine(peer, '/api/playlists', { profile, name });
-  const [phone, laptop] = [await watch.open(PHONE), await watch.open()];
+  const phone = await watch.open(PHONE);
+  const laptop = await watch.open();
   const sidebar = (...names: string[]) =>
     titlesBecome(() => laptop.locator('.side-lists .cut').allTextContents(), names);
   await visit(phone, `${peer.httpUrl}/playlists`, 'Anna');
@@ -64,7 +65,8 @@ appTest(
     });
     await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Car' });
     await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'Friday' });
-    const [laptop, phone] = [await watch.open(), await watch.open(PHONE)];
+    const laptop = await watch.open();
+    const phone = await watch.open(PHONE);
     await visit(laptop, `${peer.httpUrl}/playlists/${id}`, 'Anna');
     await laptop.getByText('1 of 2 songs in your library').waitFor();
     await laptop.getByRole('button', { name: 'Hide missing songs' }).click();
@@ -88,10 +90,8 @@ appTest(
     );
     for (const path of [`/playlists/${id}`, `/albums/${kettle.albumId}`]) {
       await phone.goto(peer.httpUrl + path);
-      const [song, player] = [
-        await phone.locator('.song').nth(1).boundingBox(),
-        await phone.locator('.player').boundingBox(),
-      ];
+      const song = await phone.locator('.song').nth(1).boundingBox();
+      const player = await phone.locator('.player').boundingBox();
       t.ok(song!.y + song!.height < player!.y, 'a phone shows songs without scrolling');
     }
   },

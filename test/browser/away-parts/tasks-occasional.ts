@@ -69,7 +69,8 @@ export const OCCASIONAL: Rows = {
   'the songs of a radio': {
     route: '/radio/:id',
     async atHome({ screen }) {
-      const [current, next] = ['.radio-song[aria-current]', '.radio-song[aria-current] + li'];
+      const current = '.radio-song[aria-current]';
+      const next = '.radio-song[aria-current] + li';
       await screen.tap('main .actions button', 'Play');
       // The computer chooses the first song too.
       const first = await screen.until('the current song of the radio', async () => {

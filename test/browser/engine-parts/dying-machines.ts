@@ -45,7 +45,8 @@ export async function testOtherFile(t: Test, browser: EngineBrowser): Promise<vo
     const bytes = await mp3({ seconds, tags: { title } });
     return { bytes, etag: String(title.length), bytesPerSecond: (bytes.length / seconds) * 2.5 };
   };
-  const [a, b] = [await fileOf('x'), await fileOf('x'.repeat(5_000))];
+  const a = await fileOf('x');
+  const b = await fileOf('x'.repeat(5_000));
   machines[0].songs.set('other.mp3', [a]).set('both.mp3', [a, b]);
   machines[1].songs.set('other.mp3', [b]).set('both.mp3', [b, a]);
   for (const song of ['other.mp3', 'both.mp3']) {

@@ -51,7 +51,8 @@ export async function peaks(setting: Setting, rate: number): Promise<Record<stri
   const square = sine(50, length, rate).map(Math.sign);
   const { context, input } = open(setting, length, rate);
   const speaker = { context, input } as unknown as Speaker;
-  const [ending, starting] = [new Fader(speaker), new Fader(speaker)];
+  const ending = new Fader(speaker);
+  const starting = new Fader(speaker);
   ending.fadeOut(0.15, 0.1);
   starting.fadeIn(0.05, 0.1, () => undefined);
   play(limited(length), ending.input);

@@ -26,7 +26,9 @@ export async function renderFadeIns(sampleRate: number, count: number): Promise<
     tape.add(track, { speaker, buffer, at: sampleRate, conversion: undefined }, true);
   }
   const samples = (await context.startRendering()).getChannelData(0);
-  let [played, clicks, previous] = [0, 0, 0];
+  let played = 0;
+  let clicks = 0;
+  let previous = 0;
   for (const sample of samples) {
     if (sample - previous > CLICK) clicks += 1;
     else if (previous < 0.5 && sample >= 0.5) played += 1;

@@ -112,7 +112,8 @@ async function wholeSong(song: TestSong): Promise<Float32Array> {
 
 function differenceOf(a: Float32Array, b: Float32Array): Difference {
   const samples = Math.min(a.length, b.length);
-  let [most, at] = [0, 0];
+  let most = 0;
+  let at = 0;
   for (let i = 0; i < samples; i += 1) {
     const difference = Math.abs((a[i] as number) - (b[i] as number));
     if (difference > most) [most, at] = [difference, i];
@@ -194,7 +195,8 @@ export async function listen(songs: readonly TestSong[], tone?: Tone): Promise<H
   const all = joined(parts);
   const isHeard = (sample: number): boolean => Math.abs(sample) > SILENT;
   const heard = all.subarray(all.findIndex(isHeard), all.findLastIndex(isHeard) + 1);
-  let [silent, longest] = [0, 0];
+  let silent = 0;
+  let longest = 0;
   for (const sample of heard) {
     silent = isHeard(sample) ? 0 : silent + 1;
     longest = Math.max(longest, silent);
@@ -241,7 +243,12 @@ export async function recordCrossfade(
   const all = joined(parts);
   const isHeard = (sample: number): boolean => Math.abs(sample) > SILENT;
   const heard = all.subarray(all.findIndex(isHeard), all.findLastIndex(isHeard) - RENDER_QUANTUM);
-  let [peak, click, energy, gaps, silent, previous] = [0, 0, 0, 0, 0, 0];
+  let peak = 0;
+  let click = 0;
+  let energy = 0;
+  let gaps = 0;
+  let silent = 0;
+  let previous = 0;
   for (const sample of heard) {
     peak = Math.max(peak, Math.abs(sample));
     click = Math.max(click, Math.abs(sample - previous));
@@ -355,7 +362,9 @@ export async function getInStep(song: TestSong, lateMs: number): Promise<Stepped
   clearInterval(looks);
   const heard = joined(parts.slice(before));
   engine.stop();
-  let [click, silent, longest] = [0, 0, 0];
+  let click = 0;
+  let silent = 0;
+  let longest = 0;
   for (let i = 1; i < heard.length; i += 1) {
     click = Math.max(click, Math.abs((heard[i] as number) - (heard[i - 1] as number)));
     silent = Math.abs(heard[i] as number) > SILENT ? 0 : silent + 1;
@@ -412,7 +421,8 @@ export async function cutDamaged(
   const random = seededRandom(seed);
   const below = (end: number): number => Math.floor(random() * end);
   const whole = new Uint8Array(await (await fetch(audioUrl(song))).arrayBuffer());
-  let [refused, slices] = [0, 0];
+  let refused = 0;
+  let slices = 0;
   for (let round = 0; round < rounds; round += 1) {
     const file = whole.slice(0, round % 2 === 0 ? below(whole.length) : whole.length);
     // Most damage is done where the headers are.

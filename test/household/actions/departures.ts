@@ -114,7 +114,8 @@ export const DEPARTURE_ACTIONS = {
       ),
     tell: ({ on, computer }) => `${on} is told to forget ${computer}.`,
     async run({ house, model }, { on, computer }) {
-      const [client, peer] = [house.client(on), house.idOf(computer)];
+      const client = house.client(on);
+      const peer = house.idOf(computer);
       if (!(await client.api('GET /api/computers')).some(({ id }) => id === peer)) return "It doesn't know it.";
       await client.api('POST /api/forget', { body: { peer } });
       model.networkOf(on).departed.add(computer);

@@ -21,7 +21,8 @@ export const soundSongs = ({ model }: World, computer: string): string[] =>
 
 async function missingSpares(world: World, computer: string): Promise<Breach[]> {
   const { house, model } = world;
-  const [songs, holdings] = [soundSongs(world, computer), house.holdings()];
+  const songs = soundSongs(world, computer);
+  const holdings = house.holdings();
   const present = holdings.filter((each) => model.isReachable(each, computer));
   const known = [...present, ...recentlySeen(model, computer, holdings)];
   const bare = songs.filter((song) => !known.some((each) => each.song === song && each.kind === 'copy'));

@@ -53,7 +53,8 @@ export const TRASH_ACTIONS = {
       `${PROFILE} undoes the upload of ${album} through ${through}, and ${computer} crashes and restarts.`,
     async run(world, { computer, through, album }) {
       const { house, model } = world;
-      const [upload, songs] = [model.uploads.get(album) as Upload, songsOf(model, album)];
+      const upload = model.uploads.get(album) as Upload;
+      const songs = songsOf(model, album);
       const staying = filesOn(world, computer).filter((song) => !songs.includes(song));
       const outcome = await house.time.during(undoUpload(house.client(through), upload.id));
       checkFiles(world, computer, staying, outcome);

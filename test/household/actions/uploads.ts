@@ -50,7 +50,9 @@ export const UPLOAD_ACTIONS = {
       `${PROFILE} uploads ${album} through ${through} to the inbox on ${computer}.`,
     async run(world, { computer, through, album }) {
       const { house, model } = world;
-      const [client, inbox, phone] = [house.client(through), house.idOf(computer), join(house.folder, 'phone', album)];
+      const client = house.client(through);
+      const inbox = house.idOf(computer);
+      const phone = join(house.folder, 'phone', album);
       const songs = [`${album} 1`, `${album} 2`];
       const files = songs.map((title) => {
         const path = `${title}.wav`;

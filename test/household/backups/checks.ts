@@ -43,7 +43,8 @@ function wrongLists({ model }: World, views: ReadonlyMap<string, View>): Breach[
     return names.sort().join(', ') || 'no disk';
   };
   return [...views].flatMap(([name, view]) => {
-    const [listed, expected] = [textOf(view.backupDisks), textOf(model.backupDisksOf(name))];
+    const listed = textOf(view.backupDisks);
+    const expected = textOf(model.backupDisksOf(name));
     return listed === expected ? [] : { rule: 'agreement', text: `${name} lists ${listed} instead of ${expected}.` };
   });
 }

@@ -108,7 +108,8 @@ export const unheldSongs = (disk: BackupDisk, { files }: Contents): Breach[] =>
 
 /** A disk is paused for as long as a music folder lies inside its backup, and names the computer that shares it. */
 export function wrongPause({ name, sharing }: BackupDisk, { state, sharedBy = [] }: DiskReport): Breach[] {
-  const [said, actual] = [sharedBy.join(' and ') || 'nobody', sharing?.computer ?? 'nobody'];
+  const said = sharedBy.join(' and ') || 'nobody';
+  const actual = sharing?.computer ?? 'nobody';
   if (said === actual && (state === 'paused') === Boolean(sharing)) return [];
   return [{ rule: 'protection', text: `${name} is called ${state} and shared by ${said}, but ${actual} shares it.` }];
 }

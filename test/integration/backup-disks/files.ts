@@ -174,7 +174,8 @@ t.test('the disk and the music folder repair each other', async (t) => {
   const folders = await home(t);
   await fill(folders.music, ALBUMS);
   for (const path of Object.keys(ALBUMS)) await utimes(join(folders.music, path), 1e9, 1e9);
-  const [laptop, { music: disk }] = [await computer(t, 'laptop', folders), await home(t)];
+  const laptop = await computer(t, 'laptop', folders);
+  const { music: disk } = await home(t);
   await laptop.api.post('storage/disks', { folder: disk });
   await caughtUp(laptop);
   const before = await musicOn(disk);

@@ -22,7 +22,9 @@ for (const [shared, isEmptied] of [
   const title = isEmptied ? 'nested songs outlast the trash' : 'nested songs return from the trash';
   t.test(title, { skip: releasedMissing() }, async (t) => {
     const old = await releasedComputer(t, SIXTH, { [`${ALBUM}/1.flac`]: song(1) });
-    const [before, { music: disk }, { music: to }] = [await hashesIn(old.music), await home(t), await home(t)];
+    const before = await hashesIn(old.music);
+    const { music: disk } = await home(t);
+    const { music: to } = await home(t);
     await old.api.post('storage/disks', { folder: disk });
     await until(
       'the disk has the song',

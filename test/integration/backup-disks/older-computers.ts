@@ -24,7 +24,8 @@ function meetWhileStarting(t: Test): void {
 }
 
 t.test(`the paths of a ${FIFTH} computer reach the disk, and follow a move`, { skip }, async (t) => {
-  const [desk, { music: disk }] = [await withMusic(t, 'desk', {}, { cacheBytes: 0 }), await home(t)];
+  const desk = await withMusic(t, 'desk', {}, { cacheBytes: 0 });
+  const { music: disk } = await home(t);
   await desk.api.post('storage/disks', { folder: disk });
   const old = await releasedComputer(t, FIFTH, ALBUMS);
   t.strictSame(...(await eventually(() => filesOn(disk), await hashesIn(old.music))));
@@ -35,7 +36,8 @@ t.test(`the paths of a ${FIFTH} computer reach the disk, and follow a move`, { s
 });
 
 t.test(`the songs of a ${FOURTH} computer are stored under their tags until it is updated`, { skip }, async (t) => {
-  const [desk, { music: disk }] = [await withMusic(t, 'desk', {}, { cacheBytes: 0 }), await home(t)];
+  const desk = await withMusic(t, 'desk', {}, { cacheBytes: 0 });
+  const { music: disk } = await home(t);
   await desk.api.post('storage/disks', { folder: disk });
   const old = await releasedComputer(t, FOURTH, { 'Kites/3.flac': song(3) });
   const files = await hashesIn(old.music);
@@ -50,7 +52,8 @@ t.test(`the songs of a ${FOURTH} computer are stored under their tags until it i
 
 for (const release of [FOURTH, FIFTH, SIXTH] as const) {
   t.test(`a ${release} computer plays a song that only the disk has`, { skip }, async (t) => {
-    const [desk, { music: disk }] = [await withMusic(t, 'desk', {}, { cacheBytes: 0 }), await home(t)];
+    const desk = await withMusic(t, 'desk', {}, { cacheBytes: 0 });
+    const { music: disk } = await home(t);
     await desk.api.post('storage/disks', { folder: disk });
     const attic = await withMusic(t, 'attic', { '1.flac': song(1) });
     t.match(await caughtUp(desk, attic), [{ songs: 1 }]);

@@ -11,7 +11,8 @@ import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 t.test('a disk is filled although its old folder vanishes at the end of the conversion', async (t) => {
-  const [folders, { music: disk }] = [await home(t), await home(t)];
+  const folders = await home(t);
+  const { music: disk } = await home(t);
   await writeSong(folders, 'Rain');
   const laptop = await computer(t, 'laptop', folders);
   await laptop.api.post('storage/folder', { folder: disk });

@@ -74,7 +74,9 @@ t.test('an album that is deleted because it plays from the disk survives, also w
 t.test('an album that is deleted because another computer shares the disk survives the end of that', async (t) => {
   const { laptop, disk } = await laptopWithDisk(t);
   const desk = await withMusic(t, 'desk', {}, { cacheBytes: 0 });
-  const [path, album, before] = [onDisk(disk, 'Music'), join(laptop.music, 'Reeds'), await musicOn(disk)];
+  const path = onDisk(disk, 'Music');
+  const album = join(laptop.music, 'Reeds');
+  const before = await musicOn(disk);
   await desk.api.post('folders/add', { path });
   await caughtUp(desk, laptop);
   await rm(album, { recursive: true });
@@ -138,7 +140,8 @@ t.test('forgetting the computer that played from a backup moves none of its file
 t.test('a file that rotted in the backup is reported instead of shared, unlike an edited one', async (t) => {
   const { disk, fresh } = await diskOfLostLaptop(t);
   const path = onDisk(disk, 'Music', 'loose.flac');
-  const [bytes, { mtimeMs }] = [await readFile(path), await stat(path)];
+  const bytes = await readFile(path);
+  const { mtimeMs } = await stat(path);
   bytes[bytes.length - 100]! ^= 1;
   await fill(onDisk(disk, 'Music'), { 'loose.flac': bytes, 'Kites/3.flac': song(9) });
   await utimes(path, new Date(), mtimeMs / 1_000);

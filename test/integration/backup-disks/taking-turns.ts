@@ -95,7 +95,8 @@ for (const way of ['restored', 'dragged back'])
   t.test(`a new laptop whose music was ${way} carries on with a disk that is over half full`, async (t) => {
     const { laptop, disk } = await laptopWithDisk(t);
     await laptop.peer.stop();
-    const [before, { ino }] = [await musicOn(disk), await stat(onDisk(disk, 'Music/loose.flac'))];
+    const before = await musicOn(disk);
+    const { ino } = await stat(onDisk(disk, 'Music/loose.flac'));
     limitSize(t, disk, Math.round(bytesIn(disk) / 0.55));
     const fresh = await computer(t, 'fresh');
     const untouched = await hashesIn(disk);
@@ -142,7 +143,8 @@ t.test('a paused disk still plays, and a forgotten one neither counts nor change
 });
 
 t.test('a moved cache becomes a backup disk when full copy is turned on', async (t) => {
-  const [laptop, desk] = [await withMusic(t, 'laptop', { 'own.flac': song(9) }), await withMusic(t, 'desk', ALBUMS)];
+  const laptop = await withMusic(t, 'laptop', { 'own.flac': song(9) });
+  const desk = await withMusic(t, 'desk', ALBUMS);
   const disk = (await home(t)).music;
   await protectedSongs(laptop, 5);
   await caughtUp(laptop, desk);

@@ -10,7 +10,8 @@ import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 async function nasWith(t: Test, disks: { music: Disk; usb: Disk }) {
-  const [folders, { music: usb }] = [await home(t), await home(t)];
+  const folders = await home(t);
+  const { music: usb } = await home(t);
   await writeSong(folders, 'Rain');
   const diskOf = async (path: string) => (path.startsWith(usb) ? disks.usb : disks.music);
   const start = () => computer(t, 'nas', folders, { diskOf });

@@ -110,7 +110,8 @@ t.test(
   'albums, artists and genres are listed, and played in their order',
   { skip: process.platform === 'win32' && 'the stand-in of a player is a shell script' },
   async (t) => {
-    const [here, away] = [await home(t), await home(t)];
+    const here = await home(t);
+    const away = await home(t);
     const hour = { artist: 'Nora Feld', album: 'Blue Hour', year: 2019, genre: 'Jazz' };
     await put(here, 'hour', { ...hour, title: 'Second', track: 2 });
     await put(here, 'hour', { ...hour, title: 'Encore', track: 1, disc: 2 });

@@ -255,7 +255,8 @@ await t.test('a speaker plays two tracks of a cue sheet as the image, sample for
 
   // mpv writes a file far faster than real time, so it gets no audio until the second track is queued. From then on the
   // speaker gets no answers, or it would seek back to where the queue's clock is.
-  const [queued, recorded] = [new AbortController(), new AbortController()];
+  const queued = new AbortController();
+  const recorded = new AbortController();
   const after = async ({ signal }: AbortController) => signal.aborted || once(signal, 'abort');
   const audio = peer.core.audio.bind(peer.core);
   peer.core.audio = (id, request) => after(queued).then(() => audio(id, request));

@@ -95,7 +95,8 @@ t.test('captures of Wireshark and tcpdump are read, of both byte orders and all 
       writeFileSync(path, Buffer.concat([block(0x0a0d0d0a, section), block(1, device), unknown, block(6, packet)]));
       t.same(plain(readCapture(path)), plain([one]), `pcapng of link ${link}, big-endian: ${isBig}`);
 
-      const [seconds, micros] = [Math.floor(one.at / 1_000), Math.round((one.at % 1_000) * 1_000)];
+      const seconds = Math.floor(one.at / 1_000);
+      const micros = Math.round((one.at % 1_000) * 1_000);
       const classic = [
         u32(0xa1b2c3d4),
         u16(2),

@@ -58,7 +58,8 @@ async function inTerminal(
   return shown;
 }
 
-const [ENTER, LEAVE] = ['\x1b[?1049h', '\x1b[?25h\x1b[?1049l'];
+const ENTER = '\x1b[?1049h';
+const LEAVE = '\x1b[?25h\x1b[?1049l';
 
 t.test('a terminal is left as it was', { skip }, async (t) => {
   for (const [what, code, act] of [

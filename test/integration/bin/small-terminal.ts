@@ -13,7 +13,8 @@ import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 import { home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-const [COLUMNS, ROWS] = [80, 24];
+const COLUMNS = 80;
+const ROWS = 24;
 
 function openTerminal(t: Test, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
   const words = [process.execPath, PROGRAM, ...args].map((word) => `'${word}'`).join(' ');

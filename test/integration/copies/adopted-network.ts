@@ -15,7 +15,8 @@ const networkOf = async (peer: Peer) => (await peer.core.session()).replica.netw
 
 /** The study owns three songs and is off. The laptop has copied two, and then meets a desk that has a playlist. */
 async function adoption(t: Test) {
-  const [studyHome, laptopHome] = [await home(t), await home(t)];
+  const studyHome = await home(t);
+  const laptopHome = await home(t);
   for (const title of ['Kelp', 'Nettle']) await writeFile(join(studyHome.music, `${title}.wav`), fileOf(title));
   await writeFile(join(studyHome.music, 'Too long.wav'), fileOf('Too long', 2_000_000));
   const study = await startPeerOf(t, studyHome);

@@ -15,8 +15,10 @@ const restorable = async ({ api }: Computer): Promise<string[]> =>
 
 t.test(`last copies are kept beside ${THIRD}, which keeps syncing`, { skip: releasedMissing() }, async (t) => {
   const program = releasedProgram(THIRD);
-  const [folders, oldFolders] = [await home(t), await home(t)];
-  const [deleted, kept] = [await writeSong(folders, 'Deleted'), await writeSong(folders, 'Kept')];
+  const folders = await home(t);
+  const oldFolders = await home(t);
+  const deleted = await writeSong(folders, 'Deleted');
+  const kept = await writeSong(folders, 'Kept');
   // Without it, the empty folder would count as an unplugged disk.
   await writeFile(join(folders.music, 'notes.flac'), 'not a song');
   const attic = await computer(t, 'attic', folders, { cacheBytes: 0 });

@@ -15,7 +15,8 @@ for (const release of RELEASES) {
     const title = `all songs are copied when ${release} ${isOldDirector ? 'plans the copies' : 'only copies'}`;
     t.test(title, { skip: releasedMissing() }, async (t) => {
       const program = releasedProgram(release);
-      const [folders, old] = [await home(t), await home(t)];
+      const folders = await home(t);
+      const old = await home(t);
       for (let i = 0; i < SONGS_EACH; i++)
         await Promise.all([writeSong(folders, `New ${i}`), writeSong(old, `Old ${i}`)]);
       const { peer } = await computer(t, 'new', folders, { roles: isOldDirector ? [] : ['music'], cacheBytes: 1e8 });

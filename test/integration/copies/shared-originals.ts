@@ -69,7 +69,8 @@ t.test('an upload to a shared folder may only be deleted once it has a spare', a
 
 for (const how of ['by a mirror while one is off', 'on each while the other is off']) {
   t.test(`a song on two computers can be restored after it is deleted ${how}`, async (t) => {
-    let [desk, laptop] = [await mirror(t, 'desk'), await mirror(t, 'laptop')];
+    let desk = await mirror(t, 'desk');
+    let laptop = await mirror(t, 'laptop');
     const before = await hashesIn(desk.music);
     for (const each of [desk, laptop]) await protectionIs(each, { songs: 2 });
     await laptop.peer.stop();

@@ -38,7 +38,9 @@ async function heldBy({ peer }: Computer): Promise<string> {
 }
 
 t.test('the shortfall counts only space on computers that lack the songs', async (t) => {
-  const [a, b, c] = ['a', 'b', 'c'] as [PeerId, PeerId, PeerId];
+  const a = 'a' as PeerId;
+  const b = 'b' as PeerId;
+  const c = 'c' as PeerId;
   const group = (holder: PeerId, copies = 1) => ({ holders: new Set([holder]), songs: 10, bytes: 100, copies });
   const spare = (...bytes: number[]) => new Map(bytes.map((each, i) => [[a, b, c][i] as PeerId, each]));
   t.equal(shortfallOf([group(a)], spare(0, 60, 40)), undefined);

@@ -20,7 +20,8 @@ async function withSong(t: Test, name: string, options: Partial<PeerOptions> = {
 }
 
 t.test('a single computer is offered a backup disk, which counts until it has been away for 30 days', async (t) => {
-  const [clock, { music: usb }] = [new SkippingClock(), await home(t)];
+  const clock = new SkippingClock();
+  const { music: usb } = await home(t);
   let laptop = await withSong(t, 'laptop');
   t.match((await laptop.run('status')).stdout, /0 of 1 song safe.*\n.*To add a backup disk/);
   t.notMatch((await laptop.run('storage', '--full-copy', '--folder', usb)).stdout, /own disk/);
@@ -52,7 +53,8 @@ t.test("a full copy on the music's own disk gets a warning, and protects nothing
 
 t.test('a computer that is switched off counts in reports for 30 days, but never for leaving', async (t) => {
   const clock = new SkippingClock();
-  const [attic, hall] = [await withSong(t, 'attic'), await withSong(t, 'hall', { clock })];
+  const attic = await withSong(t, 'attic');
+  const hall = await withSong(t, 'hall', { clock });
   await protectionIs(hall, { songs: 2 });
   await attic.peer.stop();
   await eventually(async () => (await hall.api.get('safe')).protected, 0);
@@ -74,7 +76,8 @@ t.test('a computer that is switched off counts in reports for 30 days, but never
 });
 
 t.test('forgetting an unplugged disk warns about the last copies on it', async (t) => {
-  const [attic, { music: usb }] = [await withSong(t, 'attic'), await home(t)];
+  const attic = await withSong(t, 'attic');
+  const { music: usb } = await home(t);
   let hall = await withSong(t, 'hall', { cacheBytes: 0 });
   await hall.run('storage', '--full-copy', '--folder', usb);
   await eventually(async () => (await hall.peer.core.storage.describe()).songsHere, 2);

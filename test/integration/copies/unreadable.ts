@@ -36,18 +36,21 @@ async function twoComputers(t: Test) {
   const path = await writeSong(folders, 'Rain');
   await writeSong(folders, 'Snow');
   const originals = await contentsOf(folders.music);
-  const [attic, hall] = [await computer(t, 'attic', folders, { cacheBytes: 0 }), await computer(t, 'hall')];
+  const attic = await computer(t, 'attic', folders, { cacheBytes: 0 });
+  const hall = await computer(t, 'hall');
   await protectedSongs(hall, 2);
   return { attic, hall, path, originals };
 }
 
 t.test('the songs of a missing folder are not protected until it is back, also after restarts', async (t) => {
-  const [folders, { music: disk }] = [await home(t), await home(t)];
+  const folders = await home(t);
+  const { music: disk } = await home(t);
   const kept = await writeSong(folders, 'Kept');
   await copyFile(kept, join(disk, 'also kept.wav'));
   for (const title of ['Rain', 'Snow']) await writeSong({ music: disk }, title);
   const options = { folders: [folders.music, disk], cacheBytes: 0 };
-  let [attic, hall] = [await computer(t, 'attic', folders, options), await computer(t, 'hall')];
+  let attic = await computer(t, 'attic', folders, options);
+  let hall = await computer(t, 'hall');
   await protectedSongs(hall, 3);
 
   await move(attic, disk, `${disk}-away`);

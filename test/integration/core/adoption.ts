@@ -41,7 +41,8 @@ async function adopt(peer: Peer): Promise<Session> {
 
 /** The study has Kelp, and the laptop has Nettle. */
 async function house(t: Test, { bytes = 70_000, ...options }: Partial<PeerOptions> & { bytes?: number } = {}) {
-  const [studyHome, laptopHome] = [await home(t), await home(t)];
+  const studyHome = await home(t);
+  const laptopHome = await home(t);
   const kelp = join(studyHome.music, 'Kelp.wav');
   await writeFile(kelp, wav(tags('Kelp'), 'Kelp', bytes));
   await writeFile(join(laptopHome.music, 'Nettle.wav'), wav(tags('Nettle'), 'Nettle', 70_000));
@@ -94,7 +95,8 @@ t.test(
   'analyses, mixes and unreadable folders return, and a forgotten computer stays forgotten',
   withFfmpeg,
   async (t) => {
-    const [where, disk] = [await home(t), await home(t)];
+    const where = await home(t);
+    const disk = await home(t);
     // An analysis would wait for a minute, and then for the other tests to finish.
     t.capture(Task.prototype, 'debounce', function (this: Task) {
       this.request(100);

@@ -31,7 +31,9 @@ const countIn = async ({ data }: Home, ending: string): Promise<number> =>
   (await readdir(data, { recursive: true })).filter((name) => name.endsWith(ending)).length;
 
 t.test('settled computers have finished scanning, replicating, copying, restoring and evicting', async (t) => {
-  const [atticHome, hallHome, to] = [await withSongs(t), await home(t), (await home(t)).music];
+  const atticHome = await withSongs(t);
+  const hallHome = await home(t);
+  const to = (await home(t)).music;
   const attic = await startPeerOf(t, atticHome, { name: 'attic', graceMs: 100 });
   const hall = await computer(t, 'hall', hallHome);
   await settled(attic, hall);

@@ -15,7 +15,8 @@ import { until } from '../../lab/until.ts';
 import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 
 t.test('a new name reaches the other computers and survives a restart', async (t) => {
-  const [attic, hall] = [await computer(t, 'attic'), await computer(t, 'hall')];
+  const attic = await computer(t, 'attic');
+  const hall = await computer(t, 'hall');
   const knows = (wanted: string) =>
     until(
       `hall knows ${wanted}`,

@@ -21,7 +21,8 @@ const waitUntil = (what: string, check: () => Promise<boolean>): Promise<unknown
 for (const wasAlone of [true, false]) {
   const history = wasAlone ? 'a computer that was alone' : 'a computer that drops its shared state';
   t.test(`the password of ${history} still works everywhere after it adopts another network id`, async (t) => {
-    const [laptopHome, deskHome] = [await home(t), await home(t)];
+    const laptopHome = await home(t);
+    const deskHome = await home(t);
     let laptop = await startPeerOf(t, laptopHome);
     const old = await passwordOf(laptop);
     if (!wasAlone) {

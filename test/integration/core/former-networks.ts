@@ -26,7 +26,8 @@ import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
 const [ME, ANN, BEN, CAT] = ['1', 'a', 'b', 'c'].map((digit) => digit.repeat(32)) as [PeerId, PeerId, PeerId, PeerId];
 const [HOUSE, OTHER] = ['2', '3'].map((digit) => digit.repeat(32)) as [NetworkId, NetworkId];
 /** Hashes of keys. */
-const [OPEN, CLOSED] = ['0a0a0a0a', '0b0b0b0b'];
+const OPEN = '0a0a0a0a';
+const CLOSED = '0b0b0b0b';
 const KEYS = { open: OPEN };
 
 const { profile } = profileNamed('Nora');

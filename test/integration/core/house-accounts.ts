@@ -89,7 +89,8 @@ t.test(
     const two = await home(t);
     const a = await start(t, await home(t), { name: 'a' });
     const first = await a.core.network.close({ newKey: false });
-    const [anna, ben] = [await add(a, 'Anna', 'owner'), await add(a, 'Ben')];
+    const anna = await add(a, 'Anna', 'owner');
+    const ben = await add(a, 'Ben');
     const b = await start(t, two, { name: 'b', networkKey: first.code as string });
     await shows(b, 'Anna,Ben');
     const people = (peer: Peer): Promise<People> => peer.core.people((people) => people);

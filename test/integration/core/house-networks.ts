@@ -33,7 +33,8 @@ const codeOf = async (peer: Peer): Promise<string> => (await peer.core.network.s
 t.test(
   'a house closes its network, is joined and opened again machine by machine, and everybody sees everything all the time',
   async (t) => {
-    const [one, two] = [await home(t), await home(t)];
+    const one = await home(t);
+    const two = await home(t);
     const a = await start(t, one, { name: 'a' });
     const b = await start(t, two, { name: 'b' });
     const gone = await make(a, 'Gone');
@@ -176,7 +177,8 @@ t.test("a guest whose own house is closed publishes nothing of their friends', a
 t.test(
   'a house takes everything along to a passphrase, back into the open, and in again by its old code',
   async (t) => {
-    const [a, b] = [await start(t, await home(t), { name: 'a' }), await start(t, await home(t), { name: 'b' })];
+    const a = await start(t, await home(t), { name: 'a' });
+    const b = await start(t, await home(t), { name: 'b' });
     await make(a, 'Mix');
     await shows(b, 'Mix');
     const passphrase = 'a lantern in the kitchen window';

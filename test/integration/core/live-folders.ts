@@ -43,7 +43,8 @@ t.test('the log says how many songs are shared once an added folder has been sca
 t.test('an added folder reaches the house, is watched, and stays when start is given other folders', async (t) => {
   const folders = await home(t);
   await folderWith(folders, 'music', 'Given');
-  const [added, other] = [await folderWith(folders, 'added', 'Added'), await folderWith(folders, 'other', 'Other')];
+  const added = await folderWith(folders, 'added', 'Added');
+  const other = await folderWith(folders, 'other', 'Other');
   let attic = await computer(t, 'attic', folders);
   const hall = await computer(t, 'hall');
 
@@ -118,7 +119,8 @@ t.test('nested folders and links are never reported as unshared while they are s
 
 t.test('the songs of an unplugged disk stay when other folders change, and go when it is removed', async (t) => {
   const folders = await home(t);
-  const [disk, extra] = [await folderWith(folders, 'usb', 'On the disk'), await folderWith(folders, 'extra', 'Extra')];
+  const disk = await folderWith(folders, 'usb', 'On the disk');
+  const extra = await folderWith(folders, 'extra', 'Extra');
   const link = join(dirname(disk), 'link');
   await symlink(disk, link, 'junction');
   const { peer, run } = await computer(t, 'attic', folders, { folders: [link] });

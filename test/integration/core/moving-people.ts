@@ -118,7 +118,8 @@ async function household(t: Test, ...names: string[]): Promise<Computer> {
 }
 
 async function twoAnnas(t: Test) {
-  const [ours, theirs] = [await household(t, 'Anna'), await household(t, 'Anna')];
+  const ours = await household(t, 'Anna');
+  const theirs = await household(t, 'Anna');
   const diary = await ours.create('Anna', 'Diary', { ...PRIVATE, songs: [song('One')] });
   await ours.setPrivate('Anna');
   await ours.play('Anna');
@@ -172,7 +173,8 @@ t.test('a namesake is brought under a new name, the same from every computer', a
 });
 
 t.test('former names and removed accounts are taken too', async (t) => {
-  const [ours, theirs] = [await household(t, 'Dad', 'Dad-2', 'Jo', 'Sam'), await household(t, 'Joanna', 'Sam')];
+  const ours = await household(t, 'Dad', 'Dad-2', 'Jo', 'Sam');
+  const theirs = await household(t, 'Joanna', 'Sam');
   const { id } = await theirs.addAccount('Dad');
   await theirs.as('Dad', ({ accounts }) => accounts.remove(id));
   await theirs.as('Joanna', ({ profiles }, who) => profiles.rename(who, 'Jo'));
@@ -220,7 +222,8 @@ t.test('a namesake who was offline gets nothing private later', async (t) => {
 
 for (const isOnline of [true, false]) {
   t.test(`playlists with one id stay apart if the namesake is ${isOnline ? 'online' : 'offline'}`, async (t) => {
-    const [ours, theirs] = [await household(t, 'Anna'), await household(t, 'Anna')];
+    const ours = await household(t, 'Anna');
+    const theirs = await household(t, 'Anna');
     const id = randomId<PlaylistId>();
     for (const [name, one] of Object.entries({ ours, theirs })) {
       const changes = await one.as('Anna', ({ playlists }, { profile }) =>
@@ -228,7 +231,8 @@ for (const isOnline of [true, false]) {
       );
       await (await one.peer.core.session()).replica.write(changes);
     }
-    const [own, code] = [await ours.code(), await theirs.code()];
+    const own = await ours.code();
+    const code = await theirs.code();
     if (!isOnline) await theirs.peer.stop();
     await ours.network.join(code, { bring: true });
     if (!isOnline) await theirs.start();
@@ -279,8 +283,10 @@ t.test('a terminal is asked before anything is exposed or copied', { skip: termi
 });
 
 t.test('a move names the people whose private data a network without accounts shows', async (t) => {
-  const [ours, theirs] = [await family(t), await household(t)];
-  const [own, code] = [await ours.code(), await theirs.code()];
+  const ours = await family(t);
+  const theirs = await household(t);
+  const own = await ours.code();
+  const code = await theirs.code();
   await ours.addAccount('Dad');
   await ours.create('Dad', 'Garage');
   const warning = async (...args: string[]) =>
@@ -356,7 +362,8 @@ for (const closer of ['the child', 'a flatmate']) {
 
 t.test('a laptop carries nothing between its family and a flat that has accounts of its own', async (t) => {
   const laptop = await family(t);
-  const [before, familyCode] = [await laptop.lists(), await laptop.code()];
+  const before = await laptop.lists();
+  const familyCode = await laptop.code();
   await laptop.network.open({ self: 'Ben' });
   const flatmate = await computer(t);
   await flatmate.syncsWith(laptop);
@@ -444,7 +451,8 @@ t.test('a backup from before a move finds people and playlists under their new i
 
 /** Our Anna has moved into a household with another Anna. The backup is from before that. */
 async function movedIn(t: Test, before?: (ours: Computer, id: PlaylistId) => Promise<unknown>) {
-  const [ours, theirs] = [await household(t, 'Anna'), await household(t, 'Anna')];
+  const ours = await household(t, 'Anna');
+  const theirs = await household(t, 'Anna');
   const id = await ours.create('Anna', 'Dancing', { songs: [song('One')] });
   await before?.(ours, id);
   const file = join(ours.home.data, 'before.jsonl.gz');
@@ -494,7 +502,8 @@ t.test('a backup from before a move finds a playlist that had been deleted and r
 /** Our Anna has a playlist, a like, a play and a backup. Their household has another Anna. */
 async function withBackup(t: Test, { hasAccounts }: { readonly hasAccounts: boolean }) {
   const names = hasAccounts ? ['Anna'] : [];
-  const [ours, theirs] = [await household(t, ...names), await household(t, ...names)];
+  const ours = await household(t, ...names);
+  const theirs = await household(t, ...names);
   const id = await ours.create('Anna', 'Dancing', { ...(hasAccounts && PRIVATE), songs: [song('One')] });
   const like = { key: MARK_KEYS.star.of({ profile: profileNamed('Anna').profile, what: 'song', id: randomId() }) };
   await (await ours.peer.core.session()).replica.write([{ ...like, value: MARK.encode({ number: 1, rest: [] }) }]);

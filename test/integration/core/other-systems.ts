@@ -28,7 +28,8 @@ function installOnly(t: Test, name: string, script: string): string {
 
 t.test('songs are measured once ffmpeg is installed, without a restart', { skip }, async (t) => {
   const broken = installOnly(t, 'ffmpeg', ': >"$0.asked"; exit 127');
-  const [folders, clock] = [await home(t), new SkippingClock()];
+  const folders = await home(t);
+  const clock = new SkippingClock();
   await writeSong(folders, 'Rain');
   const loudness = { delayMs: 0, lookMs: 20, load: () => 0, isOnBattery: async () => false };
   const laptop = await computer(t, 'laptop', folders, { clock, loudness });

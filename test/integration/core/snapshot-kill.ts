@@ -14,7 +14,8 @@ import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 const SONGS = 6_000;
 
 t.test('a kill in the middle of writing the snapshot loses no song, and a clean stop leaves one', async (t) => {
-  const [{ data, music }, network] = [await home(t), networkOf(t)];
+  const { data, music } = await home(t);
+  const network = networkOf(t);
   const rows = Array.from(
     { length: SONGS },
     (_, i) => [`Song ${i}`, `Band ${i % 90}`, `Album ${i % 540}`, '', 1 + Math.floor(i / 540), 1] as const,

@@ -22,7 +22,8 @@ async function start(t: Test, name: string, song?: string) {
 }
 
 t.test('restoring and listening keep computers awake, and copying does not', async (t) => {
-  const [owner, copier] = [await start(t, 'owner', 'Song'), await start(t, 'copier')];
+  const owner = await start(t, 'owner', 'Song');
+  const copier = await start(t, 'copier');
   await protectedSongs(copier, 1);
   t.same([owner.calls, copier.calls], [[], []]);
 

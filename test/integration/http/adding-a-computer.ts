@@ -48,7 +48,8 @@ async function capture(t: Test, port: number) {
 }
 
 t.test('neither the right computer nor a wrong one is sent a secret, and only the owner comes along', async (t) => {
-  const [kitchen, flatmate] = [await closedPeer(t, { Anna: 'owner' }), await closedPeer(t, { Anna: 'owner' })];
+  const kitchen = await closedPeer(t, { Anna: 'owner' });
+  const flatmate = await closedPeer(t, { Anna: 'owner' });
   await setPassword(flatmate, 'a guess at hers');
   const laptop = await computerOf(t, 'laptop', 'Anna');
   await laptop.api.post('playlists', { profile: 'Fay', name: 'Not hers' });
@@ -114,7 +115,9 @@ t.test('a proof counts once, and only while its password does', async (t) => {
       ([, socket]) => socket.destroy().destroyed,
       () => false,
     );
-  const [first, second, third] = [await prepare(), await prepare(), await prepare()];
+  const first = await prepare();
+  const second = await prepare();
+  const third = await prepare();
   t.strictSame([await isAccepted({}), await isAccepted(first), await isAccepted(first)], [false, true, false]);
   t.notOk(await isAccepted({ ...second, 'join-proof': third['join-proof'] }));
   await setPassword(kitchen, 'another password');

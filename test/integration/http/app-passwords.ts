@@ -121,7 +121,8 @@ t.test('a revoked password ends the stream that runs and all new calls on anothe
     t.match(answer.headers['content-type'], /^audio/);
     return answer.on('error', () => undefined);
   };
-  const [stopped, playing] = [await play(phone), await play(car)];
+  const stopped = await play(phone);
+  const playing = await play(car);
   const cut = closed(stopped);
   t.equal((await anna.ask('/api/users/app-remove', { user: 'Ben', app: 'Phone' })).status, 200);
   stopped.resume();

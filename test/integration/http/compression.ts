@@ -21,7 +21,8 @@ async function fetchRaw(path: string, accepted?: string) {
 t.test('large JSON and XML responses are compressed on request, and say the same', async (t) => {
   const paths = ['json', 'xml'].map((f) => `/rest/getPlaylist?${app.parameters({ id: playlist.id, f })}`);
   for (const path of [...paths, `/api/playlists/${playlist.id.slice(3)}`]) {
-    const [plain, packed] = [await fetchRaw(path), await fetchRaw(path, 'gzip, deflate')];
+    const plain = await fetchRaw(path);
+    const packed = await fetchRaw(path, 'gzip, deflate');
     t.equal(plain.headers['content-encoding'], undefined);
     t.match(packed.headers, { 'content-encoding': 'gzip', 'content-length': `${packed.body.length}` });
     t.equal(packed.headers['content-type'], plain.headers['content-type']);

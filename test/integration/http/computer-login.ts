@@ -132,7 +132,8 @@ t.test('other computers accept only the account, and logins made there follow th
 
 t.test('only the browser that switches networks keeps the computer login', async (t) => {
   const peer = await closedPeer(t, { Anna: 'owner' });
-  const [anna, other] = [await linked(peer, 'Anna'), await linked(peer, 'Anna')];
+  const anna = await linked(peer, 'Anna');
+  const other = await linked(peer, 'Anna');
   await anna.ask('/api/network/set', { copies: 3 });
   t.equal(await loginsOf(anna.without(peer.core.logins.cookieName)), 'none', 'other changes leave it bound');
   await anna.ask('/api/network/open', {});
@@ -182,7 +183,8 @@ t.test('a code gives one phone the logins of the browser that shows it, and no m
   const peer = await closedPeer(t, FAMILY);
   t.equal(await loginsOf(await scanned(peer, await codeOf(await linked(peer)))), 'computer');
   const ben = await linked(peer, 'Ben');
-  const [code, unused] = [await codeOf(ben), await codeOf(ben)];
+  const code = await codeOf(ben);
+  const unused = await codeOf(ben);
   const phone = await scanned(peer, code);
   t.equal(await loginsOf(phone), 'Ben and computer');
   t.equal(await loginsOf(await scanned(peer, code)), 'none');
@@ -225,7 +227,8 @@ t.test('a link starts its own session, unless the page is only moving to another
 t.test('going private ends the logins, streams and codes of other browsers, also after a restart', async (t) => {
   const where = await home(t);
   const peer = await startPeerOf(t, where);
-  const [desktop, phone] = [await linked(peer), await linked(peer)];
+  const desktop = await linked(peer);
+  const phone = await linked(peer);
   const reloaded = desktop.at(peer.httpUrl);
   const unused = await codeOf(phone);
   t.equal((await phone.ask('/api/network/join', { code: 'typo' })).status, 400);
@@ -244,7 +247,8 @@ t.test('going private ends the logins, streams and codes of other browsers, also
 });
 
 t.test('commands that enter a private house log browsers out, and say how to log in again', async (t) => {
-  const [attic, porch] = [await computer(t, 'attic'), await computer(t, 'porch')];
+  const attic = await computer(t, 'attic');
+  const porch = await computer(t, 'porch');
   const browsers = [await linked(attic.peer), await linked(porch.peer)];
   const advice = /To log in again, run: .* login\n/;
   t.match((await attic.run('network', 'close')).stdout, advice);
@@ -270,7 +274,8 @@ t.test('the browser that restores a private house keeps its login throughout, ev
   const { disk: from } = await lostHouse(t, { songs: 12, isPrivate: true });
   const where = await home(t);
   const peer = await startPeerOf(t, where);
-  const [desktop, phone] = [await linked(peer), await linked(peer)];
+  const desktop = await linked(peer);
+  const phone = await linked(peer);
   let meanwhile: string[] = [];
   peer.core.backups.merge = async () => {
     meanwhile = [await loginsOf(desktop.at(peer.httpUrl)), await loginsOf(phone)];

@@ -29,7 +29,8 @@ t.test('a reason and its values come beside the released code and message', asyn
 });
 
 t.test('mistakes in the forms for folders, disks, restoring and replacing are explained', async (t) => {
-  const [file, inner] = [join(music, '0.wav'), join(music, 'Jazz')];
+  const file = join(music, '0.wav');
+  const inner = join(music, 'Jazz');
   await mkdir(inner);
   t.match(await shown('folders/add', { path: 'Music' }), 'Esa ruta no está completa');
   t.match(await shown('folders/add', { path: file }), `No se puede leer ${file}.`);

@@ -65,12 +65,11 @@ t.test('an invitation logs in one person, with their own password and their earl
 
 t.test('only owners create, see and revoke invitations, and only a hash is stored', async (t) => {
   const peer = await closedPeer(t, { Anna: 'owner', Ben: 'member' });
-  const [anna, ben] = [await browserOf(peer, 'Anna'), await browserOf(peer, 'Ben')];
-  const [replaced, secret, other] = [
-    await invite(anna, 'Cleopatra'),
-    await invite(anna, 'cleopatra'),
-    await invite(anna, 'Dora'),
-  ];
+  const anna = await browserOf(peer, 'Anna');
+  const ben = await browserOf(peer, 'Ben');
+  const replaced = await invite(anna, 'Cleopatra');
+  const secret = await invite(anna, 'cleopatra');
+  const other = await invite(anna, 'Dora');
   await ben.ask((await asMachine(peer, '/api/login-link', {})).json.url);
   t.equal((await ben.ask('/api/invitations')).status, 403, "not even with the computer's login");
   for (const [path, body] of [
@@ -105,7 +104,8 @@ t.test('an invitation never opens an account that got its name later', async (t)
   const peer = await closedPeer(t, { Anna: 'owner', Cleo: 'member' });
   const anna = await browserOf(peer, 'Anna');
   t.equal((await anna.ask('/api/invitations', { name: 'cleo' })).status, 409);
-  const [ben, dora] = [await invite(anna, 'Ben'), await invite(anna, 'Dora')];
+  const ben = await invite(anna, 'Ben');
+  const dora = await invite(anna, 'Dora');
   await addPeople(peer, { Ben: 'member' });
   await anna.ask('/api/profiles/rename', { from: 'Cleo', to: 'Dora' });
   t.equal((await anna.ask('/api/invitations', { name: 'Cleo' })).status, 409, 'a former name is refused too');
@@ -122,7 +122,8 @@ t.test("an invitation ends after a week, and with its owner; a guest's days star
   const clock = new SkippingClock();
   const peer = await closedPeer(t, { Anna: 'owner', Nora: 'owner' }, undefined, { clock });
   const anna = await browserOf(peer, 'Anna');
-  const [late, guest] = [await invite(anna, 'Ben'), await invite(anna, 'Gil', { rank: 'guest', days: 2 })];
+  const late = await invite(anna, 'Ben');
+  const guest = await invite(anna, 'Gil', { rank: 'guest', days: 2 });
   const noras = await invite(await browserOf(peer, 'Nora'), 'Eve', { rank: 'owner' });
   await anna.ask('/api/users/remove', { user: 'Nora' });
   await addPeople(peer, { Nora: 'owner' });
@@ -142,7 +143,8 @@ t.test('an invitation works once among all computers, also while its own is off'
   const here = await closedPeer(t, { Anna: 'owner' });
   const there = await joined(t, here);
   const anna = await browserOf(here, 'Anna');
-  const [contested, later] = [await invite(anna, 'Ben'), await invite(anna, 'Cleo')];
+  const contested = await invite(anna, 'Ben');
+  const later = await invite(anna, 'Cleo');
   await arrives(there, later);
   const answers = await Promise.all([here, there, there].map((peer) => accept(peer, contested)));
   t.strictSame(answers.map(({ status }) => status).sort(), [200, 404, 404]);
@@ -159,7 +161,8 @@ t.test('two people who used one invitation on separated computers keep their own
   const maker = await closedPeer(t, { Anna: 'owner' }, homes[0]);
   await asMachine(maker, '/api/playlists', { profile: 'Ben', name: 'His' });
   const anna = await browserOf(maker, 'Anna');
-  const [bens, secret] = [await invite(anna, 'Ben'), await invite(anna, 'Ivy')];
+  const bens = await invite(anna, 'Ben');
+  const secret = await invite(anna, 'Ivy');
   const other = await startPeerOf(t, homes[1], { networkKey: (await maker.core.network.show()).code as string });
   await arrives(other, secret);
   const logIn = async (peer: Peer, password: string): Promise<Browser> => {
@@ -194,11 +197,9 @@ t.test('two accounts that got one profile are locked, and a new invitation gets 
   for (const profile of ['Ben', 'Cleo', 'Dora'])
     await asMachine(maker, '/api/playlists', { profile, name: 'Earlier', visibility: 'private' });
   const anna = await browserOf(maker, 'Anna');
-  const [bens, cleos, doras] = [
-    await invite(anna, 'Ben', { rank: 'owner' }),
-    await invite(anna, 'Cleo'),
-    await invite(anna, 'Dora'),
-  ];
+  const bens = await invite(anna, 'Ben', { rank: 'owner' });
+  const cleos = await invite(anna, 'Cleo');
+  const doras = await invite(anna, 'Dora');
   const other = await startPeerOf(t, homes[1], { networkKey: (await maker.core.network.show()).code as string });
   await arrives(other, doras);
 

@@ -171,7 +171,8 @@ t.test('a login goes on at another machine when its own is off, and ends everywh
   const origin = here.httpUrl;
   const passOf = async (name: string): Promise<string> =>
     (await (await browserOf(here, name)).ask('/api/machines')).json.pass;
-  const [anna, gil] = [await passOf('Anna'), await passOf('Gil')];
+  const anna = await passOf('Anna');
+  const gil = await passOf('Gil');
   await knowsPage(there, origin);
   t.equal((await send(here, '/api/machines')).status, 403);
   t.equal(

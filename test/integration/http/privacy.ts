@@ -110,7 +110,8 @@ t.test('an edit that comes with `public=true` leaves a playlist private', async 
 
 t.test('on an open network nothing is reported as private', async (t) => {
   const open = await startPeerOf(t, await home(t));
-  const [app, anyone] = [await MusicApp.of(open), new Caller(open)];
+  const app = await MusicApp.of(open);
+  const anyone = new Caller(open);
   const { playlist } = await app.ask('createPlaylist', { name: 'Gym', public: false });
   t.equal(playlist.public, true);
   t.match(

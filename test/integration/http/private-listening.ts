@@ -92,7 +92,8 @@ async function changesFor(name: 'Nora' | 'Gil', before: Map<string, string>): Pr
 }
 
 t.test('private listening changes nothing that an owner or a guest can read', async (t) => {
-  const [owner, guest] = [await everythingSeenBy('Nora'), await everythingSeenBy('Gil')];
+  const owner = await everythingSeenBy('Nora');
+  const guest = await everythingSeenBy('Gil');
   await play('Anna', [song, other]);
   await act('Anna', 'POST /api/stars', { songs: [song, other], starred: true });
   await act('Anna', 'POST /api/ratings', { song, rating: 5 });
@@ -121,7 +122,8 @@ t.test('private listening changes nothing that an owner or a guest can read', as
 });
 
 t.test("private likes and plays are left out of other people's recommendations, and guests get no names", async (t) => {
-  const [liked, played] = [songs.slice(4, 6), songs.slice(6, 8)];
+  const liked = songs.slice(4, 6);
+  const played = songs.slice(6, 8);
   const reasonFor = async (caller: Caller, [first, second]: readonly string[]): Promise<{ kind: string }> => {
     const similar = await get(caller, 'GET /api/songs/:id/similar', { params: { id: first } });
     return similar.find((one: any) => one.song.id === second).reason;

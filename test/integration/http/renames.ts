@@ -78,7 +78,8 @@ t.test(
   'renaming is refused until an older computer is updated, even while it is off',
   { skip: releasedMissing() },
   async (t) => {
-    const [hall, attic] = [await home(t), await home(t)];
+    const hall = await home(t);
+    const attic = await home(t);
     const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
     const old = await startProgram(t, releasedProgram(THIRD), [
       attic.music,

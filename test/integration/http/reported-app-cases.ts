@@ -11,7 +11,8 @@ import { MusicApp } from '../../fixtures/music-app.ts';
 import { flacFile } from '../../fixtures/tagged-files.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
-const [one, two] = [await home(t), await home(t)];
+const one = await home(t);
+const two = await home(t);
 const SWATCH = { artist: 'Swatch', album: 'Swatch', format: 'flac' } as const;
 await writeAlbum(one.music, { ...SWATCH, year: 1994, titles: ['Overture', 'Blue', 'Navy'], seconds: 1 });
 await writeAlbum(two.music, { ...SWATCH, year: 2001, titles: ['Overture', 'Green', 'Lime'], seconds: 8 });
@@ -29,7 +30,8 @@ const STROLL = { TITLE: 'Stroll', ARTIST: 'Pace', ALBUM: 'Slow', BPM: '70', MOOD
 await writeFile(join(one.music, 'a.flac'), flacFile(SPRINT, 300));
 await writeFile(join(two.music, 'private-name.flac'), flacFile(STROLL, 400));
 
-const [first, second] = [await startPeerOf(t, one), await startPeerOf(t, two)];
+const first = await startPeerOf(t, one);
+const second = await startPeerOf(t, two);
 const listeners = [new Listener(first.httpUrl, one), new Listener(second.httpUrl, two)] as const;
 for (const each of listeners) await eventually(async () => (await each.get('search?q=')).songs.length, 11);
 const apps = [await MusicApp.of(first), await MusicApp.of(second)] as const;

@@ -197,7 +197,8 @@ t.test('a play reported twice counts once, and a queue of 1,000 songs keeps the 
 });
 
 t.test('two machines that sort one list at once agree on it, and no song is doubled', async (t) => {
-  const [one, two] = [await appOf(await startWithMusic(t)), await appOf(await startPeerOf(t, await home(t)))];
+  const one = await appOf(await startWithMusic(t));
+  const two = await appOf(await startPeerOf(t, await home(t)));
   const { id } = (await one.app.ask('createPlaylist', { name: 'Road trip', songId: one.ids('abcd') })).playlist;
   const songsAt = async ({ app }: typeof one): Promise<string> =>
     titles((await app.ask('getPlaylist', { id })).playlist?.entry ?? []);

@@ -166,7 +166,8 @@ async function walk(t: Test, app: MusicApp, examples: Examples): Promise<string[
       const form = await app.ask(call.name, values, { post: true, view: true });
       if (!isDeepStrictEqual(form, content)) t.same(form, content, `a form with ${title}`);
       const xml = await (await app.send(call.name, { ...values, f: undefined })).text();
-      const [found, wanted] = [treeOfText(xml), treeOfJson(content)];
+      const found = treeOfText(xml);
+      const wanted = treeOfJson(content);
       if (!isDeepStrictEqual(found, wanted)) t.same(found, wanted, `XML of ${title}`);
     }
     if (!works) refused.push(call.name);

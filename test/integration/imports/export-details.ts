@@ -141,7 +141,8 @@ const addedAt = async ({ api }: Computer): Promise<number> =>
   (await api.get('albums')).albums.find(({ name }: { name: string }) => name === 'Wood')?.addedAtMs;
 
 t.test('imports give the same result on two computers', async (t) => {
-  const [attic, hall] = [await computer(t, 'attic', await withMusic(t)), await computer(t, 'hall')];
+  const attic = await computer(t, 'attic', await withMusic(t));
+  const hall = await computer(t, 'hall');
   await Promise.all([
     hall.api.album('Wood', 6),
     hall.api.album('Lit', 2),

@@ -91,7 +91,8 @@ t.test('a playlist equals find | sort -V through changes, a restart and an unplu
   writeSong(join(mix, 'CD 2/Deep/0.wav'), 30);
   t.same(...(await shows(attic.api, found(mix))), 'a change in a subfolder is noticed');
 
-  const [renamed, moved] = [join(music, 'Big day'), join(music, 'Party')];
+  const renamed = join(music, 'Big day');
+  const moved = join(music, 'Party');
   renameSync(mix, renamed);
   writeSong(join(renamed, '7.wav'), 31);
   t.same(...(await shows(attic.api, found(renamed))), 'a renamed folder is found');
@@ -173,7 +174,8 @@ t.test(
   'members, release 0.6 and backups get no path, and a restore follows again',
   { skip: releasedMissing() },
   async (t) => {
-    const [folders, hall] = [await homeWithMix(t), await home(t)];
+    const folders = await homeWithMix(t);
+    const hall = await home(t);
     const { mix } = folders;
     const options = ['--data', hall.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
     const started = await startProgram(t, releasedProgram(SIXTH), [hall.music, ...options]);

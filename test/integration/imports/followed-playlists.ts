@@ -117,7 +117,8 @@ t.test(
 );
 
 t.test('two computers with one file make one playlist, and files that only share a name stay apart', async (t) => {
-  const [nas, other] = [await homeWithPlaylist(t, ['Owl', 'Bat']), await home(t)];
+  const nas = await homeWithPlaylist(t, ['Owl', 'Bat']);
+  const other = await home(t);
   const mount = join(dirname(other.music), 'mount');
   await symlink(nas.music, mount, 'junction');
   const [attic, hall] = await Promise.all([computer(t, 'attic', nas), computer(t, 'hall', { ...other, music: mount })]);
@@ -213,7 +214,8 @@ t.test('an import follows the files of the music folders, and can be undone', as
   const attic = await computer(t, 'attic', folders);
   const run = async (...args: string[]): Promise<any> =>
     JSON.parse((await attic.run('import', ...args, '--profile', 'Anna', '--json')).stdout);
-  const [{ id: copied }, night] = [await run(folders.music), join(folders.music, 'lists', 'Night.m3u')];
+  const { id: copied } = await run(folders.music);
+  const night = join(folders.music, 'lists', 'Night.m3u');
   await mkdir(dirname(night));
   await writeFile(night, '../Dusk (flac)/Fox.flac\n');
   const elsewhere = join(dirname(folders.music), 'Noon.m3u');
@@ -236,7 +238,8 @@ t.test(
   'release 0.4 shows the songs, and an edit there detaches the playlist',
   { skip: releasedMissing() },
   async (t) => {
-    const [folders, hall] = [await homeWithPlaylist(t, ['Owl', 'Bat']), await home(t)];
+    const folders = await homeWithPlaylist(t, ['Owl', 'Bat']);
+    const hall = await home(t);
     const options = ['--data', hall.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
     const started = await startProgram(t, releasedProgram(FOURTH), [hall.music, ...options]);
     const old = new Listener(started.http, hall);

@@ -29,7 +29,9 @@ t.test('import', async (t) => {
     async (t) => {
       const folder = join(data, '../export');
       await mkdir(join(folder, 'inner'), { recursive: true });
-      const [good, other, bad] = [join(folder, 'inner/a.json'), join(folder, 'Payments.json'), join(data, '../bad')];
+      const good = join(folder, 'inner/a.json');
+      const other = join(folder, 'Payments.json');
+      const bad = join(data, '../bad');
       const playlist = { type: 'playlist', name: 'Evening', songs: [song('Beta'), song('Nowhere')] };
       await writeFile(good, recordsFile(playlist, { type: 'like', song: song('Alpha') }));
       await writeFile(other, '{"card":"1234"}');

@@ -90,7 +90,8 @@ t.test('a private playlist is stored as private without accounts too, even after
 t.test("only the person and the computer's login list or undo an import", async (t) => {
   const attic = await closedPeer(t, { Anna: 'owner', Ben: 'member' });
   const { id } = await runImport(attic, 'Ben', mix(['Pier']));
-  const [owner, ben] = [await browserOf(attic, 'Anna'), await browserOf(attic, 'Ben')];
+  const owner = await browserOf(attic, 'Anna');
+  const ben = await browserOf(attic, 'Ben');
   for (const path of ['/api/imports', '/api/imports?profile=Ben']) {
     t.strictSame((await owner.ask(path)).json, []);
     t.match((await ben.ask(path)).json, [{ id }]);

@@ -176,7 +176,8 @@ t.test('imports', async (t) => {
   });
 
   await t.test('long names and histories fit into the record of an import', async (t) => {
-    const [name, long] = ['🎵'.repeat(16), '音'.repeat(512)];
+    const name = '🎵'.repeat(16);
+    const long = '音'.repeat(512);
     const records: ImportRecord[] = [
       ...Array.from({ length: 2_000 }, (_, i) => play(i)),
       { type: 'like', song: { artist: long, title: long, album: long } },

@@ -78,7 +78,8 @@ t.test("an import skips albums' own files, and the rest are followed until they 
 });
 
 t.test('release 0.5 shows a playlist whose file has moved', { skip: releasedMissing() }, async (t) => {
-  const [folders, hall] = [await homeWithPlaylist(t, ['Owl', 'Bat']), await home(t)];
+  const folders = await homeWithPlaylist(t, ['Owl', 'Bat']);
+  const hall = await home(t);
   const options = ['--data', hall.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
   const old = new Listener((await startProgram(t, releasedProgram(FIFTH), [hall.music, ...options])).http, hall);
   const { api } = await computer(t, 'attic', folders);

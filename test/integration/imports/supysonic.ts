@@ -62,7 +62,9 @@ t.test('playlists, stars, ratings, dates and untagged songs come over from supys
   };
   const songNamed = async (title: string): Promise<any> =>
     (await call('anna', 'search3', `query=${title}`)).searchResult3.song[0];
-  const [alpha, beta, elsewhere] = [await songNamed('Alpha'), await songNamed('Beta'), await songNamed('Elsewhere')];
+  const alpha = await songNamed('Alpha');
+  const beta = await songNamed('Beta');
+  const elsewhere = await songNamed('Elsewhere');
   await call('ben', 'createPlaylist', `name=Ben&songId=${alpha.id}`);
   const [bens] = (await call('ben', 'getPlaylists', '')).playlists.playlist;
   await call('ben', 'updatePlaylist', `playlistId=${bens.id}&public=true`);

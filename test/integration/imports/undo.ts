@@ -75,7 +75,8 @@ t.test('an import is undone on another computer after a restart, and can be impo
   const id = await add(before, EVERYTHING);
   await runImport(before.peer, 'Ben', { 'Last.fm': EVERYTHING });
   await before.peer.stop();
-  const [attic, hall] = [await computer(t, 'attic', before), await computer(t, 'hall')];
+  const attic = await computer(t, 'attic', before);
+  const hall = await computer(t, 'hall');
   await eventually(() => hall.api.get('imports'), await attic.api.get('imports'));
   const counts = { playlists: 1, playlistSongs: 3, likes: 3, ratings: 1, hidden: 1, plays: 3, dates: 0 };
   t.match(JSON.parse((await hall.run('import', '--list', '--json')).stdout), [
@@ -198,7 +199,8 @@ t.test('a restore brings back the undone like of a missing song, even if the son
 t.test("a restore reports the undone plays that it can't bring back", async (t) => {
   const { attic } = await withMusic(t);
   const id = await add(attic, [play(0), count(3)]);
-  const [file, older] = [join(attic.data, '../backup.gz'), join(attic.data, '../older.jsonl')];
+  const file = join(attic.data, '../backup.gz');
+  const older = join(attic.data, '../older.jsonl');
   await attic.run('backup', file);
   // Release 0.3 doesn't back up the records of imports.
   const lines = gunzipSync(await readFile(file))
@@ -312,7 +314,8 @@ t.test('plays are the same in any order, and an undone import might never have h
   const stateOf = async (name: string) => [await dataOf(attic, profileNamed(name)), await timesOf(name)];
 
   for (let round = 0; round < effort({ short: 8, long: 200 }); round += 1) {
-    const [all, undone] = [Array.from({ length: 4 }, randomExport), below(4)];
+    const all = Array.from({ length: 4 }, randomExport);
+    const undone = below(4);
     const ids = await importAll(`all ${round}`, all);
     const left = [...all];
     await importAll(
@@ -332,7 +335,8 @@ t.test('plays are the same in any order, and an undone import might never have h
 for (const release of RELEASES)
   t.test(`release ${release} sees an import disappear`, { skip: releasedMissing() }, async (t) => {
     const program = releasedProgram(release);
-    const [{ attic }, hall] = [await withMusic(t), await home(t)];
+    const { attic } = await withMusic(t);
+    const hall = await home(t);
     const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`, '--cache', '0'];
     const old = new Listener(
       (await startProgram(t, program, [hall.music, '--data', hall.data, ...options])).http,

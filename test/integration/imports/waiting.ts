@@ -44,7 +44,8 @@ async function countsOn({ peer }: Computer, name = 'Anna') {
 }
 
 t.test('plays arrive while the importing computer is off, and after a rename and a move', async (t) => {
-  const [laptop, attic] = [await computer(t, 'laptop'), await computer(t, 'attic')];
+  const laptop = await computer(t, 'laptop');
+  const attic = await computer(t, 'attic');
   await runImport(laptop.peer, 'Anna', { 'Last.fm': [play('Cliff', 9)] });
   await laptop.peer.core.people(({ plays }) => plays.clear(anna));
   const { id } = await runImport(laptop.peer, 'Anna', { 'Last.fm': RECORDS });
@@ -70,7 +71,8 @@ t.test(
   'an import by 0.5 is completed by repeating it, and 0.5 can undo that',
   { skip: releasedMissing() },
   async (t) => {
-    const [attic, old] = [await computer(t, 'attic'), await releasedComputer(t, FIFTH, {})];
+    const attic = await computer(t, 'attic');
+    const old = await releasedComputer(t, FIFTH, {});
     await buy(attic, 'Cliff');
     await old.api.album('Cliff', 1);
     const file = join(old.data, '../export.json');

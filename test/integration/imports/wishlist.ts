@@ -171,11 +171,13 @@ t.test('in an open house', async (t) => {
 
 t.test('nobody else sees a wishlist, in responses, events or the log', async (t) => {
   const { peer, as } = await privateHouse(t);
-  const [own, others] = [await as.Anna.follow(t, 'GET /api/events'), await as.Nora.follow(t, 'GET /api/events')];
+  const own = await as.Anna.follow(t, 'GET /api/events');
+  const others = await as.Nora.follow(t, 'GET /api/events');
   const song = { artist: 'Ida Wren', album: 'Tides', title: 'Pier' };
   for (const profile of ['Anna', 'Ben'] as const) {
     const { id, summary } = await runImport(peer, profile, { 'Last.fm': [{ type: 'play', song, at: 1.7e12 }] });
-    const [query, body] = [{ profile }, { profile, id: summary.wishlist?.albums[0]?.id, dismissed: true }];
+    const query = { profile };
+    const body = { profile, id: summary.wishlist?.albums[0]?.id, dismissed: true };
     for (const other of [as.Nora, as.Gil]) {
       t.equal((await other.ask('GET /api/wishlist', { query })).status, 403);
       t.equal((await other.ask('GET /api/wishlist.csv', { query })).status, 403);

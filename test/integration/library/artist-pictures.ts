@@ -21,7 +21,9 @@ const png = (label: string): Buffer =>
     ),
     Buffer.from(label),
   ]);
-const [ADA, BEN, COVER] = [png('Ada'), png('Ben'), png('cover')];
+const ADA = png('Ada');
+const BEN = png('Ben');
+const COVER = png('cover');
 const song = (artist: string, frequency: number, more = {}): Buffer =>
   flac({ seconds: 0.3, frequency, tags: { title: 'Song', artist, album: `${artist} Live`, ...more } });
 const FILES = {

@@ -35,7 +35,9 @@ await until(
 const ask = async (path: string, body?: object): Promise<any> => (await asMachine(peer, path, body)).json;
 const namesOf = (things: readonly { readonly name: string }[]): string[] => things.map(({ name }) => name);
 const { songs } = await ask('/api/search?q=');
-const [MARCH, APRIL, MAY] = [Date.UTC(2024, 2), Date.UTC(2024, 3), Date.UTC(2024, 4)];
+const MARCH = Date.UTC(2024, 2);
+const APRIL = Date.UTC(2024, 3);
+const MAY = Date.UTC(2024, 4);
 for (const [profile, title, at] of [
   ['Anna', 'Low Tide', MARCH],
   ['Anna', 'Low Tide', MARCH + 1],

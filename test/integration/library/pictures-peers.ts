@@ -31,7 +31,8 @@ t.test(
   'a cover of 3 MB beside an album is shown on another machine, and stays there when the first is gone for good',
   { buffered: true },
   async (t) => {
-    const [one, two] = [await home(t), await home(t)];
+    const one = await home(t);
+    const two = await home(t);
     const album = join(one.music, 'Album');
     const cover = jpeg(3e6);
     await mkdir(album);
@@ -88,7 +89,8 @@ t.test(
   'a picture and lyrics in the tags of another machine are shown without its music',
   { buffered: true },
   async (t) => {
-    const [one, two] = [await home(t), await home(t)];
+    const one = await home(t);
+    const two = await home(t);
     const cover = jpeg(300_000);
     await writeFile(
       join(one.music, 'a.flac'),

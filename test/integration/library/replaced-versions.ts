@@ -11,7 +11,8 @@ import { until } from '../../lab/until.ts';
 
 const where = await home(t);
 const peer = await startPeerOf(t, where, { roles: [] });
-const [app, api] = [await MusicApp.of(peer), new Listener(peer.httpUrl, where)];
+const app = await MusicApp.of(peer);
+const api = new Listener(peer.httpUrl, where);
 const library = async () => (await peer.core.session()).catalog.library();
 const profile = 'Anna';
 

@@ -39,7 +39,8 @@ function check(
   verify: (t: Test, viewer: Viewer) => unknown,
 ): void {
   t.test(title, { buffered: true }, async (t) => {
-    const [one, two] = [await home(t), await home(t)];
+    const one = await home(t);
+    const two = await home(t);
     for (const [name, bytes] of files()) {
       const { music } = elsewhere.some((moved) => `${name}/`.startsWith(`${moved}/`)) ? two : one;
       const path = join(music, name);

@@ -69,8 +69,10 @@ t.test('the bundled decoder shrinks pictures in a process of its own, and outliv
 });
 
 t.test('a computer without copies gets thumbnails from the holder, and keeps them', withSharp, async (t) => {
-  const [one, two] = [await home(t), await home(t)];
-  const [beside, inside] = [await picture('jpeg', 600), await picture('jpeg', 640)];
+  const one = await home(t);
+  const two = await home(t);
+  const beside = await picture('jpeg', 600);
+  const inside = await picture('jpeg', 640);
   await mkdir(join(one.music, 'Album'));
   await writeFile(join(one.music, 'Album', 'cover.jpg'), beside);
   await writeFile(join(one.music, 'Album', 'a.flac'), flac({ seconds: 1, tags: tags('Beside') }));
@@ -102,7 +104,8 @@ t.test('a computer without copies gets thumbnails from the holder, and keeps the
   t.same(await Promise.all([...holds, pictures.holds(coverId(beside), song)]), [true, false, false]);
 
   const pid = there.pictureDecoder.pid;
-  let [inMemory, most] = [0, 0];
+  let inMemory = 0;
+  let most = 0;
   const { readOnce } = there.companions;
   replace(t, there.companions, 'readOnce', (...args) => {
     most = Math.max(most, (inMemory += 1));

@@ -138,7 +138,8 @@ t.test('two computers agree on versions, namesakes and names, and on splits and 
   t.strictSame(await after(breeze.id, 'undo', {}, 'breeze'), ['Mono: Kite, Tail', 'Stereo: Kite, Tail']);
 
   const road = (await pagesOf(here, 'ring')).find(({ album }) => album.explicitStatus === 'explicit');
-  const [kerb, before] = [road.tracks[0], await albumsOf(here, 'ring')];
+  const kerb = road.tracks[0];
+  const before = await albumsOf(here, 'ring');
   const [part] = kerb.versions;
   t.strictSame(await after(road.album.id, 'split', { part, name: 'Vinyl' }, 'ring'), [
     'Vinyl: Kerb, Siren',
@@ -167,7 +168,8 @@ t.test('two computers agree on versions, namesakes and names, and on splits and 
   await peers[0]!.core.backups.merge(backup);
   t.match((await albumsOf(here, 'ring'))[1], 'Kerb (Demo)', 'a backup brings the split back');
 
-  const [[crypt], [demo]] = [await pagesOf(here, 'crypt'), await pagesOf(here, 'demo')];
+  const [crypt] = await pagesOf(here, 'crypt');
+  const [demo] = await pagesOf(here, 'demo');
   await here('corrections', { profile, songs: [demo.tracks[0].id], album: 'Demos' });
   t.strictSame(await after(crypt.album.id, 'merge', { other: demo.album.id }, 'crypt'), ['Crypt: Dirge, Grave, Bones']);
   t.match(await after(crypt.tracks[0].id, 'merge', { other: crypt.tracks[1].id }, 'crypt'), [/^Crypt: Dirge, \w+\+$/]);

@@ -36,7 +36,8 @@ t.test('warm answers equal fresh ones, for each person', async (t) => {
   const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)] as T;
   const background = new BackgroundControl();
   background.hold('copies');
-  const [attic, folders] = [await startPeerOf(t, await home(t), { background }), await home(t)];
+  const attic = await startPeerOf(t, await home(t), { background });
+  const folders = await home(t);
   let peer = await startPeerOf(t, folders, { background });
   let isAtticOnline = true;
   const met = async (): Promise<MusicApp> => {

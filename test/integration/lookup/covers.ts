@@ -22,7 +22,8 @@ t.test('a found cover reaches every computer, outlasts a restart and a lost cach
   const { title, artist, album } = tags('One');
   services.releases.push(release({ title: album, artist, titles: [title], trackCount: 1, cover: placeholder() }));
   const downloads = (): number => services.coverArt.requests.filter(({ status }) => status === 200).length;
-  const [one, two] = [await home(t), await home(t)];
+  const one = await home(t);
+  const two = await home(t);
   await writeFile(join(one.music, 'one.flac'), flac({ tags: tags(title) }));
   const finder = await startPeerOf(t, one);
   await finder.core.people(({ lookup }) => lookup.setOn(true));

@@ -34,7 +34,8 @@ async function songNamed(peer: Peer, title: string): Promise<{ params: { id: str
 
 t.test('in a private house', async (t) => {
   const { peer, as, apps } = await privateHouse(t);
-  const [one, three] = [await songNamed(peer, 'One'), await songNamed(peer, 'Three')];
+  const one = await songNamed(peer, 'One');
+  const three = await songNamed(peer, 'Three');
   const listed = await apps.Ben.songs(3);
   const inApp = (title: string) => ({ id: listed.find((song) => song.title === title).id });
   const lookUp = 'POST /api/songs/:id/lyrics/lookup';
@@ -86,14 +87,17 @@ t.test('in a private house', async (t) => {
 });
 
 t.test('a rejection holds on every computer, and files win even while they are offline', async (t) => {
-  const [first, second] = [await home(t), await home(t)];
+  const first = await home(t);
+  const second = await home(t);
   await writeFile(join(first.music, '1.wav'), wav({ seconds: 1, frequency: 300, tags: tags('One') }));
   await writeFile(join(second.music, '2.wav'), wav({ seconds: 1, frequency: 400, tags: tags('Two') }));
   await writeFile(join(second.music, '2.lrc'), '[00:00.10]Our own');
   const kitchen = await startPeerOf(t, first, { cacheBytes: 0 });
   const laptop = await startPeerOf(t, second, { cacheBytes: 0 });
-  const [inKitchen, onLaptop] = [new Caller(kitchen, kitchen.core.token), new Caller(laptop, laptop.core.token)];
-  const [one, two] = [await songNamed(laptop, 'One'), await songNamed(kitchen, 'Two')];
+  const inKitchen = new Caller(kitchen, kitchen.core.token);
+  const onLaptop = new Caller(laptop, laptop.core.token);
+  const one = await songNamed(laptop, 'One');
+  const two = await songNamed(kitchen, 'Two');
   const before = lrclib.requests.length;
   const hasStatus = (wanted: number) =>
     until(

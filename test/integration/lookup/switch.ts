@@ -29,7 +29,8 @@ t.test('one switch controls the house', async (t) => {
 
   t.match(await run('network', 'set', 'lookup', 'on'), /names to LRCLIB/);
   const [first, second] = peer.core.id < other.core.id ? [peer, other] : [other, peer];
-  const [worker, successor] = [await clientOf(first), await clientOf(second)];
+  const worker = await clientOf(first);
+  const successor = await clientOf(second);
   await soon('one is chosen', () => worker.isBackgroundComputer && successor.isOn && !successor.isBackgroundComputer);
   const path = '/api/get?track_name=a&artist_name=b';
   await Promise.all([worker, successor].map((client) => client.get('lrclib', path, { bytesMax: 1_000 })));

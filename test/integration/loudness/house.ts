@@ -43,7 +43,8 @@ async function measurementsOn(peer: Peer): Promise<string[]> {
 const get = async <T>(url: string): Promise<T> => (await (await fetch(url)).json()) as T;
 
 t.test('untagged songs and cue tracks get gains on a computer without the files', { skip }, async (t) => {
-  const [attic, hall] = [await home(t), await home(t)];
+  const attic = await home(t);
+  const hall = await home(t);
   writeSong(attic.music, 'Loud', toneNeeding(-6), ['album=Reeds']);
   writeSong(attic.music, 'Quiet', toneNeeding(12), ['album=Reeds']);
   writeSong(attic.music, 'Tagged', toneNeeding(3), ['REPLAYGAIN_TRACK_GAIN=-9 dB', 'REPLAYGAIN_TRACK_PEAK=0.1']);
@@ -137,7 +138,8 @@ t.test('a busy computer measures only queued songs, and none on battery', { skip
 });
 
 t.test('the songs of a 0.4 computer are measured by another one', { skip: skip || releasedMissing() }, async (t) => {
-  const [attic, hall] = [await home(t), await home(t)];
+  const attic = await home(t);
+  const hall = await home(t);
   writeSong(attic.music, 'Old', toneNeeding(-5));
   const options = ['--data', attic.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
   const old = await startProgram(t, releasedProgram(FOURTH), [attic.music, ...options]);

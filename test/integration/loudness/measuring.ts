@@ -80,7 +80,8 @@ t.test('a song is not blamed for a disk that is gone or fails', { skip }, async 
 /** Measures a file with a shell script in place of ffmpeg. */
 async function measureWith(script: string, path: string): Promise<unknown> {
   writeFileSync(join(folder, 'ffmpeg'), `#!/bin/sh\nPATH='${process.env['PATH']}'\n${script}\n`, { mode: 0o755 });
-  const [before, other] = [process.env['PATH'], new SoundReader()];
+  const before = process.env['PATH'];
+  const other = new SoundReader();
   process.env['PATH'] = folder;
   try {
     return await other.measure(requestFor(path));

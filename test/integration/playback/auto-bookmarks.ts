@@ -11,10 +11,14 @@ import { peopleInMemory } from '../../fixtures/people.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const ANNA = profileNamed('Anna');
-const [KITCHEN, ELSEWHERE] = [contentId<DeviceId>('kitchen'), contentId<DeviceId>('elsewhere')];
+const KITCHEN = contentId<DeviceId>('kitchen');
+const ELSEWHERE = contentId<DeviceId>('elsewhere');
 const { peer, idOf } = await audiobookPeer(t);
 const library = await (await peer.core.session()).catalog.library();
-const [SET, SONG, ONE, TWO] = [idOf('DJ set'), idOf('Song 1'), idOf('Chapter 1'), idOf('Chapter 2')];
+const SET = idOf('DJ set');
+const SONG = idOf('Song 1');
+const ONE = idOf('Chapter 1');
+const TWO = idOf('Chapter 2');
 
 function watcher() {
   const { people, written } = peopleInMemory({ knowsSong: () => true, onError: (error) => t.error(error) });

@@ -10,7 +10,8 @@ import { quickly } from '../../fixtures/command.ts';
 import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-const [PHONE, KITCHEN] = [contentId<DeviceId>('phone'), contentId<DeviceId>('kitchen')];
+const PHONE = contentId<DeviceId>('phone');
+const KITCHEN = contentId<DeviceId>('kitchen');
 const TITLES = ['Alpha', 'Beta', 'Gamma'];
 
 interface House {

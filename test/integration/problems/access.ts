@@ -19,7 +19,8 @@ t.test('a house that the internet can reach keeps its playlists when it is made 
 
 t.test('a house is made private, one computer after another', async (t) => {
   const open = await computerOf(t, 'attic', 'Anna');
-  const [desk, nas] = [await computer(t, 'desk'), await computer(t, 'nas')];
+  const desk = await computer(t, 'desk');
+  const nas = await computer(t, 'nas');
   await settled(open, desk, nas);
   const contents = await contentsOf(open);
   await nas.peer.stop();

@@ -189,7 +189,8 @@ t.test('two computers on one disk need a second disk', async (t) => {
 });
 
 async function afterRetirement(t: Test): Promise<{ laptop: Home; hall: Computer }> {
-  const [laptop, hall] = [await withMusic(t, 'laptop', MUSIC), await computer(t, 'hall')];
+  const laptop = await withMusic(t, 'laptop', MUSIC);
+  const hall = await computer(t, 'hall');
   await protectedSongs(laptop, 1);
   await laptop.api.post('leave', { leaving: true });
   await expectProblem(t, hall, 'copy-only', { songs: 1 });
@@ -218,7 +219,8 @@ t.test('a deleted song is put back before its last copy gives way to a new song'
   const deleted = await writeSong(folders, 'Deleted');
   await writeSong(folders, 'Kept');
   const originals = await hashesIn(folders.music);
-  const [clock, background] = [new SkippingClock(), new BackgroundControl()];
+  const clock = new SkippingClock();
+  const background = new BackgroundControl();
   const attic = await computer(t, 'attic', folders, { clock });
   const hall = await computer(t, 'hall', undefined, { clock, background, cacheBytes: 2.5 * SONG_BYTES });
   await protectedSongs(attic, 2);

@@ -167,7 +167,8 @@ t.test('an old Node is told so in one sentence, at install and at start', async 
     });
     return [status, stdout, stderr];
   };
-  const [install, start] = ['scripts/prepare.mjs', 'build/program/spotify-peer.js'];
+  const install = 'scripts/prepare.mjs';
+  const start = 'build/program/spotify-peer.js';
   const sentence =
     'spotify-peer needs Node 20.19 or newer, but this is 20.18.3; download a newer version from https://nodejs.org\n';
   t.same(says('20.18.3', install), [1, '', sentence]);

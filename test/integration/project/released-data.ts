@@ -382,7 +382,8 @@ for (const release of [FOURTH, FIFTH, SIXTH] as const) {
   t.test(
     `${release}: a station, an alarm, a rename, scrobbling, the inbox and the full copy keep working`,
     async (t) => {
-      const [server, clock] = [await scrobbleServer(t), await clockOf(release)];
+      const server = await scrobbleServer(t);
+      const clock = await clockOf(release);
       const root = await copyOf(t, release);
       const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
       const inbox = join(root, 'music', 'inbox');

@@ -23,7 +23,8 @@ t.test(`${THIRD} and the current version share a private network`, { skip: relea
     const started = await startProgram(t, program, [folders.music, '--data', folders.data, ...options]);
     return { ...started, api: new Listener(started.http, folders) };
   };
-  const [attic, hall] = [await home(t), await home(t)];
+  const attic = await home(t);
+  const hall = await home(t);
   const tram = opus({ seconds: 1, frequency: 300, tags: { title: 'Tram', artist: 'Nora Feld', album: 'Depot' } });
   await writeFile(join(attic.music, 'tram.opus'), tram);
   await writeFile(join(hall.music, 'boats.opus'), opus({ seconds: 1, frequency: 400, tags: { title: 'Boats' } }));

@@ -28,7 +28,8 @@ t.test(
   'an old computer plays along, and its upgraded files keep their likes',
   { skip: releasedMissing() },
   async (t) => {
-    const [attic, hall] = [await home(t), await home(t)];
+    const attic = await home(t);
+    const hall = await home(t);
     const heron = { title: 'Heron', artist: 'Ida Marsh', album: 'Reeds', track: 1 };
     await writeFile(join(attic.music, 'heron.mp3'), await mp3({ seconds: 2, tags: heron }));
     for (const [album, year] of [

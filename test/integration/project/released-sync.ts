@@ -57,7 +57,9 @@ const statusOf = async ({ http }: Started): Promise<StatusJson> =>
 
 for (const release of RELEASES) {
   t.test(`large deltas pass through ${release} in both directions`, { skip: releasedMissing() }, async (t) => {
-    const [attic, hall, den] = [await home(t), await home(t), await home(t)];
+    const attic = await home(t);
+    const hall = await home(t);
+    const den = await home(t);
     const network = networkOf(t);
     const start = (program: string, { music, data }: typeof attic): Promise<Started> =>
       startProgram(t, program, [music, '--data', data, '--network', network, '--group', `${GROUP.host}:${GROUP.port}`]);
@@ -69,7 +71,8 @@ for (const release of RELEASES) {
         ({ members }) => members.some((one) => one.inSync),
       );
     await fill(attic.data, network, logOf(3_000));
-    const [first, old] = [await start(PROGRAM, attic), await start(releasedProgram(release), hall)];
+    const first = await start(PROGRAM, attic);
+    const old = await start(releasedProgram(release), hall);
     await inSync(first);
     await first.stop();
     const second = await start(PROGRAM, den);

@@ -24,7 +24,8 @@ const likesOn = async (api: Listener): Promise<string[]> =>
 const albumOf = async (api: Listener, id: string): Promise<string> => (await api.get(`songs/${id}`)).album;
 
 t.test('a WMA library of release 0.4 keeps its ids, likes and spares beside release 0.1', { skip }, async (t) => {
-  const [attic, hall] = [await home(t), await home(t)];
+  const attic = await home(t);
+  const hall = await home(t);
   const start = async (release: Release, folders: Home) => {
     const options = ['--data', folders.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
     const started = await startProgram(t, releasedProgram(release), [folders.music, ...options]);
@@ -40,7 +41,8 @@ t.test('a WMA library of release 0.4 keeps its ids, likes and spares beside rele
   const [before, old] = await Promise.all([start(FOURTH, attic), start(FIRST, hall)]);
   const tracks = await before.api.album('Reeds', 2, 'wma');
   const idOf = (title: string): string => tracks.find((track) => track.title === title)?.id as string;
-  const [heronId, puntId] = [idOf('Heron'), idOf('Punt')];
+  const heronId = idOf('Heron');
+  const puntId = idOf('Punt');
   await before.api.act('stars', { songs: [heronId, puntId], starred: true });
   const likes = [`Heron ${heronId}`, `Punt ${puntId}`];
   await eventually(() => likesOn(old.api), likes);

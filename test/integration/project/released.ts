@@ -39,7 +39,8 @@ t.test(
   { skip: releasedMissing() },
   async (t) => {
     const released = releasedProgram();
-    const [attic, hall] = [await home(t), await home(t)];
+    const attic = await home(t);
+    const hall = await home(t);
     const album = join(attic.music, 'Nora Feld', 'Blue Hour');
     await mkdir(album, { recursive: true });
     const untagged = flac({ seconds: 100, frequency: 100 });
@@ -119,7 +120,8 @@ t.test(
   `${SECOND} and the current version share accounts, corrections and queues, before and after an upgrade`,
   { skip: releasedMissing() },
   async (t) => {
-    const [attic, hall] = [await home(t), await home(t)];
+    const attic = await home(t);
+    const hall = await home(t);
     const files = {
       Attic: opus({ seconds: 1, frequency: 300, tags: { title: 'Attic' } }),
       Hall: opus({ seconds: 1, frequency: 400, tags: { title: 'Hall' } }),
@@ -171,7 +173,8 @@ t.test(
       return value.find((song) => song.title === title)?.id ?? '';
     };
     // Each version corrects and plays the song that the other one shares.
-    const [hallSong, atticSong] = [await idOn(onOld, 'Hall'), await idOn(onCurrent, 'Attic')];
+    const hallSong = await idOn(onOld, 'Hall');
+    const atticSong = await idOn(onCurrent, 'Attic');
     const device = '7'.repeat(32);
     await write(onOld, 'corrections', { profile: 'Nora', songs: [hallSong], album: 'Old' });
     await write(onCurrent, 'corrections', { profile: 'Nora', songs: [atticSong], album: 'New' });
@@ -239,7 +242,9 @@ t.test(
 
 for (const commit of RELEASES)
   t.test(`${commit} keeps working beside bookmarks, and passes them on`, { skip: releasedMissing() }, async (t) => {
-    const [attic, hall, porch] = [await home(t), await home(t), await home(t)];
+    const attic = await home(t);
+    const hall = await home(t);
+    const porch = await home(t);
     await writeFile(join(attic.music, 'song.opus'), opus({ tags: { title: 'Attic' } }));
     const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
     const old = await startProgram(t, releasedProgram(commit), [attic.music, '--data', attic.data, ...options]);
@@ -252,7 +257,8 @@ for (const commit of RELEASES)
       () => songsOf(first.httpUrl),
       ({ length }) => length === 1,
     );
-    const [anna, id] = [profileNamed('Anna'), song?.id as SongId];
+    const anna = profileNamed('Anna');
+    const id = song?.id as SongId;
     await first.core.people(({ bookmarks }) => bookmarks.save(anna, id, { positionMs: 500 }));
     await first.core.people(({ stars }) => stars.star(anna, [{ what: 'song', id }]));
     const onOld = new Listener(old.http, attic);

@@ -16,7 +16,8 @@ const othersOf = (peer: Peer) => async (): Promise<readonly string[]> =>
   (await peer.core.status()).members.map(({ state, version }) => `${state} ${version}`);
 
 t.test('the version follows a computer through upgrades and a downgrade', { skip: releasedMissing() }, async (t) => {
-  const [attic, hall] = [await home(t), await home(t)];
+  const attic = await home(t);
+  const hall = await home(t);
   const others = othersOf(await startPeerOf(t, hall, { version: '9.8.7' }));
   const options = ['--name', 'attic', '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
   const runs = async (program: string, version: string, check?: () => Promise<void>): Promise<void> => {

@@ -72,7 +72,8 @@ t.test('a house loses nothing on its way from 0.1 to this release', { skip: rele
 
     const run = (...args: string[]) =>
       promisify(execFile)(process.execPath, [program, ...args, '--data', data, '--profile', 'Anna']);
-    const [api, { id: song }] = [apiOf(computer), await songOf(computer, title)];
+    const api = apiOf(computer);
+    const { id: song } = await songOf(computer, title);
     if (files.size === 1) await run('playlist', 'create', 'Evening');
     await run('playlist', 'add', 'Evening', title);
     await api.act('stars', { songs: [song], starred: true });
@@ -105,7 +106,8 @@ t.test('a house loses nothing on its way from 0.1 to this release', { skip: rele
   const scrobbles = await scrobbleServer(t);
   /** The second computer is upgraded last, so it serves all of this to the current version for a while. */
   async function useFourthRelease() {
-    const [api, { music, data }] = [apiOf(1), homes[1]!];
+    const api = apiOf(1);
+    const { music, data } = homes[1]!;
     const { id } = await api.post('stations', { name: 'Harbour FM', url: `${scrobbles.url}/radio` });
     await api.act('alarms', { time: '07:30', timeZone: 'UTC', device: '9'.repeat(32), music: `station:${id}` });
     const ben = await logIn(1, 'Ben');
@@ -165,7 +167,8 @@ t.test('a house loses nothing on its way from 0.1 to this release', { skip: rele
         ...(await eventually(async () => (await titlesOf(`${kind}?profile=Anna`, kind)).sort(), TITLES)),
         kind,
       );
-    const [anna, ben] = [await logIn(computer, 'Anna'), await logIn(computer, 'Benjamin')];
+    const anna = await logIn(computer, 'Anna');
+    const ben = await logIn(computer, 'Benjamin');
     t.strictSame(namesOf((await anna.ask('/api/playlists')).json), ['Evening', 'Presents']);
     t.strictSame(namesOf((await anna.ask('/api/playlists/deleted')).json), ['Mistake'], 'the trash');
     const shared = (await ben.ask('/api/playlists')).json;

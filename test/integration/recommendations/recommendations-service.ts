@@ -37,7 +37,8 @@ async function houseOf(t: Test, atticOptions: Partial<PeerOptions> = {}, kitchen
     await startPeerOf(t, folders, atticOptions),
     await startPeerOf(t, await home(t), { roles: OTHER_ROLES, ...kitchenOptions }),
   ] as const;
-  const [attic, kitchen] = [await peers[0].core.session(), await peers[1].core.session()];
+  const attic = await peers[0].core.session();
+  const kitchen = await peers[1].core.session();
   await until('the kitchen knows all songs', async () => (await songsOf(peers[1])).length === SONGS);
   if (atticOptions.roles === undefined) await until('the role is held', () => kitchen.roles.holder(ROLE));
   const songs = await songsOf(peers[1]);

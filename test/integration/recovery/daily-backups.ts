@@ -14,7 +14,8 @@ t.test('a running computer saves a backup every day, and leaves other files in t
   const clock = new SkippingClock();
   // The test starts just after midnight, so that its first hour is on the same day.
   await clock.skip(DAY_MS - (clock.wall() % DAY_MS) + 1_000);
-  const [today, tomorrow] = [backupName(clock.wall()), backupName(clock.wall() + DAY_MS)];
+  const today = backupName(clock.wall());
+  const tomorrow = backupName(clock.wall() + DAY_MS);
   const { api, data, peer } = await computer(t, 'attic', undefined, { clock });
   await api.act('playlists', { name: 'Marsh' });
   const folder = join(data, 'backups');

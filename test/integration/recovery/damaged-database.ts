@@ -135,7 +135,8 @@ t.test('a gap in the middle of the commits is reported in the same way', async (
 
 t.test('status says when another computer has sent the lost changes back', async (t) => {
   const folders = await withBackup(t);
-  const [before, hall] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+  const before = await computer(t, 'attic', folders);
+  const hall = await computer(t, 'hall');
   await eventually(() => playlistsOn(hall), ['Marsh']);
   await before.api.act('playlists', { name: 'New' });
   await eventually(() => playlistsOn(hall), ['Marsh', 'New']);
@@ -152,7 +153,9 @@ t.test('status says when another computer has sent the lost changes back', async
 t.test('a kill, a restored image, a deleted database and an older release raise no alarm', async (t) => {
   const folders = await withBackup(t);
   const { data } = folders;
-  const [lastStop, stopped, killed] = [join(data, 'db', 'last-stop.json'), `${data}-stopped`, `${data}-killed`];
+  const lastStop = join(data, 'db', 'last-stop.json');
+  const stopped = `${data}-stopped`;
+  const killed = `${data}-killed`;
   const firstStop = await readFile(lastStop);
   await cp(data, stopped, { recursive: true });
   const running = await computer(t, 'attic', folders);

@@ -160,7 +160,8 @@ t.test('a database that has lost changes leaves the earlier backups alone', asyn
   const { laptop, disk, parts, nextDay } = await house(t);
   await laptop.run('storage', '--full-copy', '--folder', disk, '--with-data');
   await laptop.peer.stop();
-  const [db, earlier] = [join(laptop.data, 'db'), join(laptop.data, 'earlier')];
+  const db = join(laptop.data, 'db');
+  const earlier = join(laptop.data, 'earlier');
   await cp(db, earlier, { recursive: true });
   const later = await computer(t, 'laptop', laptop, parts);
   await later.api.act('playlists', { name: 'Lost' });
@@ -181,7 +182,8 @@ t.test('a database that has lost changes leaves the earlier backups alone', asyn
 
 t.test("a station's token stays off the disk, and a restore names the station", async (t) => {
   const { laptop, disk } = await house(t);
-  const [open, paid] = ['http://127.0.0.1/free?sid=1', 'http://127.0.0.1/jazz?token=otter-secret'];
+  const open = 'http://127.0.0.1/free?sid=1';
+  const paid = 'http://127.0.0.1/jazz?token=otter-secret';
   await laptop.api.post('stations', { name: 'Free', url: open });
   const { id } = await laptop.api.post('stations', { name: 'Paid', url: paid });
   await laptop.api.act('alarms', { time: '05:30', timeZone: 'UTC', device: 'a'.repeat(32), music: `station:${id}` });

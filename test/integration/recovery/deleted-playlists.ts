@@ -70,7 +70,8 @@ t.test(
 t.test('a deletion without a record, as released versions write it, is restored once by two computers', async (t) => {
   const folders = await home(t);
   await writeAlbum(folders.music, STANDARD);
-  let [attic, hall] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+  let attic = await computer(t, 'attic', folders);
+  let hall = await computer(t, 'hall');
   const songs = (await attic.api.album('Updraft', 4)).map(({ id }) => id).slice(0, 2);
   const id: PlaylistId = (await attic.api.act('playlists', { name: 'Old', comment: 'Kept', songs })).id;
   await eventually(() => contentsOn(hall), ['Old (Kept): String Gust']);

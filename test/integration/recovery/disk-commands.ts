@@ -42,7 +42,8 @@ t.test("another library's disk is left alone until someone agrees to a second ba
 
 t.test('--folder adds a disk while full copy is on, and moves the cache with --no-full-copy', async (t) => {
   const { laptop, disk } = await withDisk(t, ['Heron']);
-  const [blue, cache] = [join(dirname(disk), 'BLUE'), join(dirname(disk), 'cache')];
+  const blue = join(dirname(disk), 'BLUE');
+  const cache = join(dirname(disk), 'cache');
   t.equal((await laptop.run('storage', '--folder', blue)).stderr, '');
   await settled(laptop);
   for (const command of ['storage', 'status', 'safe']) {

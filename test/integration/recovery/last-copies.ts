@@ -42,7 +42,8 @@ async function retiredLaptop(t: Test) {
   // Other music stays in the folder, which would count as an unplugged disk if it were empty.
   await writeFile(join(folders.music, 'notes.flac'), 'not a song');
   const originals = await contentsOf(album);
-  const [laptop, hall] = [await computer(t, 'laptop', folders), await computer(t, 'hall')];
+  const laptop = await computer(t, 'laptop', folders);
+  const hall = await computer(t, 'hall');
   await protectedSongs(laptop, 4);
   await laptop.api.post('leave', { leaving: true });
   await eventually(async () => (await statusOf(hall)).copyOnly?.songs, 4);
@@ -160,7 +161,8 @@ for (const [owner, kept] of [
   t.test(`${kept} copies are kept for good after leaving a network whose owner was ${owner}`, async (t) => {
     const folders = await home(t);
     await writeAlbum(folders.music, STANDARD);
-    const [attic, before] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+    const attic = await computer(t, 'attic', folders);
+    const before = await computer(t, 'hall');
     await protectedSongs(before, 4);
     if (owner === 'offline') await attic.peer.stop();
     const joined = await before.peer.core.network.join(partnersCode(t), { bring: true });
@@ -183,7 +185,8 @@ t.test('before it changes networks, a computer hands its last copies to one that
 t.test('a last copy is not evicted when part of it turns out to be damaged', async (t) => {
   const folders = await home(t);
   await writeSong(folders, 'Rain');
-  const [laptop, hall] = [await computer(t, 'laptop', folders), await computer(t, 'hall')];
+  const laptop = await computer(t, 'laptop', folders);
+  const hall = await computer(t, 'hall');
   await protectedSongs(hall, 1);
   await laptop.peer.stop();
   for (const path of await cacheFiles(hall, '.chunks')) damage(path);

@@ -14,9 +14,11 @@ import { put, writtenDisk } from '../../fixtures/written-disk.ts';
 t.test('it skips readable originals and deleted songs, and finishes its own sidecars', async (t) => {
   const { base, from, to, backup } = await writtenDisk(t);
   const { root, song, sidecar } = await backup();
-  const [here, there] = [await home(t), await home(t)];
+  const here = await home(t);
+  const there = await home(t);
   async function onDisk(title: string, frequency: number): Promise<Buffer> {
-    const [name, bytes] = [`${title}/1.flac`, flac({ frequency, tags: { title } })];
+    const name = `${title}/1.flac`;
+    const bytes = flac({ frequency, tags: { title } });
     await put(join(base, name), bytes);
     const { description } = await scanFile(join(base, name));
     const fields: Partial<IndexedSong> = { ...description, sidecars: [await sidecar(`${title}/1.lrc`, title)] };
@@ -31,7 +33,8 @@ t.test('it skips readable originals and deleted songs, and finishes its own side
   await put(join(here.music, 'deleted.flac'), await onDisk('deleted', 320));
   await put(join(there.music, 'dead.flac'), await onDisk('dead', 330));
   await onDisk('new', 340);
-  const [hall, laptop] = [await computer(t, 'hall', here), await computer(t, 'laptop', there)];
+  const hall = await computer(t, 'hall', here);
+  const laptop = await computer(t, 'laptop', there);
   await protectedSongs(hall, 4);
   await rm(join(here.music, 'deleted.flac'));
   await eventually(async () => (await hall.api.get('trash')).total, 1);

@@ -29,7 +29,8 @@ async function family(t: Test) {
   const attic = await withAccounts(t, 'attic');
   await attic.api.act('playlists', { name: 'Secret', visibility: 'private' });
   await attic.api.post('playlists', { profile: 'Ben', name: 'Kites' });
-  const [own, whole] = [join(dirname(attic.music), 'own.gz'), join(dirname(attic.music), 'whole.gz')];
+  const own = join(dirname(attic.music), 'own.gz');
+  const whole = join(dirname(attic.music), 'whole.gz');
   const save = async (): Promise<void> => {
     t.match(await attic.run('backup', own, '--profile', 'Anna'), { code: 0, stdout: /^Saved Anna's/ });
     t.match(await attic.run('backup', whole), { code: 0 });

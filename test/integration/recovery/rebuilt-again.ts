@@ -82,7 +82,8 @@ for (const isPrivate of [false, true])
   );
 
 t.test('a larger database only comes first once it has restored all of the data', async (t) => {
-  const [first, disk] = [await firstLaptop(t), await newDisk(t)];
+  const first = await firstLaptop(t);
+  const disk = await newDisk(t);
   await choose(t, first, disk);
   await first.peer.stop();
   const next = await computer(t, 'next', await homeWithPlaylist(t, []));
@@ -99,7 +100,9 @@ t.test('a larger database only comes first once it has restored all of the data'
 });
 
 t.test('a house that was rebuilt from one disk carries on with the other', async (t) => {
-  const [first, red, blue] = [await firstLaptop(t), await newDisk(t), await newDisk(t)];
+  const first = await firstLaptop(t);
+  const red = await newDisk(t);
+  const blue = await newDisk(t);
   for (const disk of [red, blue]) await choose(t, first, disk);
   await deleteFirstPlaylist(first);
   await first.peer.stop();
@@ -110,7 +113,8 @@ t.test('a house that was rebuilt from one disk carries on with the other', async
 });
 
 t.test('another computer of the house comes first once it has the changes that are on the disk', async (t) => {
-  const [laptop, disk] = [await firstLaptop(t), await newDisk(t)];
+  const laptop = await firstLaptop(t);
+  const disk = await newDisk(t);
   let desk = await computer(t, 'desk');
   await hasSongs(desk, 5);
   await choose(t, laptop, disk);
@@ -138,7 +142,8 @@ t.test('another computer of the house comes first once it has the changes that a
 t.test('the latest state restores after a clock is corrected, and after a change of key', async (t) => {
   const clock = new SkippingClock();
   await clock.skip(400 * 86_400_000);
-  const [early, disk] = [await firstLaptop(t, { clock }), await newDisk(t)];
+  const early = await firstLaptop(t, { clock });
+  const disk = await newDisk(t);
   await choose(t, early, disk);
   await early.peer.stop();
   const laptop = await computer(t, 'laptop', early);
@@ -153,7 +158,8 @@ t.test('the latest state restores after a clock is corrected, and after a change
 });
 
 t.test("a catch-up renews the day's backup, under another name", async (t) => {
-  const [laptop, disk] = [await firstLaptop(t), await newDisk(t)];
+  const laptop = await firstLaptop(t);
+  const disk = await newDisk(t);
   await choose(t, laptop, disk);
   const [before] = (await readBackupDisk(disk)).backups;
   await deleteFirstPlaylist(laptop);
@@ -169,7 +175,8 @@ t.test("a catch-up renews the day's backup, under another name", async (t) => {
 
 for (const withData of [true, false])
   t.test(`a conversion moves the earlier backups ${withData ? 'with' : 'without'} consent`, async (t) => {
-    const [laptop, disk] = [await firstLaptop(t), await newDisk(t)];
+    const laptop = await firstLaptop(t);
+    const disk = await newDisk(t);
     await laptop.run('storage', '--folder', disk, '--with-data');
     t.match(await laptop.api.post('storage/data', { withData }), { error: null });
     const { path, house } = (await readBackupDisk(disk)).backups[0]!;
@@ -192,7 +199,8 @@ for (const withData of [true, false])
   });
 
 t.test('a followed playlist restores as editable, and can follow its file again', async (t) => {
-  const [folders, disk] = [await homeWithPlaylist(t, ['Owl', 'Bat', 'Moth']), await newDisk(t)];
+  const folders = await homeWithPlaylist(t, ['Owl', 'Bat', 'Moth']);
+  const disk = await newDisk(t);
   const fileOn = ({ music }: Computer): string => join(music, basename(folders.file));
   const follow = (on: Computer) => on.run('playlist', 'import', fileOn(on), '--follow', '--profile', 'Anna');
   const putBack = async (on: Computer, ...titles: string[]): Promise<void> => {

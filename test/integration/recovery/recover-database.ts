@@ -300,7 +300,8 @@ t.test("a private house's earlier backup comes first on its disk until the house
 
 t.test('damaged songs can still be repaired after a recovery, whether or not they had been noticed', async (t) => {
   const folders = await home(t);
-  const [noticed, unnoticed] = [await writeSong(folders, 'Canción'), await writeSong(folders, 'Rain')];
+  const noticed = await writeSong(folders, 'Canción');
+  const unnoticed = await writeSong(folders, 'Rain');
   const good = await hashesIn(folders.music);
   const disk = (await home(t)).music;
   const attic = await computer(t, 'attic', folders);

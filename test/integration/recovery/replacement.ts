@@ -116,8 +116,10 @@ t.test('a member moves only his own alarms, and only an owner passes on password
     await browser.send((await fresh.api.post('login-link', {})).url);
     return browser;
   };
-  const [anna, ben] = [await manager('Anna'), await manager('Ben')];
-  const [peer, self] = [old.peer.core.id, fresh.peer.core.id];
+  const anna = await manager('Anna');
+  const ben = await manager('Ben');
+  const peer = old.peer.core.id;
+  const self = fresh.peer.core.id;
   await ben.ask('/api/replacement', { peer, to: fresh.music });
   t.match(await fresh.api.get('alarms?profile=Ben'), [{ device: speakerIdOf(self) }]);
   t.match(await fresh.api.get('alarms?profile=Anna'), [{ device: speakerIdOf(peer) }]);

@@ -18,7 +18,8 @@ async function protectedAlbum(t: Test) {
   const album = await writeAlbum(folders.music, ALBUM);
   await writeFile(join(album, 'booklet.pdf'), 'Liner notes');
   await writeFile(join(album, 'rip.log'), 'No errors');
-  const [nas, hall] = [await computer(t, 'nas', folders), await computer(t, 'hall')];
+  const nas = await computer(t, 'nas', folders);
+  const hall = await computer(t, 'hall');
   await protectedSongs(nas, 1);
   return { nas, hall, before: await hashesIn(album) };
 }
@@ -65,7 +66,8 @@ t.test('removing a music folder puts its songs in the trash, and leaves its file
 });
 
 t.test("after a reinstall under the same name, the name restores only the old computer's songs", async (t) => {
-  const [old, reinstalled] = [await home(t), await home(t)];
+  const old = await home(t);
+  const reinstalled = await home(t);
   const before = await hashesIn(await writeAlbum(old.music, ALBUM));
   await writeAlbum(reinstalled.music, LATER);
   const lost = await computer(t, 'laptop', old);
@@ -91,7 +93,8 @@ t.test('only someone who could edit a playlist can restore it, and it returns wi
   };
   const restore = (who: keyof typeof as, id: string) =>
     as[who].ask('POST /api/playlists/:id/restore', { params: { id } });
-  const [visible, collaborative] = [await deleted('visible'), await deleted('collaborative')];
+  const visible = await deleted('visible');
+  const collaborative = await deleted('collaborative');
 
   for (const who of ['Gil', 'Ben', 'Nora'] as const) t.equal((await restore(who, visible)).status, 403, who);
   t.equal((await restore('Gil', collaborative)).status, 403, 'a guest');

@@ -167,7 +167,8 @@ t.test("after a rebuild from the older of two disks, the other's newer playlist 
 t.test('a disk is read once, is listed beside a hung share, and is not offered during a restore', async (t) => {
   const { laptop, disk } = await laptopWithDisk(t, SONGS);
   await laptop.peer.stop();
-  const [share, drives] = [(await home(t)).music, [disk]];
+  const share = (await home(t)).music;
+  const drives = [disk];
   const fresh = await withMusic(t, 'fresh', { 'one.flac': song(1) }, { listDrives: async () => drives });
   await disksOf(fresh);
   let release = (): void => undefined;

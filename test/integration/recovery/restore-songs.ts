@@ -34,7 +34,8 @@ t.test('an album that was deleted by mistake comes back with its cover, lyrics a
   await writeFile(join(album, 'Heron.lrc'), '[00:01.00]Grey on grey\n');
   await writeFile(join(album, 'Punt.txt'), 'Slowly down the cut\n');
   const before = await hashesIn(album);
-  const [attic, hall] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+  const attic = await computer(t, 'attic', folders);
+  const hall = await computer(t, 'hall');
   await protectedSongs(attic, 5);
   const [heron] = await attic.api.album('Reeds', 5);
   await attic.api.act('stars', { songs: [heron?.id], starred: true });
@@ -80,7 +81,8 @@ t.test('the trash holds encodings, and no moved or retagged files', async (t) =>
   await writeFile(join(folders.music, 'moved.flac'), song('Moved', 300));
   await writeFile(join(folders.music, 'retagged.flac'), song('Before', 310));
   await writeFile(join(folders.music, 'given.flac'), song('Given', 320));
-  const [attic, hall] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+  const attic = await computer(t, 'attic', folders);
+  const hall = await computer(t, 'hall');
   await protectedSongs(attic, 5);
   const original = await readFile(join(flacs, 'Heron.flac'));
 
@@ -189,7 +191,8 @@ t.test('a lost computer is restored by name after a restart, and nothing is over
 t.test('a computer that is only known through another can be named, and songs without a copy are listed', async (t) => {
   const folders = await home(t);
   await writeAlbum(folders.music, STANDARD);
-  const [nas, hall] = [await computer(t, 'nas', folders), await computer(t, 'hall', undefined, { cacheBytes: 0 })];
+  const nas = await computer(t, 'nas', folders);
+  const hall = await computer(t, 'hall', undefined, { cacheBytes: 0 });
   await eventually(async () => (await hall.peer.core.status()).members.map(({ inSync }) => inSync), [true]);
   await hall.api.album('Updraft', 4);
   await nas.peer.stop();
@@ -218,12 +221,11 @@ t.test(
   'a song that was retagged and then deleted while its copy was offline comes back with its earlier tags',
   async (t) => {
     const folders = await home(t);
-    const [path, before] = [
-      join(folders.music, 'song.flac'),
-      flac({ tags: { title: 'Before', artist: 'A', album: 'B' } }),
-    ];
+    const path = join(folders.music, 'song.flac');
+    const before = flac({ tags: { title: 'Before', artist: 'A', album: 'B' } });
     await writeFile(path, before);
-    const [attic, hall] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+    const attic = await computer(t, 'attic', folders);
+    const hall = await computer(t, 'hall');
     await protectedSongs(hall, 1);
     await hall.peer.stop();
     await writeFile(path, flac({ tags: { title: 'After', artist: 'A', album: 'B' } }));
@@ -238,7 +240,8 @@ t.test(
 );
 
 t.test("a cancelled restore leaves no partial file, and another computer's tags stand in for lost ones", async (t) => {
-  const [first, second] = [await home(t), await home(t)];
+  const first = await home(t);
+  const second = await home(t);
   const theirs = flac({ tags: { title: 'Theirs', artist: 'A', album: 'B' } });
   await writeFile(join(first.music, 'song.flac'), flac({ tags: { title: 'Ours', artist: 'A', album: 'B' } }));
   await writeFile(join(second.music, 'song.flac'), theirs);

@@ -9,7 +9,8 @@ const onLinux = { skip: process.platform !== 'linux' && 'needs Linux' };
 
 t.test('links and pipes on a disk are never opened', onLinux, async (t) => {
   const { base, backup, cache, restore, restored } = await writtenDisk(t);
-  const [old, { root, library, song }] = [await cache('attic', '0000abcd'), await backup()];
+  const old = await cache('attic', '0000abcd');
+  const { root, library, song } = await backup();
   for (const name of ['folder/1.mp3', 'link.mp3', 'pipe.mp3', 'good.mp3']) await song(name, name);
   for (const path of [
     join(root, 'Music/folder'),

@@ -32,10 +32,8 @@ t.test('what is deleted with a clock that is 400 days behind can be restored for
   let hall = await computer(t, 'hall');
   await protectedSongs(attic, 4);
   const songs = (await attic.api.album('Updraft', 4)).map(({ id }) => id);
-  const [first, second] = [
-    await hall.api.act('playlists', { name: 'Road trip', songs }),
-    await attic.api.act('playlists', { name: 'Kitchen', songs }),
-  ];
+  const first = await hall.api.act('playlists', { name: 'Road trip', songs });
+  const second = await attic.api.act('playlists', { name: 'Kitchen', songs });
   for (const each of [attic, hall]) await eventually(async () => (await each.api.get('playlists')).length, 2);
   await attic.api.post(`playlists/${first.id}/delete`, {});
   await rm(album, { recursive: true });

@@ -183,7 +183,8 @@ t.test('parts from different moments and peers add up to what the last sender ho
   const random = seededRandom(seed);
   const upTo = (most: number): number => integerBetween(random, 0, most);
   for (let round = 0; round < 8; round++) {
-    let [ann, ben] = [await open(t), await open(t)];
+    let ann = await open(t);
+    let ben = await open(t);
     const cat = await open(t);
     const write = async (): Promise<void> => {
       const keys = new Set(Array.from({ length: 1 + upTo(5) }, () => `k${upTo(30)}${upTo(9) === 0 ? '🎵' : ''}`));
@@ -215,7 +216,9 @@ t.test('parts from different moments and peers add up to what the last sender ho
 });
 
 t.test('a sender that lags behind the parts cannot finish them, but takes over if no other does', async (t) => {
-  const [ann, ben, cat] = [await open(t), await open(t), await open(t)];
+  const ann = await open(t);
+  const ben = await open(t);
+  const cat = await open(t);
   await ann.replica.write(changes(16));
   await pullAll(cat.replica, ann.replica);
   // The first part now leaves out k0, which cat still holds in its old place.
@@ -240,7 +243,9 @@ t.test('parts are discarded once the operations that they build on are gone', as
 });
 
 t.test('a pull uses parts only for a large delta, and falls back to one stream with a released version', async (t) => {
-  const [ann, ben, cat] = [await open(t), await open(t), await open(t)];
+  const ann = await open(t);
+  const ben = await open(t);
+  const cat = await open(t);
   await ann.replica.write(changes(IN_MEMORY_OPERATIONS));
   const small = linkTo(ann);
   await pullFrom(ben.replica, small, ann.self);
@@ -277,7 +282,8 @@ t.test('an origin with more epochs than fit a frame syncs, and later changes cos
 });
 
 t.test('a released version syncs origins up to its limit, and is reported as outdated beyond it', async (t) => {
-  const [ann, old] = [await open(t), await open(t)];
+  const ann = await open(t);
+  const old = await open(t);
   const origin = randomId<PeerId>();
   await addEpochs(old, origin, EPOCHS_PER_FRAME_MAX);
   t.match(await pullFrom(ann.replica, linkTo(old, { released: true }), null), { whole: true });
@@ -296,9 +302,11 @@ t.test('a released version syncs origins up to its limit, and is reported as out
 });
 
 t.test('malformed requests and parts are refused, and change nothing', async (t) => {
-  const [ann, ben] = [await open(t), await open(t)];
+  const ann = await open(t);
+  const ben = await open(t);
   await ann.replica.write(changes(8));
-  const [origin, hashes] = [idToBytes(ann.self), new Uint8Array(BUCKET_HASHES_BYTES)];
+  const origin = idToBytes(ann.self);
+  const hashes = new Uint8Array(BUCKET_HASHES_BYTES);
   const requests = [[], [origin, hashes.subarray(1), [], 1], [origin, hashes, [[1, 1]], 1]];
   for (const params of [...requests, [origin, hashes, [], PART_POSITIONS_MAX + 1]])
     await t.rejects(partFrames(ann.replica, params).next(), { code: 'BAD_MESSAGE' });

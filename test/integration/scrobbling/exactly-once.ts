@@ -12,11 +12,16 @@ import { longSong, scrobbleServer, SECRETS } from '../../fixtures/scrobble-serve
 import { GROUP, home, networkOf, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-const [SONGS, SECONDS, profile] = [100, effort({ short: 3, long: 10 }), 'Anna'];
+const SONGS = 100;
+const SECONDS = effort({ short: 3, long: 10 });
+const profile = 'Anna';
 
 t.test('every play arrives once, through outages, limits and a kill', { skip: releasedMissing() }, async (t) => {
-  const [brainz, fm] = [await scrobbleServer(t), await scrobbleServer(t)];
-  const [hall, desk, attic] = [await home(t), await home(t), await home(t)];
+  const brainz = await scrobbleServer(t);
+  const fm = await scrobbleServer(t);
+  const hall = await home(t);
+  const desk = await home(t);
+  const attic = await home(t);
   for (let i = 0; i < SONGS; i += 1) {
     const audio = longSong(`Song ${i} & é`, i);
     await writeFile(join(hall.music, `${i}.wav`), audio);
@@ -43,7 +48,8 @@ t.test('every play arrives once, through outages, limits and a kill', { skip: re
   const { value: log } = await until('0.3 has the link', SOON_MS, oldLog, (text) => text.includes('link/'));
   t.notMatch(log, /listenbrainz|lastfm|anna_b|link\/[^"]*anna/);
 
-  const [songs, [p = '']] = [await songsOf(peer), await peer.core.appPasswords()];
+  const songs = await songsOf(peer);
+  const [p = ''] = await peer.core.appPasswords();
   const expected: string[] = [];
   const playAll = async (http: string, second: number): Promise<void> => {
     const at = (first + second) * 1_000;

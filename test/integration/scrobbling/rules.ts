@@ -20,7 +20,9 @@ const tokensIn = ({ data }: Home) => readdir(join(data, 'scrobbling'));
 t.jobs = TESTS_AT_ONCE;
 
 async function setUp(t: Test, service = 'listenbrainz') {
-  const [server, where, clock] = [await scrobbleServer(t), await home(t), new SkippingClock()];
+  const server = await scrobbleServer(t);
+  const where = await home(t);
+  const clock = new SkippingClock();
   for (const [i, title] of ['One', 'Two', 'Bad', 'Short'].entries()) {
     const audio = longSong(title, i, i < 3 ? 31 : 29);
     await writeFile(join(where.music, `${title}.wav`), audio);

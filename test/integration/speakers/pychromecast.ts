@@ -54,12 +54,14 @@ function messagesOf({ received, app }: CastReceiver, omitted: readonly string[] 
   });
 }
 
-const [song, radio] = [flac({ seconds: 3, audible: true }), await mp3({ seconds: 20 })];
+const song = flac({ seconds: 3, audible: true });
+const radio = await mp3({ seconds: 20 });
 const server = createServer(({ url }, response) => (url === '/live' ? response.write(radio) : response.end(song)));
 await once(server.listen(0, '127.0.0.1'), 'listening');
 t.teardown(() => server.close().closeAllConnections());
 const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-const [first, second] = [castMedia('first', origin), castMedia('second', origin)];
+const first = castMedia('first', origin);
+const second = castMedia('second', origin);
 const missing = spawnSync(PYTHON, ['-c', 'import pychromecast']).status !== 0 && 'python3-pychromecast not installed';
 
 t.test("our messages match pychromecast's", { skip: missing || withFfmpeg.skip }, async (t) => {

@@ -192,7 +192,8 @@ test("a station's URL is only flowing once the speaker takes its audio", async (
   const { id } = await client.api('POST /api/stations', { body: { name: 'FM', url: `http://127.0.0.1:${port}/` } });
   const speaker = { renderer: await mock.client(), contentTypes: [] };
   const create = () => createMedia(peer.speakerHost, speaker, { id, isStation: true, durationMs: 0 } as never, 0);
-  const [media, other] = [await create(), await create()];
+  const media = await create();
+  const other = await create();
   await fetch(media.url, { method: 'HEAD' });
   t.equal(media.isFlowing?.(), false);
   const reader = (await fetch(media.url)).body?.getReader();

@@ -23,7 +23,8 @@ t.test('a station plays for as long as it exists and its device is there', async
   const url = 'http://radio.invalid/';
   const id = stationIdOf(url);
   await core.people(({ stations }) => stations.save({ id, name: 'FM', url, homePage: '', isLocal: false }));
-  const [present, gone] = [contentId<DeviceId>('present'), contentId<DeviceId>('gone')];
+  const present = contentId<DeviceId>('present');
+  const gone = contentId<DeviceId>('gone');
   core.house.devices.open({ id: present, type: 'speaker', person: '', isHere: true });
   const change = (device: DeviceId, update: QueueUpdate) =>
     core.remote.change({ who: profileNamed('Anna'), device }, update);

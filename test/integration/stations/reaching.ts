@@ -18,7 +18,8 @@ async function directory(t: Test, entries: unknown[], findServers: () => Promise
     [SEARCH]: json(entries),
   });
   const internet = new Internet('0', { ...TEST_INTERNET, findServers });
-  const [asked, broken] = [[] as string[], new Set<string>()];
+  const asked = [] as string[];
+  const broken = new Set<string>();
   const get = ({ origin, pathname, search }: URL) => {
     asked.push(origin);
     return internet.get(new URL(broken.has(origin) ? '/gone' : pathname + search, server.url));
@@ -31,7 +32,8 @@ async function directory(t: Test, entries: unknown[], findServers: () => Promise
 }
 
 t.test('the directory is found without SRV records', async (t) => {
-  const [all, de1] = ['all.api.radio-browser.info', 'https://de1.api.radio-browser.info'];
+  const all = 'all.api.radio-browser.info';
+  const de1 = 'https://de1.api.radio-browser.info';
   for (const findServers of [async () => [], () => Promise.reject(new Error('querySrv ECONNREFUSED'))]) {
     const { asked, broken, search } = await directory(t, [{ name: 'Jazz', url: 'http://radio.example/' }], findServers);
     t.equal((await search()).length, 1);

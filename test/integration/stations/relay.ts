@@ -20,7 +20,9 @@ const withFfmpeg = { skip: spawnSync('ffmpeg', ['-version']).error !== undefined
 const eventually = (claim: string, holds: () => boolean) => until(claim, 20_000, holds, Boolean);
 
 function tuneTo(t: Test, url: string, { isLocal = false, canConvert = false, internet = {} as InternetOptions } = {}) {
-  const [id, clock, end] = [stationIdOf(url), new SkippingClock(), new AbortController()];
+  const id = stationIdOf(url);
+  const clock = new SkippingClock();
+  const end = new AbortController();
   t.teardown(() => end.abort());
   const relay = new StationRelay({
     internet: new Internet('0', { ...TEST_INTERNET, clock, ...internet }),

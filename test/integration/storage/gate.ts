@@ -39,7 +39,8 @@ async function useFiles(folder: string) {
   await fs.mkdir(join(folder, 'album', 'disc'), { recursive: true });
   await fs.writeFile(`${path}.new`, ['one ', Buffer.from('two')]);
   await fs.rename(`${path}.new`, Buffer.from(path));
-  const [file, bytes] = [await fs.open(path, 'r+'), Buffer.from('........')];
+  const file = await fs.open(path, 'r+');
+  const bytes = Buffer.from('........');
   await file.write(Buffer.from('xON'), 1, 2, 0);
   await file.utimes(1, 2);
   await file.sync();

@@ -11,7 +11,8 @@ import { carryOut } from '../../../peer/features/uploads/store.ts';
 import { moveCache, moveCaches } from '../../../storage/cache/move-caches.ts';
 import { saveFile } from '../../../storage/files/durable.ts';
 
-const [NETWORK, OTHER_NETWORK] = ['0123abcd', '4567abcd'];
+const NETWORK = '0123abcd';
+const OTHER_NETWORK = '4567abcd';
 const failure = (code: string): Promise<never> => Promise.reject(Object.assign(new Error(code), { code }));
 
 /** @param errorOf the error code with which syncing a path fails */

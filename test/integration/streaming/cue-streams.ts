@@ -32,7 +32,8 @@ function hideFfmpeg(t: Test): void {
 
 /** One peer with an image and its sheet, and one with nothing. @param starts as a sheet writes them */
 async function house(t: Test, name: string, image: Buffer, starts: readonly string[]) {
-  const [owned, empty] = [await home(t), await home(t)];
+  const owned = await home(t);
+  const empty = await home(t);
   const tracks = starts.map((start, i) => `TRACK 0${i + 1} AUDIO\nTITLE "Part ${i + 1}"\nINDEX 01 ${start}\n`);
   await writeFile(join(owned.music, name), image);
   await writeFile(
@@ -65,7 +66,8 @@ await t.test('a FLAC image plays track by track on any computer, without ffmpeg'
   const joined = Buffer.concat(tracks.map((track) => track.subarray(WAV_HEADER_BYTES)));
   t.ok(joined.equals(wav({ seconds: 8 }).subarray(WAV_HEADER_BYTES)), 'the tracks add up to the image');
 
-  const [song, track] = [songs[1], tracks[1] as Buffer];
+  const song = songs[1];
+  const track = tracks[1] as Buffer;
   const etag = (await get(listener, song, { range: 'bytes=0-1' })).headers.get('etag');
   const rest = await get(owner, song, { range: 'bytes=100001-', 'if-range': etag });
   t.equal(rest.status, 206);

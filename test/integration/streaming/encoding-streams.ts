@@ -21,7 +21,8 @@ async function typeOf(asked: Promise<Response>): Promise<string | null> {
 }
 
 async function house(t: Test) {
-  const [lossless, lossy] = [await home(t), await home(t)];
+  const lossless = await home(t);
+  const lossy = await home(t);
   const song = { seconds: 6, tags: { ...tags('Rain'), track: 1 } };
   const flacPath = join(lossless.music, 'rain.flac');
   await writeFile(flacPath, flac({ ...song, audible: true }));
@@ -54,7 +55,9 @@ async function house(t: Test) {
 await t.test('a stream gets the best encoding that is online, and keeps it', async (t) => {
   const { id, listener, client, flacPath, get, goOffline, comeBack } = await house(t);
   const app = await MusicApp.of(listener);
-  const [early, late, range] = [{ 'user-agent': 'early' }, { 'user-agent': 'late' }, 'bytes=9000-'];
+  const early = { 'user-agent': 'early' };
+  const late = { 'user-agent': 'late' };
+  const range = 'bytes=9000-';
   const first = await get(early);
   t.ok((await bytesOf(first)).equals(await readFile(flacPath)));
 

@@ -142,7 +142,8 @@ t.test('music apps', { skip }, async (t) => {
       const wanted = { id, format: 'mp3', maxBitRate: 100 };
       const [one, two] = await Promise.all([call('stream', wanted), call('stream', wanted)]);
       t.equal(one.headers.get('content-type'), 'audio/mpeg');
-      const [whole, same] = [await bytesOf(one), await bytesOf(two)];
+      const whole = await bytesOf(one);
+      const same = await bytesOf(two);
       t.ok(whole.equals(same));
       isAbout(t, secondsOf(whole), SECONDS, 'MP3');
       isAbout(t, whole.byteLength / 12_000, SECONDS, 'at 96 kbit/s');

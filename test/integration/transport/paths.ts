@@ -53,7 +53,8 @@ const ask = async (connection: FakeConnection): Promise<Uint8Array | undefined> 
     ?.requestBytes('chunk', []);
 
 t.test('what was asked over a connection that ends is asked again over the next', { buffered: true }, async (t) => {
-  const [first, second] = [new FakeConnection('control'), new FakeConnection('control')];
+  const first = new FakeConnection('control');
+  const second = new FakeConnection('control');
   let current = first;
   const asked: unknown[] = [];
   const answer = await over(() => current).sync(PEER, async (link) => {

@@ -195,7 +195,8 @@ t.test("another computer's page undoes an upload, but only with the uploader's k
     },
   );
   await laptop.api.album('Sun', 5);
-  const [browser, path] = [new Browser(laptop.peer.httpUrl), `/api/uploads/${done.id}`];
+  const browser = new Browser(laptop.peer.httpUrl);
+  const path = `/api/uploads/${done.id}`;
   t.notMatch(JSON.stringify([await browser.ask(path), await browser.ask('/api/uploads')]), undoKey);
   for (const body of [{}, { undoKey: '0'.repeat(32) }])
     t.match(await browser.ask(`${path}/undo`, body), { status: 403 });
@@ -238,7 +239,8 @@ t.test('in a private house, the uploader and owners may undo an upload, which is
     await eventually(async () => (await uploads.act(ref, 'show')).state, 'done');
     return started;
   }
-  const [one, two] = [await uploadAsAnna('Dawn'), await uploadAsAnna('Dusk')];
+  const one = await uploadAsAnna('Dawn');
+  const two = await uploadAsAnna('Dusk');
   await eventually(async () => (await songsOf(peer)).length, 10);
   t.match(await undoAs('Ben', one), { status: 403 });
   t.match(await undoAs('Anna', one), { status: 200 });
@@ -256,7 +258,8 @@ t.test(
     const { uploads } = peer.features.uploads;
     await api.post('inbox', { path });
     const uploadOf = (album: string) => uploadTo(peer.httpUrl, { 'a.flac': song(album, 'One') }, { profile: 'Anna' });
-    const [one, two] = [await uploadOf('East'), await uploadOf('West')];
+    const one = await uploadOf('East');
+    const two = await uploadOf('West');
     const recent = async (): Promise<number> => (await uploads.list()).recent.length;
     const undoAs = async (name: string, { id }: UploadJson) =>
       (await browserOf(peer, name)).ask(`/api/uploads/${id}/undo`, {});

@@ -37,7 +37,8 @@ t.test(
 );
 
 t.test('a cached song does not count once the network stops keeping copies', async (t) => {
-  const [nas] = [await computer(t, 'nas'), await computer(t, 'hall')];
+  const nas = await computer(t, 'nas');
+  await computer(t, 'hall');
   await nas.run('folders', 'inbox', nas.music);
   const { id } = await uploadTo(nas.peer.httpUrl, { 'a.flac': flac({ seconds: 1, tags: tags('Gust') }) });
   const report = (): Promise<UploadJson> => nas.api.get(`uploads/${id}`);

@@ -48,7 +48,8 @@ async function house(t: Test) {
   const mp3s = await writeAlbum(homes[0].music, { ...REEDS, format: 'mp3' });
   await writeAlbum(homes[0].music, CONCERT);
   const peers = [await startPeerOf(t, homes[0]), await startPeerOf(t, homes[1])] as const;
-  const [anna, other] = [new Listener(peers[0].httpUrl, homes[0]), new Listener(peers[1].httpUrl, homes[1])];
+  const anna = new Listener(peers[0].httpUrl, homes[0]);
+  const other = new Listener(peers[1].httpUrl, homes[1]);
   await other.album('Reeds', 3, 'mp3');
   const [heron, punt, sluice] = (await anna.album('Reeds', 3, 'mp3')).map(({ id }) => id);
   await anna.act('stars', { songs: [heron], starred: true });
@@ -186,7 +187,8 @@ t.test('pages are told when a liked song gets a better file', async (t) => {
 t.test('each track of a cue sheet has its own user data, which survives splitting the image', async (t) => {
   const where = await home(t);
   const titles = ['Quay', 'Buoy', 'Mooring'];
-  const [image, sheet] = [join(where.music, 'disc.flac'), join(where.music, 'disc.cue')];
+  const image = join(where.music, 'disc.flac');
+  const sheet = join(where.music, 'disc.cue');
   await writeFile(image, flac({ seconds: 3 }));
   await writeFile(sheet, cueSheet('disc.flac', titles));
   const anna = new Listener((await startPeerOf(t, where)).httpUrl, where);

@@ -13,8 +13,10 @@ import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const ANNA = profileNamed('Anna');
-const [MP3, FLAC] = [contentId<SongId>('mp3'), contentId<SongId>('flac')];
-const [ATTIC, HALL] = [contentId<PeerId>('attic'), contentId<PeerId>('hall')];
+const MP3 = contentId<SongId>('mp3');
+const FLAC = contentId<SongId>('flac');
+const ATTIC = contentId<PeerId>('attic');
+const HALL = contentId<PeerId>('hall');
 const KEY = BOOKMARK_KEY.of({ profile: ANNA.profile, song: MP3 });
 const options = { knowsSong: () => true, onError: (error: unknown) => t.error(error) };
 

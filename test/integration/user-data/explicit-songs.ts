@@ -41,7 +41,9 @@ async function logIn(peer: Peer, name: string) {
       (await caller.ask('GET /api/queues/:person/:id/songs', { params })).json.map?.(labelOf),
   };
 }
-const [nora, ben, benOnFirst] = [await logIn(first, 'Nora'), await logIn(second, 'Ben'), await logIn(first, 'Ben')];
+const nora = await logIn(first, 'Nora');
+const ben = await logIn(second, 'Ben');
+const benOnFirst = await logIn(first, 'Ben');
 const explicitIn = (labels: readonly string[]): string[] => labels.filter((label) => label.endsWith('explicit'));
 const suggested = (json: any): string[] => (json.suggestions ?? json).map(({ song }: any) => labelOf(song));
 
@@ -133,7 +135,8 @@ t.test('the setting survives a rename, a restart and moves', async (t) => {
 });
 
 t.test('a backup turns them off, and never on', async (t) => {
-  const [old, fresh] = [computer(t), computer(t)];
+  const old = computer(t);
+  const fresh = computer(t);
   const who = old.people.profiles.named('Ben');
   await old.people.privacy.set(who, 'explicit-off', false);
   const earlier = await backupOf(old);

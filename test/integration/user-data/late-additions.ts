@@ -10,7 +10,8 @@ const [A, B, C] = ['a', 'b', 'c'].map((digit) => digit.repeat(16));
 t.test('an addition with item ids happens once', async (t) => {
   const folders = await home(t);
   await writeAlbum(folders.music, STANDARD);
-  const [attic, hall] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+  const attic = await computer(t, 'attic', folders);
+  const hall = await computer(t, 'hall');
   const [song] = (await hall.api.album('Updraft', 4)).map(({ id }) => id);
   const { id } = await attic.api.act('playlists', { name: 'Trip' });
   const add = ({ api }: Computer, items: unknown[], more = {}) =>

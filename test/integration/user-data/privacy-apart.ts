@@ -8,7 +8,8 @@ import { closedPeer } from '../../fixtures/closed-house.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
 
-const [ANNA, BEN] = [profileNamed('Anna'), profileNamed('Ben')];
+const ANNA = profileNamed('Anna');
+const BEN = profileNamed('Ben');
 const PRIVATE = ['anna private true', 'ben collaborative false'];
 
 const settingsOn = ({ peer }: Computer) =>
@@ -29,7 +30,8 @@ async function lastWritten({ peer }: Computer, prefix: string) {
 }
 
 t.test('a restriction beats a busier computer, moves to another household, and can be lifted there', async (t) => {
-  let [busy, quiet] = [await computer(t, 'busy'), await computer(t, 'quiet')];
+  let busy = await computer(t, 'busy');
+  let quiet = await computer(t, 'quiet');
   const create = (who: typeof ANNA) => busy.peer.core.people(({ playlists }) => playlists.create(who, { name: 'Mix' }));
   await create(ANNA);
   await create(BEN);

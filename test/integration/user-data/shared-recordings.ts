@@ -18,12 +18,15 @@ const titlesOf = (entries: readonly { song: SongJson }[]): string[] => entries.m
 const allBut = (...titles: string[]): string[] => ALL_TITLES.filter((title) => !titles.includes(title));
 
 t.test('three albums on two computers', async (t) => {
-  const [one, two] = [await home(t), await home(t)];
+  const one = await home(t);
+  const two = await home(t);
   const standardFolder = await writeAlbum(one.music, STANDARD);
   const bestFolder = await writeAlbum(one.music, BEST_OF);
   await writeAlbum(two.music, DELUXE);
-  const [peer, second] = [await startPeerOf(t, one), await startPeerOf(t, two)];
-  const [anna, other] = [new Listener(peer.httpUrl, one), new Listener(second.httpUrl, two)];
+  const peer = await startPeerOf(t, one);
+  const second = await startPeerOf(t, two);
+  const anna = new Listener(peer.httpUrl, one);
+  const other = new Listener(second.httpUrl, two);
   const albumsOn = async (each: Listener) => {
     const albums = [];
     for (const { album, titles } of [STANDARD, DELUXE, BEST_OF]) albums.push(await each.album(album, titles.length));
@@ -176,7 +179,8 @@ t.test('three albums on two computers', async (t) => {
 });
 
 t.test(`${SECOND} understands what was picked from a deluxe edition`, { skip: releasedMissing() }, async (t) => {
-  const [one, two] = [await home(t), await home(t)];
+  const one = await home(t);
+  const two = await home(t);
   for (const album of [STANDARD, DELUXE]) await writeAlbum(one.music, album);
   const anna = new Listener((await startPeerOf(t, one)).httpUrl, one);
   const options = ['--data', two.data, '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];

@@ -24,7 +24,8 @@ t.test('damaged copies are replaced before it is safe to leave, and every song c
   await before.peer.stop();
   const background = new BackgroundControl().hold('copies');
   const nas = await computer(t, 'nas', before, { background });
-  const [chunks, edges] = [await cacheFiles(nas, '.chunks'), await cacheFiles(nas, '.edges')];
+  const chunks = await cacheFiles(nas, '.chunks');
+  const edges = await cacheFiles(nas, '.edges');
   damage(chunks[0] as string);
   damage(edges[1] as string, 84);
   await rm(chunks[2] as string);
@@ -88,10 +89,8 @@ t.test(
     const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
     await startProgram(t, program, [nas.music, '--data', nas.data, '--name', 'nas', ...network]);
     await protectedSongs(laptop, 2);
-    const [chunks, edges] = [
-      (await cacheFiles(nas, '.chunks'))[0] as string,
-      (await cacheFiles(nas, '.edges'))[1] as string,
-    ];
+    const chunks = (await cacheFiles(nas, '.chunks'))[0] as string;
+    const edges = (await cacheFiles(nas, '.edges'))[1] as string;
     const read = async (): Promise<Buffer> =>
       Buffer.concat([(await readFile(chunks)).subarray(-200_000), await readFile(edges)]);
     const good = await read();

@@ -21,10 +21,13 @@ const notVerifying = async (on: Computer): Promise<string[]> =>
   (await stateOf(on)).notVerifying.map(({ name, reason }) => `${name}: ${reason}`);
 
 t.test('the check continues where it was, finds a damaged copy, and status remembers the result', async (t) => {
-  const [here, there] = [await home(t), await home(t)];
-  const [hail, rain] = [await writeSong(here, 'Hail'), await writeSong(here, 'Rain')];
+  const here = await home(t);
+  const there = await home(t);
+  const hail = await writeSong(here, 'Hail');
+  const rain = await writeSong(here, 'Rain');
   await writeSong(there, 'Snow');
-  const [first, laptop] = [await computer(t, 'nas', here), await computer(t, 'laptop', there)];
+  const first = await computer(t, 'nas', here);
+  const laptop = await computer(t, 'laptop', there);
   await protectedSongs(first, 3);
   t.match((await first.run('status')).stdout, /^verified +never$/m);
   await Promise.all([first.peer.stop(), laptop.peer.stop()]);
@@ -67,7 +70,8 @@ t.test('the check continues where it was, finds a damaged copy, and status remem
 });
 
 t.test('turning the check off is remembered, and shown on the other computers', async (t) => {
-  const [nas, first] = [await computer(t, 'nas'), await computer(t, 'laptop')];
+  const nas = await computer(t, 'nas');
+  const first = await computer(t, 'laptop');
   t.match((await first.run('storage')).stdout, /^verify +once a month$/m);
   t.match((await first.run('storage', '--no-verify')).stdout, /^verify +off$/m);
   t.same(...(await eventually(() => notVerifying(nas), ['laptop: off'])));
@@ -85,7 +89,8 @@ t.test('turning the check off is remembered, and shown on the other computers', 
 
 t.test(`status names a computer that runs ${THIRD}`, { skip: releasedMissing() }, async (t) => {
   const program = releasedProgram(THIRD);
-  const [nas, { music, data }] = [await computer(t, 'nas'), await home(t)];
+  const nas = await computer(t, 'nas');
+  const { music, data } = await home(t);
   const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
   await startProgram(t, program, [music, '--data', data, '--name', 'attic', ...network]);
   t.same(...(await eventually(() => notVerifying(nas), ['attic: older-release'])));

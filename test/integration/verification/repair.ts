@@ -21,15 +21,19 @@ const play = async ({ peer }: Computer, id: string): Promise<Buffer> =>
 
 t.test('damaged and truncated originals play from their copies until they are repaired', async (t) => {
   const folders = await home(t);
-  const [rain, snow] = [await writeSong(folders, 'Rain'), await writeSong(folders, 'Snow')];
+  const rain = await writeSong(folders, 'Rain');
+  const snow = await writeSong(folders, 'Snow');
   await writeSong(folders, 'Hail');
-  const [goodRain, goodSnow] = [await readFile(rain), await readFile(snow)];
+  const goodRain = await readFile(rain);
+  const goodSnow = await readFile(snow);
   const good = await hashesIn(folders.music);
   const { mtimeMs } = await stat(rain);
   let laptop = await computer(t, 'laptop', folders);
   let nas = await computer(t, 'nas');
   for (const each of [nas, laptop]) await protectedSongs(each, 3);
-  const [ids, rainId, snowId] = [await idsOn(laptop), await idOf(laptop, 'Rain'), await idOf(laptop, 'Snow')];
+  const ids = await idsOn(laptop);
+  const rainId = await idOf(laptop, 'Rain');
+  const snowId = await idOf(laptop, 'Snow');
 
   damage(rain);
   t.ok((await play(laptop, rainId)).equals(goodRain));

@@ -17,7 +17,8 @@ async function verify(on: Computer, ...words: string[]): Promise<VerifyJson & { 
 
 t.test('a damaged original is named and remembered, and does not become the song', async (t) => {
   const folders = await home(t);
-  const [rain] = [await writeSong(folders, 'Rain'), await writeSong(folders, 'Snow')];
+  const rain = await writeSong(folders, 'Rain');
+  await writeSong(folders, 'Snow');
   await writeFile(join(folders.music, 'notes.mp3'), 'not audio');
   const good = await readFile(rain);
   const first = await computer(t, 'nas', folders);
@@ -57,7 +58,8 @@ t.test('a damaged copy is replaced, or reported until a computer with the song i
   const laptop = await computer(t, 'laptop', folders);
   const first = await computer(t, 'nas');
   await protectedSongs(first, 1);
-  const [[chunks], [edges]] = [await cacheFiles(first, '.chunks'), await cacheFiles(first, '.edges')];
+  const [chunks] = await cacheFiles(first, '.chunks');
+  const [edges] = await cacheFiles(first, '.edges');
   damage(chunks as string);
   damage(chunks as string, -600_000);
   damage(edges as string, 84);

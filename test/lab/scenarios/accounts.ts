@@ -105,7 +105,8 @@ t.test('people of a closed house', { skip: skip || programMissing(), timeout: TE
   await t.test(
     'two sides add one name, change one password and remove a person, and agree when they meet',
     async (t) => {
-      const [here, there] = [others.slice(0, others.length / 2), others.slice(others.length / 2)];
+      const here = others.slice(0, others.length / 2);
+      const there = others.slice(others.length / 2);
       await lab.partition(
         ...([here, there].map((side) => side.map(({ host }) => host)) as [Api['host'][], Api['host'][]]),
       );

@@ -31,15 +31,19 @@ t.test(
   async (t) => {
     const lab = await Lab.create({ name: 'hung-share', hosts: 2 });
     t.teardown(() => lab.close());
-    const [host, otherHost] = [lab.host(1), lab.host(2)];
-    const [nas, local, extra] = [musicFolder(host, 'nas'), musicFolder(host), musicFolder(host, 'extra')];
+    const host = lab.host(1);
+    const otherHost = lab.host(2);
+    const nas = musicFolder(host, 'nas');
+    const local = musicFolder(host);
+    const extra = musicFolder(host, 'extra');
     const sounds = new Map<string, Buffer>();
     const write = (folder: string, title: string, bytes = 200_000): void => {
       const file = wav({ title, artist: 'Patience', album: 'Waiting' }, title, bytes);
       sounds.set(title, soundOf(file));
       writeFileSync(join(folder, `${title}.wav`), file);
     };
-    const [copied, single] = [titles('Copied'), titles('Single')];
+    const copied = titles('Copied');
+    const single = titles('Single');
     for (const title of [...copied, ...single, 'Spare']) write(nas, title);
     write(nas, 'Long', LONG_BYTES);
     write(local, 'Local');
@@ -48,7 +52,8 @@ t.test(
     const start = (folders: readonly string[]) => startPeer(host, { folders, args: NO_COPIES });
     const other = await startPeer(otherHost, { folders: [musicFolder(otherHost)], args: NO_COPIES });
     let peer = await start([share.path, local]);
-    const [here, there] = [await apiOf(peer), await apiOf(other)];
+    const here = await apiOf(peer);
+    const there = await apiOf(other);
     const { songs } = await agree([peer, other], sounds.size, PATIENCE_MS);
 
     const eventually = (claim: string, holds: () => Promise<unknown>) => until(claim, PATIENCE_MS, holds, Boolean);

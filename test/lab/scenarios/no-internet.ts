@@ -12,7 +12,8 @@ import { until } from '../until.ts';
 
 const PATIENCE_MS = 120_000;
 const TEST_MS = 900_000;
-const [ROUTER, COMPUTER] = ['192.168.1.1', '192.168.1.10'];
+const ROUTER = '192.168.1.1';
+const COMPUTER = '192.168.1.10';
 /** A public address, which the lab gives to the router. Only the test itself sends to it. */
 const MARKER = '198.51.100.7';
 const DNS_PORT = 53;

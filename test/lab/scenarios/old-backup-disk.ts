@@ -21,8 +21,11 @@ t.test(
   async (t) => {
     const lab = await Lab.create({ name: 'old-backup-disk', hosts: 2 });
     t.teardown(() => lab.close());
-    const [laptop, attic] = [lab.host(1), lab.host(2)];
-    const [music, expected, bin] = [musicFolder(laptop), musicFolder(laptop, 'expected'), musicFolder(laptop, 'bin')];
+    const laptop = lab.host(1);
+    const attic = lab.host(2);
+    const music = musicFolder(laptop);
+    const expected = musicFolder(laptop, 'expected');
+    const bin = musicFolder(laptop, 'bin');
     const shell = async (line: string) => String(await laptop.run('sh', ['-c', line])).trim();
     await shell(`mkdir ${USB} /run/disk && mount -t tmpfs tmpfs /run/disk && mount --bind /run/disk ${USB}`);
     await fill(music, ALBUMS);

@@ -152,7 +152,8 @@ t.test('a house that describes its songs', { skip: skip || programMissing(), tim
       (count) => count === SONGS,
     );
     await single.process.kill();
-    const [together, byOne] = [await soundsKnownTo(first, 'home'), await soundsKnownTo(alone, 'alone')];
+    const together = await soundsKnownTo(first, 'home');
+    const byOne = await soundsKnownTo(alone, 'alone');
     const twice = [...together.values()].reduce((sum, sounds) => sum + sounds.length - 1, 0);
     t.ok(twice <= IN_PROGRESS, `${twice} songs were described twice`);
     t.equal(together.size, SONGS);

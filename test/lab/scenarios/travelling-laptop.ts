@@ -108,7 +108,8 @@ t.test('a laptop leaves home and comes back', options, async (t) => {
       );
 
       const received = async (): Promise<number> => (await sites.traffic(hotel)).receivedBytes;
-      const [before, startedAt] = [await received(), performance.now()];
+      const before = await received();
+      const startedAt = performance.now();
       const playing = fetchOriginal(laptop, song?.id ?? '', { timeoutMs: PATIENCE_MS });
       await until('the song is under way', PATIENCE_MS, received, (bytes) => bytes - before > UNDER_WAY_BYTES);
       await (how === 'killed' ? atHome[index].process.kill('SIGKILL') : sites.lab.cable(host, 'down'));

@@ -79,7 +79,8 @@ t.test('a fragment stands in for the song that it grew into, until that is on th
 });
 
 t.test('a fragment is removed only if the longer file was read back intact', async (t) => {
-  const [entry, successor] = [stored('a1', { state: 'retagged' }), stored('c1')];
+  const entry = stored('a1', { state: 'retagged' });
+  const successor = stored('c1');
   const index = indexOf(entry, stored('b1', { song: 'z', state: 'deleted' }), successor);
   const planned = outgrown(index, (each) => longerSongsOf(each, afterGrowth({ live: 'c' })));
   t.strictSame(planned, [{ entry, successor }]);

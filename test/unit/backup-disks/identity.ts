@@ -36,7 +36,8 @@ t.test('each file restores the other, and the backup does not become a clone', a
 
 t.test('a copy is a clone, even with only the spare file', async (t) => {
   const root = await backup(t);
-  const [copy, birthMs] = [`${root} copy`, await birthOf(root)];
+  const copy = `${root} copy`;
+  const birthMs = await birthOf(root);
   await cp(root, copy, { recursive: true });
   t.equal(wereCreatedApart(birthMs, await birthOf(copy)), birthMs > 0);
   await rm(join(copy, OURS, 'disk.json'));

@@ -25,10 +25,8 @@ t.test('new names are composed and allowed on Windows, but existing albums stay 
 t.test("a song under a Mac's spelling restores and counts", { skip: process.platform !== 'linux' }, async (t) => {
   const { backup, restore, restored } = await writtenDisk(t);
   const { root, song } = await backup();
-  const [name, onMac] = [
-    'Bjo\u0308rk Jr./"*:<>?|.mp3',
-    'Music/Björk Jr\uf029/\uf020\uf021\uf022\uf023\uf024\uf025\uf027.mp3',
-  ];
+  const name = 'Bjo\u0308rk Jr./"*:<>?|.mp3';
+  const onMac = 'Music/Björk Jr\uf029/\uf020\uf021\uf022\uf023\uf024\uf025\uf027.mp3';
   await song(name, 'one');
   await mkdir(join(root, onMac, '..'));
   await rename(join(root, 'Music', name), join(root, onMac));
@@ -42,7 +40,8 @@ t.test("a song under a Mac's spelling restores and counts", { skip: process.plat
 });
 
 t.test('a read-only drive is not offered', async (t) => {
-  const [writable, readOnly] = [await temporaryFolder(t), await temporaryFolder(t)];
+  const writable = await temporaryFolder(t);
+  const readOnly = await temporaryFolder(t);
   t.teardown(failWith('EROFS', readOnly, ['access']).resume);
   t.strictSame(
     (await describeDrives([writable, readOnly], [])).map(({ path }) => path),

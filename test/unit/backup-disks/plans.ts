@@ -124,7 +124,8 @@ t.test('a conversion writes the missing paths, and reads back tags, audio and si
 });
 
 t.test("a conversion leaves other people's files, and the covers that are still needed", async (t) => {
-  const [song, front] = ['a'.repeat(32), 'f'.repeat(32)];
+  const song = 'a'.repeat(32);
+  const front = 'f'.repeat(32);
   const names = [`${song}.label`, `${song}.${front}.uses`, `${front}.companion`, `${song}.new`, 'notes.new'];
   t.strictSame(convert.temporaryFiles(names), [`${song}.new`]);
   t.strictSame(convert.songFiles(names), [`${song}.${front}.uses`, `${song}.label`]);

@@ -69,7 +69,8 @@ for (const isEmptied of [true, false])
 
 t.test('two files with the same audio are both converted', async (t) => {
   const { backup, cache, restore, restored } = await writtenDisk(t);
-  const [{ root }, { folder, song }] = [await backup(), await cache('attic', '0123abcd')];
+  const { root } = await backup();
+  const { folder, song } = await cache('attic', '0123abcd');
   const { chunks } = await song('Album/1.mp3', 'album:one');
   const payload = payloadOfName(basename(chunks));
   const first = await readLabel(folder, payload);

@@ -60,7 +60,8 @@ t.test('a file with the wrong contents neither appears nor counts', async (t) =>
 
 t.test('damage to different lines of both copies of the index loses nothing, and is repaired', async (t) => {
   const { root } = await withTwoSongs(t);
-  const [first, second] = [join(root, '.spotify-peer/index-1.txt'), join(root, '.spotify-peer/index-2.txt')];
+  const first = join(root, '.spotify-peer/index-1.txt');
+  const second = join(root, '.spotify-peer/index-2.txt');
   await writeFile(first, (await readFile(first, 'utf8')).replace('a.mp3', 'x.mp3'));
   await writeFile(second, (await readFile(second, 'utf8')).slice(0, -20));
   await (await connect(root)).backup.compact();
@@ -70,7 +71,8 @@ t.test('damage to different lines of both copies of the index loses nothing, and
 
 t.test('reading a copy of the index stops after too much junk', async (t) => {
   const { root } = await withTwoSongs(t);
-  const [first, second] = [join(root, '.spotify-peer/index-1.txt'), join(root, '.spotify-peer/index-2.txt')];
+  const first = join(root, '.spotify-peer/index-1.txt');
+  const second = join(root, '.spotify-peer/index-2.txt');
   const index = await readFile(first, 'utf8');
   await writeFile(second, '');
   const cases = [
@@ -95,7 +97,8 @@ t.test('an index counts as lost until it has been rebuilt, but not while one cop
 });
 
 t.test('a song behind a link neither verifies nor counts, and is written again', async (t) => {
-  const [{ root, add, backup }, outside] = [await withTwoSongs(t), join(await temporaryFolder(t), 'Artist')];
+  const { root, add, backup } = await withTwoSongs(t);
+  const outside = join(await temporaryFolder(t), 'Artist');
   await add('Music/Artist/Album/c.mp3', 'three');
   await rename(join(root, 'Music/Artist'), outside);
   await symlink(outside, join(root, 'Music/Artist'), 'junction');
@@ -124,7 +127,8 @@ t.test('a file that has just been edited is not removed', async (t) => {
 });
 
 t.test('a song whose path is too long, or leads through a link, is stored elsewhere in the backup', async (t) => {
-  const [{ root, add, paths }, outside] = [await withTwoSongs(t), await temporaryFolder(t)];
+  const { root, add, paths } = await withTwoSongs(t);
+  const outside = await temporaryFolder(t);
   await symlink(outside, join(root, 'Music/link'), 'junction');
   await add('Music/link/c.mp3', 'three');
   await add(`Music/${'long'.repeat(100)}.mp3`, 'four');
@@ -135,7 +139,8 @@ t.test(
   'a new file that a power cut left under two names loses both, and a stranger at such a path stays',
   async (t) => {
     const { root, backup } = await withTwoSongs(t);
-    const [twin, waiting] = ['.spotify-peer/incoming/1', '.spotify-peer/incoming/2'];
+    const twin = '.spotify-peer/incoming/1';
+    const waiting = '.spotify-peer/incoming/2';
     await noteRenames(backup, [
       [twin, 'Music/c.mp3'],
       [waiting, 'Music/d.mp3'],

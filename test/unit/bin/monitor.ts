@@ -115,7 +115,8 @@ t.test('every beat names its pace, and a release that cannot rest is always acti
 
 t.test('an election and a hand-over are news once, and not for who has just begun to listen', async (t) => {
   const heard = listener();
-  const [first, second] = [new Talker({ peer: kitchen }), new Talker({ peer: study })];
+  const first = new Talker({ peer: kitchen });
+  const second = new Talker({ peer: study });
   const newsOf = (bytes: Uint8Array): unknown => heard.hear(datagram(bytes))?.news;
   const claims = [{ role: 'music', number: 1 }] as const;
   t.same(newsOf(first.beat({ coordinator: kitchen, term: 4, claims })), []);
@@ -132,7 +133,8 @@ t.test('an election and a hand-over are news once, and not for who has just begu
 
 t.test('operations stand in the order of all machines, and a late one says so', async (t) => {
   const heard = listener();
-  const [one, other] = [new Talker({ peer: kitchen }), new Talker({ peer: study })];
+  const one = new Talker({ peer: kitchen });
+  const other = new Talker({ peer: study });
   const late = other.operation(3, 'playlist/x', null);
   const star = one.operation(8, `star/anna/song/${kitchen}`, MARK.encode({ number: 0, rest: [] }));
   t.match(heard.hear(datagram(star, 0, 'catalog')), { overtaken: 0, isRepeated: false });
@@ -154,7 +156,8 @@ t.test('operations stand in the order of all machines, and a late one says so', 
 t.test('what cannot be read is told with reason and sender', async (t) => {
   const heard = listener();
   const talker = new Talker();
-  const [sealed, altered] = [talker.beat(), talker.beat()];
+  const sealed = talker.beat();
+  const altered = talker.beat();
   altered[60] = (altered[60] as number) ^ 1;
   const strange = new Talker({ network: openNetwork('next door') }).beat();
   for (const bytes of [

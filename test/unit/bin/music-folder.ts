@@ -26,7 +26,8 @@ t.test('the folder that the desktop names is shared, else the one called Music',
   t.equal(await found(home), join(home, 'Musik'));
   writeFileSync(join(home, '.config', 'user-dirs.dirs'), `XDG_MUSIC_DIR="${join(home, 'Voice memos')}"`);
   t.equal(await found(home), join(home, 'Voice memos'), 'also by its whole path');
-  const [line, quoted] = ['XDG_MUSIC_DIR="$HOME/The \\"\\$HOME\\" tapes"\n', join(home, 'The "$HOME" tapes')];
+  const line = 'XDG_MUSIC_DIR="$HOME/The \\"\\$HOME\\" tapes"\n';
+  const quoted = join(home, 'The "$HOME" tapes');
   mkdirSync(quoted);
   writeFileSync(join(home, '.config', 'user-dirs.dirs'), line);
   t.equal(await found(home), quoted, 'as a shell reads it');

@@ -3,7 +3,8 @@ import t from 'tap';
 import { type BootId, type PeerId, randomId } from '../../../lib/ids.ts';
 import { Election, LISTEN_MS } from '../../../peer/coordination/election.ts';
 
-const [coordinator, self] = [randomId<PeerId>(), randomId<PeerId>()];
+const coordinator = randomId<PeerId>();
+const self = randomId<PeerId>();
 const newcomer = (): Election => new Election({ self, random: () => 0, stored: { term: 0, coordinator: null } });
 
 function claimsAfterStart(election: Election): boolean {

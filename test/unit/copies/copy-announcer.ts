@@ -7,8 +7,12 @@ import type { CacheEvents } from '../../../storage/cache/chunk-cache.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 
 t.test('new copies are announced together and held until then, while losses never wait', async (t) => {
-  const [kept, lost, played] = ['kept', 'lost', 'played'] as [PayloadId, PayloadId, PayloadId];
-  const [clock, complete, held] = [new ManualClock(), new Set([kept, lost, played]), new Set<PayloadId>()];
+  const kept = 'kept' as PayloadId;
+  const lost = 'lost' as PayloadId;
+  const played = 'played' as PayloadId;
+  const clock = new ManualClock();
+  const complete = new Set([kept, lost, played]);
+  const held = new Set<PayloadId>();
   const announced: string[] = [];
   let events: Partial<CacheEvents> = {};
   let written = (): void => undefined;

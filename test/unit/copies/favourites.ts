@@ -3,7 +3,8 @@ import t from 'tap';
 import { Favourites } from '../../../peer/copies/planning/favourites.ts';
 
 t.test('a like updates the weights without reading the history again', async (t) => {
-  let [liked, historyReads] = [['played', 'dropped', 'kept'], 0];
+  let liked = ['played', 'dropped', 'kept'];
+  let historyReads = 0;
   const favourites = new Favourites({
     clock: { now: () => 0 },
     catalog: {

@@ -6,8 +6,10 @@ import { systemClock } from '../../../lib/time.ts';
 import { Keeping } from '../../../peer/copies/keeping.ts';
 
 t.test('a copy becomes the last one even if the catalog is busy when its original fails', async (t) => {
-  const [self, owner] = [contentId<PeerId>('self'), contentId<PeerId>('owner')];
-  const [healthy, failing] = [contentId<PayloadId>('healthy'), contentId<PayloadId>('failing')];
+  const self = contentId<PeerId>('self');
+  const owner = contentId<PeerId>('owner');
+  const healthy = contentId<PayloadId>('healthy');
+  const failing = contentId<PayloadId>('failing');
   const unreadable = new Set<string>();
   const songOf = (id: string) => ({
     id,

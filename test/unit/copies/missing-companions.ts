@@ -82,7 +82,8 @@ const settled = async (): Promise<void> => {
 
 t.test('a machine that comes while its cover is fetched is not asked for it again', async (t) => {
   const it = world(t);
-  const [first, second] = [copiedSong(ANN), copiedSong(ANN)];
+  const first = copiedSong(ANN);
+  const second = copiedSong(ANN);
   const { give } = it;
   it.give = async (file) => {
     it.comes(ANN);

@@ -5,7 +5,8 @@ import { SharedTrust } from '../../../peer/members/shared-trust.ts';
 import type { Connection, RequestContext } from '../../../peer/transport/stream/connection.ts';
 import { CAFE, computerOnLan, HIDDEN, type World } from '../../fixtures/simulated-lan.ts';
 
-const [LAPTOP, OTHER] = [contentId<PeerId>('laptop'), contentId<PeerId>('other')];
+const LAPTOP = contentId<PeerId>('laptop');
+const OTHER = contentId<PeerId>('other');
 
 interface Situation {
   readonly laptopKnowsOther?: boolean;

@@ -270,7 +270,8 @@ t.test('a total loss of multicast is never called healthy, unless the computer i
 });
 
 t.test('a machine is remote only if it is neither heard nor found on the LAN', async (t) => {
-  const [lan, tunnel] = ['192.168.1.20', '100.64.0.2'];
+  const lan = '192.168.1.20';
+  const tunnel = '100.64.0.2';
   const located = async (seen: ProbedMachine, hosts: readonly string[], wasDistant = false): Promise<ProbedMachine> => {
     for (const host of hosts) seen.answeredFrom.set(host, (seen.answersAt = { host, port: 17_784 }));
     await locate(seen, wasDistant, async ({ host }) => (host === tunnel ? 'tunnel' : 'lan'));
@@ -393,7 +394,10 @@ t.test('a machine that stays alone looks for the cause once, and again after it 
   const finding: Finding = { id: 'multicast-blocked', cause: 'a', evidence: 'b', advice: 'c' };
   const row = { id: randomId<PeerId>(), address: '192.168.1.20:17784', answers: true };
   const mesh = [row, { ...row, id: randomId<PeerId>(), answers: false }] as unknown as Examination['mesh'];
-  let [now, isApart, examined, over] = [0, true, 0, 0];
+  let now = 0;
+  let isApart = true;
+  let examined = 0;
+  let over = 0;
   const told: unknown[] = [];
   const met: unknown[] = [];
   const check = new SelfCheck({

@@ -20,7 +20,9 @@ const link = (name: string, facts: Partial<Link> = {}): Link => ({
   isOlder: false,
   ...facts,
 });
-const [LAPTOP, ATTIC, KITCHEN] = [link('laptop', { distant: true }), link('attic', { distant: true }), link('kitchen')];
+const LAPTOP = link('laptop', { distant: true });
+const ATTIC = link('attic', { distant: true });
+const KITCHEN = link('kitchen');
 
 /** A laptop abroad that is connected to the attic, which is also connected to `other`. */
 function abroad(other: Link, overrides: Partial<ReachabilityOptions> = {}) {

@@ -3,7 +3,9 @@ import t from 'tap';
 import { quotePowerShell } from '../../../lib/system/powershell.ts';
 import { blockedNetworks } from '../../../peer/doctor/windows-firewall.ts';
 
-const [PRIVATE, PUBLIC, ALL] = [2, 4, 0x7fff_ffff];
+const PRIVATE = 2;
+const PUBLIC = 4;
+const ALL = 0x7fff_ffff;
 const allow = (profiles: number) => ({ action: 1, profiles });
 const block = (profiles: number) => ({ action: 0, profiles });
 const blockedOn = (category: string, rules: readonly object[], enabled = [1, PRIVATE, PUBLIC]) =>

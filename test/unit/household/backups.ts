@@ -90,7 +90,8 @@ t.test('reported user data may only be replaced by data that came from it', asyn
   t.equal(breaches('first'), 1, 'saving it takes consent');
   disk.hadConsent = true;
   const second = revise(model, 0, 'second', revise(model, 0, 'first'));
-  const [unrelated, rebuilt] = [revise(model, 1, 'unrelated'), revise(model, 2, 'rebuilt', second)];
+  const unrelated = revise(model, 1, 'unrelated');
+  const rebuilt = revise(model, 2, 'rebuilt', second);
   reportData(disk, second);
   t.strictSame(
     ['first', 'second', 'unrelated', 'rebuilt'].map((one) => breaches(one)),

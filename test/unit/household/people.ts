@@ -4,7 +4,8 @@ import { mergeProfile, opened, ownProfile, restoreProfile } from '../../househol
 import { addProfile, type Household, type Item, People, type Profile } from '../../household/people/model.ts';
 import { leaks, type PersonalView, wrongItems } from '../../household/people/rules.ts';
 
-const [DIARY, PLAY] = ['the playlist "Diary"', 'the play of "Oak"'];
+const DIARY = 'the playlist "Diary"';
+const PLAY = 'the play of "Oak"';
 
 const household = (joinCode?: string): Household => ({
   joinCode,
@@ -15,8 +16,10 @@ const household = (joinCode?: string): Household => ({
 
 /** Anna has a private playlist, and has played a song. */
 function family() {
-  const [people, home] = [new People(), household('code')];
-  const [anna, ben] = [addProfile(home, ['Anna Ames'], 'Anna'), addProfile(home, ['Ben Cole'], 'Ben')];
+  const people = new People();
+  const home = household('code');
+  const anna = addProfile(home, ['Anna Ames'], 'Anna');
+  const ben = addProfile(home, ['Ben Cole'], 'Ben');
   people.addItem(anna, { kind: 'playlist', name: 'Diary', isPrivate: true });
   people.addItem(anna, { kind: 'play', name: 'Oak' });
   return { home, anna, ben, diary: anna.items.get(DIARY) as Item };
@@ -43,7 +46,8 @@ t.test("data that arrives under a namesake's name is a leak, and under the perso
     ['Anna Bell', [DIARY, PLAY]],
     ['Anna Ames', []],
   ] as const) {
-    const [{ anna }, other] = [family(), household('other code')];
+    const { anna } = family();
+    const other = household('other code');
     const resident = addProfile(other, [person], 'Anna');
     mergeProfile(other, { from: anna, to: ownProfile(other, anna, 'Anna') });
     t.strictSame(leaked(other, resident), expected);

@@ -53,7 +53,8 @@ t.test('protection takes a spare and two disks, however many computers there are
 });
 
 t.test('a computer that is off and an unplugged backup disk count for 30 days', async (t) => {
-  const [off, drawer] = [household(), household()];
+  const off = household();
+  const drawer = household();
   off.lastSaw('attic', off.holdings);
   off.computer('attic').state = 'off';
   drawer.holdings = [
@@ -70,7 +71,8 @@ t.test('a computer that is off and an unplugged backup disk count for 30 days', 
 });
 
 t.test("a file that a running computer can't read is no protection", async (t) => {
-  const [unplugged, rotten] = [household(), household()];
+  const unplugged = household();
+  const rotten = household();
   t.equal(overstated(unplugged), 0);
   unplugged.computer('attic').disk = 'unplugged';
   t.equal(overstated(unplugged), 1);

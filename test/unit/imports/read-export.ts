@@ -142,14 +142,16 @@ await t.test('a damaged, oversized or unknown file gets an error that names it',
 });
 
 await t.test('deep nesting and huge entries are refused in every format, before they are parsed', async (t) => {
-  const [long, many] = ['x'.repeat(1_200_000), 1_100_000];
+  const long = 'x'.repeat(1_200_000);
+  const many = 1_100_000;
   const spotify = '{"playlists":[{"name":"Mix","items":[';
   const records = '{"format":"spotify-peer import"}\n{"type":"playlist","songs":[';
   const plist = '<plist><dict><key>Tracks</key><dict><key>1</key><dict><key>Name</key>';
   const table = 'uts,artist,track\n1709316300,Nora,';
   const attributes = Array.from({ length: 150_000 }, (_, i) => ` a${i}=""`).join('');
   // Every file is also cut off, which a parser would report instead if it got that far.
-  const [deep, large] = [/my-file.*nested too deeply/, /my-file.*entries is too large/];
+  const deep = /my-file.*nested too deeply/;
+  const large = /my-file.*entries is too large/;
   const cases: Record<string, readonly [Buffer | string, RegExp]> = {
     'nested JSON': [spotify + '['.repeat(7_000_000), deep],
     'nested JSON in an archive': [zip({ 'a.json': spotify + '{"a":'.repeat(100) }), deep],

@@ -47,7 +47,8 @@ async function meet(one: ImportingComputer, other: ImportingComputer): Promise<v
 }
 
 async function house(t: Test) {
-  const [attic, hall] = [importingComputer(t, 'a'), importingComputer(t, 'b')];
+  const attic = importingComputer(t, 'a');
+  const hall = importingComputer(t, 'b');
   const id = await attic.import(EXPORT);
   await meet(attic, hall);
   return { attic, hall, id };
@@ -191,7 +192,8 @@ t.test('a backup keeps what waits, except for cleared plays', async (t) => {
   await restore(attic, backup);
   t.strictSame(await attic.counts(), WITH_REEDS, 'after the music has arrived');
 
-  const [cleared, fresh] = [importingComputer(t), importingComputer(t)];
+  const cleared = importingComputer(t);
+  const fresh = importingComputer(t);
   await cleared.people.plays.clear(anna);
   await restore(cleared, backup);
   t.strictSame(await cleared.counts(), { ...NOTHING, waiting: 2 });
@@ -233,7 +235,8 @@ t.test('overlapping imports give the same history before their music as after it
       ? { type: 'playCount', song: { artist, title: title() }, count: 1 + below(12), lastAt: minute(below(40)) }
       : play(title(), below(40));
   for (let round = 0; round < effort({ short: 3, long: 500 }); round += 1) {
-    const [before, after] = [importingComputer(t), importingComputer(t)];
+    const before = importingComputer(t);
+    const after = importingComputer(t);
     after.addMusic([...REEDS, ...LOCKS]);
     for (let i = 0; i < 4; i += 1) {
       const format = oneOf(random, ['iTunes library', 'Spotify history', 'Last.fm']);
@@ -250,9 +253,11 @@ t.test('after a crash between two batches, the rest arrives, or an undo removes 
   const attic = importingComputer(t);
   const plays = Array.from({ length: 5_000 }, (_, i) => play(i % 2 ? 'Heron' : 'Punt', 10 * i));
   const id = await attic.import({ 'Last.fm': plays });
-  const [stored, writes] = [attic.store.all(), attic.written.length];
+  const stored = attic.store.all();
+  const writes = attic.written.length;
   await arrive(attic);
-  const [resumed, undone] = [importingComputer(t), importingComputer(t)];
+  const resumed = importingComputer(t);
+  const undone = importingComputer(t);
   const firstBatch = new Set(attic.written[writes]!.map(({ key }) => key));
   for (const one of [resumed, undone])
     one.receive([...stored, ...attic.store.all().filter(({ key }) => firstBatch.has(key))]);

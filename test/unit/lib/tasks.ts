@@ -11,7 +11,9 @@ const RUN_MS = 10;
 
 /** A task whose runs take `RUN_MS`, even when they are aborted. */
 function setUp(options: Partial<AddedTaskOptions> = {}) {
-  const [clock, background, shutdown] = [new ManualClock(), new BackgroundControl(), new Shutdown()];
+  const clock = new ManualClock();
+  const background = new BackgroundControl();
+  const shutdown = new Shutdown();
   const seen = { starts: [] as number[], events: [] as string[], errors: [] as unknown[], failures: 0 };
   shutdown.add(() => seen.events.push('database closed'));
   const tasks = testTasks({ clock, background, shutdown });

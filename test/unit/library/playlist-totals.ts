@@ -15,7 +15,8 @@ import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { audioNamed, deleted, deleteSong, emptyLibrary, file, putFiles } from '../../fixtures/library.ts';
 import { peopleInMemory } from '../../fixtures/people.ts';
 
-const [anna, ben] = [profileNamed('Anna'), profileNamed('Ben')];
+const anna = profileNamed('Anna');
+const ben = profileNamed('Ben');
 const OTHER = 'b'.repeat(32) as PeerId;
 const PLAYED = { all: [{ field: 'plays', op: 'atLeast', value: 1 }] };
 const IN_FIRST = { all: [{ field: 'playlist', op: 'is', value: 'First' }] };
@@ -122,7 +123,8 @@ t.test('kept totals equal computed ones through edits, deleted songs and merges'
       await change(oneOf(random, lists));
       const kept = await read();
       for (const playlist of playlists.all()) {
-        const [found, wanted] = [kept.get(playlist.id) as Totals, await addedUp(made, playlist)];
+        const found = kept.get(playlist.id) as Totals;
+        const wanted = await addedUp(made, playlist);
         const recordings = new Set(wanted.songs.map((id) => library.recordings.idOf(id)));
         const both = [
           [found, totals.recordingsOf(found, library)],

@@ -6,7 +6,8 @@ import { testTasks } from '../../fixtures/tasks.ts';
 
 t.test('requests during the pause share one later scan, and the status waits for other computers', async (t) => {
   const clock = new ManualClock();
-  let [count, isNasScanning] = [0, false];
+  let count = 0;
+  let isNasScanning = false;
   const scans = new RequestedScans({
     rescan: async () => void (count += 1),
     isReadingFiles: () => false,

@@ -18,7 +18,8 @@ import { findableWords, matching } from '../../../storage/library/matching.ts';
 import { artistIdOf, genreIdOf } from '../../../storage/library/names.ts';
 import { audioNamed, deleteSong, file, type FileOptions, libraryWith, putFiles } from '../../fixtures/library.ts';
 
-const [JAZZ, FOLK] = [genreIdOf('Jazz'), genreIdOf('Folk')];
+const JAZZ = genreIdOf('Jazz');
+const FOLK = genreIdOf('Folk');
 const SONGS: Readonly<Record<string, FileOptions>> = {
   a1: { album: 'A', year: 2001, genre: ['Jazz'] },
   a2: { album: 'A', year: 2001, genre: ['Jazz', 'Folk'], track: 2 },
@@ -62,7 +63,8 @@ t.test('every cached list follows added, retagged and deleted songs', async (t) 
     ofArtist: toArtistJson(library.artist(artistIdOf('Ida Marsh')) as Artist, library).songs,
   });
   const expected = (albums: readonly string[], songs: readonly string[], ofArtist: number): unknown => {
-    const [count, ids] = [albums.length, idsOf(...songs)];
+    const count = albums.length;
+    const ids = idsOf(...songs);
     return { albums: albums.join(), shuffled: count, count, songs: ids, drawn: ids, ofArtist };
   };
   t.same(look(), expected(['A', 'C'], ['a1', 'a2', 'c1', 'lone'], 4));

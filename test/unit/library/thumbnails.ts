@@ -107,7 +107,8 @@ t.test('the original is fetched when the holder is an older release, is off or a
 
 t.test('only a few thumbnails are requested at once', async (t) => {
   const { promise: released, resolve: release } = deferred();
-  let [requests, reads] = [0, 0];
+  let requests = 0;
+  let reads = 0;
   const slow: Answer = async () => ((requests += 1), await released, jpeg(5));
   const store = { read: async () => void (reads += 1), names: async () => [], keep: async () => undefined };
   const { thumbnails } = computer(t, { holders: [slow], store });

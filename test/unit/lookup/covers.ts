@@ -42,7 +42,8 @@ async function checkCovers(t: Test, cases: Record<string, [FileDescription[], Re
 }
 
 t.test('an album gets a cover only if exactly one album fits', async (t) => {
-  const [id, groupId] = [mbid('release'), mbid('group')];
+  const id = mbid('release');
+  const groupId = mbid('group');
   const inTags = id.replaceAll('-', '');
   const single = reeds('single', { titles: ['Reeds', 'B-side'] });
   const namesake = reeds('namesake', { titles: [...'abcde'] });
@@ -124,7 +125,8 @@ t.test("a shop's suffix is ignored, but a single or an EP never gets the album's
 });
 
 t.test("a tagged release without a picture gets its group's", async (t) => {
-  const [id, groupId] = [mbid('release'), mbid('group')];
+  const id = mbid('release');
+  const groupId = mbid('group');
   const files = albumFiles(TITLES, { release: id.replaceAll('-', '') });
   await checkCovers(t, {
     'without a picture': [files, [reeds('', { id, groupId, cover: undefined }), reeds('group', { groupId })], 'group'],
@@ -218,7 +220,8 @@ t.test('an album is looked up again when more of its songs arrive', async (t) =>
 });
 
 t.test('an error page is no miss, and holds up no other album', async (t) => {
-  const [id, willows] = [mbid('release'), albumFiles(TITLES, { album: 'Willows' })];
+  const id = mbid('release');
+  const willows = albumFiles(TITLES, { album: 'Willows' });
   for (const failing of ['Reeds', `${id}?inc`, `${id}/front`]) {
     const house = houseWith(
       [...REEDS, ...willows],

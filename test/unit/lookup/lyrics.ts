@@ -24,7 +24,8 @@ const GREY = { synced: false, lines: [{ startMs: null, text: 'Grey' }] };
 const song = (options: FileOptions = {}) => file('Heron', { changedMs: 1, ...options });
 
 function setUp(t: Test, tracks: LrclibTrack[] = [HERON]) {
-  const [clock, folder] = [new ManualClock(), temporaryFolder(t)];
+  const clock = new ManualClock();
+  const folder = temporaryFolder(t);
   const asked: string[] = [];
   const client = {
     isOn: true,

@@ -5,8 +5,11 @@ import { Measurers } from '../../../peer/loudness/measurers.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 
 const named = (name: string): PeerId => contentId<PeerId>(name);
-const [self, able, old] = [named('self'), named('able'), named('old')];
-const [distant, offline] = [named('distant'), named('offline')];
+const self = named('self');
+const able = named('able');
+const old = named('old');
+const distant = named('distant');
+const offline = named('offline');
 
 t.test('a song is only read over the LAN, and only if no holder can measure it', async (t) => {
   const clock = new ManualClock();

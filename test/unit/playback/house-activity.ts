@@ -16,7 +16,9 @@ import { emptyLibrary } from '../../fixtures/library.ts';
 const peer = (name: string): PeerId => contentId<PeerId>(`peer/${name}`);
 const SONG = contentId<SongId>('song');
 const DEVICE = contentId<DeviceId>('device');
-const [ATTIC, KITCHEN, OLD] = [peer('attic'), peer('kitchen'), peer('old')];
+const ATTIC = peer('attic');
+const KITCHEN = peer('kitchen');
+const OLD = peer('old');
 
 t.test('a rate is what was sent in the last seconds, for songs and copies apart', async (t) => {
   const sent = new SentBytes();

@@ -197,7 +197,8 @@ t.test('two houses that meet agree within seconds, and a machine that slept catc
   const world = new World(6);
   const here = await houseOf(world);
   const there = await houseOf(world, { place: 'next door', aheadMs: MINUTE });
-  const [one, other] = [here[0] as Machine, there[0] as Machine];
+  const one = here[0] as Machine;
+  const other = there[0] as Machine;
   t.ok(world.spread([one, other]) > 50 * SECOND);
   const lead = other.house.now() - world.now;
   for (const machine of there) machine.place = 'house';

@@ -10,7 +10,8 @@ import type { Playing } from '../../../peer/playback/players.ts';
 import { SentBytes } from '../../../peer/sharing/sent-bytes.ts';
 import { peopleInMemory } from '../../fixtures/people.ts';
 
-const [KITCHEN, ATTIC] = [randomId<PeerId>(), randomId<PeerId>()];
+const KITCHEN = randomId<PeerId>();
+const ATTIC = randomId<PeerId>();
 const SONG = randomId<SongId>();
 const SONG_MS = 180_000;
 

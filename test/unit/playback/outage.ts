@@ -5,7 +5,8 @@ import type { Activity } from '../../../peer/playback/activity.ts';
 import { affectedListeners, strandedAlarms, strandedSpeakers } from '../../../peer/playback/outage.ts';
 import type { Alarm } from '../../../peer/user-data/alarms/alarm-records.ts';
 
-const [LAPTOP, DESK] = ['laptop', 'desk'] as [PeerId, PeerId];
+const LAPTOP = 'laptop' as PeerId;
+const DESK = 'desk' as PeerId;
 const speaker = (id: string) => ({ id, type: 'speaker' });
 const listener = (player: string, isHere: boolean) => ({ player, person: 'Anna', song: 'song', isHere });
 

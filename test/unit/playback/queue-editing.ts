@@ -34,7 +34,8 @@ t.test("a moved song of an album doesn't follow the listener to the next album",
 t.test("a tap after someone else's edit plays the song that was tapped", async (t) => {
   const { update, order, entry } = annasQueue(t);
   await update({ songs: songs('abcd') });
-  const [b, d] = [await entry('b'), await entry('d')];
+  const b = await entry('b');
+  const d = await entry('d');
   await update({ remove: [b] });
   await update({ index: 2, song: song('c') });
   t.equal(await order(), 'a[c]d', 'by index and song');

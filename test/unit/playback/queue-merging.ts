@@ -20,7 +20,8 @@ function sync(...computers: readonly Computer[]): void {
 }
 
 async function twoComputers(letters: string): Promise<[Computer, Computer]> {
-  const [a, b] = [computer('a'), computer('b')];
+  const a = computer('a');
+  const b = computer('b');
   await a.update({ songs: songs(letters), playing: true });
   sync(a, b);
   return [a, b];
@@ -107,7 +108,8 @@ t.test('a song that is added while someone starts another album plays next', asy
 });
 
 t.test('a queue whose songs arrive late is not shortened by a press in between', async (t) => {
-  const [a, b] = [computer('a'), computer('b')];
+  const a = computer('a');
+  const b = computer('b');
   await a.update({ songs: numbered(1_000), index: 600, playing: true });
   b.receive(a.store.all().filter(({ key }) => !key.endsWith('/songs/2')));
   t.has(await b.queue(), { isComplete: false });
@@ -179,7 +181,8 @@ t.test('years of replacing and editing queues add nothing to the storage or the 
     const all = a.store.all();
     return { keys: all.length, bytes: all.reduce((sum, { value }) => sum + (value?.byteLength ?? 0), 0) };
   };
-  const [early, late] = [await sizeAfter(20), await sizeAfter(effort({ short: 40, long: 400 }))];
+  const early = await sizeAfter(20);
+  const late = await sizeAfter(effort({ short: 40, long: 400 }));
   t.equal(late.keys, early.keys);
   t.ok(late.bytes < early.bytes * 1.1, `${early.bytes} bytes, then ${late.bytes}`);
   const logged = a.store.all().filter(({ key }) => key.startsWith('session/') && isEvent(key));

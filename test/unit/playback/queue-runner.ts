@@ -94,7 +94,8 @@ t.test('a radio without any songs is refused, and the music plays on', async (t)
 });
 
 t.test("another computer steps in only if the speaker's own computer doesn't", async (t) => {
-  const [first, other] = [running(t), running(t, { hasSpeaker: false, self: 'b' })];
+  const first = running(t);
+  const other = running(t, { hasSpeaker: false, self: 'b' });
   await first.update(RADIO);
   other.receive(first.store.all());
   await other.update({ index: 4 });

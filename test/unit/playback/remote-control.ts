@@ -7,8 +7,10 @@ import { SESSION, type SessionRecord } from '../../../peer/user-data/queues/sess
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { ATTIC, houseInMemory, KITCHEN, PHONE, SONG_MS, songNamed, START } from '../../fixtures/house-in-memory.ts';
 
-const [ONE, TWO] = [songNamed('one'), songNamed('two')];
-const [anna, ben] = [profileNamed('Anna'), profileNamed('Ben')];
+const ONE = songNamed('one');
+const TWO = songNamed('two');
+const anna = profileNamed('Anna');
+const ben = profileNamed('Ben');
 
 function house() {
   const made = houseInMemory(t);

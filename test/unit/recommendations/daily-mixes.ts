@@ -63,7 +63,8 @@ const shownBy = async (daily: DailyMixes): Promise<string | undefined> => (await
 
 t.test('a house sees the same mixes until four in the morning, whoever made them', async (t) => {
   const { world, machine } = houseOf();
-  const [attic, kitchen] = [machine(ATTIC, { holdsRole: true }), machine(KITCHEN)];
+  const attic = machine(ATTIC, { holdsRole: true });
+  const kitchen = machine(KITCHEN);
   await kitchen.look();
   t.equal(world.made, 0, 'only the holder of the role makes them unasked');
   await attic.look();

@@ -168,7 +168,8 @@ t.test('work waits for music, other programs and a battery', async (t) => {
 t.test('a pass reads each file once, and a new song only brings back the files that failed', async (t) => {
   const songs = Array.from({ length: 3_000 }, (_, i) => contentId<SongId>(`many ${i}`));
   const decoded: string[] = [];
-  let [rows, writes] = [0, 0];
+  let rows = 0;
+  let writes = 0;
   const { describing, sounds } = machine(t, MACHINES[0] as PeerId, houseOf(), {
     catalog: libraryOf(songs, () => (rows += 1)),
     isOnline: () => false,

@@ -299,7 +299,10 @@ t.test('charts count what was played in their time', async (t) => {
 });
 
 t.test('a recording uses the sound of any of its encodings, and is found once', async (t) => {
-  const [best, mp3, ogg, other] = [idOf(0), idOf(1), idOf(2), idOf(3)];
+  const best = idOf(0);
+  const mp3 = idOf(1);
+  const ogg = idOf(2);
+  const other = idOf(3);
   const sounds = new Sounds(() => ({
     ...UNRELATED,
     idOf: (id) => (id === other ? id : best),

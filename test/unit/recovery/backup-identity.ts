@@ -56,7 +56,8 @@ t.test('a move only follows a backup by itself if no account or private data is 
     ['later private data', (ours, theirs) => move(ours, theirs).then(() => makePrivate(ours, 'Anna')), 'Anna Ben?'],
   ];
   for (const [atStake, change, expected] of cases) {
-    const [ours, theirs] = [await homeOf(t, 'Anna'), await homeOf(t)];
+    const ours = await homeOf(t, 'Anna');
+    const theirs = await homeOf(t);
     await restore(theirs, await forged(t, ours));
     await change(ours, theirs);
     t.strictSame(await move(ours, theirs), [expected], atStake);
@@ -64,7 +65,9 @@ t.test('a move only follows a backup by itself if no account or private data is 
 });
 
 t.test("a forged fingerprint doesn't lead into an account, even after another move", async (t) => {
-  const [victims, first, second] = [await homeOf(t, 'Anna'), await homeOf(t), await homeOf(t, 'Ben')];
+  const victims = await homeOf(t, 'Anna');
+  const first = await homeOf(t);
+  const second = await homeOf(t, 'Ben');
   await addAccount(victims, 'Anna');
   await restore(first, await forged(t, victims));
   t.strictSame(await move(first, second), ['Ben-2 Ben?']);
@@ -76,7 +79,8 @@ t.test("a one-person backup with someone else's fingerprint needs a name", async
   await addAccount(victims, 'Anna');
   await t.rejects(restore(victims, await forged(t, victims)), { code: 'EXISTS' });
 
-  const [ours, theirs] = [await homeOf(t, 'Anna'), await homeOf(t)];
+  const ours = await homeOf(t, 'Anna');
+  const theirs = await homeOf(t);
   await restore(theirs, await forged(t, ours));
   await makePrivate(ours, 'Anna');
   await t.rejects(restore(theirs, await backupOf(ours, anna)), { code: 'EXISTS' });
@@ -88,28 +92,32 @@ t.test('a move asks if the profile existed before the restore, or if the backup 
     [['Ben'], 'Anna Ben?'],
     [['Annie', 'Nan'], 'Anna Annie? Nan?'],
   ] as const) {
-    const [ours, theirs] = [await homeOf(t, 'Anna'), await homeOf(t, 'Ben')];
+    const ours = await homeOf(t, 'Anna');
+    const theirs = await homeOf(t, 'Ben');
     for (const profile of names) await restore(theirs, await backupOf(ours, anna), { profile });
     t.strictSame(await move(ours, theirs), [expected]);
   }
 });
 
 t.test('a backup never joins two people of one move', async (t) => {
-  const [ours, theirs] = [await homeOf(t, 'Anna', 'Tom'), await homeOf(t)];
+  const ours = await homeOf(t, 'Anna', 'Tom');
+  const theirs = await homeOf(t);
   const created = linesOf(await backupOf(ours)).flatMap((line) => line.identity?.created ?? []);
   await restore(theirs, await edited(backupOf(ours, anna), { identity: { created } }), { profile: 'Ben' });
   t.strictSame(await move(ours, theirs), ['Anna Ben?', 'Tom Ben?']);
 });
 
 t.test('a restore finds a moved person who has no playlist, also in an open network', async (t) => {
-  const [ours, theirs] = [await homeOf(t, 'Anna'), await homeOf(t, 'Anna')];
+  const ours = await homeOf(t, 'Anna');
+  const theirs = await homeOf(t, 'Anna');
   await makePrivate(ours, 'Anna');
   t.strictSame(await move(ours, theirs), ['Anna-2 Anna?']);
   t.strictSame((await restore(theirs, await backupOf(ours))).people, [{ name: 'Anna', profile: 'Anna-2' }]);
 });
 
 t.test('nothing is recorded for one playlist, an old backup, or a person who is here', async (t) => {
-  const [ours, theirs] = [await homeOf(t, 'Anna'), await homeOf(t)];
+  const ours = await homeOf(t, 'Anna');
+  const theirs = await homeOf(t);
   await ours.people.playlists.create(anna, { name: 'Marsh' });
   const results = [
     await restore(theirs, await backupOf(ours), { playlist: 'Marsh', profile: 'Ben' }),
@@ -123,7 +131,8 @@ t.test('nothing is recorded for one playlist, an old backup, or a person who is 
 });
 
 t.test('fingerprints are checked, and their number is limited', async (t) => {
-  const [ours, theirs] = [await homeOf(t, 'Anna'), await homeOf(t)];
+  const ours = await homeOf(t, 'Anna');
+  const theirs = await homeOf(t);
   const withList = (created: unknown) => edited(backupOf(ours), { identity: { created } });
   for (const bad of ['text', ['../x'], [1]])
     await t.rejects(restore(theirs, await withList(bad)), { code: 'BAD_FILE' });

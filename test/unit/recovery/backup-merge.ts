@@ -6,7 +6,8 @@ import { backupOf, computer, heron, linesOf, punt, restore, sluice, thing } from
 import type { PeopleInMemory } from '../../fixtures/people.ts';
 
 t.test('restoring a backup never makes private listening public', async (t) => {
-  const [old, fresh] = [computer(t), computer(t)];
+  const old = computer(t);
+  const fresh = computer(t);
   const settingsOn = ({ people }: PeopleInMemory) => ({
     isPrivate: people.privacy.isListeningPrivate(anna.profile),
     isUsedForRecommendations: people.plays.historyOf(anna.profile).counts,
@@ -25,7 +26,8 @@ t.test('restoring a backup never makes private listening public', async (t) => {
 });
 
 t.test('a private playlist is still private in a new home', async (t) => {
-  const [old, fresh] = [computer(t), computer(t)];
+  const old = computer(t);
+  const fresh = computer(t);
   for (const visibility of ['collaborative', 'private', 'visible'] as const)
     await old.people.playlists.create(anna, { name: visibility, songs: [heron], visibility });
   await restore(fresh, await backupOf(old));

@@ -7,7 +7,8 @@ import { encodeLateLike } from '../../../peer/user-data/late-likes.ts';
 import { backupOf, computer, heron, linesOf, punt, restore, sluice, thing } from '../../fixtures/backups.ts';
 import type { PeopleInMemory } from '../../fixtures/people.ts';
 
-const [anna, ben] = [profileNamed('Anna'), profileNamed('Benjamin')];
+const anna = profileNamed('Anna');
+const ben = profileNamed('Benjamin');
 
 /** A home with one person, who likes a song and has had these names. */
 async function homeOf(t: Test, song: SongId, first: string, ...later: string[]): Promise<PeopleInMemory> {
@@ -52,7 +53,8 @@ t.test("a one-person backup has nobody else's records, names, covers or songs", 
     const { key } = lateLikes.slotOf(who.profile, later);
     await here.people.imports.writer.write([{ key, value: encodeLateLike({ song: later, at: 1 }) }]);
   }
-  const [own, all] = [linesOf(await backupOf(here, anna)), linesOf(await backupOf(here))];
+  const own = linesOf(await backupOf(here, anna));
+  const all = linesOf(await backupOf(here));
   for (const trace of [ben.name, ben.profile, btoa(ben.name), punt, 'Punt'])
     t.strictSame(
       [own, all].map((lines) => JSON.stringify(lines).includes(trace)),
@@ -68,7 +70,8 @@ t.test("a one-person backup has nobody else's records, names, covers or songs", 
 });
 
 t.test('names return on a new installation, and an older backup never undoes a rename', async (t) => {
-  const [old, fresh] = [await homeOf(t, heron, 'Anna'), computer(t)];
+  const old = await homeOf(t, heron, 'Anna');
+  const fresh = computer(t);
   const backups = [await backupOf(old)];
   for (const name of ['Annie', 'Hanna']) {
     await old.people.profiles.rename(anna, name);
@@ -84,7 +87,8 @@ t.test('names return on a new installation, and an older backup never undoes a r
 });
 
 t.test('names are skipped while an older computer would misread them', async (t) => {
-  const [backup, here] = [await backupOf(await homeOf(t, heron, 'Anna', 'Annie')), computer(t)];
+  const backup = await backupOf(await homeOf(t, heron, 'Anna', 'Annie'));
+  const here = computer(t);
   t.equal((await restore(here, backup, { canRename: false })).skipped.unsupported, 1);
   t.strictSame(likesIn(here), { Anna: [heron] });
 });
@@ -98,7 +102,8 @@ t.test("a restore neither takes a person's name nor joins two people", async (t)
     [['Anna', 'Annie'], ['Bea', 'Annie'], { 'Bea > Annie': [punt], Anna: [heron] }],
     [[long], ['Bea', long], { [`Bea > ${long}`]: [punt], [`${long.slice(9)} (backup)`]: [heron] }],
   ] as const) {
-    const [there, here] = [await homeOf(t, heron, first, ...later), await homeOf(t, punt, own, ...ownLater)];
+    const there = await homeOf(t, heron, first, ...later);
+    const here = await homeOf(t, punt, own, ...ownLater);
     await addAccount(here, ownLater.at(-1) ?? own);
     await there.people.playlists.create(profileNamed(first), { name: 'Marsh' });
     await t.rejects(restore(here, await backupOf(there, profileNamed(first))), { code: 'EXISTS' });
@@ -116,7 +121,8 @@ t.test('listening that is kept apart from a private namesake is private too', as
 });
 
 t.test('an empty account that was added again under the current name gets the data, and is named', async (t) => {
-  const [old, fresh] = [await homeOf(t, heron, 'Anna'), computer(t)];
+  const old = await homeOf(t, heron, 'Anna');
+  const fresh = computer(t);
   await old.people.playlists.create(anna, { name: 'Marsh', visibility: 'private' });
   const beforeRename = await backupOf(old);
   await old.people.profiles.rename(anna, 'Annie');
@@ -130,7 +136,8 @@ t.test('an empty account that was added again under the current name gets the da
 });
 
 t.test("a one-person backup doesn't go to a namesake's account unless someone says so", async (t) => {
-  const [there, here] = [await homeOf(t, heron, 'Anna'), await homeOf(t, punt, 'Anna')];
+  const there = await homeOf(t, heron, 'Anna');
+  const here = await homeOf(t, punt, 'Anna');
   for (const home of [there, here]) await addAccount(home, 'Anna');
   const backup = await backupOf(there, anna);
   t.equal((await restore(there, backup)).hadEverything, true, 'her own account is recognised');
@@ -165,7 +172,9 @@ t.test("a playlist that is restored to another profile leaves the first owner's 
 });
 
 t.test('a restore asks before private data goes to an existing profile, or to an open network', async (t) => {
-  const [there, here, open] = [computer(t), await homeOf(t, punt, 'Anna'), computer(t)];
+  const there = computer(t);
+  const here = await homeOf(t, punt, 'Anna');
+  const open = computer(t);
   await addAccount(there, 'Anna');
   await addAccount(here, 'Nora');
   await there.people.playlists.create(anna, { name: 'Shared' });

@@ -112,7 +112,8 @@ t.test('an index still verifies after an editor has changed its line endings', a
 
 t.test('a half-converted disk is one library, which a restore hands on', async (t) => {
   const { from, data, backup, cache, restore, restored } = await writtenDisk(t);
-  const [old, { root, library, song }] = [await cache('attic', '0000abcd'), await backup()];
+  const old = await cache('attic', '0000abcd');
+  const { root, library, song } = await backup();
   await writeConverted(root, [old.folder]);
   for (const text of ['left', 'damaged', 'unlisted', 'moved', 'gone', 'tags']) await old.song(`A/${text}.mp3`, text);
   await song('A/damaged.mp3', 'damaged', { stored: '?' });
@@ -134,7 +135,8 @@ t.test('a half-converted disk is one library, which a restore hands on', async (
 
 t.test('the latest state of the library restores, but not a new installation', async (t) => {
   const { from, backup, cache } = await writtenDisk(t);
-  const [first, second] = [await cache('a', '00000001', 1_000), await cache('b', '00000002', 2_000)];
+  const first = await cache('a', '00000001', 1_000);
+  const second = await cache('b', '00000002', 2_000);
   for (const text of 'abxyz') await first.song(`${text}.mp3`, text, { isDeleted: text > 'b' });
   for (const text of 'abcd') await second.song(`${text}.mp3`, text);
   t.equal((await chooseHouse(from)).id, '00000002');
@@ -150,7 +152,8 @@ t.test('the latest state of the library restores, but not a new installation', a
 for (const format of ['old', 'new'])
   t.test(`different albums with one folder name stay apart in the ${format} format`, async (t) => {
     const { backup, cache, restore, restored } = await writtenDisk(t);
-    const [old, { song, sidecar }] = [await cache('attic', '0000abcd'), await backup()];
+    const old = await cache('attic', '0000abcd');
+    const { song, sidecar } = await backup();
     for (const [owner, folder] of Object.entries({ attic: 'Music/Hits', hall: 'Music/Hits (2)' })) {
       if (format === 'old') await old.song('Hits/1.mp3', owner, { owner, cover: owner });
       else {

@@ -55,7 +55,8 @@ t.test('a restore gives up on a disk that hangs', async (t) => {
   const { backup, restore } = await writtenDisk(t);
   const { root, song } = await backup();
   await song('1.mp3', 'one');
-  const [hang, counter] = [stall(join(root, 'Music/1.mp3')), countCalls(join(root, 'Music/1.mp3'))];
+  const hang = stall(join(root, 'Music/1.mp3'));
+  const counter = countCalls(join(root, 'Music/1.mp3'));
   const result = restore();
   await eventually(async () => counter.calls, 1);
   hang.skip();

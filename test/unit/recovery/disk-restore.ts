@@ -16,7 +16,8 @@ const CACHE = 'spotify-peer copies (attic)/475f398f';
 async function setUp(t: Test) {
   const root = createTemporaryFolder('disk-');
   t.teardown(() => rm(root, { recursive: true, force: true }));
-  const [from, to] = [join(root, 'usb'), join(root, 'out')];
+  const from = join(root, 'usb');
+  const to = join(root, 'out');
   await cp(RELEASED, from, { recursive: true });
   const cache = join(from, CACHE);
   const edges = (await readdir(cache)).filter((name) => name.endsWith('.edges')).sort();

@@ -7,7 +7,9 @@ import { Nesting } from '../../../peer/recovery/nesting.ts';
 import type { FileName } from '../../../storage/cache/file-name.ts';
 import { writtenDisk } from '../../fixtures/written-disk.ts';
 
-const [USB, HOME, MOUNT] = [resolve('/USB'), resolve('/Songs'), resolve('/mount')];
+const USB = resolve('/USB');
+const HOME = resolve('/Songs');
+const MOUNT = resolve('/mount');
 const ROOT = join(USB, 'spotify-peer backup');
 const STEP = 'spotify-peer backup/Music/';
 const nesting = new Nesting([ROOT]);

@@ -59,7 +59,8 @@ t.test('earlier versions and unlisted files are named, and are no failure', asyn
   for (const name of '1234') await song(`${name}.mp3`, `good ${name}`, { state: 'held', sinceMs: 1 });
   for (const name of '123') await song(`${name}.mp3`, `ruined ${name}`, { path: `Music/${name} (2).mp3` });
   await put(join(root, 'Music/letter.doc'), 'letter');
-  const [result, files] = [await restore(), await restored()];
+  const result = await restore();
+  const files = await restored();
   t.strictSame(
     result.problems.map(({ path, reason }) => `${reason}: ${files[path]}`),
     ['earlier: good 1', 'earlier: good 2', 'earlier: good 3', 'unlisted: letter'],

@@ -41,7 +41,8 @@ t.test('paths from tags follow a linked folder, but stored paths do not', async 
 t.test("a disk's current version gets the name, before held and then deleted ones", async (t) => {
   const { backup, restore, restored } = await writtenDisk(t);
   const { song } = await backup();
-  const [low, high] = ['0'.repeat(32), 'f'.repeat(32)] as [SongId, SongId];
+  const low = '0'.repeat(32) as SongId;
+  const high = 'f'.repeat(32) as SongId;
   await song('1.mp3', 'deleted', { song: low, state: 'deleted', path: 'Deleted/2026-01-01/1.mp3' });
   await song('1.mp3', 'held', { song: low, state: 'held' });
   await song('1.mp3', 'current', { song: high, path: 'Music/1 (2).mp3' });

@@ -26,7 +26,8 @@ const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 /** The library fixture gives all files to this computer. */
 const OWNER = contentId<PeerId>('peer');
-const [HERE, ATTIC] = [contentId<PeerId>('here'), contentId<PeerId>('attic')];
+const HERE = contentId<PeerId>('here');
+const ATTIC = contentId<PeerId>('attic');
 
 const audioOf = (title: string) => madeSong(80, noise(title, 80));
 const live = (title: string): FileDescription =>

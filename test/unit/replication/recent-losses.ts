@@ -8,7 +8,8 @@ const HOUR_MS = 3_600_000;
 t.test('a loss is remembered throughout a long scan, but not by a scan that begins much later', async (t) => {
   let nowMs = 0;
   const losses = new RecentLosses({ now: () => nowMs });
-  const [first, second] = [describeFile(), describeFile()];
+  const first = describeFile();
+  const second = describeFile();
   losses.add(first, 0);
   losses.add(second, 0);
   losses.setScanning(true);

@@ -47,7 +47,9 @@ t.test('a wait holds up only the pull that failed, and ends on time or with a su
 });
 
 t.test('a peer that keeps failing is not asked at every beat, and is listed while it is online', async (t) => {
-  let [asked, ended, isOnline] = [0, 0, true];
+  let asked = 0;
+  let ended = 0;
+  let isOnline = true;
   const logged: unknown[] = [];
   const sync = async (): Promise<never> => {
     asked += 1;

@@ -124,7 +124,8 @@ for (const index of [0, BATCH_CHUNKS_MAX - 1]) {
   t.test(`an owner notices damage in chunk ${index} of a batch, although another computer has the song`, async (t) => {
     const damaged = Buffer.from(audio);
     damaged[index * CHUNK_BYTES + 7]! ^= 1;
-    const [rotten, healthy] = [await owner(t, damaged), await owner(t)];
+    const rotten = await owner(t, damaged);
+    const healthy = await owner(t);
     t.strictSame(await fetchFrom(t, [rotten, healthy]), [], 'damage is no lie');
     t.strictSame([rotten.changes, healthy.changes], [['unseen'], []]);
   });

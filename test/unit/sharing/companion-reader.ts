@@ -48,7 +48,8 @@ t.test(
   'a machine that does not know the question is passed over, and where nobody does there soon is no cover',
   async (t) => {
     const cover = randomBytes(1_000);
-    const [old, other] = [machine(), having(cover)];
+    const old = machine();
+    const other = having(cover);
     t.ok(
       cover.equals(await reader({ providers: { holdersOf: () => [old, other] } }).read(coverId(cover), file, never)),
     );
@@ -65,7 +66,8 @@ t.test(
 
 t.test('who gives something else is a liar, and the next one is asked', async (t) => {
   const cover = randomBytes(1_000);
-  const [liar, other] = [machine(async () => ({ bytes: randomBytes(1_000) })), having(cover)];
+  const liar = machine(async () => ({ bytes: randomBytes(1_000) }));
+  const other = having(cover);
   const liars: PeerId[] = [];
   t.ok(
     cover.equals(
@@ -85,7 +87,9 @@ t.test(
     const folder = t.testdir({});
     const album = join(folder, 'Album', 'CD 1');
     mkdirSync(album, { recursive: true });
-    const [cover, lyrics, other] = [randomBytes(100), Buffer.from('la'), randomBytes(100)];
+    const cover = randomBytes(100);
+    const lyrics = Buffer.from('la');
+    const other = randomBytes(100);
     const write = (name: string, bytes: Buffer): void => writeFileSync(join(album, name), bytes);
     write('../cover.jpg', cover);
     write('song.txt', lyrics);

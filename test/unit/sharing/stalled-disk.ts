@@ -31,7 +31,9 @@ async function computer(t: Test, links: readonly ChunkLink[] = []) {
     await mkdir(join(root, peer, name), { recursive: true });
     return holdGate(join(root, peer, name)).gate;
   };
-  const [nas, usb, backup] = [await place('nas'), await place('usb'), await place('backup')];
+  const nas = await place('nas');
+  const usb = await place('usb');
+  const backup = await place('backup');
   const own: (StoredFile & { song: MadeSong })[] = [];
   const pathsOf = async (payload: PayloadId) => own.filter(({ song }) => song.payload === payload);
   const manifestOf = async (payload: PayloadId) => (await pathsOf(payload))[0]?.song.manifest ?? null;
@@ -73,7 +75,9 @@ t.test('songs on a stalled disk play from any copy, and those without one wait f
   const other = await computer(t);
   const here = await computer(t, [other.link]);
   const guest = await computer(t, [here.link]);
-  const [twice, spare, elsewhere] = [newSong(), newSong(), newSong()];
+  const twice = newSong();
+  const spare = newSong();
+  const elsewhere = newSong();
   const only = Array.from({ length: 20 }, newSong);
   for (const song of [twice, spare, elsewhere, ...only]) await here.share(song);
   await here.share(twice, here.usb);
@@ -93,7 +97,8 @@ t.test('songs on a stalled disk play from any copy, and those without one wait f
 t.test('a song on a stalled backup disk plays from another computer', async (t) => {
   const other = await computer(t);
   const here = await computer(t, [other.link]);
-  const [copied, only] = [newSong(), newSong()];
+  const copied = newSong();
+  const only = newSong();
   await other.share(copied);
   for (const song of [copied, only]) await fillCache(here.cache, song);
   const disk = stall(here.backup.folder);
@@ -107,7 +112,8 @@ t.test('a song on a stalled backup disk plays from another computer', async (t) 
 t.test('listeners are told that a disk is away, and its files do not count as changed', async (t) => {
   const here = await computer(t);
   const guest = await computer(t, [here.link]);
-  const [hung, failing] = [newSong(), newSong()];
+  const hung = newSong();
+  const failing = newSong();
   await here.share(hung);
   await here.share(failing, here.usb);
   const faults = [stall(here.nas.folder), failWith('EIO', here.usb.folder)];

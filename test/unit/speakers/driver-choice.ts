@@ -4,7 +4,9 @@ import { DriverChoice } from '../../../peer/speakers/driver-choice.ts';
 import { isCutOff } from '../../../peer/speakers/driver-isolation.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 
-const [a, b, c] = ['a', 'b', 'c'] as [PeerId, PeerId, PeerId];
+const a = 'a' as PeerId;
+const b = 'b' as PeerId;
+const c = 'c' as PeerId;
 const sees = (peer: PeerId) => ({ peer, isDriving: false });
 const drives = (peer: PeerId) => ({ peer, isDriving: true });
 const online = () => true;

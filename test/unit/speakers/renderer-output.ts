@@ -169,7 +169,8 @@ t.test('a device that refuses every song does not run through the whole queue', 
 });
 
 t.test('whole seconds reveal the exact position over time, and a constant zero is ignored', async (t) => {
-  const [counting, silent] = [new Position(), new Position()];
+  const counting = new Position();
+  const silent = new Position();
   for (const position of [counting, silent]) position.start(0, 0);
   // The sound starts 0.6 s later than assumed.
   for (let now = 870; now < 10_000; now += 870) {
@@ -260,7 +261,8 @@ t.test('a song ends although the device goes on saying that it is playing', asyn
 });
 
 t.test('a song that stalls is skipped, unless the device never requested it', async (t) => {
-  const [stalled, unreachable] = [start(), start()];
+  const stalled = start();
+  const unreachable = start();
   for (const { play, wait, set } of [stalled, unreachable]) {
     await play(songOf('a'));
     await wait(5_000);

@@ -5,7 +5,8 @@ import t from 'tap';
 import type { InternetResponse } from '../../../peer/internet/internet.ts';
 import { hlsParts } from '../../../peer/features/stations/hls.ts';
 
-const [BREAK, END] = ['#EXT-X-DISCONTINUITY', '#EXT-X-ENDLIST'];
+const BREAK = '#EXT-X-DISCONTINUITY';
+const END = '#EXT-X-ENDLIST';
 const from = (sequence: number) => `#EXT-X-MEDIA-SEQUENCE:${sequence}`;
 const key = (method: string) => `#EXT-X-KEY:METHOD=${method},URI="key"`;
 

@@ -6,14 +6,19 @@ import { OperationStore } from '../../../storage/operation-store.ts';
 import { openReplica } from '../../fixtures/replica.ts';
 
 function newFile() {
-  const [song, file] = [randomId<SongId>(), randomId<FileId>()];
+  const song = randomId<SongId>();
+  const file = randomId<FileId>();
   return { key: holdingKey(song, file), copy: { key: copyKey(randomId<PayloadId>()), value: encodeCopy([file]) } };
 }
 
 t.test('a computer keeps its own copies and their descriptions, each once, and no others', async (t) => {
   const { self, store, replica } = await openReplica(t, OperationStore);
-  const [copied, deleted, evicted, copiedByOther] = [newFile(), newFile(), newFile(), newFile()];
-  const [origin, epoch] = [randomId<PeerId>(), randomEpochId()];
+  const copied = newFile();
+  const deleted = newFile();
+  const evicted = newFile();
+  const copiedByOther = newFile();
+  const origin = randomId<PeerId>();
+  const epoch = randomEpochId();
   const needed = [copied.key, `${copied.key}/1`, deleted.key + GONE_SUFFIX];
   const operations = [
     ...[...needed, evicted.key, copiedByOther.key].map((key) => ({ key, value: TRUE })),

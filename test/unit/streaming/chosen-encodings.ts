@@ -22,8 +22,11 @@ async function silence(signal: AbortSignal): Promise<never> {
 }
 
 function house() {
-  const [flac, mp3] = [encoding(), encoding()];
-  const [listed, online, frozen] = [new Set([flac, mp3]), new Set([flac, mp3]), new Set<Song>()];
+  const flac = encoding();
+  const mp3 = encoding();
+  const listed = new Set([flac, mp3]);
+  const online = new Set([flac, mp3]);
+  const frozen = new Set<Song>();
   const distant = new Set<Song>();
   const overdue = new Set<Song>();
   const chosen = new ChosenEncodings({

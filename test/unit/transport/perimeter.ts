@@ -6,8 +6,11 @@ import { Perimeter } from '../../../peer/transport/perimeter.ts';
 import type { Connection } from '../../../peer/transport/stream/connection.ts';
 import { CAFE, computerOnLan } from '../../fixtures/simulated-lan.ts';
 
-const [KNOWN, STRANGER] = [contentId<PeerId>('known'), contentId<PeerId>('stranger')];
-const [LOCAL, NEIGHBOUR, INTERNET] = ['192.168.1.20', '192.168.1.5', '203.0.113.5'];
+const KNOWN = contentId<PeerId>('known');
+const STRANGER = contentId<PeerId>('stranger');
+const LOCAL = '192.168.1.20';
+const NEIGHBOUR = '192.168.1.5';
+const INTERNET = '203.0.113.5';
 
 async function laptop(t: Test, { isOpen = true } = {}) {
   const { lans, change } = await computerOnLan(t, { eth0: LOCAL });

@@ -25,11 +25,13 @@ const logins = (network = closeNetwork('home')): Logins => new Logins({ network:
 const isIn = (who: Logins, people: People, token: string): string | undefined => who.accountOf(people, token)?.name;
 
 t.test('a login on one machine counts on all, until its password, its account or the key changes', async (t) => {
-  const [here, there] = [machine(), machine()];
+  const here = machine();
+  const there = machine();
   const anna = await here.people.accounts.add({ name: 'Anna', rank: 'owner', password: PASSWORD });
   await heal(here, there, HERE);
   const network = closeNetwork('home');
-  const [one, other] = [logins(network), logins(network)];
+  const one = logins(network);
+  const other = logins(network);
   const { token } = await one.logIn(here.people, ' anna', PASSWORD);
   t.equal(isIn(other, there.people, token), 'Anna');
   t.equal(isIn(logins(), there.people, token), undefined, 'under another key');
@@ -52,11 +54,10 @@ t.test('a login on one machine counts on all, until its password, its account or
 });
 
 t.test('two sides of a cut give out one name, change one password and remove one person', async (t) => {
-  const [here, there] = [machine(), machine()];
-  const [anna, ben] = [
-    await here.people.accounts.add({ name: 'Anna', rank: 'owner', password: PASSWORD }),
-    await here.people.accounts.add({ name: 'Ben', rank: 'member', password: PASSWORD }),
-  ];
+  const here = machine();
+  const there = machine();
+  const anna = await here.people.accounts.add({ name: 'Anna', rank: 'owner', password: PASSWORD });
+  const ben = await here.people.accounts.add({ name: 'Ben', rank: 'member', password: PASSWORD });
   await heal(here, there, HERE);
   await here.people.accounts.add({ name: 'Cleo', rank: 'member', password: 'of this side' });
   await there.people.accounts.add({ name: 'cleo', rank: 'member', password: 'of that side' });
@@ -64,7 +65,8 @@ t.test('two sides of a cut give out one name, change one password and remove one
   await there.people.accounts.setPassword(anna.id, 'changed there');
   await here.people.accounts.remove(ben.id);
   await there.people.accounts.setPassword(ben.id, 'ben wants to stay');
-  const [fromHere, fromThere] = [here.written.splice(0), there.written.splice(0)];
+  const fromHere = here.written.splice(0);
+  const fromThere = there.written.splice(0);
   for (const [changes, to, origin] of [
     [fromHere, there, HERE],
     [fromThere, here, THERE],
@@ -87,7 +89,8 @@ t.test('two sides of a cut give out one name, change one password and remove one
 t.test(
   'whoever outlives a namesake keeps the name, playlists and stars; a later account gets the free name',
   async (t) => {
-    const [here, there] = [machine(), machine()];
+    const here = machine();
+    const there = machine();
     const cleo = { name: 'Cleo', rank: 'member', password: PASSWORD } as const;
     const first = await here.people.accounts.add(cleo);
     await there.people.accounts.add({ ...cleo, name: 'Anna' });
@@ -112,7 +115,8 @@ t.test(
 );
 
 t.test('two people may both have the longest name there is', async (t) => {
-  const [here, there] = [machine(), machine()];
+  const here = machine();
+  const there = machine();
   for (const letter of ['a', '😀', 'İ']) {
     const length = 32 / letter.toLowerCase().length;
     const longest = { name: letter.repeat(length), rank: 'member', password: PASSWORD } as const;
@@ -130,7 +134,8 @@ t.test('who gives out names keeps two machines from giving one name in the same 
     taken.set(name, taken.get(name) ?? account);
     return taken.get(name) as string;
   };
-  const [here, there] = [machine({ takeName }), machine({ takeName })];
+  const here = machine({ takeName });
+  const there = machine({ takeName });
   const anna = { name: 'Anna', rank: 'member', password: PASSWORD } as const;
   const both = await Promise.allSettled([here, there].map(({ people }) => people.accounts.add(anna)));
   t.same(both.map(({ status }) => status).sort(), ['fulfilled', 'rejected']);
@@ -149,7 +154,8 @@ t.test('a guest whose account ended gets another one of the same name', async (t
 });
 
 t.test('an open network shows no accounts, whatever a neighbour wrote there', async (t) => {
-  const [here, there] = [machine(), machine({ open: true })];
+  const here = machine();
+  const there = machine({ open: true });
   await here.people.accounts.add({ name: 'Anna', rank: 'owner', password: PASSWORD });
   await heal(here, there, HERE);
   t.same([there.people.accounts.all(), there.people.profiles.all().length], [[], 1]);

@@ -85,7 +85,8 @@ t.test('two people who sort one list at once leave every song in it once', async
       ),
       ([held, one, other]) => {
         const items = listOf(held);
-        const [first, second] = [arrange(items, one), arrange(items, other)];
+        const first = arrange(items, one);
+        const second = arrange(items, other);
         const merged = applied(items, { ...first, moved: new Map([...first.moved, ...second.moved]) });
         return [...textOf(merged)].sort().join('') === [...held].sort().join('');
       },

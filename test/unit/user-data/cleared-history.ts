@@ -14,7 +14,8 @@ import { operationOf, Registers } from '../../fixtures/registers.ts';
 
 const NOW = Date.UTC(2026, 5, 1);
 const YEAR_MS = 365 * 86_400_000;
-const [ANNA, BEN] = [profileNamed('Anna'), profileNamed('Ben')];
+const ANNA = profileNamed('Anna');
+const BEN = profileNamed('Ben');
 const SONG = contentId<SongId>('Heron');
 
 class Computer {

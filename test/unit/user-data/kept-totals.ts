@@ -108,7 +108,8 @@ t.test('kept totals equal computed ones through plays, imports, undo, merges, re
       putFiles(library, audioNamed(name), [file(name, { title: name, album: name })]);
     };
     for (const name of NAMES) correct(name, {});
-    const [disk, otherDisk] = [await openReplica(t, OperationStore), await openReplica(t, OperationStore)];
+    const disk = await openReplica(t, OperationStore);
+    const otherDisk = await openReplica(t, OperationStore);
     const other = start(t, otherDisk, library);
     let run = start(t, disk, library);
     const play = (who: NamedProfile, { people } = run) =>
@@ -134,7 +135,8 @@ t.test('kept totals equal computed ones through plays, imports, undo, merges, re
     for (let step = 0; step < effort({ short: 50, long: 120 }); step++) {
       const [name, change] = oneOf(random, Object.entries(changes));
       await change(oneOf(random, PEOPLE));
-      const [found, wanted] = [await run.totals(), await computed(t, disk, library)];
+      const found = await run.totals();
+      const wanted = await computed(t, disk, library);
       if (!isDeepStrictEqual(found, wanted))
         return void t.fail(`after "${name}", round ${round}, step ${step}`, { found, wanted });
     }

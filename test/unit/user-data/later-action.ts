@@ -53,7 +53,8 @@ async function meet(...computers: ReturnType<typeof computer>[]): Promise<void> 
 }
 
 t.test('the later of two actions made apart wins, also after a restart and for backups', async (t) => {
-  const [busy, quiet] = [computer('a'), computer('b')];
+  const busy = computer('a');
+  const quiet = computer('b');
   busy.getBusy();
   await busy.rate(2);
   await busy.stars.star(anna, [song, other]);
@@ -74,7 +75,10 @@ t.test('the later of two actions made apart wins, also after a restart and for b
 });
 
 t.test('a wrong clock locks nothing, and has no effect once its mark is replaced', async (t) => {
-  const [ahead, behind, busy, quiet] = [computer('a', YEAR_MS), computer('b', -YEAR_MS), computer('c'), computer('d')];
+  const ahead = computer('a', YEAR_MS);
+  const behind = computer('b', -YEAR_MS);
+  const busy = computer('c');
+  const quiet = computer('d');
   await ahead.rate(1);
   await meet(ahead, behind);
   await behind.rate(2);
@@ -101,7 +105,9 @@ t.test('a late report counts only for the songs that have not changed since', as
 });
 
 t.test('a late report loses to a later action that its computer had not heard of', async (t) => {
-  const [home, laptop, onTheTrain] = [computer('a'), computer('b'), tick()];
+  const home = computer('a');
+  const laptop = computer('b');
+  const onTheTrain = tick();
   await home.stars.unstar(anna, [song]);
   await laptop.stars.star(anna, [song], onTheTrain);
   await meet(home, laptop);
@@ -109,7 +115,8 @@ t.test('a late report loses to a later action that its computer had not heard of
 });
 
 t.test('a mark from the future blocks no late report', async (t) => {
-  const [ahead, home] = [computer('a', YEAR_MS), computer('b')];
+  const ahead = computer('a', YEAR_MS);
+  const home = computer('b');
   await ahead.stars.star(anna, [song]);
   await meet(ahead, home);
   await home.stars.unstar(anna, [song], tick());
@@ -117,7 +124,8 @@ t.test('a mark from the future blocks no late report', async (t) => {
 });
 
 t.test('a write without a readable time keeps its logical order', async (t) => {
-  const [ahead, home] = [computer('a', YEAR_MS), computer('b')];
+  const ahead = computer('a', YEAR_MS);
+  const home = computer('b');
   await ahead.rate(1);
   await home.rate(2);
   await meet(ahead, home);
@@ -131,7 +139,9 @@ t.test('a write without a readable time keeps its logical order', async (t) => {
 });
 
 t.test('the winner is rewritten once, which does not beat a change that is on its way', async (t) => {
-  const [busy, quiet, older] = [computer('a'), computer('b'), computer('c')];
+  const busy = computer('a');
+  const quiet = computer('b');
+  const older = computer('c');
   busy.getBusy();
   await busy.rate(2);
   await quiet.rate(5);
@@ -146,7 +156,9 @@ t.test('the winner is rewritten once, which does not beat a change that is on it
 });
 
 t.test('a computer whose own action has yet to return does not write over it', async (t) => {
-  const [busy, quiet, afterNewKey] = [computer('a'), computer('b'), computer('b')];
+  const busy = computer('a');
+  const quiet = computer('b');
+  const afterNewKey = computer('b');
   busy.getBusy();
   await busy.rate(2);
   await quiet.rate(5);

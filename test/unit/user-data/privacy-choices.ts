@@ -8,7 +8,8 @@ import { elementsOf } from '../../../peer/user-data/base/move.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { peopleInMemory, type PeopleInMemory } from '../../fixtures/people.ts';
 
-const [ANNA, BEN] = [profileNamed('Anna'), profileNamed('Ben')];
+const ANNA = profileNamed('Anna');
+const BEN = profileNamed('Ben');
 const idOf = (letter: string) => letter.repeat(32) as PeerId;
 const computer = (letter: string) =>
   peopleInMemory({ self: idOf(letter), knowsSong: () => true, onError: (error) => t.fail(String(error)) });
@@ -19,7 +20,8 @@ async function sync(...all: PeopleInMemory[]): Promise<void> {
 }
 
 async function house() {
-  const [busy, quiet] = [computer('a'), computer('b')];
+  const busy = computer('a');
+  const quiet = computer('b');
   const { id } = await busy.people.playlists.create(ANNA, { name: 'Diary' });
   const other = await busy.people.playlists.create(BEN, { name: 'Party' });
   await sync(busy, quiet);

@@ -52,7 +52,8 @@ t.test('a name that anyone else has ever had is refused, and an own one can be t
 });
 
 t.test('a rename never gets the data of someone who started under that name at the same time', async (t) => {
-  const [here, there] = [computer('here'), computer('there')];
+  const here = computer('here');
+  const there = computer('there');
   await here.people.accounts.add({ name: 'Ana', rank: 'member', password: 'password of Ana' });
   await rename(here, 'Ana', 'Anna');
   await there.people.accounts.add({ name: 'Anna', rank: 'member', password: 'password of Anna' });

@@ -13,7 +13,8 @@ async function twoComputers(t: Test) {
   const clock = { now: 1e12 };
   const open = (name: string) =>
     peopleInMemory({ self: contentId<PeerId>(name), knowsSong: () => true, wall: () => clock.now, onError: t.error });
-  const [attic, den] = [open('attic'), open('den')];
+  const attic = open('attic');
+  const den = open('den');
   const sync = async (): Promise<void> => {
     den.receive(attic.store.all());
     await den.people.settled();
@@ -70,6 +71,7 @@ t.test('a late removal applies to an item that reaches the computer afterwards',
 });
 
 t.test('a client id still leads to its playlist after a move gives the owner another profile', async (t) => {
-  const [before, after] = [ANNA.profile, 'anna b' as Profile];
+  const before = ANNA.profile;
+  const after = 'anna b' as Profile;
   t.equal(movedId(requestedId(before, PICNIC.clientId), [before, after]), requestedId(after, PICNIC.clientId));
 });

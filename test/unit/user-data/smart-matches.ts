@@ -19,7 +19,8 @@ for (const stored of RULES) {
   t.test(`an updated playlist equals a new one: ${JSON.stringify(stored)}`, async (t) => {
     const random = seeded(t);
     const below = (count: number): number => Math.floor(random() * count);
-    const [library, rules] = [emptyLibrary(), decodeRules(stored)];
+    const library = emptyLibrary();
+    const rules = decodeRules(stored);
     const none = new Map<SongId, never>();
     let listening: Listening = { plays: none, stars: none, skips: none, ratings: none, playlists: none };
     let added = 0;

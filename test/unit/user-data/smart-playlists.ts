@@ -118,7 +118,9 @@ const rulesOf = (rules: object): Rules => decodeRules({ order: [{ by: 'year' }],
 const found = (rules: Rules, songs: readonly Facts[] = LIBRARY): readonly (string | undefined)[] =>
   songsFor(rules, songs, { now: NOW, seed: 'list' }).map((id) => titleOf.get(id));
 
-const [ORESUND, WAIT, ALONE] = ['Øresund', 'Don’t Wait', 'Not Alone'] as const;
+const ORESUND = 'Øresund';
+const WAIT = 'Don’t Wait';
+const ALONE = 'Not Alone';
 
 t.test('a typed rule finds the songs that a person means', async (t) => {
   const meant: Readonly<Record<string, readonly string[]>> = {

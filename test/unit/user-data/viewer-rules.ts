@@ -7,8 +7,10 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { Viewer } from '../../../peer/user-data/viewer.ts';
 import { peopleInMemory } from '../../fixtures/people.ts';
 
-const [anna, ben] = [profileNamed('Anna'), profileNamed('Ben')];
-const [heron, punt] = [contentId<SongId>('heron'), contentId<SongId>('punt')];
+const anna = profileNamed('Anna');
+const ben = profileNamed('Ben');
+const heron = contentId<SongId>('heron');
+const punt = contentId<SongId>('punt');
 
 async function household(t: Test) {
   const { people } = peopleInMemory({ knowsSong: () => true, onError: (error) => t.error(error) });

@@ -77,7 +77,8 @@ t.test('a shift by quarter hours does not hide damage', async (t) => {
 
 t.test('other tags with the same times are an edit on Samba, and damage on ext4', async (t) => {
   const { path, file, gate } = await scannedSong(t);
-  const [SAMBA, EXT4] = [0xfe534d42, 0xef53];
+  const SAMBA = 0xfe534d42;
+  const EXT4 = 0xef53;
   let type = SAMBA;
   gate.perform = async (call, thread) => {
     const value = await thread.run(call);

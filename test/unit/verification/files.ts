@@ -76,7 +76,8 @@ t.test('verifying keeps the order of use and the files of intact copies, and dro
   const { music: folder } = await home(t);
   const files = new OpenFiles();
   const cache = await ChunkCache.open(folder, { bytesMax: 1e8, files });
-  const [older, newer] = [madeSong(20 * CHUNK_BYTES), madeSong(1_000)];
+  const older = madeSong(20 * CHUNK_BYTES);
+  const newer = madeSong(1_000);
   for (const song of [older, newer]) await fillCache(cache, song);
   const path = join(folder, chunksName(older.payload));
   const good = await readFile(path);
@@ -105,7 +106,8 @@ t.test('a copy that was found damaged does not count as whole after a crash', as
   const { music: folder, data: afterCrash } = await home(t);
   const files = new OpenFiles();
   const cache = await ChunkCache.open(folder, { bytesMax: 1e8, files });
-  const [damaged, intact] = [madeSong(3 * CHUNK_BYTES), madeSong(1_000)];
+  const damaged = madeSong(3 * CHUNK_BYTES);
+  const intact = madeSong(1_000);
   for (const song of [damaged, intact]) await fillCache(cache, song);
   damage(join(folder, chunksName(damaged.payload)), -10);
   t.equal(await cache.verify(damaged.payload, unpaced), 'damaged');

@@ -18,7 +18,9 @@ const openPage = await webPage(
 );
 
 const song = (id: string) => ({ id, title: id, codec: 'mp3', durationMs: 180_000, genre: [] });
-const [HERON, OTTER, WILLOW] = [song('heron'), song('otter'), song('willow')];
+const HERON = song('heron');
+const OTTER = song('otter');
+const WILLOW = song('willow');
 
 /** A computer lists a queue's present position, and the page sets its clock by that. */
 const asOfNow = (queue: any) => ({

@@ -32,7 +32,8 @@ const after =
 
 /** Opens a page that has a stored song, and a stored answer for `/api/albums` and for lyrics. */
 async function openPage(t: Test, network: Network, computers = 'a') {
-  const [window, document] = [new EventTarget(), Object.assign(new EventTarget(), { hidden: false })];
+  const window = new EventTarget();
+  const document = Object.assign(new EventTarget(), { hidden: false });
   const addEventListener = window.addEventListener.bind(window);
   Object.assign(globalThis, { location: { hostname: 'a', origin: 'http://a' }, document, addEventListener });
   Object.defineProperty(globalThis, 'sessionStorage', { value: undefined, configurable: true });
@@ -88,7 +89,8 @@ async function pass(ms: number): Promise<void> {
 
 t.test('a link that hangs is away within three seconds, however many computers are known', async (t) => {
   const page = await openPage(t, hanging, 'abcdef');
-  const [albums, other] = [page.ask('/api/albums'), page.ask('/api/status')];
+  const albums = page.ask('/api/albums');
+  const other = page.ask('/api/status');
   const lyrics = page.ask('/api/songs/song/lyrics');
   await pass(300);
   t.same([lyrics.outcome, albums.outcome], ['stored', 'pending']);

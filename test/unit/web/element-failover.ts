@@ -5,7 +5,8 @@ import t, { type Test } from 'tap';
 import { replace } from '../../fixtures/replace.ts';
 import { webModules } from '../../fixtures/web-module.ts';
 
-const [KITCHEN, ATTIC] = ['http://kitchen', 'http://attic'];
+const KITCHEN = 'http://kitchen';
+const ATTIC = 'http://attic';
 const SONG = { id: 'song', codec: 'flac', durationMs: 200_000, gainDb: 0 };
 const HAVE_CURRENT_DATA = 2;
 const HAVE_ENOUGH_DATA = 4;

@@ -19,7 +19,8 @@ const openPage = await webPage(
 /** Anna's phone has these unsent reports, and finds an empty house at the old address. */
 async function phoneWith(t: Test, reports: readonly object[]) {
   const house = { tag: 'old', songs: [] as string[], liked: [] as string[], playlists: [] as (typeof TRIP)[] };
-  const [attempts, received]: [unknown[], any[]] = [[], []];
+  const attempts: unknown[] = [];
+  const received: any[] = [];
   const web = await openPage(t, ({ method, path, body }) => {
     if (path === '/api/session') return Response.json({ open: true, networkTags: [house.tag] });
     if (path === '/api/playlists') return Response.json(house.playlists);

@@ -26,7 +26,8 @@ function contrast(one: number[], other: number[]): number {
 
 for (const theme of ['light', 'dark'])
   t.test(`text is readable on the tint of any cover in the ${theme} theme`, async (t) => {
-    const [sky, fill] = [token('sky', theme), token('fill', theme)];
+    const sky = token('sky', theme);
+    const fill = token('fill', theme);
     const tints = COVERS.map((cover) => tintsOf(cover)[theme]);
     const page = tints.flatMap((tint) => [tint, mix(tint, sky, 0.5)]);
     const controls = page.map((color) => mix(color, fill, fill[3]! / 255));

@@ -10,7 +10,8 @@ const speaks = (language: string): void =>
 
 type Event = Record<string, unknown>;
 
-const [KITCHEN, ATTIC] = ['a'.repeat(32), 'b'.repeat(32)];
+const KITCHEN = 'a'.repeat(32);
+const ATTIC = 'b'.repeat(32);
 const at = (seconds: number): string => new Date(seconds * 1_000).toISOString();
 let seq = 0;
 
@@ -103,7 +104,8 @@ t.test('events that belong together are one sentence, with names', async (t) => 
   });
   const renamed = event('playlist', { ...made, playlistName: 'Food', lamport: seq + 1, origin: ATTIC, name: 'attic' });
   t.same(told(made, renamed), ['Someone on attic renamed Kitchen to Food', 'Anna created the playlist Kitchen']);
-  const [alone, smart] = [{ ...renamed, born: 0, lamport: 1_000 }, { smart: true }];
+  const alone = { ...renamed, born: 0, lamport: 1_000 };
+  const smart = { smart: true };
   t.same(told(alone), ['Someone on attic renamed a playlist to Food'], 'nobody knows any more what it was called');
   t.same(told({ ...alone, ...smart }), ['Someone on attic edited Food']);
   t.same(
@@ -244,11 +246,9 @@ t.test('a notice comes once, whichever machine answers, and tells nothing of wha
     known = answer.known;
     return answer.due;
   };
-  const [day, folder, alone] = [86_400_000, ['folder', 0], ['alone', 60_000]] as [
-    number,
-    [string, number],
-    [string, number],
-  ];
+  const day = 86_400_000 as number;
+  const folder = ['folder', 0] as [string, number];
+  const alone = ['alone', 60_000] as [string, number];
   t.same(troubles(60_000, folder, alone), [], 'it was so before the first visit');
   t.same(troubles(119_000, folder, alone), [], 'copies may still be made');
   t.same(troubles(120_000, folder, alone), ['alone']);

@@ -58,10 +58,8 @@ t.test('dragged rows end up together in the gap, in their order', async () => {
 
 t.test('songs of one album keep their differences, and no sample gets louder than full scale', async (t) => {
   const { gainOf } = await webModule('../lib/music/loudness.ts');
-  const [quiet, loud] = [
-    { gainDb: 6, peak: 0.25 },
-    { gainDb: 6, peak: 1 },
-  ];
+  const quiet = { gainDb: 6, peak: 0.25 };
+  const loud = { gainDb: 6, peak: 1 };
   const song = { albumId: 'al', trackLoudness: quiet, albumLoudness: { gainDb: -3, peak: 0.9 } };
   const between = (...songs: (object | undefined)[]): number => gainOf((offset: number) => songs[offset + 1]);
   t.equal(between({ albumId: 'al' }, song), -3);
@@ -255,7 +253,9 @@ t.test('a page has the time of the house, and a slow answer does not spoil it', 
   });
   keepTime(true);
   await asked;
-  const [before, shown, after] = [houseMs(), networkNow(), houseMs()];
+  const before = houseMs();
+  const shown = networkNow();
+  const after = houseMs();
   t.ok(shown > before + 48 && shown < after + 52, 'comparisons follow a house that has changed its time');
 });
 

@@ -62,7 +62,8 @@ function useMusic(q: string): readonly Choice[] {
 
 export function AlarmSheet({ alarm }: { readonly alarm?: AlarmJson }) {
   const draft = useSignal<Draft>(alarm ?? { ...ALARM_DEFAULTS, time: '07:00', timeZone: OWN_ZONE, device: '' });
-  const [search, musicName] = [useSignal(''), useSignal(alarm?.musicName ?? words.library)];
+  const search = useSignal('');
+  const musicName = useSignal(alarm?.musicName ?? words.library);
   const choices = useMusic(search.value.trim());
   const { isBusy, attempt, fault } = useAttempt();
   const devices = useQuery('GET /api/devices', {}, ['playing', 'members']).value.value;

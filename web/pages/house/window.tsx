@@ -18,7 +18,8 @@ export const pageOf = (id: string): string => (id === status.value?.peer.id ? TH
 /** How fast music comes or goes, whichever is more, and where. */
 function Rate({ id, wires }: { readonly id: string; readonly wires: readonly Wire[] }) {
   const sum = (some: readonly Wire[]): number => some.reduce((all, { bytesPerSecond }) => all + bytesPerSecond, 0);
-  const [goes, comes] = [wires.filter(({ from }) => from === id), wires.filter(({ to }) => to === id)];
+  const goes = wires.filter(({ from }) => from === id);
+  const comes = wires.filter(({ to }) => to === id);
   const [first] = goes;
   const [source] = comes;
   if (first === undefined && source === undefined) return null;

@@ -40,8 +40,10 @@ function linesOf(wires: readonly Wire[], places: ReadonlyMap<string, number>, { 
     return rowOf(places.get(id) ?? 0) * ROW + 40 + port * 26;
   };
   return wires.map((wire, i) => {
-    const [fromX, toX] = [sideOf(places.get(wire.from) ?? 0), sideOf(places.get(wire.to) ?? 0)];
-    const [fromY, toY] = [heightOf(wire.from), heightOf(wire.to)];
+    const fromX = sideOf(places.get(wire.from) ?? 0);
+    const toX = sideOf(places.get(wire.to) ?? 0);
+    const fromY = heightOf(wire.from);
+    const toY = heightOf(wire.to);
     const lane = ((i + 1) * width) / (wires.length + 1);
     const back = toX > lane ? -TIP : TIP;
     return {

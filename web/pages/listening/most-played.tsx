@@ -72,7 +72,8 @@ export function MostPlayed({ since, latest }: { readonly since: number; readonly
   const sinceThen = (length: number, periodOf: (ago: number) => Period): readonly Period[] =>
     Array.from({ length }, (_, ago) => periodOf(ago)).filter(({ to }, ago) => ago === 0 || to > since);
   const allTime = { name: words.allTime, from: 0, to: yearsAgo(0).to };
-  const [months, years] = [sinceThen(MONTHS_MAX, monthsAgo), [allTime, ...sinceThen(YEARS_MAX, yearsAgo)]];
+  const months = sinceThen(MONTHS_MAX, monthsAgo);
+  const years = [allTime, ...sinceThen(YEARS_MAX, yearsAgo)];
   const initial = months.find(({ from }) => from <= latest) ?? allTime;
   const period = [...months, ...years].find(({ name }) => name === query['period']) ?? initial;
   const { value: top, error } = useQuery(

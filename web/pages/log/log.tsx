@@ -103,7 +103,8 @@ function Who({
       aria-label={words.who}
       value={value}
       onChange={({ currentTarget }) => {
-        const [kind, name] = [currentTarget.value.slice(0, 7), currentTarget.value.slice(7)];
+        const kind = currentTarget.value.slice(0, 7);
+        const name = currentTarget.value.slice(7);
         const isPerson = kind === 'person ';
         choose({
           person: isPerson ? name : undefined,

@@ -133,7 +133,9 @@ function Row(props: Props): VNode {
 }
 
 function Services(): VNode {
-  const [links, edits, name] = [useSignal<readonly ScrobblingJson[]>([]), useSignal(0), profile.value];
+  const links = useSignal<readonly ScrobblingJson[]>([]);
+  const edits = useSignal(0);
+  const name = profile.value;
   useEffect(() => {
     let isShown = true;
     const refresh = async (): Promise<void> => {

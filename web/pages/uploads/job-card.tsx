@@ -27,7 +27,8 @@ export const Card = ({ name, children }: { readonly name: string; readonly child
 );
 
 export function JobCard({ job }: { readonly job: Job }): VNode {
-  const [error, progress] = [job.error.value, job.progress.value];
+  const error = job.error.value;
+  const progress = job.progress.value;
   if (error) {
     return (
       <Card name={job.name}>

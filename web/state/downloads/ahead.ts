@@ -15,7 +15,8 @@ export const isPortable = deviceType !== 'computer' || isAndroid();
 
 export function songsAhead(): Wanted[] {
   if (!isPortable || !playsHere.value) return [];
-  const [{ entries, index }, chosen] = [queue.value, quality.value];
+  const { entries, index } = queue.value;
+  const chosen = quality.value;
   const kbpsMax = chosen === 'automatic' ? engine.linkKbpsMax : chosen === 'original' ? undefined : BITRATES[chosen];
   const wanted: Wanted[] = [];
   let leftMs = AHEAD_MS + (entries[index]?.song.durationMs ?? 0);

@@ -269,7 +269,8 @@ export class Downloader {
   }
 
   async #transfer(wanted: Wanted): Promise<void> {
-    const [{ id }, cancel] = [wanted.song, new AbortController()];
+    const { id } = wanted.song;
+    const cancel = new AbortController();
     this.#transfers.set(id, cancel);
     try {
       this.audio.set(id, await storeSong(wanted, this.owner.store, cancel));

@@ -21,7 +21,8 @@ export interface Wanted {
 
 async function readAll(response: Response, cancel: AbortController): Promise<Blob> {
   const reader = (response.body as ReadableStream<Uint8Array<ArrayBuffer>>).getReader();
-  const [pieces, parts]: [Blob[], BlobPart[]] = [[], []];
+  const pieces: Blob[] = [];
+  const parts: BlobPart[] = [];
   for (let bytes = 0; ;) {
     const timer = setTimeout(() => cancel.abort(), SILENCE_MS);
     const { value } = await reader.read().finally(() => clearTimeout(timer));

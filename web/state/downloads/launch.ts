@@ -99,7 +99,9 @@ function checkInstalled(app: StoredPlayer | void = storedJson<StoredPlayer>(PLAY
 }
 
 effect(() => {
-  const [who] = [launchOwner.value, listenerText.value];
+  const who = launchOwner.value;
+  // Reading the listener makes this effect run again when it changes.
+  void listenerText.value;
   // The owner follows the session in an effect of its own, which has to run first.
   if (who) void Promise.resolve(who).then(saveFor).catch(console.warn).then(checkInstalled);
   else canOpenOffline.value = false;

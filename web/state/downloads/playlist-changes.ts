@@ -80,7 +80,8 @@ function checkName(typed: string, known: readonly PlaylistJson[]): string {
 
 /** The playlist becomes a download, so that it is still there on the next trip. @returns its client id */
 export async function createLater(downloader: Downloader, typed: string, visibility?: Visibility): Promise<string> {
-  const [id, name] = [randomHex(16), checkName(typed, await knownPlaylists(downloader.owner))];
+  const id = randomHex(16);
+  const name = checkName(typed, await knownPlaylists(downloader.owner));
   const playlist = { id, name, visibility, owner: profile.peek(), createdAtMs: Date.now(), songs: 0, editable: true };
   const changes = editLater(downloader.owner, playlist, [{ kind: 'creation', visibility }]);
   await downloader.keep({ href: `/playlists/${id}`, name, playlist, songs: [] }).catch((error: unknown) => {

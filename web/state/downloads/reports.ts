@@ -20,7 +20,8 @@ export const needsNewerComputer = signal(false);
 
 /** @param isLate whether a like has waited. Otherwise it gets the computer's time, as the phone's clock may be wrong. */
 function send(report: Report, { networkTag }: Owner, isLate: boolean): Promise<unknown> {
-  const [common, { at }] = [{ profile: profile.peek(), networkTag }, report];
+  const common = { profile: profile.peek(), networkTag };
+  const { at } = report;
   if (report.kind === 'creation') {
     const { id: clientId, name } = report.playlist;
     const body = { ...common, clientId, name, visibility: report.visibility };

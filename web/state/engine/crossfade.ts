@@ -38,7 +38,8 @@ export class Fader {
 
   cancelFadeOut(): void {
     const { context, gain } = this.#output;
-    const [level, now] = [gain.value, context.currentTime];
+    const level = gain.value;
+    const now = context.currentTime;
     gain.cancelScheduledValues(0);
     if (level < 1) gain.setValueAtTime(level, now).linearRampToValueAtTime(1, now + RESTORE_SECONDS);
   }

@@ -162,7 +162,8 @@ class AudioEngine implements Engine {
 
   #start(way: Backend, song: Playable, { next, isRunning, ...options }: PlayOptions): void {
     this.#orders += 1;
-    const [atSeconds, since] = [options.atSeconds ?? 0, performance.now()];
+    const atSeconds = options.atSeconds ?? 0;
+    const since = performance.now();
     const isComing = isRunning === true && options.paused !== true;
     this.#comes = () => (isComing ? atSeconds + (performance.now() - since) / 1000 : undefined);
     this.#bitrates.reset();
@@ -210,7 +211,8 @@ class AudioEngine implements Engine {
 
   /** Forwards a backend's events, and starts the next song when one ends. */
   #hear(event: EngineEvent): void {
-    const [next, orders] = [this.#next, this.#orders];
+    const next = this.#next;
+    const orders = this.#orders;
     if (event.kind === 'song') [this.#song, this.#next] = [event.song, undefined];
     if (event.kind === 'song') this.#bitrates.reset();
     if (event.kind === 'state' && event.state === 'playing') this.#comes = () => undefined;

@@ -29,7 +29,8 @@ function openChain(input: AudioNode, level: number): { gains: GainsDb; first: Ga
   const gains = equaliser.peek();
   const bands = BANDS.filter((band) => gains[band] !== 0);
   const filters = bands.map((band) => filterFor(band, gains[band], context.sampleRate));
-  const [first, last] = [context.createGain(), new GainNode(context, { gain: level })];
+  const first = context.createGain();
+  const last = new GainNode(context, { gain: level });
   if (filters.length > 0) first.gain.value = PEAK_MAX / peakGainOf(filters, context.sampleRate);
   let end = input.connect(first);
   // A filter would restart with a click if its number of channels followed the songs.

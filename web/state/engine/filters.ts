@@ -36,7 +36,8 @@ function coefficientsOf({ type, frequency, gain, Q }: Filter, sampleRate: number
 export function peakGainOf(filters: readonly Filter[], sampleRate: number): number {
   let response = new Float64Array(Math.ceil(RESPONSE_SECONDS * sampleRate)).fill(1, 0, 1);
   for (const [b, a] of filters.map((filter) => coefficientsOf(filter, sampleRate))) {
-    let [next, afterNext] = [0, 0];
+    let next = 0;
+    let afterNext = 0;
     response = response.map((input) => {
       const output = (b[0] * input + next) / a[0];
       next = b[1] * input - a[1] * output + afterNext;

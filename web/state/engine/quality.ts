@@ -36,7 +36,8 @@ export interface Progress {
 /** Whether audio arrives more slowly than it plays and is about to run out. That doesn't tell why.
  *  @param history one entry a second, the latest last */
 export function isStarving(history: readonly Progress[]): boolean {
-  const [before, now] = [history.at(-1 - WINDOW_SECONDS), history.at(-1)];
+  const before = history.at(-1 - WINDOW_SECONDS);
+  const now = history.at(-1);
   if (before === undefined || now === undefined || now.buffered >= now.duration - 1) return false;
   return now.buffered - now.position < LOW_SECONDS && now.buffered - before.buffered < WINDOW_SECONDS;
 }

@@ -72,7 +72,8 @@ async function connect(tuning: Tuning, { isRetry = false, isPlain = false }): Pr
   if (!isRetry && !canFeed('audio/mpeg')) return addressOf(tuning);
   const { id, signal } = tuning;
   const { url, headers, body } = await ask(urlOf('GET /api/stations/:id/audio', { params: { id } }), { signal });
-  const [relay, type] = [new URL(url).origin, headers.get('content-type') ?? ''];
+  const relay = new URL(url).origin;
+  const type = headers.get('content-type') ?? '';
   if (body && !isPlain && canFeed(type)) return { relay, src: mediaSourceUrl(body, type) };
   await body?.cancel();
   return addressOf(tuning, relay);
@@ -118,7 +119,9 @@ async function listen(
 export async function stayTuned(tuning: Tuning, onFailing: (isFailing: boolean) => void): Promise<void> {
   const { audio, signal, onState } = tuning;
   signal.addEventListener('abort', () => onFailing(false));
-  let [heardAt, attempts, undecoded] = [Date.now(), 0, 0];
+  let heardAt = Date.now();
+  let attempts = 0;
+  let undecoded = 0;
   const onSound = (): void => {
     [heardAt, attempts, undecoded] = [Date.now(), 0, 0];
     onFailing(false);

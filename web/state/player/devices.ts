@@ -50,7 +50,8 @@ export const refreshDevices = oneAtATime(async () => {
   onlineDevices.value = devices.value.map(({ id }) => id);
   await volumeProbed;
   // A system update can unlock an iPad's volume.
-  const [own, isFixed] = [deviceWith(here), hasFixedVolume.peek()];
+  const own = deviceWith(here);
+  const isFixed = hasFixedVolume.peek();
   if (own && Boolean(own.hasFixedVolume) !== isFixed) change(here, { hasFixedVolume: isFixed });
 });
 

@@ -247,7 +247,8 @@ function showProgress(): void {
   if (!isVisible.peek() || state.peek() === 'idle') return;
   position.value = Math.max(0, engine.position);
   buffered.value = engine.buffered;
-  const [format, before] = [engine.conversion, conversion.peek()];
+  const format = engine.conversion;
+  const before = conversion.peek();
   if (format?.codec !== before?.codec || format?.kbps !== before?.kbps) conversion.value = format;
 }
 

@@ -208,7 +208,9 @@ export class QueueSync {
    *  @param isListed whether the peer is known to have it. Release 0.2 has the queue, but not this route. */
   async fetchShown(isListed = true): Promise<void> {
     if (this.#local) return;
-    const [owner, count, before] = [shown.peek(), this.#updates.count, this.#fetched?.page];
+    const owner = shown.peek();
+    const count = this.#updates.count;
+    const before = this.#fetched?.page;
     const request = { params: owner, query: { version: before?.version } };
     const response = await api('GET /api/queues/:person/:id/entries', request).catch((error: Error) => {
       if (!isNotFound(error)) throw error;
@@ -228,7 +230,8 @@ export class QueueSync {
     // The shown queue is usually the one that has changed, and its devices should not have to wait.
     const hasFetched = this.#hasListed && queues.peek().some(isShown);
     if (hasFetched) await this.fetchShown();
-    const [count, sentAt] = [this.#updates.count, performance.now()];
+    const count = this.#updates.count;
+    const sentAt = performance.now();
     const all = await api('GET /api/queues');
     if (all[0]) applyTimeSample(all[0].placeAtMs, sentAt);
     else if (!isTimed()) await learnTime();
@@ -260,7 +263,8 @@ export class QueueSync {
   }
 
   #apply(page: QueuePage): void {
-    const [before, now] = [this.#timeline, networkNow()];
+    const before = this.#timeline;
+    const now = networkNow();
     const continues =
       playsHere.peek() &&
       page.devices.includes(device) &&

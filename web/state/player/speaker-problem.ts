@@ -23,7 +23,8 @@ const isWatching = computed(() => speaker.value !== undefined);
 effect(() => {
   const device = speaker.value;
   if (!device?.problem) return void (speakerProblem.value = undefined);
-  const [name, problem] = [nameOfDevice(device), words.problem(device.problem, device.problemCode)];
+  const name = nameOfDevice(device);
+  const problem = words.problem(device.problem, device.problemCode);
   speakerProblem.value = problem.includes(name) ? problem : `${name}: ${problem}`;
 });
 

@@ -27,7 +27,8 @@ async function* filesIn(entry: FileSystemEntry): AsyncGenerator<ChosenFile> {
 /** Must be called during the drop event. Stops as soon as there are too many files for one upload. */
 export async function droppedFiles({ items }: DataTransfer): Promise<ChosenFile[]> {
   const sources = [...items].map((item) => {
-    const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
+    const entry = item.webkitGetAsEntry();
+    const file = item.getAsFile();
     if (entry?.isDirectory) return filesIn(entry);
     return file ? [chosenFile(file)] : [];
   });

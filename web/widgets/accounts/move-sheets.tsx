@@ -75,7 +75,8 @@ function Namesake(props: NamesakeJson) {
 }
 
 /** Neither can be a name. */
-const [NOBODY, EVERYONE] = ['', ' '];
+const NOBODY = '';
+const EVERYONE = ' ';
 
 function BringSheet({ people, namesakes, namesKnown, othersPrivate, unprotected }: MovePreviewJson) {
   const isOwn = (name: string): boolean => comparable(name) === comparable(profile.value);

@@ -8,14 +8,16 @@ export function SmallHouse() {
   const all = rooms.value;
   const columns = all.length > 16 ? 6 : all.length > 6 ? 4 : 2;
   const rows = Math.max(3, Math.ceil(all.length / columns));
-  const [width, height] = [WIDTH / columns, HEIGHT / rows];
+  const width = WIDTH / columns;
+  const height = HEIGHT / rows;
   return (
     <svg class="small-house" viewBox="0 0 212 118" aria-hidden="true">
       <path fill="var(--ground)" d="M30 118V52H18L106 8l26 13V8h14v20l48 24h-12v66z" />
       {Array.from({ length: columns * rows }, (_, i) => {
         const room = all[i];
         const light = !room?.isOnline ? '#0b1a20' : isPlayingAudio(room) ? 'var(--lamp)' : '#7d9ca4';
-        const [x, y] = [44 + (i % columns) * width, 56 + Math.floor(i / columns) * height];
+        const x = 44 + (i % columns) * width;
+        const y = 56 + Math.floor(i / columns) * height;
         return <path key={i} fill={light} d={`M${x + 2} ${y + 2}h${width - 4}v${height - 4}h${4 - width}z`} />;
       })}
     </svg>

@@ -25,7 +25,8 @@ function TimedLines({ lines, areChapters }: Pick<LyricsJson, 'lines'> & { readon
   const box = useRef<HTMLOListElement>(null);
   useRowKeys(box);
   useEffect(() => {
-    const [list, line] = [box.current, box.current?.children[at]];
+    const list = box.current;
+    const line = box.current?.children[at];
     if (list === null || !(line instanceof HTMLElement)) return;
     const times = new Set(lines.map(({ startMs }) => startMs)).size;
     const averageLineMs = ((lines.at(-1)?.startMs ?? 0) - (lines[0]?.startMs ?? 0)) / (times - 1);

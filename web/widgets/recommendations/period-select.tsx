@@ -12,7 +12,8 @@ const startOf = (year: number, monthOfYear = 0): number => new Date(year, monthO
 
 export function monthsAgo(count: number): Period {
   const now = new Date();
-  const [year, index] = [now.getFullYear(), now.getMonth() - count];
+  const year = now.getFullYear();
+  const index = now.getMonth() - count;
   const from = startOf(year, index);
   return { name: month(from), from, to: startOf(year, index + 1) };
 }

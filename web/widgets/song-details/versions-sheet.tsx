@@ -41,7 +41,9 @@ function VersionsSheet({ id, name: title }: Subject): VNode {
   const [name, setName] = useState('');
   const [q, setQuery] = useState(title);
   const { attempt, fault } = useAttempt();
-  const [params, body, isAlbum] = [{ id }, { profile: profile.value }, id.startsWith('al-')];
+  const params = { id };
+  const body = { profile: profile.value };
+  const isAlbum = id.startsWith('al-');
   const { parts = [], isEdited } = useQuery('GET /api/versions/:id', { params }).value.value ?? {};
   const found = useQuery('GET /api/search', q.trim() ? { query: { q, limit: RESULTS, groups: isAlbum } } : null).value
     .value;

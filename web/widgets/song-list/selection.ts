@@ -47,7 +47,8 @@ export class Selection<T> {
     anchor = this.rows.peek().size > 0 ? this.#anchor : this.focused.peek(),
   ): Promise<void> {
     const { items } = list;
-    const [first, end] = [Math.min(anchor, index), Math.max(anchor, index)];
+    const first = Math.min(anchor, index);
+    const end = Math.max(anchor, index);
     const last = Math.min(end, first + SELECTED_MAX - 1);
     const turn = ++this.#turn;
     this.#anchor = anchor;

@@ -74,7 +74,8 @@ export const goToArtistItem = (id: string): MenuItem =>
   linkItem({ icon: 'artist', text: words.goToArtist, worksOffline: true, href: `/artists/${id}` });
 
 function goToItems(song: SongJson): MenuItem[] {
-  const [album, artist] = [song.albumId, song.artists?.[0]?.id];
+  const album = song.albumId;
+  const artist = song.artists?.[0]?.id;
   const items: MenuItem[] = [{ icon: 'radio', text: radio.fromIt, act: () => startSongRadio(song) }];
   if (album)
     items.push(linkItem({ icon: 'album', text: words.goToAlbum, worksOffline: true, href: `/albums/${album}` }));

@@ -33,7 +33,8 @@ export async function planArrivals(
   { only, same = [], namesKnown = false, hasOlderComputers }: BringChoices,
 ): Promise<readonly Arrival[]> {
   const { profiles, accounts } = target.people;
-  const [visitors, residents] = [await residentsOf(source), await residentsOf(target)];
+  const visitors = await residentsOf(source);
+  const residents = await residentsOf(target);
   const recognitions = recognise(visitors, residents);
   const given = new Set<string>();
 

@@ -23,7 +23,8 @@ function idsFrom(first: PlaylistId, records: ReadonlyMap<PlaylistId, unknown>): 
 }
 
 export function newPlaylistIds({ source, target, newProfile }: PlaylistIdOptions): NewIds {
-  const [records, theirs] = [source.playlists.records(), target.playlists.records()];
+  const records = source.playlists.records();
+  const theirs = target.playlists.records();
   const twinOf = twinFinder(theirs);
   const copyOf = copyFinder(records, theirs);
   const restored = new Set([...records.keys()].map(restoredId));

@@ -58,7 +58,9 @@ export class FolderFollower {
     await music.scanSettled();
     if (!(await isUpToDate()) || music.hasChangesToScan) return this.task.request();
     await people.settled();
-    const [self, compared, before] = [this.#options.self(), this.#compared, this.#paths];
+    const self = this.#options.self();
+    const compared = this.#compared;
+    const before = this.#paths;
     let searched = before ? undefined : await this.search();
     for (const id of ids) {
       const revision = people.playlists.revisionOf(id);

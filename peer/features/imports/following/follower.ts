@@ -229,7 +229,8 @@ export class Follower {
     const due = [...this.#paths].flatMap(([id, path]) => {
       const file = path === undefined ? undefined : this.#read.get(path);
       if (!file) return [];
-      const [last, revision] = [this.#compared.get(id), playlists.revisionOf(id)];
+      const last = this.#compared.get(id);
+      const revision = playlists.revisionOf(id);
       const isSame = last?.revision === revision && last.content === file.source.content;
       if (isSame && !(last.lacksSongs && hasLibraryChanged)) {
         compared.set(id, last);

@@ -85,7 +85,8 @@ type RawSong = Partial<Record<'album' | 'artist' | 'durationMs' | 'title' | 'tra
 /** @returns undefined if there is neither a title nor a path, as for a podcast in a history */
 export function songOf(raw: RawSong): ImportedSong | undefined {
   const [title, artist, album] = [raw.title, raw.artist, raw.album].map(textField);
-  const [track, durationMs] = [countField(raw.track), countField(raw.durationMs)];
+  const track = countField(raw.track);
+  const durationMs = countField(raw.durationMs);
   if (!title && !raw.path) return undefined;
   return {
     ...(raw.path && { path: copied(raw.path) }),

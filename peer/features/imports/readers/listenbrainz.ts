@@ -15,7 +15,8 @@ export const listenBrainz: Reader = {
   async *read(source, { loved }) {
     for await (const { item } of jsonItems(source, await pathsOf(source))) {
       const track = fieldsOf(item.track_metadata);
-      const [info, mapping] = [fieldsOf(track.additional_info), fieldsOf(track.mbid_mapping)];
+      const info = fieldsOf(track.additional_info);
+      const mapping = fieldsOf(track.mbid_mapping);
       const song = songOf({
         title: track.track_name,
         artist: track.artist_name,

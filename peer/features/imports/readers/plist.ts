@@ -31,8 +31,11 @@ export async function* plistEntries(source: Source): AsyncGenerator<PlistEntry> 
   const parser = sax.parser(true);
   const open: Container[] = [];
   const entries: PlistEntry[] = [];
-  let [text, depth] = ['', 0];
-  let [entryCharacters, entryValues, lastTagAt] = [0, 0, 0];
+  let text = '';
+  let depth = 0;
+  let entryCharacters = 0;
+  let entryValues = 0;
+  let lastTagAt = 0;
   const add = (value: unknown): void => {
     entryValues = open.length > ENTRY_DEPTH ? entryValues + 1 : 0;
     if (entryValues > PARSED_VALUES_MAX) throw entryTooLarge();

@@ -36,7 +36,8 @@ function songOf(value: unknown): ImportedSong {
   const song = fieldsOf(value);
   const path = rawText(song['path']).slice(0, PATH_CHARACTERS_MAX).replaceAll('\0', '').toWellFormed();
   const [title, artist, album] = [song['title'], song['artist'], song['album']].map(text);
-  const [track, durationMs] = [check.count(song['track'] ?? 0), duration(song['durationMs'])];
+  const track = check.count(song['track'] ?? 0);
+  const durationMs = duration(song['durationMs']);
   return {
     ...(path && { path }),
     ...(title && { title }),

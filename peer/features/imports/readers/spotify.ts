@@ -62,7 +62,8 @@ export const spotifyLibrary: Reader = {
   async *read(source) {
     const paths = ['$.tracks.*', '$.bannedTracks.*', '$.albums.*', '$.artists.*', '$.shows.*'];
     for await (const { section, item } of jsonItems(source, paths)) {
-      const [artist, album] = [textField(item.artist ?? item.name), textField(item.album)];
+      const artist = textField(item.artist ?? item.name);
+      const album = textField(item.album);
       const song = songOf({ title: item.track, artist, album });
       if (section === 'shows') yield { type: 'podcast', name: artist };
       else if (section === 'artists' && artist) yield { type: 'likeArtist', artist };
@@ -80,7 +81,8 @@ export const spotifyHistory: Reader = {
   async *read(source) {
     for await (const { item } of jsonItems(source, ['$.*'])) {
       const song = songOf({ title: item.trackName, artist: item.artistName });
-      const [end, listenedMs] = [playTimeField(item.endTime), countField(item.msPlayed)];
+      const end = playTimeField(item.endTime);
+      const listenedMs = countField(item.msPlayed);
       if (!song || !end) yield leftOut(item.podcastName || item.audiobookName ? 'notMusic' : 'incomplete');
       else if (listenedMs < PLAY_MIN_MS) yield leftOut('short');
       else yield { type: 'play', song, at: end - listenedMs, listenedMs };
@@ -93,7 +95,8 @@ export const spotifyExtendedHistory: Reader = {
   recognises: (head) => isJsonWith(head, 'ts', 'ms_played', 'master_metadata_track_name'),
   async *read(source) {
     for await (const { item } of jsonItems(source, ['$.*'])) {
-      const [end, listenedMs] = [playTimeField(item.ts), countField(item.ms_played)];
+      const end = playTimeField(item.ts);
+      const listenedMs = countField(item.ms_played);
       const song = songOf({
         title: item.master_metadata_track_name,
         artist: item.master_metadata_album_artist_name,

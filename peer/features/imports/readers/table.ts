@@ -95,7 +95,8 @@ async function* rowsOf<Field extends string>(
   let endsWithLine = false;
   const parser = parse(optionsFor(found.delimiter));
   async function* texts(): AsyncGenerator<string> {
-    let [rows, rowCharacters] = [0, 0];
+    let rows = 0;
+    let rowCharacters = 0;
     for await (const text of textIn(source)) {
       // The parser's own limit doesn't count delimiters, so it would accept a row of millions of empty cells.
       rowCharacters = parser.info.records > rows ? 0 : rowCharacters + text.length;
@@ -107,7 +108,8 @@ async function* rowsOf<Field extends string>(
   }
   // A failure of the source also ends the loop below, so the callback has nothing to do.
   pipeline(Readable.from(texts(), { highWaterMark: 1 }), parser, () => {});
-  let [index, isShort] = [-1, false];
+  let index = -1;
+  let isShort = false;
   let first: Row = [];
   try {
     for await (const raw of parser) {

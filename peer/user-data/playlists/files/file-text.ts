@@ -8,7 +8,8 @@ import { readPlainText, utf16OrderOf } from '../../../../storage/scanner/tags/pl
 const NAMED = /^\s*#EXTENC\s*:\s*([\w-]+)|^\s*<\?xml[^>]*\sencoding\s*=\s*["']([\w-]+)/im;
 const HEAD_BYTES = 1_024;
 
-const [LINE_FEED, RETURN] = [0x0a, 0x0d];
+const LINE_FEED = 0x0a;
+const RETURN = 0x0d;
 
 export function textOf(bytes: Uint8Array): string {
   if (isUtf8(bytes) || utf16OrderOf(bytes) !== undefined) return readPlainText(bytes);

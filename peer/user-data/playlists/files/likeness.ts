@@ -49,7 +49,8 @@ export function isGenericNamesake(entry: PlaylistEntry, song: KnownSong): boolea
 /** Whether one credit is the other with more artists. "A, B" fits "A" and "B & A", but neither "B" nor "A & C". */
 function isSameCredit(wanted: string, known: string): boolean {
   if (wanted === '' || known === '' || matchName(wanted) === matchName(known)) return true;
-  const [ours, theirs] = [namesIn(wanted), namesIn(known)];
+  const ours = namesIn(wanted);
+  const theirs = namesIn(known);
   return (
     ours.every((name) => theirs.includes(name)) ||
     (theirs.includes(ours[0] ?? '') && theirs.every((name) => ours.includes(name)))
@@ -59,7 +60,8 @@ function isSameCredit(wanted: string, known: string): boolean {
 /** Whether a song with the wanted name is also the wanted recording. */
 function isRecording(entry: PlaylistEntry, wanted: Credit, song: KnownSong): boolean {
   if (isGenericNamesake(entry, song)) return false;
-  const [ours, theirs] = [readTitle(wanted.title), readTitle(song.title)];
+  const ours = readTitle(wanted.title);
+  const theirs = readTitle(song.title);
   if (!hasLengthOf(entry, song) && !(isOnAlbum(entry, song) && ours.edit === theirs.edit)) return false;
   const isSure = isConfirmed(entry, song);
   if (!isSure && !isSameCredit(wanted.artist, song.artist)) return false;
@@ -94,7 +96,8 @@ const plainKey = (title: string): string => readTitle(plainTitle(title)).name;
  *  differ more, and one side may lack the subtitle if no other song there has that main title. */
 export function similarAmong(entry: PlaylistEntry, wanted: Credit, songs: readonly KnownSong[]): KnownSong | undefined {
   if (songs.length === 0) return undefined;
-  const [name, album] = [plainKey(wanted.title), matchName(plainAlbum(entry.album ?? ''))];
+  const name = plainKey(wanted.title);
+  const album = matchName(plainAlbum(entry.album ?? ''));
   const hasName = (song: KnownSong): boolean => plainKey(song.title) === name;
   const onAlbum = songs.filter((song) => album !== '' && matchName(plainAlbum(song.album)) === album);
   const names = new Set(onAlbum.map((song) => plainKey(song.title)));

@@ -37,7 +37,8 @@ export function readingsOf({ artist, title, guess }: Meaning): readonly Credit[]
     .split(SEPARATOR)
     .slice(0, HYPHENS_MAX + 1);
   for (let i = 1; i < parts.length; i++) {
-    const [first, last] = [parts.slice(0, i).join(' - '), parts.slice(i).join(' - ')];
+    const first = parts.slice(0, i).join(' - ');
+    const last = parts.slice(i).join(' - ');
     if (first !== artist) readings.push({ artist: first, title: last });
     readings.push({ artist: last, title: first });
   }

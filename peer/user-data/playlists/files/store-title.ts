@@ -28,7 +28,8 @@ const LIVE = /^(?:live(?:$| version$|,| (?:at|in|from|on|\d+)\b)|(?:ao vivo|en v
 
 /** Tests whether a note has one of the `signs`, and otherwise only years and `fillers`. */
 function noteOf(signs: string, fillers: string): (note: string) => boolean {
-  const [sign, word] = [new RegExp(`\\b(?:${signs})\\b`, 'i'), `(?:${signs}|${fillers}|\\d{1,4}(?:st|nd|rd|th)?)`];
+  const sign = new RegExp(`\\b(?:${signs})\\b`, 'i');
+  const word = `(?:${signs}|${fillers}|\\d{1,4}(?:st|nd|rd|th)?)`;
   const others = new RegExp(`\\b${word}\\b|[\\s,.&"”'-]`, 'gi');
   return (note) => sign.test(note) && note.replace(others, '') === '';
 }
@@ -48,7 +49,8 @@ const withParts = (title: string): string => title.replace(/\bpt\b\.?(?= ?[\divx
 
 export function readTitle(title: string): StoreTitle {
   if (!MAY_HAVE_NOTES.test(title)) return { name: matchName(title), edit: '', live: '' };
-  let [edit, live] = ['', ''];
+  let edit = '';
+  let live = '';
   const unknownIn = (note: string): string =>
     note
       .split(WITHIN_NOTE)

@@ -53,7 +53,8 @@ export class Selection {
   /** Compares two songs by their numbers. */
   compare(a: number, b: number): number {
     for (const { keys, descending } of this.#columns) {
-      const [x, y] = [keys[a] as SortKey, keys[b] as SortKey];
+      const x = keys[a] as SortKey;
+      const y = keys[b] as SortKey;
       const order = typeof x === 'string' ? compareSortTexts(x, y as string) : x - (y as number);
       if (order) return descending ? -order : order;
     }

@@ -24,7 +24,8 @@ export interface Listening {
 export function differences(earlier: Listening, later: Listening): SongId[] {
   const songs: SongId[] = [];
   for (const kind of Object.keys(later) as (keyof Listening)[]) {
-    const [before, after] = [earlier[kind], later[kind]];
+    const before = earlier[kind];
+    const after = later[kind];
     if (before === after) continue;
     for (const song of before.keys()) if (!after.has(song)) songs.push(song);
     for (const [song, value] of after) if (!isDeepStrictEqual(before.get(song), value)) songs.push(song);

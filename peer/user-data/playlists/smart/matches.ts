@@ -112,7 +112,8 @@ function* songsOf({ library, rules }: Search, { rows, shared }: Tracks): Steps<S
   const songs: SongId[] = [];
   for (const row of rows) {
     if (songs.length >= limit) break;
-    const [song, recording] = [library.trackAt(row), shared.get(row)];
+    const song = library.trackAt(row);
+    const recording = shared.get(row);
     if (song === undefined || (recording !== undefined && !unseen.delete(recording))) continue;
     if (songs.push(song.id) % SONGS_PER_STEP === 0) yield;
   }

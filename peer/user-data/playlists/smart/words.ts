@@ -158,10 +158,8 @@ const ORDERS = new Map<string, Order>();
 for (const by of FIELD_NAMES) {
   const { kind, words, also = words } = fieldOf(by);
   if (by === 'playlist') continue;
-  const [up, down] = [
-    { by, descending: false },
-    { by, descending: true },
-  ];
+  const up = { by, descending: false };
+  const down = { by, descending: true };
   if (kind === 'date') ORDERS.set(`last ${also}`, down).set(`last ${words}`, down).set(`${words} longest ago`, up);
   else if (kind === 'flag') ORDERS.set(`${words} first`, down).set(`${words} last`, up);
   else ORDERS.set(words, up).set(`${words} descending`, down);

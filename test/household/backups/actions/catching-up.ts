@@ -77,7 +77,8 @@ export const CATCHING_UP_ACTIONS = {
     choices: (model) => disksThat(model),
     tell: ({ computer, disk }) => `${computer} saves the user data on ${disk}.`,
     async run({ house, model }, { computer, disk: name }) {
-      const [client, disk] = [house.client(computer), model.backupDisk(name)];
+      const client = house.client(computer);
+      const disk = model.backupDisk(name);
       // These are the routes of earlier releases, which only know the disk that was chosen last.
       await client.api('POST /api/storage/folder', { body: { folder: house.places.folderOf(disk) } });
       const { error, savedAtMs } = await client.api('POST /api/storage/data', { body: { withData: true } });

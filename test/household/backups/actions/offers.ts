@@ -72,7 +72,9 @@ export const OFFER_ACTIONS = {
     tell: ({ computer, disk }) => `${computer} restores whatever it offers from ${disk}.`,
     async run(world, { computer, disk: name }) {
       const { house, model } = world;
-      const [client, disk, network] = [house.client(computer), model.backupDisk(name), model.networkOf(computer)];
+      const client = house.client(computer);
+      const disk = model.backupDisk(name);
+      const network = model.networkOf(computer);
       const before = await shownBy(world, client);
       const saved = house.contentsOf(disk).data;
       const revisions = model.networks.flatMap(({ revision }) => historyOf(revision));

@@ -22,7 +22,8 @@ export const ALARM_ACTIONS = {
     choices: (model) => peopleWho(model, ({ items }) => [...items.values()].some(({ kind }) => kind === 'alarm')),
     tell: (choice) => `${subject(choice)} downloads their own data, removes their alarms and restores them.`,
     async run(world, choice) {
-      const [visitor, query] = [await actAs(world, choice), { profile: choice.name }];
+      const visitor = await actAs(world, choice);
+      const query = { profile: choice.name };
       const file = join(world.house.folder, 'backup-with-alarms');
       await writeFile(file, await visitor.send('GET /api/backup/profile', { query }));
       for (const { id } of await visitor.api('GET /api/alarms', { query }))

@@ -48,7 +48,8 @@ export const BACKUP_ACTIONS = {
     tell: ({ computer, file }) => `${computer} restores ${file}.`,
     async run(world, { computer, file, agrees }) {
       const { house, model } = world;
-      const [household, saved] = [model.householdOf(computer), model.people.backups.get(file) as readonly Profile[]];
+      const household = model.householdOf(computer);
+      const saved = model.people.backups.get(file) as readonly Profile[];
       const upload = (query: { ask?: boolean; profile?: string | undefined }): Promise<MergedJson> =>
         house.client(computer).upload('POST /api/backup/upload', { query }, createReadStream(join(house.folder, file)));
       const pairsIn = ({ people }: MergedJson) =>

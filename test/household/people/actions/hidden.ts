@@ -9,7 +9,8 @@ type Choice = Actor & { readonly song: string };
 const KINDS = ['hidden album', 'hidden genre'] as const;
 
 async function setHidden(world: World, choice: Choice, hidden: boolean): Promise<void> {
-  const [visitor, query] = [await actAs(world, choice), { q: choice.song }];
+  const visitor = await actAs(world, choice);
+  const query = { q: choice.song };
   const albums = (await visitor.api('GET /api/albums', { query })).albums.map(({ id }) => id);
   const genres = (await visitor.api('GET /api/genres', { query })).genres.map(({ id }) => id);
   await visitor.api('POST /api/hidden', { body: { profile: choice.name, albums, genres, hidden } });

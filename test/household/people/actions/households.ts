@@ -93,10 +93,8 @@ export const HOUSEHOLD_ACTIONS = {
       const said: string[] = [];
       for (const person of FAMILIES[network] ?? []) {
         const { name } = addProfile(model.householdOf(computer), [person], firstNameOf(person));
-        const [[playlist = ''], [song = '']] = [
-          model.people.unused('playlist', PLAYLISTS),
-          model.people.unused('play', SONGS),
-        ];
+        const [playlist = ''] = model.people.unused('playlist', PLAYLISTS);
+        const [song = ''] = model.people.unused('play', SONGS);
         await makePlaylist(world, { computer, person, name, playlist, isPrivate: false });
         await listen(world, { computer, person, name, song });
         said.push(`${person} makes "${playlist}", and plays and likes "${song}".`);
@@ -179,7 +177,8 @@ export const HOUSEHOLD_ACTIONS = {
     tell: (choice) => `${subject(choice)} wants to be called ${choice.newName}.`,
     async run(world, choice) {
       const { computer, name: from, newName: to } = choice;
-      const [profile, visitor] = [profileOf(world.model, choice), await actAs(world, choice)];
+      const profile = profileOf(world.model, choice);
+      const visitor = await actAs(world, choice);
       const renaming = visitor.api('POST /api/profiles/rename', { body: { from, to } });
       if (world.model.householdOf(computer).profiles.some((other) => other !== profile && answersTo(other, to))) {
         if (!(await unlessRefused(renaming, 'EXISTS'))) return 'That name is taken.';

@@ -35,7 +35,8 @@ export const IMPORT_ACTIONS = {
       `${subject(choice)} imports the playlist "${choice.playlist}", and a play and a like of "${choice.song}".`,
     async run(world, choice) {
       const { house, model } = world;
-      const [visitor, profile] = [await actAs(world, choice), profileOf(model, choice)];
+      const visitor = await actAs(world, choice);
+      const profile = profileOf(model, choice);
       const { id } = await visitor.api('POST /api/imports', { body: { profile: choice.name } });
       const params = { id };
       for (const [name, content] of Object.entries(exportOf(choice)))

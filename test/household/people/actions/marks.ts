@@ -34,7 +34,8 @@ async function setLiked(world: World, { computer, name, song, isLiked }: Choice,
 
 async function mark(world: World, choice: Choice): Promise<void> {
   const { computer, name: profile, isLiked } = choice;
-  const [client, song] = [world.house.client(computer), await songIdOf(world, computer, choice.song)];
+  const client = world.house.client(computer);
+  const song = await songIdOf(world, computer, choice.song);
   await setLiked(world, choice);
   await client.api('POST /api/ratings', { body: { profile, song, rating: ratingOf(choice) } });
   await client.api('POST /api/hidden', { body: { profile, songs: [song], hidden: !isLiked } });
@@ -45,7 +46,8 @@ async function demand(world: World, choice: Choice): Promise<void> {
   const { house, model } = world;
   const { computer, song, isLiked } = choice;
   model.people.addItem(profileOf(model, choice), { kind: 'like', name: song, state: isLiked ? 'kept' : 'removed' });
-  const [query, id] = [{ profile: choice.name }, await songIdOf(world, computer, song)];
+  const query = { profile: choice.name };
+  const id = await songIdOf(world, computer, song);
   await synced(world);
   for (const { name } of [model.computer(computer), ...model.onlineOthersOf(computer)]) {
     const client = house.client(name);

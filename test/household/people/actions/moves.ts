@@ -44,7 +44,8 @@ async function bring(
 ): Promise<string> {
   const { house, model } = world;
   const { computer, luggage, answers } = choice;
-  const [client, target] = [house.client(computer), model.people.households[network] as Household];
+  const client = house.client(computer);
+  const target = model.people.households[network] as Household;
   const travellers = luggage === 'own' ? [profileOf(model, choice)] : model.householdOf(computer).profiles;
   const source = model.householdOf(computer).profiles;
   const profile = luggage === 'own' ? choice.name : undefined;
@@ -56,10 +57,8 @@ async function bring(
   if (answers !== 'none') {
     const { namesakes } = await client.api('GET /api/network/preview', { query: { action: 'bring', profile } });
     for (const { name, namesake } of namesakes) {
-      const [from, to] = [
-        travellers.find((one) => one.name === name) as Profile,
-        profileOf(model, { computer, name: namesake }),
-      ];
+      const from = travellers.find((one) => one.name === name) as Profile;
+      const to = profileOf(model, { computer, name: namesake });
       if (answers === 'honest' && isSamePerson(from, to) && !confirmed.has(from)) confirmed.set(from, to);
       if (
         answers === 'careless' &&
@@ -204,7 +203,9 @@ export const MOVE_ACTIONS = {
     tell: ({ computer, host }) => `${computer} merges its open network with that of ${host}.`,
     async run(world, { computer, host }) {
       const { house, model } = world;
-      const [client, source, target] = [house.client(computer), model.householdOf(computer), model.householdOf(host)];
+      const client = house.client(computer);
+      const source = model.householdOf(computer);
+      const target = model.householdOf(host);
       const { id } = await house.client(host).api('GET /api/network');
       await house.time.until(async () =>
         (await client.api('GET /api/network')).apart.length > 0 ? [] : stuck(`${computer} doesn't notice ${host}.`),

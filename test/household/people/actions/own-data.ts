@@ -81,7 +81,8 @@ export async function makePlaylist(
 }
 
 export async function listen(world: World, choice: Actor & { readonly song: string }): Promise<void> {
-  const [visitor, song] = [await actAs(world, choice), await songIdOf(world, choice.computer, choice.song)];
+  const visitor = await actAs(world, choice);
+  const song = await songIdOf(world, choice.computer, choice.song);
   await visitor.api('POST /api/plays', { body: { profile: choice.name, song, listenedMs: 60_000 } });
   await visitor.api('POST /api/stars', { body: { profile: choice.name, songs: [song], starred: true } });
   for (const kind of ['play', 'like'] as const)

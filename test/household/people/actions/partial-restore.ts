@@ -16,7 +16,8 @@ export const PARTIAL_RESTORE_ACTIONS = {
     async run(world, choice) {
       const { house, model } = world;
       const { computer, name, playlist, part } = choice;
-      const [client, file] = [house.client(computer), join(house.folder, 'backup-for-part')];
+      const client = house.client(computer);
+      const file = join(house.folder, 'backup-for-part');
       await writeFile(file, await client.download('GET /api/backup'));
       const bystander = playlistsOf(model, peopleWho(model), isKept).find(
         (other) =>

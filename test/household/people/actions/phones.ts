@@ -34,7 +34,8 @@ export const PHONE_ACTIONS = {
       `${subject(choice)} comes home with a phone that has played and liked "${choice.song}". Responses get lost.`,
     async run(world, choice) {
       const { model } = world;
-      const [own, song] = [await actAs(world, choice), await songIdOf(world, choice.computer, choice.song)];
+      const own = await actAs(world, choice);
+      const song = await songIdOf(world, choice.computer, choice.song);
       const networkTag = (await own.api('GET /api/session')).networkTags?.[0];
       const at = Date.now() + model.day * DAY_MS - TRIP_MS;
       const late = { profile: choice.name, networkTag, at };

@@ -85,7 +85,8 @@ t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, asyn
 });
 
 t.test('a speaker continues with another encoding', { skip: program === '' && 'mpv is not installed' }, async (t) => {
-  const [owned, own] = [await home(t), await home(t)];
+  const owned = await home(t);
+  const own = await home(t);
   const song = { seconds: 600, tags: { ...tags('Rain'), track: 1 } };
   // The WAV is larger than mpv's buffer, so its end cannot have been read when its computer goes offline.
   await writeFile(join(owned.music, 'rain.wav'), wav(song));

@@ -18,7 +18,8 @@ const KITCHEN = contentId<DeviceId>('kitchen');
 const QUEUE_PATH = `queues/Anna/${'5'.repeat(32)}`;
 
 t.test('other computers say why the speaker is silent, until it plays again', { skip }, async (t) => {
-  const [kitchen, hall] = [await home(t), await home(t)];
+  const kitchen = await home(t);
+  const hall = await home(t);
   await writeFile(join(kitchen.music, 'rain.wav'), wav({ seconds: 60, tags: tags('Rain') }));
   const peer = await startPeerOf(t, kitchen);
   const api = new Listener((await startPeerOf(t, hall)).httpUrl, hall);

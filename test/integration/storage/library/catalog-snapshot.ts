@@ -156,7 +156,8 @@ t.test('a snapshot that is damaged or stale is deleted, and the catalog is rebui
   const first = it.start();
   for (const title of ['Rain', 'Snow']) await it.holds(file(title));
   await first.save();
-  const [good, expected] = [await readFile(it.path), await everythingIn(first)];
+  const good = await readFile(it.path);
+  const expected = await everythingIn(first);
   const flipped = (at: number): Buffer => Buffer.from(good).fill(good[at]! ^ 0x40, at, at + 1);
   const places = [0, 7, 11, 30, ...[0.2, 0.5, 0.9].map((share) => Math.floor(share * good.length)), good.length - 5];
   const cases: [string, Buffer, object?][] = [

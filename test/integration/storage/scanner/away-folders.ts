@@ -22,7 +22,10 @@ function house(t: Test) {
     nas: { a: { '1.flac': song(200) }, b: { '2.flac': song(300) } },
     usb: { '3.flac': song(400) },
   });
-  const [nas, usb, files, lost] = [join(top, 'nas'), join(top, 'usb'), new MemoryFileStore(), [] as string[]];
+  const nas = join(top, 'nas');
+  const usb = join(top, 'usb');
+  const files = new MemoryFileStore();
+  const lost = [] as string[];
   const open = (folders = [nas, usb], clock = systemClock) => {
     const onLost = ({ path }: { path: string }) => void lost.push(basename(path));
     const scanner = new Scanner({ folders, files, clock, onFound() {}, onChanged() {}, onLost });
@@ -118,7 +121,8 @@ t.test('closing does not wait for a hung folder', async (t) => {
 
 t.test('a failing folder is away, but one failing file is not', async (t) => {
   const { nas, lost, open } = house(t);
-  const [scanner, file] = [open(), join(nas, 'a', '1.flac')];
+  const scanner = open();
+  const file = join(nas, 'a', '1.flac');
   await scanner.start();
   const sector = failWith('EIO', file);
   t.equal(await isPresent(file), true);

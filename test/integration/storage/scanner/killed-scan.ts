@@ -19,7 +19,8 @@ const PRELOAD = new URL('../../../fixtures/interrupted-scan.js', import.meta.url
 const env = { ...process.env, NODE_OPTIONS: `--import=${PRELOAD.href}` };
 
 t.test('songs play during a scan, and kills neither lose a song nor mark one as deleted', async (t) => {
-  const [place, network] = [await home(t), networkOf(t)];
+  const place = await home(t);
+  const network = networkOf(t);
   const args = [place.music, '--data', place.data, '--network', network];
   const pathOf = (i: number): string => join(place.music, `Album ${Math.floor(i / 10)}`, `${i}.flac`);
   const titles: string[] = [];

@@ -64,7 +64,8 @@ export async function createHome({ lab, guest }: Machines, name: string, { isRel
   await reset(guest);
   if (isReleased) await guest.run('mount --bind /opt/released /opt/build/program');
   const host = lab.host(HOSTS.desk);
-  const [deskMusic, data] = [musicFolder(host, `${name}-music`), join(host.directory, name)];
+  const deskMusic = musicFolder(host, `${name}-music`);
+  const data = join(host.directory, name);
   const peer = await RemotePeer.connect(host, { address: GUEST_ADDRESS, token: await startService(guest) });
   const started = await startPeer(host, { folders: [deskMusic], data, name: 'desk' });
   const token = readFileSync(join(data, 'token'), 'utf8');

@@ -21,7 +21,8 @@ async function setUp(t: Test) {
     async close() {},
   });
   /** The answers of the setup API, by id, and the ids that it was asked about. */
-  const [standalone, asked] = [new Map<string, boolean>(), [] as string[]];
+  const standalone = new Map<string, boolean>();
+  const asked = [] as string[];
   const finder = new CastFinder(
     clock,
     () => socket,

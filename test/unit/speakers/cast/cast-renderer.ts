@@ -9,7 +9,9 @@ import { castMedia, castPair } from '../../../fixtures/cast/sender.ts';
 import '../../../fixtures/effort.ts';
 import { SOON_MS, until } from '../../../lab/until.ts';
 
-const [A, B, C] = [castMedia('a'), castMedia('b'), castMedia('c')];
+const A = castMedia('a');
+const B = castMedia('b');
+const C = castMedia('c');
 const IDLE = { state: 'stopped', url: '', seconds: undefined };
 const commandsOf = ({ received }: CastReceiver): string[] =>
   received.map(({ message }) => message.type).filter((type) => type !== 'CONNECT' && type !== 'GET_STATUS');

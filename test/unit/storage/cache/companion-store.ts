@@ -41,7 +41,8 @@ const companionsIn = async (folder: string): Promise<string[]> =>
 
 t.test('a cover stays as long as one of its songs, also over a start, and goes with the last', async (t) => {
   const folder = t.testdir({});
-  const [one, two] = [madeSong(CHUNK_BYTES), madeSong(CHUNK_BYTES)];
+  const one = madeSong(CHUNK_BYTES);
+  const two = madeSong(CHUNK_BYTES);
   const cover = randomBytes(3e6);
   const id = coverId(cover);
   const first = await opened(t, folder);
@@ -113,7 +114,8 @@ t.test('a cover takes no room that its song needs', async (t) => {
 });
 
 t.test('a cover takes the room of songs that are safe elsewhere, and of no other', async (t) => {
-  const [song, other] = [madeSong(CHUNK_BYTES), madeSong(CHUNK_BYTES)];
+  const song = madeSong(CHUNK_BYTES);
+  const other = madeSong(CHUNK_BYTES);
   const { cache, store } = await opened(t, t.testdir({}), { bytesMax: 200_000 });
   for (const one of [song, other]) await fillCache(cache, one);
   const cover = randomBytes(100_000);
@@ -129,7 +131,8 @@ t.test('a cover takes the room of songs that are safe elsewhere, and of no other
 
 t.test('a cover goes with its last song, also where only a part of that was here', async (t) => {
   const folder = t.testdir({});
-  const [whole, part] = [madeSong(CHUNK_BYTES), madeSong(2 * CHUNK_BYTES)];
+  const whole = madeSong(CHUNK_BYTES);
+  const part = madeSong(2 * CHUNK_BYTES);
   const { cache, store } = await opened(t, folder);
   await fillCache(cache, whole);
   await fillCache(cache, part, [0]);

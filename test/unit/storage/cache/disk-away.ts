@@ -17,7 +17,9 @@ import { fillCache, madeSong, tagged } from '../../../fixtures/made-song.ts';
 
 async function setUp(t: Test) {
   const disk = join(t.testdir({ usb: {} }), 'usb');
-  const [folder, files, { release }] = [join(disk, 'cache'), new OpenFiles(), holdGate(disk)];
+  const folder = join(disk, 'cache');
+  const files = new OpenFiles();
+  const { release } = holdGate(disk);
   const cache = await ChunkCache.open(folder, { bytesMax: 1e7, files });
   t.teardown(() =>
     cache
@@ -25,7 +27,8 @@ async function setUp(t: Test) {
       .then(() => files.close())
       .then(release),
   );
-  const [song, other] = [madeSong(2 * CHUNK_BYTES), madeSong(CHUNK_BYTES)];
+  const song = madeSong(2 * CHUNK_BYTES);
+  const other = madeSong(CHUNK_BYTES);
   const edges = tagged(song, randomBytes(90), randomBytes(20));
   for (const one of [song, other]) await fillCache(cache, one);
   await cache.keepEdges(song.payload, edges.file, edges);

@@ -157,7 +157,8 @@ t.test('songs without an album artist go to the album whose other songs name one
         ['Nora Feld', 1],
       ],
     );
-    const [now, before] = [library.albums('name')[0]?.id ?? '', albumIdOf('Cleo', 'Blue Hour')];
+    const now = library.albums('name')[0]?.id ?? '';
+    const before = albumIdOf('Cleo', 'Blue Hour');
     t.equal(library.album(before)?.id, now, 'the id that the song alone had leads there');
     t.ok(library.formerIds(now).includes(before), 'and so do its stars');
   }
@@ -180,7 +181,8 @@ t.test('a song whose album artist was forgotten joins the album that is mostly b
     ['Nora: Hits, 1', 'Nora & Ben: Hits, 1', 'Nora & Cleo: Hits, 1'],
     'two albums do not tell',
   );
-  const [compiled, own] = [by('VA', ['Nora', 'Ben', 'Cleo']), album('Hits', Array(5).fill('Nora'))];
+  const compiled = by('VA', ['Nora', 'Ben', 'Cleo']);
+  const own = album('Hits', Array(5).fill('Nora'));
   t.same(albumsIn(...compiled, ...own), ['Nora: Hits, 5', 'Various Artists: Hits, 3'], 'a compilation is by nobody');
   const hers = by('VA', ['Nora', 'Nora', 'Ben']);
   t.same(
@@ -201,7 +203,8 @@ t.test('albums with album artists make no compilation of a song beside them', (t
 });
 
 t.test('albums of one name in one folder stay apart, however many songs each has', (t) => {
-  const [long, short] = [album('Greatest Hits', Array(9).fill('Ann')), album('Greatest Hits', Array(4).fill('Ben'))];
+  const long = album('Greatest Hits', Array(9).fill('Ann'));
+  const short = album('Greatest Hits', Array(4).fill('Ben'));
   t.same(albumsIn(...long, ...short), ['Ann: Greatest Hits, 9', 'Ben: Greatest Hits, 4']);
   const compiled = album('Greatest Hits', ['Cleo', 'Dora', 'Eve', 'Finn']);
   t.same(albumsIn(...long, ...compiled), ['Ann: Greatest Hits, 9', 'Various Artists: Greatest Hits, 4']);
@@ -227,11 +230,9 @@ t.test('two artists who share the numbers of an album share the album', (t) => {
 });
 
 t.test('one recording in two encodings is one row; songs that only share their title are several', async (t) => {
-  const [mp3, flac, live] = [
-    song('a', { title: 'Rain' }),
-    song('b', { title: 'Rain', durationMs: 180_900 }),
-    song('c', { title: 'Rain', durationMs: 240_000 }),
-  ];
+  const mp3 = song('a', { title: 'Rain' });
+  const flac = song('b', { title: 'Rain', durationMs: 180_900 });
+  const live = song('c', { title: 'Rain', durationMs: 240_000 });
   t.same(albumsIn(mp3, flac), ['artist: album, 1']);
   t.same(albumsIn(mp3, flac, live), ['artist: album, 2']);
   t.same(albumsIn(mp3, song('b', { title: 'Rain', track: 2 })), ['artist: album, 2']);

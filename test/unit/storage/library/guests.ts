@@ -25,7 +25,9 @@ t.test('a file that credits the same guests elsewhere takes over the id and its 
     ],
   };
   for (const [name, [a, b]] of Object.entries(pairs)) {
-    const [before, after, solo] = [file('a', a), file('b', b), file('solo', { title: 'Rope', track: 2 })];
+    const before = file('a', a);
+    const after = file('b', b);
+    const solo = file('solo', { title: 'Rope', track: 2 });
     const { recordings } = libraryWith([deleted(before), after, solo]);
     t.equal(recordings.trackOf(before.song), after.song, name);
     t.strictSame(recordings.storedIds(after.song), [after.song, before.song]);
@@ -51,11 +53,13 @@ t.test('a recording with a guest stays apart from other versions', async (t) => 
     'an ordinary word': [{ title: 'No Feat of Mine' }, { title: 'No' }],
   };
   for (const [name, [a, b]] of Object.entries(pairs)) {
-    const [one, other] = [file('a', a), file('b', b)];
+    const one = file('a', a);
+    const other = file('b', b);
     t.strictSame(libraryWith([one, other]).recordings.storedIds(one.song), [one.song], name);
     t.equal(libraryWith([deleted(one), other]).song(one.song), undefined, name);
   }
-  const [duet, solo] = [file('a', IN_TITLE), file('b', { title: 'Rope' })];
+  const duet = file('a', IN_TITLE);
+  const solo = file('b', { title: 'Rope' });
   const { recordings } = libraryWith([duet, solo, file('c', { ...IN_ARTIST, durationMs: 179_900 })]);
   t.not(recordings.idOf(duet.song), recordings.idOf(solo.song), 'a file that resembles both does not link them');
 });

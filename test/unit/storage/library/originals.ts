@@ -8,7 +8,8 @@ import type { Library } from '../../../../storage/library/library.ts';
 import { musicOn } from '../../../../storage/library/originals.ts';
 import { audioNamed, emptyLibrary, file } from '../../../fixtures/library.ts';
 
-const [desk, laptop] = [contentId<PeerId>('desk'), contentId<PeerId>('laptop')];
+const desk = contentId<PeerId>('desk');
+const laptop = contentId<PeerId>('laptop');
 
 type Owned = readonly [PeerId, FileDescription];
 

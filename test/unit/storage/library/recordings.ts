@@ -22,7 +22,8 @@ const albumsOf = (library: Library): string[] =>
     .sort();
 
 function areOneRecording(a: FileOptions, b: FileOptions): boolean {
-  const [one, other] = [file('a', { title: 'Heron', ...a }), file('b', { title: 'Heron', ...FLAC, ...b })];
+  const one = file('a', { title: 'Heron', ...a });
+  const other = file('b', { title: 'Heron', ...FLAC, ...b });
   const { recordings } = libraryWith([one, other]);
   return recordings.idOf(one.song) === recordings.idOf(other.song);
 }
@@ -164,7 +165,8 @@ t.test('copies without an album of their own add no track, while a reprise does'
 });
 
 t.test('a replacement answers to the ids of deleted files', async (t) => {
-  const [mp3, flac] = [file('mp3', { title: 'Heron' }), file('flac', { title: 'Heron', ...FLAC })];
+  const mp3 = file('mp3', { title: 'Heron' });
+  const flac = file('flac', { title: 'Heron', ...FLAC });
   const concert = file('concert', { title: 'Heron', album: 'In Concert' });
   const library = libraryWith([deleted(mp3), concert]);
   const { recordings } = library;
@@ -196,13 +198,15 @@ t.test('a recorded successor counts when the tags no longer match, unless a bett
 });
 
 t.test('an upgraded album stays linked to a compilation that has its old audio', async (t) => {
-  const [mp3, flac] = [file('mp3', { title: 'Heron' }), file('flac', { title: 'Heron', ...FLAC })];
+  const mp3 = file('mp3', { title: 'Heron' });
+  const flac = file('flac', { title: 'Heron', ...FLAC });
   const { recordings } = libraryWith([deleted(mp3), file('mp3', { title: 'Heron', album: 'Hits' }), flac]);
   t.equal(recordings.idOf(mp3.song), flac.song);
 });
 
 t.test('corrections pass to other encodings, whenever these arrive', async (t) => {
-  const [mp3, flac] = [file('mp3', { title: 'Sluce' }), file('flac', { title: 'Sluce', ...FLAC })];
+  const mp3 = file('mp3', { title: 'Sluce' });
+  const flac = file('flac', { title: 'Sluce', ...FLAC });
   const of = ({ ids }: { ids: readonly SongId[] }): Correction | undefined =>
     ids.includes(mp3.song) ? { title: 'Sluice', album: 'Rushes' } : undefined;
   for (const files of [
@@ -226,7 +230,8 @@ t.test('the tracks of a cue sheet replace their image, and split files replace t
     excerpt: { index: i + 1, startFrames: 13_500 * i, endFrames: i === 0 ? 13_500 : null },
   }));
   const library = libraryWith([image, ...tracks]);
-  const [heron, punt] = [cueTrackId(image.song, 1), cueTrackId(image.song, 2)];
+  const heron = cueTrackId(image.song, 1);
+  const punt = cueTrackId(image.song, 2);
   t.same(albumsOf(library), ['Reeds: Heron, Punt']);
   t.same(
     [heron, punt, image.song].map((id) => library.recordings.idOf(id)),
@@ -244,10 +249,8 @@ t.test('the tracks of a cue sheet replace their image, and split files replace t
 });
 
 t.test('albums with the same artist and name', async (t) => {
-  const [early, late] = [
-    ['Curtain', 'Aisle', 'Bow'],
-    ['Curtain', 'Balcony', 'Exit'],
-  ];
+  const early = ['Curtain', 'Aisle', 'Bow'];
+  const late = ['Curtain', 'Balcony', 'Exit'];
   const two = ['Reeds: Curtain, Aisle, Bow', 'Reeds: Curtain, Balcony, Exit'];
   const differences: Record<string, readonly [FileOptions, FileOptions]> = {
     years: [{ year: 1979 }, { year: 1999 }],
@@ -255,7 +258,8 @@ t.test('albums with the same artist and name', async (t) => {
     folders: [{ folder: 'a' }, { folder: 'b' }],
   };
   for (const [name, [a, b]] of Object.entries(differences)) {
-    const [first, second] = [albumFiles(early, { ...a, audio: 'a' }), albumFiles(late, { ...b, audio: 'b' })];
+    const first = albumFiles(early, { ...a, audio: 'a' });
+    const second = albumFiles(late, { ...b, audio: 'b' });
     const library = libraryWith([...first, ...second]);
     t.same(albumsOf(library), two, `are told apart by ${name}`);
     t.not(library.recordings.idOf(first[0]!.song), library.recordings.idOf(second[0]!.song), 'with their songs');

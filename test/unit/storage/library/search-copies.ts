@@ -111,7 +111,8 @@ t.test(
         fc.array(song, { maxLength: 20 }),
         fc.constantFrom('red', 'ac/dc', 'night', 'don', 'dont', '2', '日'),
         (changes, word) => {
-          const [index, shownOnly] = [new SongIndex(), new SongIndex()];
+          const index = new SongIndex();
+          const shownOnly = new SongIndex();
           const last = new Map<SongId, IndexedSong & { others: (typeof changes)[number]['others'] }>();
           for (const { shown, others, id: name, track } of changes) {
             const id = idOf(String(name));

@@ -19,7 +19,9 @@ const textOf = (...units: string[]) => fc.array(fc.constantFrom(...units)).map((
 
 t.test('a column keeps numbers of every width, dense or sparse, also through a snapshot', async () => {
   for (let bits = 1; bits <= 32; bits++) {
-    const [column, copy, model] = [new NumberColumn(), new NumberColumn(), new Uint32Array(20_000)];
+    const column = new NumberColumn();
+    const copy = new NumberColumn();
+    const model = new Uint32Array(20_000);
     for (let step = 0; step < 600; step++) {
       const row = mix(step + bits) % (step % 9 === 0 ? model.length : 700);
       column.set(row, (model[row] = mix(step) >>> (32 - Math.min(bits, 1 + (step >> 4)))));

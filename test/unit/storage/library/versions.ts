@@ -23,7 +23,8 @@ t.test('a tag on one side only leaves one album, and so does a mix of clean and 
 
 t.test('neither an untagged file nor a shared MusicBrainz id links a clean song to the explicit one', async (t) => {
   const heron = (name: string, options: FileOptions) => file(name, { title: 'Heron', recording, ...options });
-  const [clean, explicit] = [heron('a', { explicit: 'clean' }), heron('b', { explicit: 'explicit' })];
+  const clean = heron('a', { explicit: 'clean' });
+  const explicit = heron('b', { explicit: 'explicit' });
   const { recordings } = libraryWith([
     clean,
     explicit,

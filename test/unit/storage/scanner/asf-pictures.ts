@@ -21,7 +21,8 @@ const value = (kind: number, picture: Buffer): Buffer =>
 
 const name = utf16('WM/Picture');
 const title = utf16('Title');
-const [front, back] = [Buffer.from('the front'), Buffer.from('the back')];
+const front = Buffer.from('the front');
+const back = Buffer.from('the back');
 const small = value(4, back);
 const large = value(3, front);
 const description = object(

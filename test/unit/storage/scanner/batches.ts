@@ -16,7 +16,8 @@ import { MemoryFileStore } from '../../../fixtures/file-store.ts';
 
 async function lanesFor(count: number, { sizeBytes = 1, isDiskBound = true }) {
   const batches: number[] = [];
-  let [running, widest] = [0, 0];
+  let running = 0;
+  let widest = 0;
   const read = async (files: readonly SeenFile[]) => {
     batches.push(files.length);
     widest = Math.max(widest, ++running);

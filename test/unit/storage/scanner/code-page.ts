@@ -180,7 +180,8 @@ t.test('a text that ID3v1 cut at 30 bytes loses no more than the half character'
 });
 
 t.test('a folder is judged by its first texts, and a text by its beginning', (t) => {
-  const [chinese, russian] = [encodeText('雨停之后的城市', 'gbk'), encodeText('Город после дождя', 'windows-1251')];
+  const chinese = encodeText('雨停之后的城市', 'gbk');
+  const russian = encodeText('Город после дождя', 'windows-1251');
   const numbered = (text: Uint8Array, count: number): Uint8Array[] =>
     Array.from({ length: count }, (_, i) => Buffer.concat([text, Buffer.from(` ${i}`)]));
   t.equal(codePageOf([...numbered(chinese, 64), ...numbered(russian, 5_000)]), 'gbk');

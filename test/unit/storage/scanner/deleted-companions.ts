@@ -67,7 +67,8 @@ t.test('an upgrade notices a cover that is already gone, without hashing the son
 t.test('a damaged song stays damaged when its cover is deleted, and is read only once', async (t) => {
   const { at, song, scan, record } = await album(t, ['cover.jpg', 'a.flac']);
   const { file } = record().description!;
-  const [bytes, { atime, mtime }] = [await readFile(song), await stat(song)];
+  const bytes = await readFile(song);
+  const { atime, mtime } = await stat(song);
   await writeFile(song, bytes.subarray(0, -100));
   await utimes(song, atime, mtime);
   await scan();

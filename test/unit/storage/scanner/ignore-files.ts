@@ -77,7 +77,8 @@ for (const [title, { files, shared, leftOut }] of Object.entries(CASES)) {
 }
 
 t.test('a pattern applies to subfolders when it comes and goes, except to those shared by name', async (t) => {
-  const [named, others] = [['A/old/named/a.wav'], ['A/B/C/a.wav', 'A/old/a.mp3']];
+  const named = ['A/old/named/a.wav'];
+  const others = ['A/B/C/a.wav', 'A/old/a.mp3'];
   const { at, put, look } = await musicFolder(t, [...named, ...others], ['A/old/named']);
   await Promise.all(Array.from({ length: ENTRIES_WITHOUT_WORKER }, (_, i) => put(`${i}.log`)));
   await look();

@@ -31,7 +31,8 @@ t.test('an Ogg file that begins in mid-stream is as long as what it holds', asyn
 });
 
 t.test('chained streams add up, and each has its own beginning', async (t) => {
-  const [first, second] = [opus({ seconds: 4 }), opus({ seconds: 6, frequency: 220 })];
+  const first = opus({ seconds: 4 });
+  const second = opus({ seconds: 6, frequency: 220 });
   const usual = await lengthOf(Buffer.concat([first, second]));
   t.equal(usual, 10_007, 'the second stream has 312 samples to drop, which count');
   t.ok(apart(await lengthOf(Buffer.concat([inMidStream(first, FIVE_HOURS), second])), usual) < 20, 'the first is cut');

@@ -138,7 +138,8 @@ t.test('lyrics are found under the names that ffmpeg gives them when it converts
   const audio = await mp3();
   const inMp3 = (version: 3 | 4, content: Buffer): Promise<Lyrics | undefined> =>
     lyricsInFile('mp3', Buffer.concat([tag(version, [frame(version, 'TXXX', content)]), audio]));
-  const [text, lines] = ['Day / night\nÇa va', ['null Day / night', 'null Ça va']];
+  const text = 'Day / night\nÇa va';
+  const lines = ['null Day / night', 'null Ça va'];
   for (const name of ['USLT', 'LYRICS', 'UNSYNCEDLYRICS', 'lyrics-eng', 'lyrics-Verse one-XXX']) {
     t.strictSame(shown(await inMp3(4, Buffer.from(`\x03${name}\0${text}\0`))), lines, name);
     t.strictSame(shown(await inMp3(3, utf16(`${name}\0\ufeff${text}\0`))), lines, name);

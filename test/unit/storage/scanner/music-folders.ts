@@ -222,7 +222,8 @@ t.test(
   'a disk below a music folder that goes takes no song with it, and is watched again when it is back',
   async (t) => {
     const music = new Music(t, 'local.mp3', 'nas/Album/1.mp3', 'nas/Album/2.mp3');
-    const [nas, away] = [music.at('nas'), music.beside('away')];
+    const nas = music.at('nas');
+    const away = music.beside('away');
     let isMounted = true;
     music.disk = mountedAt(nas, () => isMounted);
     await music.look();
@@ -284,7 +285,8 @@ for (const isRestarted of [false, true]) {
     `a stick whose folder goes with it loses no song, ${isRestarted ? 'also where the program starts without it' : 'as desktops remove it'}`,
     async (t) => {
       const music = new Music(t, 'local.mp3', 'ada/stick/a.mp3', 'ada/stick/Album/b.mp3');
-      const [stick, away] = [music.at('ada/stick'), music.beside('away')];
+      const stick = music.at('ada/stick');
+      const away = music.beside('away');
       music.disk = mountedAt(stick);
       await music.look();
       renameSync(stick, away);

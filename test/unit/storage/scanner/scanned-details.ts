@@ -129,7 +129,8 @@ t.test('Opus: gains by R128 are told as ReplayGain, and the samples to skip as d
 t.test(
   'the cover is the picture in the tags, else the one beside the file, else that of the album around a disc',
   async (t) => {
-    const [picture, other] = [Buffer.from('one picture'), Buffer.from('another picture')];
+    const picture = Buffer.from('one picture');
+    const other = Buffer.from('another picture');
     const inside = (await scan('covers/a.flac', flac({ tags: { cover: picture } }))).details.cover;
     t.equal(inside?.place, 'tags');
     writeFileSync(join(folder, 'covers', 'back.jpg'), other);

@@ -60,7 +60,8 @@ export class StoredLibrary implements Downloaded {
     if (this.#pages) return this.#pages;
     const pages = new Map<string, DownloadState>();
     // This runs after each song that arrives, so it avoids the work of grouping.
-    const [albums, artists] = [new Set<string>(), new Set<string>()];
+    const albums = new Set<string>();
+    const artists = new Set<string>();
     for (const song of this.songs.values()) {
       if (song.albumId) albums.add(song.albumId);
       for (const { id } of creditsOf(song)) artists.add(id);
@@ -123,7 +124,8 @@ export class StoredLibrary implements Downloaded {
     const credits = this.#credits().get(id);
     if (!credits) return undefined;
     const name = commonest(credits.map((credit) => credit.name));
-    const [albums, songs = []] = [this.albumsBy(id), this.#byArtist().get(id)];
+    const albums = this.albumsBy(id);
+    const songs = this.#byArtist().get(id) ?? [];
     const pictures = this.#pictures().get(id) ?? [];
     return {
       id,

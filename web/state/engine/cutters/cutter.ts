@@ -70,7 +70,8 @@ interface Between {
 
 /** Finds a point shortly before a sample by guesses, as one opens a dictionary. */
 export async function pointBefore(sample: number, { first, last, near, after }: Between): Promise<Point> {
-  let [low, high] = [first, last];
+  let low = first;
+  let high = last;
   for (let guesses = 0; guesses < 20 && sample - low.sample > near && high.offset - low.offset > 1; guesses += 1) {
     const share = Math.max(0, sample - near / 2 - low.sample) / Math.max(1, high.sample - low.sample);
     // Every fourth guess takes the middle, in case the rates of the song mislead.

@@ -29,7 +29,8 @@ function sampleAt(bytes: Uint8Array, at: number, blockSize: number): number | un
   if (ones === 1 || ones > 7) return undefined;
   let number = first & (0xff >>> (ones + 1));
   for (let i = 1; i < ones; i += 1) number = number * 64 + ((bytes[at + 4 + i] ?? 0) & 63);
-  const [sizeCode, rateCode] = [codes >> 4, codes & 15];
+  const sizeCode = codes >> 4;
+  const rateCode = codes & 15;
   const length =
     4 +
     Math.max(1, ones) +

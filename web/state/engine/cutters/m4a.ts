@@ -48,7 +48,9 @@ function codingOf(stsd: Box): Coding {
   let at = esds.indexOf(5, esds.indexOf(4, 4) + 14);
   while (((esds[at + 1] ?? 0) & 0x80) !== 0) at += 1;
   const settings = ((esds[at + 2] ?? 0) << 8) | (esds[at + 3] ?? 0);
-  const [objectType, rateIndex, channels] = [settings >> 11, (settings >> 7) & 15, (settings >> 3) & 15];
+  const objectType = settings >> 11;
+  const rateIndex = (settings >> 7) & 15;
+  const channels = (settings >> 3) & 15;
   const isPlain = objectType === 2 && (RATES[rateIndex] ?? 0) >= PLAIN_RATE_MIN && channels > 0 && channels < 8;
   if (textAt(stsd, 12) !== 'mp4a' || !isPlain) throw new NotCut('not plain AAC');
   return { rateIndex, channels };
@@ -65,7 +67,8 @@ function framesOf(table: Box, fileBytes: number): { readonly starts: Float64Arra
   const count = sizes.getUint32(4);
   if (sameSize > 0 ? count * sameSize > fileBytes : count * 4 > sizes.byteLength - 8)
     throw new NotCut('tables longer than the file');
-  const [starts, ends] = [new Float64Array(count), new Float64Array(count)];
+  const starts = new Float64Array(count);
+  const ends = new Float64Array(count);
   let frame = 0;
   for (let chunk = 0, run = 0; chunk < chunkCount && frame < count; chunk += 1) {
     if ((run + 1) * 12 < runs.byteLength && runs.getUint32((run + 1) * 12) <= chunk + 1) run += 1;
@@ -97,7 +100,8 @@ function songIn(
   const total = Math.min(samples || Infinity, frames * FRAME_SAMPLES);
   // The first edit says how long the song is, and where it begins.
   const edits = boxAt(track, 'edts elst');
-  const [edit, isLong] = [numbersOf(edits, 8), edits[0] === 1];
+  const edit = numbersOf(edits, 8);
+  const isLong = edits[0] === 1;
   if (edit.byteLength < (isLong ? 20 : 12)) return { front: 0, total };
   const [length, begin] = isLong
     ? [Number(edit.getBigUint64(0)), Number(edit.getBigInt64(8))]
@@ -149,7 +153,8 @@ export const cutM4a: Cutter = async (bytes) => {
     async *slices(bytes, from, length) {
       const wanted = Math.floor((from * samplesPerSecond + front) / FRAME_SAMPLES);
       let frame = Math.max(0, wanted - LEAD_FRAMES);
-      let [lead, start]: [Uint8Array[], number] = [[], wanted];
+      let lead: Uint8Array[] = [];
+      let start: number = wanted;
       while (frame < starts.length) {
         const isLead = frame < wanted;
         const end = isLead
@@ -157,7 +162,8 @@ export const cutM4a: Cutter = async (bytes) => {
           : Math.min(starts.length, frame + Math.ceil((length() * samplesPerSecond) / FRAME_SAMPLES));
         const frames: Uint8Array[] = [];
         for (; frame < end; frame += 1) {
-          const [at, until] = [starts[frame] as number, ends[frame] as number];
+          const at = starts[frame] as number;
+          const until = ends[frame] as number;
           const body = await bytes.read(at, until);
           if (body.length < until - at || body.length > 8_184) return;
           frames.push(joined([header(body.length), body]));

@@ -53,7 +53,8 @@ async function findFrame(bytes: Bytes, from: number): Promise<number | undefined
   const isEnd = from + window.length >= bytes.size;
   for (let at = window.indexOf(0xff); at >= 0; at = window.indexOf(0xff, at + 1)) {
     const first = frameAt(window, at);
-    let [next, frames] = [at, 0];
+    let next = at;
+    let frames = 0;
     for (let frame = first; frame && frame.samplesPerSecond === first?.samplesPerSecond && frames < 3; frames += 1) {
       next += frame.bytes;
       frame = frameAt(window, next);
@@ -116,7 +117,8 @@ export const cutMp3: Cutter = async (bytes, seconds) => {
     if (!isVariable) return first + Math.floor(index * frameBytes) - 1;
     const percent = Math.min(99.9, (index * samples * 100) / samplesPerSecond / seconds);
     const place = (i: number): number => (i > 99 ? 256 : (tag?.places?.[i] ?? i * 2.56) + (i > 0 ? 0.5 : 0));
-    const [low, high] = [place(Math.floor(percent)), place(Math.floor(percent) + 1)];
+    const low = place(Math.floor(percent));
+    const high = place(Math.floor(percent) + 1);
     return start + Math.floor(((low + (high - low) * (percent % 1)) / 256) * (bytes.size - start));
   };
 

@@ -44,7 +44,8 @@ export async function catchUp(home: Home, trial: Trial): Promise<void> {
 
     await onEach(`${by} while ${doing} loses nothing that was reported`, async (disk) => {
       const files = await disk.usb.files();
-      const [music, restored] = [musicAmong(files), await restorableFrom(home, files)];
+      const music = musicAmong(files);
+      const restored = await restorableFrom(home, files);
       const named = [...music].filter(([path, bytes]) => path.startsWith(change.folder) && bytes.length > 0);
       console.log(
         `# ${disk.usb.format}: ${named.length} of ${ALBUM_SONGS} in place, ${reported.get(disk)} of ${songs.length} reported`,

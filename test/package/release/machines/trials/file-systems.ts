@@ -11,7 +11,10 @@ const AWKWARD_TITLES = ['What? A "B" <C>: D|E*', 'CON', 'Wait...', 'Echo', 'ECHO
 async function musicDisk(home: Home, format: Format) {
   const disk = await newDisk(home, format);
   const song = (word: string): Song => makeSong(`${format} ${word}`);
-  const [liked, deleted, damaged, untagged] = [song('liked'), song('deleted'), song('damaged'), song('old')];
+  const liked = song('liked');
+  const deleted = song('deleted');
+  const damaged = song('damaged');
+  const untagged = song('old');
   const retagged = { ...makeSong(`${format} new`, { sound: untagged.title }), name: untagged.name };
   const uploads = AWKWARD_TITLES.map((title) => makeSong(title, { album: `${format}: Live?`, sound: format + title }));
   const scanned = [liked, deleted, damaged, untagged];

@@ -10,7 +10,8 @@ export async function fullCopy(home: Home, trial: Trial): Promise<void> {
   const { lab, guest, peer, desk } = home;
   const storage = () => peer.client.api('GET /api/storage');
   const deskHost = lab.host(HOSTS.desk);
-  const [reported, later] = [makeSongs('Reported', 4, 200_000), makeSongs('Later', 12, 200_000)];
+  const reported = makeSongs('Reported', 4, 200_000);
+  const later = makeSongs('Later', 12, 200_000);
   const songs = [...reported, ...later];
   await peer.client.api('POST /api/network/set', { body: { copies: 1 } });
   await addToDesk(home, reported);

@@ -82,7 +82,8 @@ export async function manySongs(home: Home, trial: Trial): Promise<void> {
   const albums = Array.from({ length: SONGS / ALBUM_SONGS }, (_, i) =>
     inFolder(`Artist ${i % 200}/Album ${i}`, makeSongs(`Album ${i} song`, ALBUM_SONGS, SOUND_BYTES)),
   ).flat();
-  const [first, rest] = [albums.slice(LEFT_TO_GUEST), albums.slice(0, LEFT_TO_GUEST)];
+  const first = albums.slice(LEFT_TO_GUEST);
+  const rest = albums.slice(0, LEFT_TO_GUEST);
   const folder = mkdtempSync(join(home.lab.directory, 'many-songs-'));
   const usb = new UsbDisk(home.guest, 'FAT32');
 

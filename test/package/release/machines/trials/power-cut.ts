@@ -9,7 +9,9 @@ const profile = 'anna';
 export async function powerCut(home: Home, trial: Trial): Promise<void> {
   const { guest, peer, desk } = home;
   const { client } = peer;
-  const [copies, uploads, handedOver] = [makeSongs('Copy', 65), makeSongs('Upload', 3), makeSongs('Last', 24)];
+  const copies = makeSongs('Copy', 65);
+  const uploads = makeSongs('Upload', 3);
+  const handedOver = makeSongs('Last', 24);
   const [song = ''] = await addToDesk(home, copies);
   await desk.waitUntilProtected(copies.length);
 

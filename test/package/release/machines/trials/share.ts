@@ -11,7 +11,9 @@ const ANSWER_MS = 60_000;
 export async function share(home: Home, trial: Trial): Promise<void> {
   const { lab, guest, peer, desk } = home;
   const nas = lab.host(HOSTS.nas);
-  const [shared, local, added] = [makeSongs('Shared', 20), makeSongs('Local', 1), makeSongs('Added', 1)];
+  const shared = makeSongs('Shared', 20);
+  const local = makeSongs('Local', 1);
+  const added = makeSongs('Added', 1);
   const folder = await startSamba(nas);
   writeSongs(folder, shared);
   const disk = await newDisk(home, 'exFAT');

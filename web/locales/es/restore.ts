@@ -39,7 +39,7 @@ export const restore: Texts['restore'] = {
     'Pueden perderse las contraseñas y los cambios recientes de privacidad. La casa sigue siendo privada, ' +
     'y tu sesión sigue abierta aquí.',
   recovered: 'Base de datos recuperada',
-  recoveredBackup: 'Se añadió lo que faltaba desdel respaldo diario. Pueden faltar cambios posteriores.',
+  recoveredBackup: 'Se añadió lo que faltaba desde el respaldo diario. Pueden faltar cambios posteriores.',
   recoveredOthers: 'Enciende tus otros ordenadores. Enviarán el resto, incluidas las contraseñas.',
   recoveredOffer: 'Si sigue faltando algo, restaura un respaldo. Pueden volver cosas que eliminaste.',
   damagedKept: 'La base de datos dañada se conserva en:',

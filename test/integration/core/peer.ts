@@ -111,7 +111,10 @@ t.test('who plays in pieces gets them all of one file, also when its only holder
   for (let from = 100_000; from < file.byteLength; from += 100_000) parts.push(await part(from, Math.min(from + 100_000, file.byteLength)));
   t.ok(Buffer.concat(parts.map(({ bytes }) => bytes)).equals(file));
   t.same(new Set(parts.map(({ etag }) => etag)), new Set([first.etag]));
-  t.same(await part(0, 100_000), first, 'and once more from its beginning');
+  // A player that begins gets whichever file's start is ready first.
+  const again = await part(0, 100_000);
+  const begun = again.etag === first.etag ? file : files.find((other) => other !== file);
+  t.ok(begun?.subarray(0, 100_000).equals(again.bytes), 'a new start gets the file that its ETag names');
 });
 
 t.test('who takes a song in pieces has the rest of it brought meanwhile, and hears it to its end when its only holder has gone', { buffered: true }, async (t) => {

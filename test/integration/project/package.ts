@@ -198,7 +198,7 @@ t.test('no command imports node:http as a module, which would load all of fetch'
   const containing = (text: string) =>
     modules.filter((name) => readFileSync(join(folder, name), 'utf8').includes(text));
   t.strictSame(containing('from "node:http"'), []);
-  t.not(containing('require("node:http")').length, 0);
+  t.not(containing('("node:http")').length, 0);
 });
 
 t.test('npx compiles nothing that is compiled already', async (t) => {

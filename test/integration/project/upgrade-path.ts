@@ -121,6 +121,15 @@ t.test('a house loses nothing on its way from 0.1 to this release', { skip: rele
     await api.act('scrobbling/connect', { service: 'listenbrainz', url: scrobbles.url, token: SECRETS.token });
   }
 
+  const playedSinceConnecting = () => TITLES.slice(TITLES.indexOf('Island'), files.size);
+  /** If a computer stops between sending a play and telling the other one, that play is sent again. */
+  async function untilScrobbled() {
+    const { length } = playedSinceConnecting();
+    if (length === 0) return;
+    for (const computer of homes.keys())
+      await eventually(async () => (await apiOf(computer).get('scrobbling?profile=Anna'))[0]?.sent, length);
+  }
+
   async function checkFourthRelease(api: Listener) {
     const shown = async () => ({
       stations: namesOf(await api.get('stations')),
@@ -130,7 +139,7 @@ t.test('a house loses nothing on its way from 0.1 to this release', { skip: rele
       scrobbled: (await api.get('scrobbling?profile=Anna'))[0]?.sent,
       songsOnDisk: (await apiOf(1).get('storage')).songsHere,
     });
-    const playedSince = TITLES.slice(TITLES.indexOf('Island'), files.size);
+    const playedSince = playedSinceConnecting();
     const expected = {
       stations: ['Harbour FM'],
       alarms: ['07:30 Harbour FM'],
@@ -148,13 +157,17 @@ t.test('a house loses nothing on its way from 0.1 to this release', { skip: rele
   }
 
   for (const release of RELEASES) {
-    for (const computer of homes.keys()) await upgrade(computer, releasedProgram(release));
+    for (const computer of homes.keys()) {
+      await upgrade(computer, releasedProgram(release));
+      await untilScrobbled();
+    }
     if (release === SECOND) await useSecondRelease();
     if (release === THIRD) await useThirdRelease();
     if (release === FOURTH) await useFourthRelease();
   }
   for (const computer of homes.keys()) {
     await upgrade(computer, PROGRAM);
+    await untilScrobbled();
     await checkFourthRelease(apiOf(computer));
   }
 

@@ -1,23 +1,25 @@
 // Builds the tree of commands. Files in command-groups/ declare the commands, and files in commands/ carry them out. A
 // command loads its file when it runs, which saves time.
-import { Command, Help, Option } from 'commander';
+import { Command, Option } from 'commander';
 import { declareGettingStarted } from './command-groups/getting-started.ts';
 import { declareStations } from './command-groups/stations.ts';
 import { declareAlarms } from './command-groups/alarms.ts';
 import { declareScrobbling } from './command-groups/scrobbling.ts';
 import { declareDevices } from './command-groups/devices.ts';
 import { declareBrowseAndPlay } from './command-groups/browse-and-play.ts';
+import { declareBackupDisks } from './command-groups/backup-disks.ts';
 import { declareCopiesAndRecovery } from './command-groups/copies-and-recovery.ts';
 import { declareTroubleshooting } from './command-groups/troubleshooting.ts';
 import { declareYourLibrary } from './command-groups/your-library.ts';
-import { declareNetwork } from './command-groups/network.ts';
+import { declareHouse } from './command-groups/house.ts';
 import { declarePeople } from './command-groups/people.ts';
 import { declarePlaylists } from './command-groups/playlists.ts';
 import { declareService } from './command-groups/service.ts';
 import { examples } from './command-groups/shared.ts';
+import { declareHelp, HELP_LAYOUT } from './help.ts';
 import { checkNpmStart } from './options/npm-start.ts';
-import { wrap } from './output/wrap.ts';
-import { program as name, version } from './program.ts';
+import { version } from './program.ts';
+import { wrongUsage } from './wrong-usage.ts';
 
 export function createCommandLine(): Command {
   const program = new Command('spotify-peer')
@@ -25,11 +27,10 @@ export function createCommandLine(): Command {
     .version(version, '-V, --version', 'Show the version number')
     .helpOption('-h, --help', 'Show help')
     .exitOverride()
-    .configureHelp({ showGlobalOptions: true, minWidthToWrap: 20, boxWrap: wrap, subcommandTerm })
+    .configureHelp(HELP_LAYOUT)
     .hook('preAction', checkNpmStart)
     .addOption(new Option('--data <dir>', 'Data folder for this computer').env('SPOTIFY_PEER_DATA'))
-    .option('--debug', 'Show stack traces for errors')
-    .addHelpText('after', examples('start ~/Music', 'search rain', 'play please hold'));
+    .option('--debug', 'Show stack traces for errors');
 
   declareGettingStarted(program);
   declareService(program);
@@ -40,18 +41,19 @@ export function createCommandLine(): Command {
   declareScrobbling(program);
   declarePlaylists(program);
   declareYourLibrary(program);
+  declareBackupDisks(program);
   declareCopiesAndRecovery(program);
-  declareTroubleshooting(program);
-  declareNetwork(program);
+  declareHouse(program);
   declarePeople(program);
-  program.commandsGroup('Help:').helpCommand('help [command]', 'Show help for a command');
+  declareTroubleshooting(program);
+  declareHelp(program);
   program
     .command('version')
     .description('Show the version number')
     .addHelpText('after', examples('version'))
     .action(() => void process.stdout.write(`${version}\n`));
   program.addHelpText('beforeAll', ({ error, command }) => {
-    // Commander answers `help paly` with the whole help. Parsing the unknown word alone gives a suggestion instead.
+    // Commander answers `playlist help sing` with the whole help. Parsing the unknown word alone gives one line instead.
     const [first, word] = command.args;
     if (error && first === 'help' && word) command.parse(['--', word], { from: 'user' });
     return '';
@@ -72,34 +74,8 @@ export function createCommandLine(): Command {
   return program;
 }
 
-/** The main help lists only names, which leaves room to describe each command in one row. */
-const subcommandTerm = (command: Command): string =>
-  command.parent?.parent ? new Help().subcommandTerm(command).replace(' [options]', '') : command.name();
-
 /** A command followed by its subcommands, at every depth. */
 export const allCommands = (command: Command): readonly Command[] => [
   command,
   ...command.commands.flatMap(allCommands),
 ];
-
-/** A command as it is typed after the program's name, followed by a space. */
-export const pathOf = (command: Command): string =>
-  command.parent ? `${pathOf(command.parent)}${command.name()} ` : '';
-
-function missingText({ registeredArguments }: Command, argument: string): string {
-  const description = registeredArguments.find((one) => one.name() === argument)?.description ?? argument;
-  return description.endsWith('song ID') ? 'name a song' : `missing argument: ${description}`;
-}
-
-/** Prints wrong usage like any other failure: one line that says what to do. */
-const wrongUsage =
-  (command: Command) =>
-  (text: string, write: (line: string) => void): void => {
-    const line = text
-      .trim()
-      .replace(/^error: /, '')
-      .replace(/^missing required argument '(.*)'$/, (_, argument) => missingText(command, argument))
-      .replace(/\.$/, '')
-      .replace(/\n\(Did you mean (.*)\?\)$/, '; did you mean $1?');
-    write(`spotify-peer: ${line}${line.endsWith('?') ? '' : `; see: ${name} ${pathOf(command)}--help`}\n`);
-  };

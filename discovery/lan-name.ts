@@ -11,7 +11,7 @@
 // that name. If somebody does, and goes on, the holder takes the next number. A dispute only leads upwards, so it ends
 // after NUMBER_MAX names.
 //
-// A better name that comes free is taken within the first hour. `network close` needs that: the new network starts with
+// A better name that comes free is taken within the first hour. `house close` needs that: the new network starts with
 // a number while the other machines still use the plain name, and they follow within minutes. Later the name stays as
 // it is until the role moves.
 import { DEFAULT_NETWORK_NAME } from '../lib/crypto/network-key.ts';

@@ -1,5 +1,6 @@
 // The `alarm` commands.
 import type { Command } from 'commander';
+import { actionWithDevice } from './device-option.ts';
 import { allOptions, examples } from './shared.ts';
 
 const file = () => import('../commands/playback/alarm.ts');
@@ -18,7 +19,7 @@ export function declareAlarms(program: Command): void {
       .option('--json', 'Output as JSON')
       .addHelpText('after', examples(`alarm ${name} ${example}`.trim()));
   declare('list', 'List your alarms').action(async (options) => (await file()).list(all(options)));
-  declare('add', 'Add an alarm', '7:00 --on bedroom --days mon-fri --playlist Morning')
+  const add = declare('add', 'Add an alarm', '7:00 --on bedroom --days mon-fri --playlist Morning')
     .argument('<time>', 'Time of day on the 24-hour clock')
     .requiredOption('--on <device...>', 'Speaker to ring on')
     .option('--days <days>', 'Days such as mon-fri, sat,sun or daily (default: ring once)')
@@ -29,8 +30,8 @@ export function declareAlarms(program: Command): void {
     .option('--volume <percent>', 'Volume from 1 to 100 (default: 30)')
     .option('--fade <seconds>', 'Length of the fade-in (default: 30)')
     .option('--fallback <device...>', 'Speaker to use if the first is offline or fails')
-    .option('--time-zone <name>', "Time zone such as Europe/Madrid (default: this computer's)")
-    .action(async (time, options) => (await file()).add(time, all(options)));
+    .option('--time-zone <name>', "Time zone such as Europe/Madrid (default: this computer's)");
+  actionWithDevice(add, async (words, options) => (await file()).add(words.join(' '), all(options)));
   declare('remove', 'Remove an alarm', '7:00')
     .argument('[alarm]', 'Time or ID prefix (default: your only alarm)')
     .action(async (asked, options) => (await file()).remove(asked, all(options)));

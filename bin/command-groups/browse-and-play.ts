@@ -1,10 +1,11 @@
 // Commands that find and play music.
 import { type Command, Option } from 'commander';
+import { actionWithDevice } from './device-option.ts';
 import { allOptions, examples, filePath, PLAY_ON, PROFILE, TAKE_OVER } from './shared.ts';
 
 export function declareBrowseAndPlay(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Browse and play:');
+  program.commandsGroup('Listening:');
 
   program
     .command('search')
@@ -60,7 +61,7 @@ export function declareBrowseAndPlay(program: Command): void {
     .addHelpText('after', examples('genres'))
     .action(async (words, options) => (await import('../commands/albums.ts')).genres(words, all(options)));
 
-  program
+  const play = program
     .command('play')
     .description('Play a song, album or artist')
     .argument('[words-or-id...]', 'Search terms, or song and album IDs')
@@ -73,14 +74,14 @@ export function declareBrowseAndPlay(program: Command): void {
     .option('--on <device...>', 'Play on another device, or move your current playback there if no song is given')
     .option('--yes', TAKE_OVER)
     .option('--profile <name>', PROFILE)
-    .addHelpText('after', examples('play please hold', 'play --album salt roads', 'play please hold --on kitchen'))
-    .action(async (words, options, command: Command) => {
-      const isEmpty = words.length === 0 && !options.album && !options.artist && !options.on;
-      if (isEmpty) command.error('error: name a song');
-      await (await import('../commands/playback/play.ts')).play(words, all(options));
-    });
+    .addHelpText('after', examples('play please hold', 'play --album salt roads', 'play please hold --on kitchen'));
+  actionWithDevice(play, async (words, options) => {
+    const isEmpty = words.length === 0 && !options.album && !options.artist && !options.on;
+    if (isEmpty) play.error('error: name a song');
+    await (await import('../commands/playback/play.ts')).play(words, all(options));
+  });
 
-  program
+  const radio = program
     .command('radio')
     .description('Play an endless mix of similar songs')
     .argument('[words-or-id...]', 'Search terms or ID of the song to base the mix on')
@@ -98,6 +99,8 @@ export function declareBrowseAndPlay(program: Command): void {
     .addHelpText(
       'after',
       examples('radio please hold', 'radio --genre folk --on kitchen', 'radio --artist marisol quay --limit 10'),
-    )
-    .action(async (words, options) => (await import('../commands/playback/radio.ts')).radio(words, all(options)));
+    );
+  actionWithDevice(radio, async (words, options) =>
+    (await import('../commands/playback/radio.ts')).radio(words, all(options)),
+  );
 }

@@ -1,10 +1,10 @@
 // Commands that keep songs when machines go.
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 
 export function declareCopiesAndRecovery(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Copies and storage:');
+  program.commandsGroup('Backups:');
 
   program
     .command('pin')
@@ -63,41 +63,34 @@ export function declareCopiesAndRecovery(program: Command): void {
 
   program
     .command('storage')
-    .description("Manage backup disks and this computer's space for copies")
+    .description("Manage this computer's space for copies")
     .option('--cache <size>', 'Set the limit for copies, such as 50GB')
-    .option('--full-copy', 'Keep a full copy of the library on this computer, or with --folder on a backup disk')
+    .option('--full-copy', 'Keep a full copy of the library on this computer, or resume its backup disks')
     .option('--no-full-copy', "Stop keeping a full copy, and pause this computer's backup disks")
-    .option('--with-data', "Also save everyone's playlists, likes and history on the backup disk, unencrypted")
+    .option('--with-data', "Also save everyone's playlists, likes and history in the chosen folder, unencrypted")
     .option('--no-with-data', 'Stop saving them there')
     .option('--offsite', 'Keep a copy of the songs at another location on this computer, as an off-site backup')
     .option('--no-offsite', 'Stop keeping the off-site backup')
     .option('--offsite-limit <rate>', 'Set the rate limit of the off-site backup, such as 5Mbit (default: 2Mbit)')
     .option('--verify', "Check this computer's files for damage once a month (default)")
     .option('--no-verify', 'Turn the monthly check off')
-    .option('--folder <dir>', 'With full copy on, add this backup disk; otherwise move the copies there', filePath)
+    .option('--folder <dir>', 'Move the copies there; with full copy on, add it as a backup disk', filePath)
     .option('--no-folder', 'Move the copies back to the data folder, or pause the backup disks')
     .option('--separate <name>', "Confirm that a backup disk isn't the music's own disk")
-    .option('--forget-disk <name>', 'Stop using and counting a backup disk, and leave its files alone')
+    .addOption(new Option('--forget-disk <name>', 'The same as backup-disk forget').hideHelp())
     .option('--yes', 'Do not ask for confirmation')
     .option('--json', 'Output as JSON')
-    .addHelpText(
-      'after',
-      examples(
-        'storage --cache 50GB',
-        'storage --full-copy --folder /mnt/usb --with-data',
-        'storage --forget-disk usb',
-        'storage --offsite --offsite-limit 5Mbit',
-      ),
-    )
+    .addHelpText('after', examples('storage --cache 50GB', 'storage --offsite --offsite-limit 5Mbit'))
     .action(async (options) => (await import('../commands/storage.ts')).storage(all(options)));
 
   program
-    .command('leave')
-    .description("Copy this computer's songs to the others before you retire it")
+    .command('retire')
+    .alias('leave')
+    .description("Hand this computer's songs over to the others, for good")
     .option('--successor <name>', 'Computer that takes over the right to reset passwords')
-    .option('--cancel', 'Cancel leaving and keep this computer in the house')
+    .option('--cancel', 'Cancel retiring, and keep this computer in the house')
     .option('--json', 'Output the final result as JSON')
-    .addHelpText('after', examples('leave', 'leave --successor desk'))
+    .addHelpText('after', examples('retire', 'retire --successor desk'))
     .action(async (options) => (await import('../commands/leave.ts')).leave(all(options)));
 
   program
@@ -110,14 +103,12 @@ export function declareCopiesAndRecovery(program: Command): void {
     .addHelpText('after', examples('forget old-laptop', 'forget old-laptop --as Anna'))
     .action(async (peer, options) => (await import('../commands/forget.ts')).forget(peer, all(options)));
 
-  program.commandsGroup('Recovery:');
-
   program
     .command('restore')
     .description('Restore deleted or lost songs, a backup or the database')
     .argument('[words...]', 'With --deleted, only songs that match these search terms')
     .option('--deleted', 'Songs deleted in the last 30 days (without --to, list them)')
-    .option('--machine <name>', 'All songs of this computer, by name or ID prefix')
+    .option('--computer, --machine <name>', 'All songs of this computer, by name or ID prefix')
     .option('--copy-only', 'Songs that exist only as copies, also from previous houses')
     .option('--from <disk>', 'Songs on a backup disk, with their own names (without --to, list them)', filePath)
     .option('--house <id>', 'With --from, choose one of several libraries on the disk')
@@ -148,7 +139,7 @@ export function declareCopiesAndRecovery(program: Command): void {
         'restore --deleted blue hour --to ~/Music',
         'restore --deleted --in-place',
         'restore --from /media/usb --to ~/Music',
-        'restore --machine old-laptop --to ~/Music',
+        'restore --computer old-laptop --to ~/Music',
         'restore --copy-only --to ~/Music',
         'restore --backup music.jsonl.gz',
         'restore --backup music.jsonl.gz --only Anna --playlist Jazz',
@@ -165,6 +156,7 @@ export function declareCopiesAndRecovery(program: Command): void {
     .argument('[file]', 'File or folder to write to (omit to list the automatic backups)', filePath)
     .option('--profile <name>', "Save only this person's data")
     .option('--json', 'Output as JSON')
+    .addHelpText('after', '\nThe file has no music. To back up your music, use backup-disk add.')
     .addHelpText('after', examples('backup music.jsonl.gz', 'backup anna.jsonl.gz --profile Anna'))
     .action(async (file, options) => (await import('../commands/recovery/backup.ts')).backup(file, all(options)));
 

@@ -1,5 +1,6 @@
 // Commands for the devices of the house: which ones are on, and remote control.
 import type { Command } from 'commander';
+import { actionWithDevice } from './device-option.ts';
 import { allOptions, examples } from './shared.ts';
 
 const ON = 'Device to control (default: the only one playing or paused)';
@@ -10,7 +11,7 @@ const controlFile = () => import('../commands/playback/control.ts');
 
 export function declareDevices(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Browse and play:');
+  program.commandsGroup('Listening:');
 
   const devices = program
     .command('devices')
@@ -80,25 +81,25 @@ export function declareDevices(program: Command): void {
       .addHelpText('after', examples(`${act} --on kitchen`))
       .action(async (options) => (await controlFile())[act](all(options)));
   }
-  control
+  const seek = control
     .command('seek')
     .description('Jump to a position in the current song')
     .argument('<time>', 'Position in seconds (90) or minutes and seconds (1:30)')
     .option('--on <device...>', ON)
-    .addHelpText('after', examples('control seek 1:30 --on kitchen'))
-    .action(async (time, options) => (await controlFile()).seek(time, all(options)));
-  control
+    .addHelpText('after', examples('control seek 1:30 --on kitchen'));
+  actionWithDevice(seek, async (words, options) => (await controlFile()).seek(words.join(' '), all(options)));
+  const volume = control
     .command('volume')
     .description('Set the volume')
     .argument('<percent>', 'Volume from 0 to 100')
     .option('--on <device...>', ON)
-    .addHelpText('after', examples('control volume 40 --on kitchen'))
-    .action(async (percent, options) => (await controlFile()).volume(percent, all(options)));
-  control
+    .addHelpText('after', examples('control volume 40 --on kitchen'));
+  actionWithDevice(volume, async (words, options) => (await controlFile()).volume(words.join(' '), all(options)));
+  const sleep = control
     .command('sleep')
     .description('Set or turn off the sleep timer')
     .argument('<when>', "Minutes until playback stops, 'song' for the end of the current song, or 'off'")
     .option('--on <device...>', ON)
-    .addHelpText('after', examples('control sleep 30 --on kitchen', 'control sleep song', 'control sleep off'))
-    .action(async (when, options) => (await controlFile()).sleep(when, all(options)));
+    .addHelpText('after', examples('control sleep 30 --on kitchen', 'control sleep song', 'control sleep off'));
+  actionWithDevice(sleep, async (words, options) => (await controlFile()).sleep(words.join(' '), all(options)));
 }

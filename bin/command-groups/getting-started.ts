@@ -5,7 +5,7 @@ import { addStartOptions } from './start-options.ts';
 
 export function declareGettingStarted(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Getting started:');
+  program.commandsGroup('Setting up:');
 
   addStartOptions(program.command('start'))
     .description('Share your music and connect to your other computers')

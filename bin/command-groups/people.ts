@@ -10,7 +10,7 @@ const FROM_STDIN = 'Read passwords from stdin, one per line: the --as password f
 
 export function declarePeople(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('House and people:');
+  program.commandsGroup('Your house:');
 
   const user = program
     .command('user')

@@ -1,5 +1,6 @@
 // The command `playlist` and those below it.
 import { Argument, type Command } from 'commander';
+import { actionWithDevice } from './device-option.ts';
 import { allOptions, collect, examples, filePath, PLAY_ON, PROFILE, TAKE_OVER } from './shared.ts';
 
 const commands = () => import('../commands/playlist.ts');
@@ -33,7 +34,7 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist show Road trip'))
     .action(async (playlist, options) => (await commands()).show(playlist, all(options)));
-  playlist
+  const play = playlist
     .command('play')
     .description('Play a playlist')
     .argument('<name-or-id...>', 'Playlist name or ID')
@@ -42,8 +43,8 @@ export function declarePlaylists(program: Command): void {
     .option('--on <device...>', PLAY_ON)
     .option('--yes', TAKE_OVER)
     .option('--profile <name>', PROFILE)
-    .addHelpText('after', examples('playlist play Road trip', 'playlist play Road trip --shuffle --on kitchen'))
-    .action(async (playlist, options) => (await commands()).play(playlist, all(options)));
+    .addHelpText('after', examples('playlist play Road trip', 'playlist play Road trip --shuffle --on kitchen'));
+  actionWithDevice(play, async (name, options) => (await commands()).play(name, all(options)));
   playlist
     .command('create')
     .description('Create a playlist, or a smart playlist with --rule')

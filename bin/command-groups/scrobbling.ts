@@ -7,7 +7,7 @@ const file = () => import('../commands/playback/scrobble.ts');
 
 export function declareScrobbling(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Browse and play:');
+  program.commandsGroup('Listening:');
   const scrobble = program
     .command('scrobble')
     .description('Send your plays to ListenBrainz or Last.fm')

@@ -7,7 +7,7 @@ const USER = 'User that the system service runs as (default: you, or whoever ran
 
 export function declareService(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Getting started:');
+  program.commandsGroup('Setting up:');
 
   program
     .command('open')

@@ -1,12 +1,13 @@
 // Commands for internet radio stations.
 import type { Command } from 'commander';
+import { actionWithDevice } from './device-option.ts';
 import { allOptions, examples, filePath, PLAY_ON, PROFILE, TAKE_OVER } from './shared.ts';
 
 const file = () => import('../commands/playback/station.ts');
 
 export function declareStations(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Browse and play:');
+  program.commandsGroup('Listening:');
   const station = program
     .command('station')
     .description('Add and play internet radio stations')
@@ -37,7 +38,7 @@ export function declareStations(program: Command): void {
   declare('search', 'Search the Radio Browser directory on the internet', 'jazz')
     .argument('<words...>', 'Part of a station name')
     .action(async (words, options) => (await file()).search(words, all(options)));
-  station
+  const play = station
     .command('play')
     .description('Play a station')
     .argument('<name...>', 'Station name or ID')
@@ -45,6 +46,6 @@ export function declareStations(program: Command): void {
     .option('--on <device...>', PLAY_ON)
     .option('--yes', TAKE_OVER)
     .option('--profile <name>', PROFILE)
-    .addHelpText('after', examples('station play jazz', 'station play jazz --on kitchen'))
-    .action(async (name, options) => (await file()).play(name, all(options)));
+    .addHelpText('after', examples('station play jazz', 'station play jazz --on kitchen'));
+  actionWithDevice(play, async (name, options) => (await file()).play(name, all(options)));
 }

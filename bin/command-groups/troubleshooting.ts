@@ -7,12 +7,12 @@ const INTERFACE = 'Use only this network interface (repeatable; default: same as
 
 export function declareTroubleshooting(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Status and troubleshooting:');
+  program.commandsGroup('Diagnostics:');
 
   program
     .command('status')
     .alias('peers')
-    .description('Show computers, library size and sync status')
+    .description('Show your computers, and whether your music is safe')
     .option('--files', "List files on this computer that can't be shared, and why")
     .option('--other-files', "List files in the music folders that aren't backed up")
     .option('--json', 'Output as JSON')
@@ -48,7 +48,7 @@ export function declareTroubleshooting(program: Command): void {
   program
     .command('monitor')
     .description('Watch traffic between computers without sending anything')
-    .option('--machine <name>', 'Filter by computer name, ID or address (repeatable)', collect)
+    .option('--computer, --machine <name>', 'Filter by computer name, ID or address (repeatable)', collect)
     .option('--in <place>', 'Filter by channel: members, catalog or names (repeatable)', collect)
     .option('--kind <kind>', 'Filter by message type, such as operations (repeatable)', collect)
     .option('--json', 'Output as JSON, one object per line')
@@ -64,7 +64,7 @@ export function declareTroubleshooting(program: Command): void {
       'after',
       examples(
         'monitor',
-        'monitor --in catalog --machine kitchen',
+        'monitor --in catalog --computer kitchen',
         'monitor --record evening.pcapng',
         'monitor --replay evening.pcapng',
       ),

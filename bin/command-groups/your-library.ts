@@ -114,7 +114,8 @@ export function declareYourLibrary(program: Command): void {
     .action(async (wanted, options) => (await import('../commands/listening.ts')).listening(wanted, all(options)));
 
   program
-    .command('correct')
+    .command('edit')
+    .alias('correct')
     .summary('Edit song info without changing the files')
     .description('Edit song info for everyone without changing the files, or list edits')
     .argument('[words-or-id...]', 'Search terms, or song and album IDs')
@@ -128,7 +129,7 @@ export function declareYourLibrary(program: Command): void {
     .option('--undo', 'Undo your edits')
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('correct paper hats --title Party Hats --year 2019', 'correct party hats --undo'))
+    .addHelpText('after', examples('edit paper hats --title Party Hats --year 2019', 'edit party hats --undo'))
     .action(async (words, options) => (await import('../commands/correct.ts')).correct(words, all(options)));
 
   program

@@ -1,48 +1,125 @@
-// Adds and forgets backup disks, for `storage`.
+// Lists, adds and forgets backup disks. `storage` has earlier spellings of these commands.
+import { resolve } from 'node:path';
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
-import { USER_DATA } from '../../storage/backup-disk/layout.ts';
-import type { Client } from '../client.ts';
-import { agrees, confirm } from '../confirm.ts';
-import { onlyThereText } from '../output/backup-disks.ts';
+import { backupRootsIn, readIdentity, USER_DATA } from '../../storage/backup-disk/layout.ts';
+import { Client } from '../client.ts';
+import { agrees, askYesOrNo, confirm } from '../confirm.ts';
+import { FAILED } from '../exit.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { ADD_DISK, backupDiskLines, onlyThereText, runOn } from '../output/backup-disks.ts';
+import { otherFilesLines } from '../output/other-files.ts';
 import { missingText } from '../output/restore-offers.ts';
 import { printable, quoted } from '../output/text.ts';
 import { program } from '../program.ts';
 import { isMeant } from '../resolve/peer.ts';
+import { dataOnDisk, USER_DATA_QUESTION, warnAboutEarlierBackups } from './recovery/disk-data.ts';
 
 interface Answers {
   readonly yes?: boolean;
   readonly withData?: boolean;
 }
 
+interface Options extends DataOptions, Answers {
+  readonly json?: boolean;
+}
+
+const print = (text: string): void => void process.stdout.write(`${text}\n`);
 const note = (text: string): void => void process.stderr.write(`${printable(text)}\n`);
 
-export async function addDisk(client: Client, folder: string, { withData, yes }: Answers): Promise<void> {
+async function fetchDisks(client: Client): Promise<readonly DiskJson[]> {
+  const { backupDisks } = await client.api('GET /api/storage');
+  if (!backupDisks) throw new PeerError('UNSUPPORTED', 'the running spotify-peer is too old for this; restart it');
+  return backupDisks;
+}
+
+async function printDisks(client: Client, backupDisks: readonly DiskJson[]): Promise<void> {
+  const { peer, catalog } = await client.status();
+  for (const line of backupDiskLines({ backupDisks }, peer.id)) print(line);
+  for (const line of otherFilesLines(catalog.otherFiles)) print(line);
+}
+
+export async function list(options: Options): Promise<void> {
+  const client = await Client.local(dataFolder(options));
+  const disks = await fetchDisks(client);
+  if (options.json) return print(JSON.stringify(disks));
+  if (disks.length === 0) return print(`There is no backup disk yet. ${ADD_DISK}`);
+  await printDisks(client, disks);
+}
+
+/** The house's disk whose backup is in this folder. A clone has the same ID, but becomes a new disk when it is added. */
+async function diskIn(folder: string, disks: readonly DiskJson[]): Promise<DiskJson | undefined> {
+  // The peer explains a folder that can't be read.
+  const roots = await backupRootsIn(folder).catch(() => []);
+  const identities = await Promise.all(roots.map((root) => readIdentity(root).catch(() => undefined)));
+  return disks.find(({ id, state }) => state !== 'unrecognised' && identities.some((identity) => identity?.id === id));
+}
+
+/** Decides as the web app does whether a new disk gets user data. @throws PeerError BAD_USAGE, CANCELLED */
+async function chooseWithData(client: Client): Promise<boolean> {
+  if ((await client.status()).network.open) return true;
+  if (process.stdin.isTTY) return askYesOrNo(USER_DATA_QUESTION);
+  throw new PeerError(
+    'BAD_USAGE',
+    "this house is private; add --with-data to include everyone's playlists, likes and history unencrypted, or --no-with-data",
+  );
+}
+
+export async function add(typed: string, options: Options): Promise<void> {
+  if (typed === '')
+    throw new PeerError('BAD_USAGE', 'the folder name is empty; check that any variable you used is set');
+  const folder = resolve(typed);
+  const client = await Client.local(dataFolder(options));
+  const before = await diskIn(folder, await fetchDisks(client));
+  const withData = options.withData ?? (before ? undefined : await chooseWithData(client));
+  const disk = await addDisk(client, folder, { ...options, ...(withData !== undefined && { withData }) });
+
+  const data = await dataOnDisk(client);
+  if (data && before?.withData && !disk.withData) warnAboutEarlierBackups(data);
+  if (withData && options.withData === undefined)
+    note("The disk also gets everyone's playlists, likes and history, unencrypted. To stop that, add --no-with-data.");
+  if (withData && data?.error) {
+    note(`The playlists, likes and history could not be saved (${data.error}).`);
+    process.exitCode = FAILED;
+  }
+  if (options.json) return print(JSON.stringify(disk));
+  await printDisks(client, [disk]);
+}
+
+export async function forget(name: readonly string[], options: Options): Promise<void> {
+  const client = await Client.local(dataFolder(options));
+  await forgetDiskNamed(client, name.join(' '), options);
+  if (options.json) print(JSON.stringify(await fetchDisks(client)));
+}
+
+export async function addDisk(client: Client, folder: string, { withData, yes }: Answers): Promise<DiskJson> {
   try {
-    await client.api('POST /api/storage/disks', { body: { folder, withData } });
+    return await client.api('POST /api/storage/disks', { body: { folder, withData } });
   } catch (cause) {
     if (codeOf(cause) !== 'EXISTS') throw cause;
     note(`${folder} already has a backup of another library.`);
     note(`To restore it, run: ${program} restore --from ${quoted(folder)} --to DIR`);
     if (!yes && !(await agrees('Start a second backup beside it?')))
       throw new PeerError('EXISTS', 'nothing was changed; to start a second backup beside it, add --yes', { cause });
-    await client.api('POST /api/storage/disks', { body: { folder, withData, beside: true } });
+    const disk = await client.api('POST /api/storage/disks', { body: { folder, withData, beside: true } });
     note('Started a second backup beside it.');
+    return disk;
   }
 }
 
 /** People who make their house private may have forgotten that a disk gets their data. */
-export function warnAboutUserData(disks: readonly DiskJson[] = []): void {
-  for (const { name, computer } of disks.filter(({ withData }) => withData)) {
-    note(`Warning: the backup disk ${name} still gets everyone's playlists, likes and history, unencrypted.`);
-    note(`To stop that, run this on ${computer.name}: ${program} storage --full-copy --folder DISK --no-with-data`);
+export function warnAboutUserData({ peer, copies }: StatusJson): void {
+  const disks = copies?.protection?.backupDisks ?? [];
+  for (const disk of disks.filter(({ withData }) => withData)) {
+    note(`Warning: the backup disk ${disk.name} still gets everyone's playlists, likes and history, unencrypted.`);
+    note(`To stop that, ${runOn(disk, peer.id, 'add-without-data')}`);
   }
 }
 
 async function findDisk(client: Client, asked: string): Promise<DiskJson> {
-  const { backupDisks: disks } = await client.api('GET /api/storage');
-  if (!disks) throw new PeerError('UNSUPPORTED', 'the running spotify-peer is too old for this; restart it');
+  const disks = await fetchDisks(client);
   const [disk, another] = disks.filter((one) => isMeant(one, asked));
   if (disk && !another) return disk;
   const names = disks.map(({ id, name }) => `${printable(name)} (${shortId(id)})`).join(', ');

@@ -43,7 +43,7 @@ export async function correct(
   if (words.length === 0 && (undo || !isEmpty))
     throw new PeerError(
       'BAD_USAGE',
-      `specify a song, for example: ${program} correct SONG ${undo ? '--undo' : '--title …'}`,
+      `specify a song, for example: ${program} edit SONG ${undo ? '--undo' : '--title …'}`,
     );
   if (words.length === 0) return list(client, options);
   if (undo !== isEmpty)
@@ -51,7 +51,7 @@ export async function correct(
       'BAD_USAGE',
       undo
         ? "--undo reverts all your edits and can't be combined with new ones"
-        : `specify what to change, for example: ${program} correct ${words.join(' ')} --title …`,
+        : `specify what to change, for example: ${program} edit ${words.join(' ')} --title …`,
     );
   const { songs } = await selectSongs(client, { words, album: undefined, artist: undefined, all: false });
   if (songs.length > HTTP_SONGS_MAX)
@@ -81,7 +81,7 @@ export async function correct(
   tellWritten(
     options,
     { ...written, songs: ids },
-    `Updated ${named(songs)} for everyone: ${what.join(', ')}. To undo, run: ${program} correct ${ids.length === 1 ? ids[0]?.slice(0, 8) : words.join(' ')} --undo`,
+    `Updated ${named(songs)} for everyone: ${what.join(', ')}. To undo, run: ${program} edit ${ids.length === 1 ? ids[0]?.slice(0, 8) : words.join(' ')} --undo`,
   );
 }
 
@@ -101,7 +101,7 @@ async function list(client: Client, { json }: ProfileOptions): Promise<void> {
   if (json) return void process.stdout.write(`${JSON.stringify(corrections)}\n`);
   if (total === 0)
     return void process.stdout.write(
-      `No songs have been edited yet. To edit one, run: ${program} correct SONG --title …\n`,
+      `No songs have been edited yet. To edit one, run: ${program} edit SONG --title …\n`,
     );
   for (const { songId, fields, song } of corrections) {
     const what = fields.map(({ field, value }) => (field === 'cover' ? 'cover' : `${field} ${value}`)).join(', ');

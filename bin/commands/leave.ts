@@ -48,7 +48,7 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
       const status = await client.status();
       const people = await peopleResetOn(client, status.peer.id);
       if (people !== '')
-        process.stderr.write(`Warning: no other computer can reset the password for ${people}. To name one, run: ${program} leave --successor NAME\n`);
+        process.stderr.write(`Warning: no other computer can reset the password for ${people}. To name one, run: ${program} retire --successor NAME\n`);
       if (status.copiesDiskMissing) process.exitCode = FAILED;
       return say(leaving, status.copiesDiskMissing ? NOT_HANDED_OVER : handedOverText(leaving, status));
     }
@@ -56,7 +56,7 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
     if (how !== 'waiting' || stop.signal.aborted) process.exitCode = FAILED;
     if (how === 'withdrawn') return say(leaving, withdrawnText({ elsewhere: (await network()) !== left }));
     if (how === 'stuck') return say(leaving, stuckText(leaving));
-    if (stop.signal.aborted) return say(leaving, `${leavingText(leaving)}\nStopped waiting, but this computer is still marked as leaving. To cancel, run: ${program} leave --cancel`);
+    if (stop.signal.aborted) return say(leaving, `${leavingText(leaving)}\nStopped waiting, but this computer is still marked as leaving. To cancel, run: ${program} retire --cancel`);
     const text = leavingText(leaving);
     if (text !== told && !json) process.stdout.write(`${text}\n`);
     told = text;

@@ -134,7 +134,7 @@ async function confirmCopy({ namesKnown, people, unprotected }: MovePreviewJson)
   if (!namesKnown && people.length > 0)
     warnings.push(
       "Couldn't compare names, because no computer of the other house answered. That is expected for a new house of your own.",
-      `Otherwise, people with the same name may end up sharing their playlists and likes. To avoid that, switch one on and run: ${program} network join --bring`,
+      `Otherwise, people with the same name may end up sharing their playlists and likes. To avoid that, switch one on and run: ${program} house join --bring`,
     );
   if (unprotected.length > 0) warnings.push(unprotectedLine(unprotected));
   if (warnings.length === 0) return;
@@ -184,7 +184,7 @@ export function peopleLines({ namesakes = [], namesUnknown, unprotected, leftOut
   if (leftOut) {
     lines.push(
       `Left out the imports, wishlists, private playlists and private listening of: ${listed(leftOut)}`,
-      `They are still stored on this computer. To return to them, run: ${program} network back`,
+      `They are still stored on this computer. To return to them, run: ${program} house back`,
     );
   }
   return lines.map((line) => `${line}\n`).join('');
@@ -193,5 +193,5 @@ export function peopleLines({ namesakes = [], namesUnknown, unprotected, leftOut
 export const heldBackLines = ({ heldBack }: NetworkJson): string =>
   heldBack
     ? `Other computers joined while the house was open, so the earlier logins haven't returned, nor has the private data of: ${listed(heldBack)}\n` +
-      `If all computers belong to that household, run: ${program} network close --restore-private\n`
+      `If all computers belong to that household, run: ${program} house close --restore-private\n`
     : '';

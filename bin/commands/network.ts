@@ -36,9 +36,9 @@ export async function close({ newKey = false, passphrase, restorePrivate, ...opt
   let others: readonly string[] = [];
   const ask = async (client: Client, before: NetworkJson): Promise<NetworkJson> => {
     others = await machinesHere(client);
-    const disks = before.open ? (await client.status()).copies?.protection?.backupDisks : [];
+    const status = before.open ? await client.status() : undefined;
     const network = await client.api('POST /api/network/close', { body: { newKey, passphrase: passphrase?.join(' '), restorePrivate } });
-    warnAboutUserData(disks);
+    if (status) warnAboutUserData(status);
     hasEarlierAccounts = network.heldBack !== undefined;
     return network;
   };
@@ -99,7 +99,7 @@ async function setLookup(value: string, options: NetworkOptions): Promise<void> 
 /** Words may come as one argument or as many. */
 export async function join(code: readonly string[], { json, bring = false, ...options }: BringOptions & { readonly bring?: boolean }): Promise<void> {
   const asked = code.join(' ').trim();
-  if (!asked && !bring) throw new PeerError('BAD_USAGE', `specify a join code: ${program} network join CODE`);
+  if (!asked && !bring) throw new PeerError('BAD_USAGE', `specify a join code: ${program} house join CODE`);
   if (!bring && (options.profile ?? options.same) !== undefined) throw new PeerError('BAD_USAGE', '--profile and --same need --bring');
   warnAboutPassphrase(asked);
   const client = await Client.local(dataFolder(options));
@@ -110,7 +110,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   if (asked) await handOverLastCopies(client);
   const network = bring ? await bringData(client, asked || undefined, options) : await client.api('POST /api/network/join', { body: { code: asked, alone: options.alone } });
   await followMovedProfile(client, options);
-  if (before.open && !network.open) warnAboutUserData((await client.status()).copies?.protection?.backupDisks);
+  if (before.open && !network.open) warnAboutUserData(await client.status());
   if (json) {
     process.stdout.write(`${JSON.stringify(network)}\n`);
     return;
@@ -129,7 +129,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   process.stdout.write(
     met.length > 0
       ? `Connected to ${met.join(', ')}\n`
-      : `${network.open ? 'None of its computers is online.' : 'No computers with this code found yet. Unless this is a new house, check that they are online and that you typed the code exactly.'} To switch back, run: ${program} network back\n`,
+      : `${network.open ? 'None of its computers is online.' : 'No computers with this code found yet. Unless this is a new house, check that they are online and that you typed the code exactly.'} To switch back, run: ${program} house back\n`,
   );
   // Only one previous network is remembered, and this computer may hold its only key.
   if (met.length === 0 && network.came && before.code && process.stdout.isTTY)
@@ -150,7 +150,7 @@ function warnAboutPassphrase(text: string): void {
 
 function exposedLine(network: NetworkJson): string {
   if (network.leftOut) return `${peopleLines(network)}Everything else is now visible to everyone.\n`;
-  return network.open && network.came ? `Imports, wishlists, private playlists and private listening are now visible to everyone. To hide them again, run: ${program} network back\n` : '';
+  return network.open && network.came ? `Imports, wishlists, private playlists and private listening are now visible to everyone. To hide them again, run: ${program} house back\n` : '';
 }
 
 const loggedOutLine = (before: NetworkJson, after: NetworkJson): string =>
@@ -163,7 +163,7 @@ const cameLine = ({ came, songsCame }: NetworkJson): string =>
 const songsStayedLine = ({ songsStayed }: NetworkJson): string =>
   songsStayed
     ? `Copies of ${plural(songsStayed, 'song')} with no original file stay on this computer, unshared.\n` +
-      `To share them here, run: ${program} network join --bring\nTo turn them into files, run: ${RESTORE_COPIES}\n`
+      `To share them here, run: ${program} house join --bring\nTo turn them into files, run: ${RESTORE_COPIES}\n`
     : '';
 
 const stayedLine = (network: NetworkJson): string => userDataStayedLine(network) + songsStayedLine(network);
@@ -171,7 +171,7 @@ const stayedLine = (network: NetworkJson): string => userDataStayedLine(network)
 const userDataStayedLine = ({ stayed, open: isOpen }: NetworkJson): string => {
   if (!stayed) return '';
   const who = isOpen ? 'everyone on the local network' : 'all computers in this house';
-  return `Left behind in the previous house: ${userDataCountsText(stayed)}. To switch back, run: ${program} network back\nTo share them permanently with ${who}, run: ${program} network join --bring\nFor one person's only, add: --profile NAME\n`;
+  return `Left behind in the previous house: ${userDataCountsText(stayed)}. To switch back, run: ${program} house back\nTo share them permanently with ${who}, run: ${program} house join --bring\nFor one person's only, add: --profile NAME\n`;
 };
 
 const machinesHere = async (client: Client, except: readonly string[] = []): Promise<string[]> =>
@@ -198,10 +198,10 @@ async function print({ json, ...options }: NetworkOptions, ask: (client: Client,
 function describe(network: NetworkJson): string {
   const apart = network.apart.map(
     ({ id, peer, name }) =>
-      `\nFound another house with the same name (${id.slice(0, 8)}, with ${printable(name || shortId(peer))}). Each has its own playlists or likes.\nTo move this computer there, run: ${program} network join ${id.slice(0, 8)} --alone\n`,
+      `\nFound another house with the same name (${id.slice(0, 8)}, with ${printable(name || shortId(peer))}). Each has its own playlists or likes.\nTo move this computer there, run: ${program} house join ${id.slice(0, 8)} --alone\n`,
   );
   const { copies } = network;
-  const copiesLine = copies === undefined ? '' : `Target: each song on ${plural(copies, 'computer')}. To change this, run: ${program} network set copies N\n`;
+  const copiesLine = copies === undefined ? '' : `Target: each song on ${plural(copies, 'computer')}. To change this, run: ${program} house set copies N\n`;
   return describeCode(network) + copiesLine + heldBackLines(network) + apart.join('') + exposureNotices(network).map((lines) => `\n${lines.join('\n')}\n`).join('');
 }
 
@@ -210,7 +210,7 @@ function describeCode({ name, open, code, away }: NetworkJson): string {
   if (open || code === null)
     return (
       `The house '${name}' is open: anyone on the local network can join.\n` +
-      `To make it private, run: ${program} network close\n`
+      `To make it private, run: ${program} house close\n`
     );
   const lines = [
     `The house '${name}' is private. Anyone with this join code has full access:`,

@@ -1,4 +1,4 @@
-// Shows and changes the backup disks, and this computer's space for copies.
+// Shows and changes this computer's space for copies. It also has the earlier spellings of `backup-disk`.
 import { resolve } from 'node:path';
 import type { DataOnDiskJson } from '../../lib/api/backups.ts';
 import type { OffsiteJson, StorageJson } from '../../lib/api/copies.ts';
@@ -75,7 +75,7 @@ function offsiteLines(offsite: OffsiteJson): string[] {
   ];
 }
 
-function storageText(storage: StorageJson, data: DataOnDiskJson | undefined): string {
+function storageText(storage: StorageJson, data: DataOnDiskJson | undefined, self: string): string {
   const { folder, isFolderMissing, cacheBytes, usedBytes, freeBytes, fullCopy, diskId } = storage;
   const limit = diskId || (fullCopy && !isFolderMissing) ? '' : ` of ${formatBytes(cacheBytes)}`;
   const missing = diskId ? ' (missing)' : ' (missing, so the data folder is used for now)';
@@ -84,11 +84,11 @@ function storageText(storage: StorageJson, data: DataOnDiskJson | undefined): st
     `folder     ${printable(folder)}${isFolderMissing ? missing : ''}`,
     ...(diskId && isFolderMissing ? [] : [used]),
     `full copy  ${fullCopyText(storage)}`,
-    ...(data ? [`playlists  ${dataOnDiskText(data, isFolderMissing)}`] : []),
+    ...(data ? [`playlists  ${dataOnDiskText(data, storage)}`] : []),
     ...(diskId ? [`copies     up to ${formatBytes(cacheBytes)} on this computer`] : []),
     ...(storage.offsite ? offsiteLines(storage.offsite) : []),
     ...(storage.verify === undefined ? [] : [`verify     ${storage.verify ? 'once a month' : 'off'}`]),
-    ...backupDiskLines(storage),
+    ...backupDiskLines(storage, self),
   ].join('\n');
 }
 
@@ -158,7 +158,9 @@ export async function storage(options: StorageOptions): Promise<void> {
   const data = current.isFolderChosen ? await chooseDataOnDisk(client, { withData, mayAsk }) : undefined;
   if (current.diskId && (mayAsk || withData !== undefined)) current = await client.api('GET /api/storage');
   if (withData && data?.error) process.exitCode = FAILED;
-  process.stdout.write(`${json ? JSON.stringify({ ...current, data }) : storageText(current, data)}\n`);
-  if (json || !current.backupDisks?.length) return;
-  for (const line of otherFilesLines((await client.status()).catalog.otherFiles)) process.stdout.write(`${line}\n`);
+  if (json) return void process.stdout.write(`${JSON.stringify({ ...current, data })}\n`);
+  const { peer, catalog } = await client.status();
+  process.stdout.write(`${storageText(current, data, peer.id)}\n`);
+  if (!current.backupDisks?.length) return;
+  for (const line of otherFilesLines(catalog.otherFiles)) process.stdout.write(`${line}\n`);
 }

@@ -1,4 +1,4 @@
-// `network trust` and `network untrust`: whether the LAN that this computer is on is a home.
+// `house trust` and `house untrust`: whether the LAN that this computer is on is a home.
 import type { LanJson, NetworkJson } from '../../lib/api/network.ts';
 import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';

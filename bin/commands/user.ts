@@ -47,7 +47,7 @@ export async function list({ json, ...options }: UserOptions): Promise<void> {
   else if (users.length > 0) process.stdout.write(`${userTable(users)}\n`);
   else if ((await client.api('GET /api/session')).open) {
     process.stdout.write(
-      `This house is open, so nobody needs a password. To make it private, run: ${program} network close\n`,
+      `This house is open, so nobody needs a password. To make it private, run: ${program} house close\n`,
     );
   } else process.stdout.write(`Nobody has a password yet. To add the owner, run: ${program} user add NAME --owner\n`);
   if (!json) warnOfLockedPeople(await client.api('GET /api/profiles'));

@@ -8,9 +8,32 @@ import { formatBytes, plural, printable, quoted, timeLeft } from './text.ts';
 
 export type Paint = (line: string) => string;
 
+interface View {
+  /** This computer's ID. */
+  readonly self: string;
+  readonly isOneOfMany: boolean;
+}
+
 const SAME_DISK =
   "The copies seem to be on the music's own disk, so they won't survive its failure. Choose another disk.";
-export const ADD_DISK = `To add a backup disk: ${program} storage --full-copy --folder DIR`;
+export const ADD_DISK = `To add a backup disk: ${program} backup-disk add DIR`;
+
+/** Another computer may run an older release, which only knows the earlier spelling. */
+const DISK_COMMANDS = {
+  add: { current: 'backup-disk add DIR', earlier: 'storage --full-copy --folder DIR' },
+  'add-with-data': { current: 'backup-disk add DIR --with-data', earlier: 'storage --with-data' },
+  'add-without-data': {
+    current: 'backup-disk add DIR --no-with-data',
+    earlier: 'storage --full-copy --folder DISK --no-with-data',
+  },
+} as const;
+
+/** Advice to run a command on the disk's computer. @param self this computer's ID */
+export function runOn({ computer }: DiskJson, self: string, command: keyof typeof DISK_COMMANDS): string {
+  const { current, earlier } = DISK_COMMANDS[command];
+  if (computer.id === self) return `run: ${program} ${current}`;
+  return `run this on ${printable(computer.name)}: ${program} ${earlier}`;
+}
 
 export const dateOf = (atMs: number): string => new Date(atMs).toLocaleDateString('en-GB', { dateStyle: 'medium' });
 
@@ -30,10 +53,10 @@ function offlineText({ state, computer, seenAtMs }: DiskJson): string {
   return `${effect}, because ${printable(computer.name)} is offline${seen}.`;
 }
 
-function stateText(disk: DiskJson): string {
+function stateText(disk: DiskJson, self: string): string {
   if (disk.isComputerOffline) return offlineText(disk);
   const left = plural(disk.songsLeft, 'song');
-  const run = `run this on ${printable(disk.computer.name)}: ${program} storage --full-copy --folder DIR`;
+  const run = runOn(disk, self, 'add');
   return {
     copying:
       disk.bytesLeft === 0
@@ -59,7 +82,8 @@ function progressText({ state, songs, songsLeft, onlyThere, completeAtMs, canUnp
   return `${state === 'unrecognised' ? 'not recognised' : progress}${canUnplug ? '; can be unplugged' : ''}`;
 }
 
-function userDataLines({ state, userData, dataSavedAtMs, computer }: DiskJson): string[] {
+function userDataLines(disk: DiskJson, { self }: View): string[] {
+  const { state, userData, dataSavedAtMs, computer } = disk;
   if (!userData || state === 'unrecognised') return [];
   const run = `run this on ${printable(computer.name)}: ${program}`;
   const text = {
@@ -69,7 +93,7 @@ function userDataLines({ state, userData, dataSavedAtMs, computer }: DiskJson): 
     outranked: `a restore would choose earlier ones. To combine them, ${run} restore --from DISK --with-data`,
     unknown: dataSavedAtMs ? `last saved on ${dateOf(dataSavedAtMs)}` : 'recent changes may be missing',
     off: 'not included',
-    nowhere: `no current backup on any disk or other computer. To include them, ${run} storage --with-data`,
+    nowhere: `no current backup on any disk or other computer. To include them, ${runOn(disk, self, 'add-with-data')}`,
   }[userData];
   return [`  Playlists and likes: ${text}`];
 }
@@ -97,13 +121,13 @@ function sharedLines({ name, computer, sharedBy = [], cannotPause }: DiskJson): 
 }
 
 type Part = 'above' | 'state' | 'data' | 'below';
-type DiskText = (disk: DiskJson, isOneOfMany: boolean) => string[];
+type DiskText = (disk: DiskJson, view: View) => string[];
 
-const stateLines: DiskText = (disk, isOneOfMany) => [
-  `The backup disk ${isOneOfMany ? `${printable(disk.name)} ` : ''}${stateText(disk)}`,
+const stateLines: DiskText = (disk, { self, isOneOfMany }) => [
+  `The backup disk ${isOneOfMany ? `${printable(disk.name)} ` : ''}${stateText(disk, self)}`,
 ];
 
-const sameDiskLines: DiskText = ({ name }, isOneOfMany) => [
+const sameDiskLines: DiskText = ({ name }, { isOneOfMany }) => [
   isOneOfMany ? `${printable(name)}: ${SAME_DISK}` : SAME_DISK,
 ];
 
@@ -125,17 +149,17 @@ const DISK_TEXTS: Readonly<Record<DiskProblemKind, readonly [Part, DiskText]>> =
   'disk-holds-deleted': ['below', heldLines],
 };
 
-function diskLines(disk: DiskJson, problems: readonly Detected[], isOneOfMany: boolean, warn: Paint): string[] {
+function diskLines(disk: DiskJson, problems: readonly Detected[], view: View, warn: Paint): string[] {
   const texts = problems.flatMap((one) => ('disk' in one && one.disk.id === disk.id ? [DISK_TEXTS[one.kind]] : []));
   const part = (wanted: Part, healthy: string[] = []): string[] => {
-    const warnings = texts.flatMap(([where, text]) => (where === wanted ? text(disk, isOneOfMany) : []));
+    const warnings = texts.flatMap(([where, text]) => (where === wanted ? text(disk, view) : []));
     return warnings.length > 0 ? warnings.map((line) => warn(line)) : healthy;
   };
   return [
     ...part('above'),
-    ...part('state', stateLines(disk, isOneOfMany)),
+    ...part('state', stateLines(disk, view)),
     `  ${printable(disk.name)} on ${printable(disk.computer.name)}: ${progressText(disk)}`,
-    ...part('data', userDataLines(disk)),
+    ...part('data', userDataLines(disk, view)),
     ...(disk.onlyThere > 0 ? [warn(`  ${onlyThereText(disk.onlyThere, 'It')}`)] : []),
     ...part('below'),
   ];
@@ -143,11 +167,14 @@ function diskLines(disk: DiskJson, problems: readonly Detected[], isOneOfMany: b
 
 export function backupDiskLines(
   { backupDisks = [], backupDisk }: Partial<Pick<ProtectionJson, 'backupDisk' | 'backupDisks'>>,
+  self: string,
   warn: Paint = String,
   problems: readonly Detected[] = backupDisks.flatMap((disk) => diskProblems(disk, false)),
 ): string[] {
   if (backupDisks.length > 0)
-    return backupDisks.flatMap((disk) => diskLines(disk, problems, backupDisks.length > 1, warn));
+    return backupDisks.flatMap((disk) =>
+      diskLines(disk, problems, { self, isOneOfMany: backupDisks.length > 1 }, warn),
+    );
   // Release 0.5 and earlier only report their own disk.
   if (backupDisk?.state === 'same-disk') return [warn(SAME_DISK)];
   if (backupDisk?.seenAtMs == null) return [];

@@ -1,5 +1,6 @@
 // Text for the contents of a backup, and for the user data on a backup disk.
 import type { BackupPreviewJson, DataOnDiskJson, DiskBackupJson } from '../../lib/api/backups.ts';
+import type { StorageJson } from '../../lib/api/copies.ts';
 import { program } from '../program.ts';
 import { plural, printable } from './text.ts';
 
@@ -24,10 +25,11 @@ export const diskBackupText = ({ people, createdAtMs, items }: DiskBackupJson): 
 
 export function dataOnDiskText(
   { withData, savedAtMs, error, isOutranked }: DataOnDiskJson,
-  isDiskMissing: boolean,
+  { diskId, isFolderMissing }: StorageJson,
 ): string {
-  if (!withData) return `off; to save playlists, likes and history there too, run: ${program} storage --with-data`;
-  if (isDiskMissing) return 'paused until its disk is connected';
+  const command = diskId ? 'backup-disk add DIR --with-data' : 'storage --with-data';
+  if (!withData) return `off; to save playlists, likes and history there too, run: ${program} ${command}`;
+  if (isFolderMissing) return 'paused until its disk is connected';
   if (error !== null) return `could not be saved (${printable(error)})`;
   if (isOutranked)
     return `saved, but a restore would choose the disk's earlier ones; to combine them, run: ${program} restore --from DISK --with-data`;

@@ -207,8 +207,8 @@ export function leavingText(leaving: LeavingJson): string {
 /** Why nobody is to wait any longer. @param elsewhere whether it is in another network now */
 export const withdrawnText = ({ elsewhere }: { readonly elsewhere: boolean }): string =>
   elsewhere
-    ? `This computer has switched to another house, where it is not marked as leaving. Before you retire it, run this again: ${program} leave`
-    : `This computer is no longer marked as leaving, because someone ran: ${program} leave --cancel`;
+    ? `This computer has switched to another house, where it is not marked as leaving. Before you retire it, run this again: ${program} retire`
+    : `This computer is no longer marked as leaving, because someone ran: ${program} retire --cancel`;
 
 /** Why it does not go on. */
 export function stuckText(leaving: LeavingJson): string {

@@ -1,4 +1,4 @@
-// Notices about who can reach the network, shared by `start`, `status` and `network show`.
+// Notices about who can reach the network, shared by `start`, `status` and `house show`.
 import type { JoiningJson, LanJson } from '../../lib/api/network.ts';
 import { shortId } from '../../lib/ids.ts';
 import type { Detected } from '../../lib/problems/kinds.ts';
@@ -32,7 +32,7 @@ export function recognitionNotices(lan: LanJson): Notice[] {
     notices.push([
       `This computer can't identify the router of ${lanText(lan)}, so it recognises that network by its own address there.`,
       'If that address changes, you may have to trust the network again. Another network that assigns the same one could pass for it.',
-      `To require a login everywhere instead, run: ${program} network close`,
+      `To require a login everywhere instead, run: ${program} house close`,
     ]);
   }
   return lan.assumed ? [...notices, exposureNotice({ kind: 'assumed-network', lan })] : notices;
@@ -55,24 +55,24 @@ export const EXPOSURE_TEXTS: { readonly [K in ExposureKind]: (problem: Detected<
   away: ({ lans }) => [
     `This local network (${lans.map(lanText).join(', ')}) isn't trusted.`,
     "Your library works on this computer, but other devices here can't use it and no new computers can join.",
-    `If this is your home, run: ${program} network trust`,
+    `If this is your home, run: ${program} house trust`,
   ],
   'untrusted-network': ({ lan }) => [
     `Devices on ${lanText(lan)} can't use your library, because that network isn't trusted.`,
-    `If it belongs to your home, run: ${program} network trust --interface ${quoted(lan.interface)}`,
+    `If it belongs to your home, run: ${program} house trust --interface ${quoted(lan.interface)}`,
   ],
   'assumed-network': ({ lan }) => [
     `${lanText(lan)} is assumed to be the network that you trusted before the update, ` +
       'but only its subnet could be compared.',
-    `If this is your home, run '${program} network trust'. If not, run '${program} network untrust'.`,
+    `If this is your home, run '${program} house trust'. If not, run '${program} house untrust'.`,
   ],
   exposed: ({ host }) => [
     `Anyone on the internet who can reach ${printable(host)} can listen and edit, because of --advertise.`,
-    `To require a login, run: ${program} network close`,
+    `To require a login, run: ${program} house close`,
   ],
   'private-nearby': ({ nearby }) => [
     `Found a private house nearby, on ${nearby.map(nameOf).join(', ')}.`,
-    `If it is yours, get its join code there with '${program} network show', then run: ${program} network join CODE`,
+    `If it is yours, get its join code there with '${program} network show', then run: ${program} house join CODE`,
   ],
   'still-open': joiningNotice,
   'not-joined': joiningNotice,

@@ -1,4 +1,4 @@
-// The last words of `leave`: whether everything was handed over, and the steps that remain.
+// The last words of `retire`: whether everything was handed over, and the steps that remain.
 import type { LeavingJson, UnreadableJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
@@ -7,7 +7,7 @@ import { doneText } from './copies.ts';
 import { RESTORE_COPIES } from './recovery.ts';
 import { plural, printable } from './text.ts';
 
-export const STILL_LEAVING = `this computer is leaving, so its copies and deletions don't count; to cancel, run: ${program} leave --cancel`;
+export const STILL_LEAVING = `this computer is leaving, so its copies and deletions don't count; to cancel, run: ${program} retire --cancel`;
 
 export const NOT_HANDED_OVER =
   "The disk that holds this computer's copies is disconnected, and may have the last copies of some songs. " +

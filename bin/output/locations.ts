@@ -17,7 +17,7 @@ export const privateNetworkHint = (network: {
   network.open && network.tunnels?.length
     ? [
         `Listening away from home over a VPN (${printable(network.tunnels.join(', '))}) needs a private house.`,
-        `To make yours private, run: ${program} network close`,
+        `To make yours private, run: ${program} house close`,
       ]
     : [];
 

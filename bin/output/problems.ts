@@ -102,12 +102,12 @@ const TEXTS: Texts = {
   'no-copy': ({ songs }) => [`${songsHave(songs)} no copy yet. ${ADD_DISK}`],
   'copies-on-same-disk': () => [ADD_DISK],
   'copies-off': () => [
-    `Automatic copies are turned off. To turn them on, run: ${program} network set copies 2`,
+    `Automatic copies are turned off. To turn them on, run: ${program} house set copies 2`,
     ADD_DISK,
   ],
   'backup-waiting': ({ songs }) => [`To back up ${plural(songs, 'song')}, switch on the computers with the files.`],
   copying: ({ songs }) => [`${plural(songs, 'song is', 'songs are')} being copied in the background.`],
-  leaving: () => [`leaving, so its copies and deletions don't count; to cancel, run: ${program} leave --cancel`],
+  leaving: () => [`leaving, so its copies and deletions don't count; to cancel, run: ${program} retire --cancel`],
   'network-trouble': ({ finding }) => [printable(finding.cause), `for help, run: ${program} doctor`],
   unreachable: ({ member }) => [unreachableEvidence(member), unreachableAdvice(member)],
   'sync-failing': ({ other, why, attempts, retryInMs }) => [
@@ -117,7 +117,7 @@ const TEXTS: Texts = {
   'other-version': ({ other, ownVersion }) => [otherVersionText(other, ownVersion)],
   'other-house': ({ house, other }) => [
     `found another house with the same name (${shortId(house)}, with ${printable(other.name)}); ` +
-      `to move this computer there, run: ${program} network join ${shortId(house)} --alone`,
+      `to move this computer there, run: ${program} house join ${shortId(house)} --alone`,
   ],
 };
 

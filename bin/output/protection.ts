@@ -15,7 +15,7 @@ export function protectionLines(report: Report, colors?: Colors): string[] {
   const protection = status.copies?.protection;
   if (!protection) return [];
   const { songs, total, playable, withoutSpare, sameDisk, offline } = protection;
-  if (total === 0) return backupDiskLines(protection, colors?.yellow, problems);
+  if (total === 0) return backupDiskLines(protection, status.peer.id, colors?.yellow, problems);
   const needsOtherDisk = problems.some(({ kind }) => kind === 'disk-full' || kind === 'disk-not-separate');
   const isPartial = headline === 'not-restored' || (headline === 'counting' && songs === total);
   const count = isPartial
@@ -32,7 +32,7 @@ export function protectionLines(report: Report, colors?: Colors): string[] {
     ...(sameDisk > 0
       ? [`${plural(sameDisk, 'song has', 'songs have')} a copy, but it may be on the same disk or file server.`]
       : []),
-    ...backupDiskLines(protection, colors?.yellow, problems),
+    ...backupDiskLines(protection, status.peer.id, colors?.yellow, problems),
     ...(needsOtherDisk ? [ADD_DISK] : []),
     ...problemLines(report, 'backup', { colors }),
   ];

@@ -157,7 +157,7 @@ export function mergedText(merged: Merged): string {
     );
   if (exposed)
     lines.push(
-      `Private playlists and listening are visible to everyone until you make the house private with: ${program} network close`,
+      `Private playlists and listening are visible to everyone until you make the house private with: ${program} house close`,
     );
   return lines.join('\n');
 }

@@ -29,7 +29,7 @@ async function privacyCommands(client: Client, from: string, house: string): Pro
     ...accounts.filter(({ rank }) => rank !== 'owner').map(({ name }) => `user add ${quoted(name)}`),
     ...owners.map((name, i) => `user add ${name} --owner${i > 0 ? ` --as ${owners[0]}` : ''}`),
   ];
-  return open ? ['network close', ...additions] : additions;
+  return open ? ['house close', ...additions] : additions;
 }
 
 /** The commands for each offer, by its id. */

@@ -30,6 +30,10 @@ export async function fetchOnlineDevices(client: Client): Promise<readonly Named
   }));
 }
 
+/** Whether a device is that computer's sound output, rather than a network speaker that the computer drives. */
+export const isOwnSpeaker = ({ machine, type, isNetworkSpeaker }: DeviceJson, computer: string): boolean =>
+  machine === computer && type === 'speaker' && !isNetworkSpeaker;
+
 /** Finds an online device. A computer's name stands for its speaker, even if that has been renamed.
  *  @throws PeerError NOT_FOUND, BAD_USAGE */
 export async function findOnlineDevice(client: Client, asked: string): Promise<NamedDevice> {
@@ -41,9 +45,7 @@ export async function findOnlineDevice(client: Client, asked: string): Promise<N
     const online = [peer, ...members.filter(({ state }) => state === 'alive')];
     const [computer, namesake] = online.filter((one) => isMeantComputer(one, asked));
     if (codeOf(error) !== 'NOT_FOUND' || !computer || namesake) throw error;
-    const speaker = devices.find(
-      (one) => one.machine === computer.id && one.type === 'speaker' && !one.isNetworkSpeaker,
-    );
+    const speaker = devices.find((device) => isOwnSpeaker(device, computer.id));
     if (speaker) return speaker;
     const advice = 'restart it with --speaker, which needs mpv';
     throw new PeerError('NOT_FOUND', printable(`${computer.name} is online, but isn't a speaker; ${advice}`));

@@ -164,7 +164,7 @@ export async function peopleConsole(): Promise<Console> {
           print(`  Another computer is using a copy of this data folder. ${facts.yields ? 'This' : 'That'} computer will get a new identity, and no data will be lost.`);
           return;
         case 'apart':
-          print(`  Found another house with the same name (${(facts.network as string).slice(0, 8)}). The two aren't syncing because each has its own playlists or likes. To move this computer there, run: ${program} network join ${(facts.network as string).slice(0, 8)} --alone`);
+          print(`  Found another house with the same name (${(facts.network as string).slice(0, 8)}). The two aren't syncing because each has its own playlists or likes. To move this computer there, run: ${program} house join ${(facts.network as string).slice(0, 8)} --alone`);
           return;
         case 'adopted':
           print('  This computer joined the existing house.');

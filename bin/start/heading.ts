@@ -70,8 +70,8 @@ function portLines({ number, defaultRefusal }: Heading['port']): Line[] {
 export function headingLines(heading: Heading): Line[] {
   const { name, isOpen } = heading.house;
   const access = isOpen
-    ? `open to anyone on your home network; to make it private, run: ${program} network close`
-    : `private; to see the join code, run: ${program} network show`;
+    ? `open to anyone on your home network; to make it private, run: ${program} house close`
+    : `private; to see the join code, run: ${program} house show`;
   const options = isOpen ? (name === 'home' ? '' : `--network ${name}`) : '--network-key -';
   const where = isClone ? 'in its clone of the repository' : inFolder ? 'in its spotify-peer folder' : 'on it';
   return [

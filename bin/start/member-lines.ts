@@ -77,7 +77,7 @@ export class MemberLines {
     this.#stay(peer);
     const where = open ? 'the open house' : 'another house';
     const command = open ? 'open' : `join CODE (get the code from '${program} network show' on that computer)`;
-    const text = `${nameOf({ peer, name })} switched to ${where}; to follow it, run: ${program} network ${command}`;
+    const text = `${nameOf({ peer, name })} switched to ${where}; to follow it, run: ${program} house ${command}`;
     this.#say({ sign: '-', text });
   }
 

@@ -149,7 +149,7 @@ export const untrustedLan: Rule = ({ untrusted: [lan] = [] }) =>
   lan && {
     cause: "This computer is on a local network that it doesn't trust, so other devices here can't use your library.",
     evidence: `${lan.subnet} on ${lan.interface}, with ${routerText(lan)}, is not a trusted network.`,
-    advice: `If you are away from home, nothing is wrong. If this is your home, for example with a new router, run this on one of your computers:${commandLine(`${command()} network trust`)}`,
+    advice: `If you are away from home, nothing is wrong. If this is your home, for example with a new router, run:${commandLine(`${command()} house trust`)}`,
   };
 
 export const receiveBuffer: Rule = ({ dropped, platform }) =>

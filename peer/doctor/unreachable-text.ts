@@ -12,7 +12,7 @@ export function unreachableAdvice(member: UnreachableJson): string {
   const name = unreachableName(member);
   switch (member.cause) {
     case 'open-network':
-      return `${name} is in another location, which needs a private house. To make yours private, run: ${command()} network close`;
+      return `${name} is in another location, which needs a private house. To make yours private, run: ${command()} house close`;
     case 'no-tunnel-here':
       return `This computer has no VPN address. Connect it to the same WireGuard or Tailscale network as ${name}.`;
     case 'no-tunnel-there':

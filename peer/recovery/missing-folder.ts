@@ -4,4 +4,4 @@ import { shortId } from '../../lib/ids.ts';
 
 export const missingFolderHint = (self: string): string =>
   'A music folder on this computer is empty or missing. ' +
-  `To restore its songs, run: ${command()} restore --machine ${shortId(self)} --to DIR --original-names`;
+  `To restore its songs, run: ${command()} restore --computer ${shortId(self)} --to DIR --original-names`;

@@ -11,7 +11,7 @@ export interface StoredLan {
   readonly leases?: readonly string[];
   /** Set if nothing showed that this is the LAN that release 0.3 had stored, until a person confirms it. */
   readonly assumed?: boolean;
-  /** `setup`: the computer was on it when it was first started. The others record `network trust` and `untrust`. */
+  /** `setup`: the computer was on it when it was first started. The others record `house trust` and `untrust`. */
   readonly trust: 'setup' | 'confirmed' | 'refused';
 }
 

@@ -64,7 +64,7 @@ export class Viewer {
     if (this.hasAccounts) return;
     throw new PeerError(
       'BAD_USAGE',
-      `${what} requires a private house with logins, because otherwise anyone can use any name; to set that up, run: ${command()} network close`,
+      `${what} requires a private house with logins, because otherwise anyone can use any name; to set that up, run: ${command()} house close`,
       { reason: 'needsPrivateHouse' },
     );
   }

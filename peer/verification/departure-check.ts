@@ -41,7 +41,7 @@ export class DepartureCheck {
     this.#options = options;
   }
 
-  /** Somebody ran `leave`. An interrupted check continues, but the result of a finished one may be out of date. */
+  /** Somebody ran `retire`. An interrupted check continues, but the result of a finished one may be out of date. */
   begin(): void {
     if (this.#hasReportedEnd) this.cancel();
   }

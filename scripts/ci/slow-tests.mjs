@@ -120,8 +120,11 @@ export const CI_TESTS = [
   'test/integration/transport/versions.ts',
 
   // A sample of everything else.
+  'test/integration/bin/backup-disk-commands.ts',
   'test/integration/bin/commands.ts',
+  'test/integration/bin/device-words.ts',
   'test/integration/bin/small-terminal.ts',
+  'test/integration/bin/spellings.ts',
   'test/integration/core/background-work.ts',
   'test/integration/core/order-of-parts.ts',
   'test/integration/http/error-reasons.ts',

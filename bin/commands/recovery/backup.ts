@@ -111,6 +111,7 @@ export async function backup(file: string | undefined, options: BackupOptions): 
   const whose = printable(profile ?? 'everyone');
   print(`Saved ${whose}'s playlists, likes and listening history to ${printable(path)} (${formatBytes(bytes)})`);
   print('The backup contains no music, logins or passwords.');
+  print(`To back up your music, run: ${program} backup-disk add DIR`);
   const { previous, heldBack } = await client.api('GET /api/network');
   if (previous === 'private' || heldBack)
     print('It also lacks any private data that was left out when the house was opened.');

@@ -13,7 +13,7 @@ import { program } from '../../program.ts';
 import { type BackupOptions, mergeAfterAsking, needsNewRoute } from './backup.ts';
 import { restoreFrom, type RestoreFromOptions } from './restore-from.ts';
 
-const QUESTION =
+export const USER_DATA_QUESTION =
   "Also save everyone's playlists, likes and history on this disk, including private ones? " +
   'They are unencrypted, so anyone who has the disk can read them.';
 
@@ -31,7 +31,7 @@ export async function chooseDataOnDisk(
     return changed;
   }
   const current = await dataOnDisk(client);
-  const isAgreed = mayAsk && current?.withData === false && (await agrees(QUESTION));
+  const isAgreed = mayAsk && current?.withData === false && (await agrees(USER_DATA_QUESTION));
   return isAgreed ? client.api('POST /api/storage/data', { body: { withData: true } }) : current;
 }
 

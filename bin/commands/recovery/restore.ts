@@ -64,7 +64,7 @@ function checkUsage(words: readonly string[], options: RestoreOptions): void {
     throw new PeerError('BAD_USAGE', message);
   };
   if ([from ?? deleted, machine, copyOnly, backup, database, cancel].filter((one) => one !== undefined).length !== 1)
-    fail('specify one of --deleted, --machine NAME, --copy-only, --from DISK, --backup FILE or --database');
+    fail('specify one of --deleted, --computer NAME, --copy-only, --from DISK, --backup FILE or --database');
   if (from === '') fail("specify the backup disk's folder with --from DISK");
   if (from !== undefined && words.length > 0) fail('--from takes no search terms; put quotes around names with spaces');
   if (house !== undefined && from === undefined) fail('--house only works with --from');
@@ -86,7 +86,7 @@ function checkUsage(words: readonly string[], options: RestoreOptions): void {
   if (options.passwordStdin && !database) fail('--password-stdin only works with --database');
   if (to === '' || (needsFolder && to === undefined)) fail('specify a folder for the songs with --to DIR');
   if (to !== undefined && from === undefined && !deleted && !needsFolder)
-    fail('--to only works with --deleted, --machine, --copy-only or --from');
+    fail('--to only works with --deleted, --computer, --copy-only or --from');
 }
 
 export async function restore(words: readonly string[], options: RestoreOptions): Promise<void> {

@@ -149,7 +149,7 @@ export class NetworkApi {
     const { bring, profile } = request;
     const other = code === undefined ? undefined : await this.#apart(code);
     if (request.alone && (other === undefined ? NETWORK_ID_START.test(code ?? '') : !current.key.open))
-      throw new PeerError('NOT_FOUND', "no other open house has that ID; 'network show' lists them");
+      throw new PeerError('NOT_FOUND', "no other open house has that ID; 'house show' lists them");
     if (other !== undefined && !request.alone) {
       if (profile !== undefined)
         throw new PeerError(
@@ -343,6 +343,6 @@ export class NetworkApi {
     const own = [...session.replica.networks].some((network) => network.startsWith(start));
     throw own
       ? new PeerError('BAD_USAGE', 'this computer is already in that house')
-      : new PeerError('NOT_FOUND', `no other house has an ID starting with ${start}; 'network show' lists them`);
+      : new PeerError('NOT_FOUND', `no other house has an ID starting with ${start}; 'house show' lists them`);
   }
 }

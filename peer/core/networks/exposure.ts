@@ -1,4 +1,4 @@
-// Reports who can reach this computer's network, for `status`, `network show` and the web app.
+// Reports who can reach this computer's network, for `status`, `house show` and the web app.
 import type { ExposureJson } from '../../../lib/api/network.ts';
 import type { TrustedLans } from '../../transport/trusted-lans.ts';
 import type { Session } from '../session/session.ts';

@@ -10,7 +10,7 @@ export interface KeyContext {
   readonly warn: (line: string) => void;
 }
 
-const USE_THE_CODE = "use the code from the command 'network show'";
+const USE_THE_CODE = "use the code from the command 'house show'";
 
 /** @throws PeerError BAD_CODE */
 export async function networkFromTypedKey(text: string, { name, warn }: KeyContext): Promise<Network> {

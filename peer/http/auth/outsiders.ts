@@ -11,10 +11,10 @@ import { forwardedAddresses } from './proxy.ts';
 
 const MESSAGES: Readonly<Record<RefusalReason, () => string>> = {
   'untrusted-lan': () =>
-    `this computer doesn't trust the local network that it is on; if this is your home, run \`${command()} network trust\` on it`,
-  internet: () => `an open house can't be used from the internet; make it private with \`${command()} network close\``,
+    `this computer doesn't trust the local network that it is on; if this is your home, run \`${command()} house trust\` on it`,
+  internet: () => `an open house can't be used from the internet; make it private with \`${command()} house close\``,
   tunnel: () =>
-    `this house is open, so it can only be used at home; to use it over a VPN, make it private with \`${command()} network close\``,
+    `this house is open, so it can only be used at home; to use it over a VPN, make it private with \`${command()} house close\``,
 };
 
 export class Outsiders {

@@ -27,6 +27,6 @@ export function resetAdvice(core: Core, account: Account, everyone: readonly Acc
   if (owner) return `${there}, or ask an owner to add: --as '${owner.name}'`;
   return (
     `${there}, or change it in a browser where ${account.name} is still logged in. If both are gone, move everything ` +
-    `but the passwords to a new house with: ${command()} network join --bring NEW-JOIN-CODE`
+    `but the passwords to a new house with: ${command()} house join --bring NEW-JOIN-CODE`
   );
 }

@@ -69,11 +69,9 @@ function toJson(
 /** Accounts exist only on closed networks. */
 export function inClosed<T>(core: Core, work: (people: People) => T | Promise<T>): Promise<T> {
   if (!core.open) return core.people(work);
-  throw new PeerError(
-    'BAD_USAGE',
-    `nobody logs in to an open house; make it private with: ${command()} network close`,
-    { reason: 'needsPrivateHouse' },
-  );
+  throw new PeerError('BAD_USAGE', `nobody logs in to an open house; make it private with: ${command()} house close`, {
+    reason: 'needsPrivateHouse',
+  });
 }
 
 export function checkDays(rank: Account['rank'], days: number | undefined): void {

@@ -148,7 +148,7 @@ export class DiskSetup {
       throw new PeerError(
         'FORBIDDEN',
         "nothing was restored, because this house's earlier accounts haven't returned; " +
-          `run \`${command()} network close --restore-private\` if you want them, and then restore again`,
+          `run \`${command()} house close --restore-private\` if you want them, and then restore again`,
         { reason: 'privateDataHeldBack' },
       );
     // Going private may have brought earlier accounts back.

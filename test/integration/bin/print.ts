@@ -279,10 +279,10 @@ t.test('status says in words how far all have the same', async (t) => {
   t.match(changesOf({ localOnly: 2 }), /\n2 changes since startup initially saved on this computer only; now synced$/);
   const elsewhere = { ...studio, inSync: false, apart: id };
   t.match(changesOf({ members: [elsewhere], localOnly: 1 }), /^no other computers online\n1 change since startup initially saved on this computer only$/);
-  t.match(changesOf({ members: [elsewhere], network: { apart: [{ id, peer: studio.id, name: 'studio' }] } }), /\nfound another house with the same name \(e6fd8869, with studio\); to move this computer there, run: .*spotify-peer\S* network join e6fd8869 --alone$/);
+  t.match(changesOf({ members: [elsewhere], network: { apart: [{ id, peer: studio.id, name: 'studio' }] } }), /\nfound another house with the same name \(e6fd8869, with studio\); to move this computer there, run: .*spotify-peer\S* house join e6fd8869 --alone$/);
   const leaves = statusText({ ...status, peer: { ...status.peer, leaving: true }, members: [{ ...elsewhere, apart: null, inSync: true, leaving: true }] }, { width: 100, colors: plain });
   t.match(leaves, /studio +online .* in sync, leaving +[0-9a-f]{8}$/m);
-  t.match(leaves, /^ +leaving, so .*leave --cancel$/m);
+  t.match(leaves, /^ +leaving, so .*retire --cancel$/m);
   t.match(statusText({ ...status, members: [elsewhere] }, { width: 100, colors: plain }), /studio +online .* in house e6fd8869 +[0-9a-f]{8}$/m);
   const other = { peer: null, name: 'attic', address: '10.0.0.7:17784', version: 1 };
   t.match(changesOf({ network: { version: 2, otherVersions: [other, { ...other, name: '\x1b[2J', version: 3 }, { ...other, name: '', version: null }] } }), new RegExp(
@@ -612,9 +612,9 @@ t.test('a machine that has gone to another network is said to be there, with the
   lines.member({ ...ATTIC, state: 'left', reason: 'goodbye' });
   lines.moved({ peer: ATTIC.peer, name: 'attic', open: false });
   pass();
-  t.match(said(), [/^- attic switched to another house; to follow it, run: .*spotify-peer\S* network join CODE \(.*network show/], 'in one line');
+  t.match(said(), [/^- attic switched to another house; to follow it, run: .*spotify-peer\S* house join CODE \(.*network show/], 'in one line');
   lines.moved({ peer: ATTIC.peer, name: 'attic', open: true });
-  t.match(said(), [/^- attic switched to the open house; to follow it, run: .*spotify-peer\S* network open$/]);
+  t.match(said(), [/^- attic switched to the open house; to follow it, run: .*spotify-peer\S* house open$/]);
 });
 
 t.test('a peer that is alone says what it does in one line, and nothing when it goes on', async (t) => {

@@ -33,7 +33,7 @@ t.test("the computer's own user gets commands that work anywhere, and visitors g
   t.equal(versionFrom(command), version);
   const refused = [PROGRAM, 'user', 'add', 'Anna', '--owner', '--password-stdin', '--data', data];
   const { stderr } = spawnSync(process.execPath, refused, { env, input: 'a long password\n', encoding: 'utf8' });
-  t.match(stderr, `: ${command} network close`, "the terminal completes a hint in the peer's error");
+  t.match(stderr, `: ${command} house close`, "the terminal completes a hint in the peer's error");
   t.equal(await sessionCommand(), IN_FOLDER);
   t.match(await get('folders'), `\`${IN_FOLDER} login\``);
 });

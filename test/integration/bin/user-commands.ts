@@ -13,7 +13,7 @@ t.test('scripts make the first owner, who then decides', async (t) => {
       args: ['user', ...args, '--data', where.data, ...(passwords.length > 0 ? ['--password-stdin'] : [])],
       input: `${passwords.join('\n')}\n`,
     });
-  t.match((await user([])).stdout, /This house is open, .* network close$/m);
+  t.match((await user([])).stdout, /This house is open, .* house close$/m);
   t.match(await user(['add', 'Anna', '--owner'], PASSWORD), { code: 2, stderr: /nobody logs in to an open house/ });
   const closed = await quickly('network', 'close', '--data', where.data);
   t.match(closed, { code: 0, stdout: /user add NAME --owner$/m, stderr: /^$/ });

@@ -183,7 +183,7 @@ t.test('who waits to leave is told when that is over because the machine changed
   const one = await home(t);
   await writeFile(join(one.music, 'x.wav'), wav({ seconds: 1, frequency: 400, tags: tags('Here') }));
   const a = await start(t, one, { name: 'a' });
-  for (const [end, reason] of [[() => a.core.network.join(codeOf(closeNetwork('elsewhere')), { bring: false }), /another house/], [async () => (await a.core.session()).copiesApi.setLeaving(false), /leave --cancel/]] as const) {
+  for (const [end, reason] of [[() => a.core.network.join(codeOf(closeNetwork('elsewhere')), { bring: false }), /another house/], [async () => (await a.core.session()).copiesApi.setLeaving(false), /retire --cancel/]] as const) {
     const left = command(one, 'leave');
     await until('it is said', SOON_MS, async () => (await a.core.session()).copiesApi.leaving(), ({ leaving }) => leaving);
     await end();

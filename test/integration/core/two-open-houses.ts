@@ -20,6 +20,6 @@ t.test('a new computer joins one house, and its status names the other', async (
   const other = houses.find(({ name }) => name !== joined.name);
   t.match(
     (await fresh.run('status')).stdout,
-    new RegExp(`another house.*with ${other?.name}.*network join ${other?.id.slice(0, 8)} --alone`, 's'),
+    new RegExp(`another house.*with ${other?.name}.*house join ${other?.id.slice(0, 8)} --alone`, 's'),
   );
 });

@@ -185,6 +185,6 @@ t.test('an open network has no accounts', async (t) => {
   t.same((await asMachine(peer, '/api/users')).json, []);
   const { status, json } = await asMachine(peer, '/api/users/add', { name: 'Anna', password: PASSWORD });
   t.equal(status, 400);
-  t.match(json.error.message, /network close/);
+  t.match(json.error.message, /house close/);
   t.equal(await new Browser(peer.httpUrl).logIn('Anna', PASSWORD), 400);
 });

@@ -126,7 +126,7 @@ t.test("an open house refuses a private house's data, and a private one takes it
 
   const fresh = await computer(t, 'fresh');
   const args = ['restore', '--from', disk, '--to', fresh.music, '--with-data', '--yes'];
-  t.match(await fresh.run(...args), { code: 1, stderr: /network close.*Anna/ });
+  t.match(await fresh.run(...args), { code: 1, stderr: /house close.*Anna/ });
   t.match(await fresh.run('restore', '--backup', backup, '--only', 'Anna', '--yes'), { code: 1 });
   t.strictSame([await dataOn(fresh), await hashesIn(fresh.music)], [[], {}]);
 

@@ -103,7 +103,7 @@ t.test('deleting the files on a computer that has left is not a deletion, until 
 t.test('a computer that has left can be restarted and wiped, and its songs are offered as files', async (t) => {
   const { laptop: before, hall: first, album, originals } = await retiredLaptop(t);
   const laptop = await restart(t, await restart(t, before));
-  t.match((await laptop.run('status')).stdout, /leaving, .*leave --cancel/);
+  t.match((await laptop.run('status')).stdout, /leaving, .*retire --cancel/);
   t.notOk((await statusOf(first)).peer.leaving);
   await rm(album, { recursive: true });
   await laptop.peer.core.folders.rescan();
@@ -206,7 +206,8 @@ t.test('after a music disk is replaced with an empty one, restore says how to ge
   await before.peer.stop();
   await rm(album, { recursive: true });
   const attic = await computer(t, 'attic', folders);
-  const hint = /A music folder on this computer is empty or missing.*restore --machine (\w+) --to DIR --original-names/;
+  const hint =
+    /A music folder on this computer is empty or missing.*restore --computer (\w+) --to DIR --original-names/;
   t.match(await attic.run('restore', '--deleted', '--to', attic.music), { code: 4, stderr: hint });
   const [, id = ''] = hint.exec((await attic.run('restore', '--deleted')).stdout) ?? [];
   await eventually(async () => (await statusOf(attic)).members.some(({ inSync }) => inSync), true);

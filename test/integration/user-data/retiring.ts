@@ -65,7 +65,7 @@ t.test('forget passes password resets on only for an owner', async (t) => {
   t.match(await laptop.run('forget', 'attic', '--successor', 'laptop'), { code: 1, stderr: /owner's login/ });
   t.match(await typing(laptop, PASSWORD, 'forget', 'attic', '--as', 'Ben'), { code: 1 });
   t.match(await desk.run('forget', 'attic'), { code: 0, stderr: /password for Anna\. .*--as OWNER/ });
-  t.match(await reset(desk, 'Anna'), { code: 1, stderr: /network join --bring/ });
+  t.match(await reset(desk, 'Anna'), { code: 1, stderr: /house join --bring/ });
 
   t.match(await typing(desk, PASSWORD, 'forget', 'attic', '--as', 'Anna'), { code: 0, stdout: /desk can reset/ });
   t.strictSame(await resetters(desk), ['desk', 'laptop']);
@@ -97,7 +97,7 @@ t.test('start says that the computer is still leaving', async (t) => {
   let printed = '';
   child.stdout.on('data', (text) => (printed += text));
   try {
-    t.same(...(await eventually(async () => /is leaving.*leave --cancel/.test(printed), true)));
+    t.same(...(await eventually(async () => /is leaving.*retire --cancel/.test(printed), true)));
   } finally {
     child.kill('SIGKILL');
     await ended;

@@ -125,7 +125,7 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
       const token = readFileSync(join(laptop.data, 'token'), 'utf8').trim();
       const asOwner = await curl(otherHost, `${url}/api/playlists`, '--header', `authorization: Bearer ${token}`);
       t.match(asOwner.body, SECRET, "the computer's own login still works");
-      t.match((await command(laptop, ['status'])).stdout, 'network trust');
+      t.match((await command(laptop, ['status'])).stdout, 'house trust');
       await insistent.process.kill('SIGKILL');
     });
   }
@@ -136,7 +136,7 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
     t.match(await laptop.process.event('exposure', PATIENCE_MS), { away: true });
     const { code, stdout } = await command(laptop, ['doctor']);
     t.equal(code, 27, stdout);
-    t.match(stdout, 'network trust');
+    t.match(stdout, 'house trust');
   });
 
   await t.test("a friend's house", async (t) => {

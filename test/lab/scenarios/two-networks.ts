@@ -118,7 +118,7 @@ t.test('two networks of one name meet', { skip: skip || programMissing(), timeou
   await t.test('until a person makes them one, and then everything of both is everywhere', { timeout: TEST_MS }, async (t) => {
     const [, second] = peers as [Peer, Peer];
     const text = await show(t, second);
-    const [, id8] = /network join ([0-9a-f]{8}) --alone\n/.exec(text) ?? [];
+    const [, id8] = /house join ([0-9a-f]{8}) --alone\n/.exec(text) ?? [];
     t.equal(id8, rightId.slice(0, 8), `network show says how: ${text}`);
     const began = performance.now();
     const joined = await command(second, ['network', 'join', id8 as string]);

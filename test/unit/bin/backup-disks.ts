@@ -6,6 +6,7 @@ import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import type { SafeJson } from '../../../lib/api/copies.ts';
 import type { ProtectionJson } from '../../../lib/api/protection.ts';
 import { diskJson, MARCH_3 } from '../../fixtures/disk-json.ts';
+import { STATUS } from '../../fixtures/example-json.ts';
 
 /** The output of both commands, for a house in which 4 of 7 songs are safe. */
 function outputs(protection: Partial<ProtectionJson>, rest: Partial<SafeJson> = {}): string[] {
@@ -43,6 +44,20 @@ t.test('each state of a disk comes with what would help', async (t) => {
   for (const [disk, text] of cases)
     for (const output of outputs({ backupDisks: [diskJson(disk)] })) t.match(output, text);
 });
+
+t.test(
+  'advice uses backup-disk on this computer, and the earlier spelling on another, which may be older',
+  async (t) => {
+    const here = { id: STATUS.peer.id, name: 'desk' };
+    const cases: readonly (readonly [Partial<DiskJson>, RegExp])[] = [
+      [{ state: 'paused', computer: here }, /To resume, run: .* backup-disk add DIR$/m],
+      [{ userData: 'nowhere', computer: here }, /To include them, run: .* backup-disk add DIR --with-data$/m],
+      [{ userData: 'nowhere' }, /To include them, run this on laptop: .* storage --with-data$/m],
+    ];
+    for (const [disk, text] of cases)
+      for (const output of outputs({ backupDisks: [diskJson(disk)] })) t.match(output, text);
+  },
+);
 
 t.test('two homes with one computer each are offered a disk and an off-site backup', async (t) => {
   const elsewhere = [{ id: 'c'.repeat(32), name: 'cottage', link: 'tunnel' } as const];

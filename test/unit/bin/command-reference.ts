@@ -1,9 +1,10 @@
 // Generates docs/reference/commands.md from --help and checks that the committed page matches.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { type Command, Help, type Option } from 'commander';
+import type { Command, Option } from 'commander';
 import t from 'tap';
-import { allCommands, createCommandLine, pathOf } from '../../../bin/command-line.ts';
+import { allCommands, createCommandLine } from '../../../bin/command-line.ts';
+import { pathOf } from '../../../bin/wrong-usage.ts';
 import { FAILED, NO_PEER, NOT_FOUND, USAGE } from '../../../bin/exit.ts';
 import { program } from '../../../bin/program.ts';
 
@@ -50,6 +51,11 @@ function index(): string {
   return [...groups].map((group) => `- **${group}** ${linksIn(group).join(', ')}`).join('\n');
 }
 
+const aliasRows = (): string =>
+  root.commands
+    .flatMap((command) => command.aliases().map((alias) => `| \`${command.name()}\` | \`${alias}\` |`))
+    .join('\n');
+
 const INTRODUCTION = `# Command reference
 
 <!-- Generated from --help. To update this page, run: npm run docs:commands -->
@@ -72,6 +78,18 @@ These work with the commands that have them in their usage line:
 | Option | Effect |
 |---|---|
 ${rowsOf(SHARED)}
+
+## Earlier spellings
+
+These spellings keep working, with the same defaults, JSON and exit codes. Use them on a computer that runs release 0.7 or older.
+
+| Current | Earlier |
+|---|---|
+| \`backup-disk\` | \`storage\` |
+| \`backup-disk add DIR\` | \`storage --full-copy --folder DIR\`, which only includes playlists, likes and history if you agree or add \`--with-data\` |
+| \`backup-disk forget NAME\` | \`storage --forget-disk NAME\` |
+| \`--computer\`, in \`restore\` and \`monitor\` | \`--machine\` |
+${aliasRows()}
 
 ## Exit codes
 
@@ -111,9 +129,11 @@ function helpOf(command: Command): string {
   ];
 
   let help = '';
+  const usage = command.createHelp().commandUsage(command);
   command.configureHelp({
     helpWidth: WIDTH,
-    commandUsage: () => new Help().commandUsage(command).replace(' [options]', ['', ...options].join(' ')),
+    optionTerm: command.createHelp().optionTerm,
+    commandUsage: () => usage.replace(' [options]', ['', ...options].join(' ')),
     commandDescription: () => '',
     visibleOptions: () => own,
   });

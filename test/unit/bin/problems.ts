@@ -102,7 +102,7 @@ const CASES: Record<ProblemKind, readonly [Changes, RegExp]> = {
   ],
   'other-version': [{ network: { otherVersions: [{ address: '10.0.0.7', version: 9 }] } }, /protocol version 9/],
   copying: [unsafe({ toDo: 3 }), / 3 songs are being copied/],
-  leaving: [{ peer: { ...STATUS.peer, leaving: true } }, /leave --cancel/],
+  leaving: [{ peer: { ...STATUS.peer, leaving: true } }, /retire --cancel/],
   'untrusted-network': [{ network: { lans: [LAN] } }, /trust --interface eth0/],
   'other-house': [{ network: { apart: [{ ...ATTIC, peer: 'b' }] } }, /another house .* attic/],
   'not-verifying': [verified({ notVerifying: [{ ...ATTIC, reason: 'off' }] }), /attic doesn't verify/],

@@ -1,6 +1,7 @@
 // Tests how text and help fit a narrow terminal.
 import t from 'tap';
-import { allCommands, createCommandLine, pathOf } from '../../../bin/command-line.ts';
+import { allCommands, createCommandLine } from '../../../bin/command-line.ts';
+import { pathOf } from '../../../bin/wrong-usage.ts';
 import { wrap, wrapOutput } from '../../../bin/output/wrap.ts';
 import { program } from '../../../bin/program.ts';
 
@@ -43,11 +44,10 @@ t.test('pipes, data, prompts and live displays are left alone', async (t) => {
     t.equal(written(chunk, 5), String(chunk));
 });
 
-t.test('all help fits 80 columns, and the main help has one row for each command', async (t) => {
+t.test('all help fits 80 columns', async (t) => {
   const root = createCommandLine();
   for (const command of allCommands(root)) {
     command.configureOutput({ getOutHelpWidth: () => 80 });
     t.notMatch(command.helpInformation(), /^(?!Usage).{81}/m, `${pathOf(command)}--help`);
   }
-  t.equal(root.helpInformation().match(/^ {3}.*/gm), null);
 });

@@ -38,10 +38,10 @@ t.test('a house that runs on a misread key keeps it, with a warning', async (t) 
   const misread = await asReleased(file);
   const kept = await read(file, misread);
   t.same(kept.network, misread);
-  t.match(kept.warnings, [/earlier version misread.*network show/]);
+  t.match(kept.warnings, [/earlier version misread.*house show/]);
   const newcomer = await read(file);
   t.same(newcomer.network, await networkFromText(PASSPHRASE, { name: 'home' }));
-  t.match(newcomer.warnings, [/UTF-16.*network show/], 'a new computer is told how to reach such a house');
+  t.match(newcomer.warnings, [/UTF-16.*house show/], 'a new computer is told how to reach such a house');
 });
 
 t.test(

@@ -112,7 +112,7 @@ t.test('status lists remote and unreachable computers, and only online ones as r
 });
 
 t.test('doctor explains how to make the network private only if it is open and there is a VPN', async (t) => {
-  const hint = /VPN \(wg0\) needs a private house.*network close/s;
+  const hint = /VPN \(wg0\) needs a private house.*house close/s;
   t.match(privateNetworkHint({ open: true, tunnels: ['wg0'] }).join(' '), hint);
   t.same(privateNetworkHint({ open: false, tunnels: ['wg0'] }), []);
   t.same(privateNetworkHint({ open: true, tunnels: [] }), []);

@@ -102,7 +102,7 @@ export async function confirmSame(
   if (account && !(await hasConsent(account)))
     throw refusal(
       'FORBIDDEN',
-      `the password for ${account.name} in this house is missing or wrong; to try again, run: ${command()} network join --bring`,
+      `the password for ${account.name} in this house is missing or wrong; to try again, run: ${command()} house join --bring`,
     );
   return { from: from.profile, to: namesake.profile };
 }

@@ -1,4 +1,4 @@
-// The command `network` and those below it.
+// The command `house` and those below it.
 import type { Command } from 'commander';
 import { allOptions, examples } from './shared.ts';
 
@@ -6,21 +6,22 @@ const SELF =
   'Your name, so that your private data goes along into an open house (default: the one shown by the profile command)';
 const EXPOSE = "Do not ask, and include other people's private data in an open house";
 
-export function declareNetwork(program: Command): void {
+export function declareHouse(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('House and people:');
+  program.commandsGroup('Your house:');
 
-  const network = program
-    .command('network')
+  const house = program
+    .command('house')
+    .alias('network')
     .description('Manage who can join your house, and which networks it trusts')
-    .addHelpText('after', examples('network show'));
-  network
+    .addHelpText('after', examples('house show'));
+  house
     .command('show', { isDefault: true })
     .description('Show the house, its join code and any other houses with the same name')
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('network show'))
+    .addHelpText('after', examples('house show'))
     .action(async (options) => (await import('../commands/network.ts')).show(all(options)));
-  network
+  house
     .command('close')
     .description('Make the house private, so that computers need a code to join')
     .option('--new-key', 'Generate a new join code, which disconnects all other computers until they rejoin')
@@ -30,51 +31,51 @@ export function declareNetwork(program: Command): void {
       'Bring back logins and private data, although other computers joined while the house was open',
     )
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('network close'))
+    .addHelpText('after', examples('house close'))
     .action(async (options) => (await import('../commands/network.ts')).close(all(options)));
-  network
+  house
     .command('open')
     .description('Open the house to everyone on the local network')
     .option('--profile <name>', SELF)
     .option('--yes', EXPOSE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('network open'))
+    .addHelpText('after', examples('house open'))
     .action(async (options) => (await import('../commands/network.ts')).open(all(options)));
-  network
+  house
     .command('trust')
     .description('Trust the local network that this computer is on, so that other devices on it can use your library')
     .option('--interface <name>', 'Trust only this connection')
     .option('--yes', 'Do not ask for confirmation')
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('network trust', 'network trust --interface eth1'))
+    .addHelpText('after', examples('house trust', 'house trust --interface eth1'))
     .action(async (options) => (await import('../commands/trust.ts')).trust(all(options)));
-  network
+  house
     .command('untrust')
     .description('Stop trusting the local network that this computer is on')
     .option('--interface <name>', 'Stop trusting only this connection, such as a VPN')
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('network untrust'))
+    .addHelpText('after', examples('house untrust'))
     .action(async (options) => (await import('../commands/trust.ts')).untrust(all(options)));
-  network
+  house
     .command('back')
     .description('Switch back to the previous house')
     .option('--profile <name>', SELF)
     .option('--yes', EXPOSE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('network back'))
+    .addHelpText('after', examples('house back'))
     .action(async (options) => (await import('../commands/network.ts')).back(all(options)));
-  network
+  house
     .command('set')
     .description('Change a setting for all computers')
     .argument('<what>', 'The setting: copies, or lookup (find missing lyrics and covers on the internet)')
     .argument('<value>', 'For copies: how many computers keep each song, from 1 to 8. For lookup: on or off')
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('network set copies 3', 'network set lookup on'))
+    .addHelpText('after', examples('house set copies 3', 'house set lookup on'))
     .action(async (what, value, options) => (await import('../commands/network.ts')).set(what, value, all(options)));
-  network
+  house
     .command('join')
     .description('Move this computer and its music to another house')
-    .argument('[code-or-id...]', 'Join code, or the start of a house ID from network show')
+    .argument('[code-or-id...]', 'Join code, or the start of a house ID from house show')
     .option('--alone', 'With an ID: move only this computer. Otherwise the two houses are merged for good')
     .option('--bring', 'Permanently copy playlists and likes from the previous house to this one')
     .option('--profile <name>', "With --bring: copy only this person's data")
@@ -89,10 +90,10 @@ export function declareNetwork(program: Command): void {
     .addHelpText(
       'after',
       examples(
-        'network join lusab-babad-gutih-tugad-haguz-lusab-babad-gutih-tugad',
-        'network join 85cfa209 --alone',
-        'network join --bring',
-        'network join --bring --profile Anna --same Anna',
+        'house join lusab-babad-gutih-tugad-haguz-lusab-babad-gutih-tugad',
+        'house join 85cfa209 --alone',
+        'house join --bring',
+        'house join --bring --profile Anna --same Anna',
       ),
     )
     .action(async (code, options) => (await import('../commands/network.ts')).join(code, all(options)));

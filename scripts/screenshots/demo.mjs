@@ -1,0 +1,104 @@
+// Pictures of the demo's house: the House page, Home, and the playing song on a phone.
+import { join } from 'node:path';
+import { openPage, savePicture } from './pictures.mjs';
+import { startProgram } from './program.mjs';
+
+/** @import { Browser, BrowserContextOptions, Page } from 'playwright-core' */
+/** @typedef {{ address: string, file: string }} Shot the demo's web app, and where the picture goes */
+
+/** The song that is playing in the screenshots. It has lyrics. */
+const SONG = 'Please Hold';
+/** Long enough for the player to show progress, and for a line of the lyrics to be highlighted. */
+const LISTENED_MS = 6_000;
+/** Short enough that the song is still being transferred. */
+const ON_ITS_WAY_MS = 1_500;
+const SONGS_TRIED = 12;
+
+const DESKTOP = { viewport: { width: 1280, height: 800 } };
+const PHONE = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
+
+/**
+ * Opens Home as one of the demo's people, and plays a song there.
+ * @param {Browser} browser
+ * @param {{ address: string, person?: string, song?: string } & BrowserContextOptions} options
+ * @returns {Promise<Page>}
+ */
+async function playingPage(browser, { person = 'Inés', song = SONG, ...options }) {
+  const page = await openPage(browser, { person, ...options });
+  await page
+    .getByRole('button', { name: new RegExp(`^Play.*${song}`) })
+    .first()
+    .click();
+  return page;
+}
+
+/**
+ * Captures the House page while people are listening on two computers.
+ * @param {Browser} browser
+ * @param {Shot} shot
+ */
+async function takeHouse(browser, { address, file }) {
+  const { machines } = await (await fetch(`${address}/api/machines`)).json();
+  const tomas = await playingPage(browser, {
+    ...DESKTOP,
+    address: machines[1].url,
+    person: 'Tomás',
+    song: 'Slack Water',
+  });
+  // This window ends above the page's next heading.
+  const ines = await playingPage(browser, { viewport: { width: 1280, height: 760 }, colorScheme: 'dark', address });
+  await ines.locator('.side a[href="/house"]').click();
+  // Only the demo has this panel, and it would push the house out of the picture.
+  await ines.locator('.demo').evaluate((panel) => panel.remove());
+  // Skips songs that are already on this computer, because they show no transfer.
+  for (let songs = 0; songs < SONGS_TRIED && (await ines.locator('.wires.broad g').count()) === 0; songs += 1) {
+    await ines.locator('.player').getByRole('button', { name: 'Next', exact: true }).click();
+    await ines.waitForTimeout(ON_ITS_WAY_MS);
+  }
+  await savePicture(ines, file);
+  await Promise.all([tomas.close(), ines.close()]);
+}
+
+/**
+ * @param {Browser} browser
+ * @param {Shot} shot
+ */
+async function takeHome(browser, { address, file }) {
+  const page = await playingPage(browser, { ...DESKTOP, address });
+  await page.mouse.move(0, 0);
+  await page.evaluate('scrollTo(0, 0)');
+  await page.waitForTimeout(LISTENED_MS);
+  await savePicture(page, file);
+  await page.close();
+}
+
+/**
+ * @param {Browser} browser
+ * @param {Shot} shot
+ */
+async function takePhone(browser, { address, file }) {
+  const page = await playingPage(browser, { ...PHONE, address });
+  await page.getByRole('link', { name: 'Open Now playing' }).click();
+  // The pointer would highlight the button that is now below it.
+  await page.mouse.move(0, 0);
+  await page.waitForTimeout(LISTENED_MS);
+  await savePicture(page, file);
+  await page.close();
+}
+
+/**
+ * @param {Browser} browser
+ * @param {string} folder
+ * @returns {Promise<void>}
+ */
+export async function takeDemoPictures(browser, folder) {
+  const { address, stop } = await startProgram(['demo'], { env: process.env, addressPattern: /^ +web app: +(\S+)/ });
+  try {
+    // The house comes first, while there are still songs to transfer.
+    await takeHouse(browser, { address, file: join(folder, 'house.webp') });
+    await takeHome(browser, { address, file: join(folder, 'web-app.webp') });
+    await takePhone(browser, { address, file: join(folder, 'web-app-phone.webp') });
+  } finally {
+    await stop();
+  }
+}

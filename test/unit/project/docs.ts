@@ -231,6 +231,23 @@ t.test('the table of releases lists those that are tested and this one, and no o
   t.strictSame(documents.filter((path) => Object.values(COMMITS).some((commit) => read(path).includes(commit))), [page]);
 });
 
+t.test('each release in the changelog has upgrade notes, at most ten highlights and fixes, in that order', async (t) => {
+  const changelog = read('CHANGELOG.md');
+  const entries = [...changelog.matchAll(/^## (.+)$/gm)].map(([, release]) => release as string);
+  const releases = rowsOf(read('docs/reference/releases.md'), 'Release').map(([release]) => release);
+  t.strictSame(entries.filter((entry) => entry !== 'Unreleased'), releases.toReversed());
+  for (const entry of entries) {
+    const [introduction, ...parts] = section(changelog, entry).split('\n### ');
+    const headings = parts.map((part) => part.slice(0, part.indexOf('\n')));
+    // A release may have nothing to say under a heading.
+    const expected = ['Upgrade notes', 'Highlights', 'Fixes'].filter((heading) => headings.includes(heading));
+    const highlights = parts[headings.indexOf('Highlights')]?.match(/^- /gm) ?? [];
+    t.equal(introduction?.trim(), `## ${entry}`, `${entry} has nothing before its first heading`);
+    t.strictSame(headings, expected, `${entry} has the usual headings`);
+    t.ok(highlights.length <= 10, `${entry} has ${highlights.length} highlights`);
+  }
+});
+
 t.test('every finding of doctor has its section, with its exit code, and no other is there', async (t) => {
   const sections = [...read('docs/reference/doctor.md').matchAll(/^### (\S+)\n\nExit code (\d+)\./gm)].map(([, id, code]) => [id, Number(code)]);
   t.same(sections, Object.entries(EXIT_CODES));

@@ -20,9 +20,8 @@ function isNearMiss(typed: string, spelling: string): boolean {
 }
 
 function unknownCommandText({ commands }: Command, typed: string): string {
-  const meant = commands
-    .filter((command) => [command.name(), ...command.aliases()].some((spelling) => isNearMiss(typed, spelling)))
-    .map((command) => command.name());
+  const spellings = commands.flatMap((command) => [command.name(), ...command.aliases()]);
+  const meant = spellings.filter((spelling) => isNearMiss(typed, spelling));
   return `unknown command '${typed}'${meant.length > 0 ? `; did you mean ${meant.join(' or ')}?` : ''}`;
 }
 

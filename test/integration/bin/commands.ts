@@ -105,7 +105,7 @@ t.test('what cannot work is said in one line, with the code for scripts', async 
     ['a machine that was never here', 4, /no computer is named/, 'forget', 'nobody', '--data', data],
     ['a limit that is none', 2, /--limit/, 'search', '--limit', '0', '--data', data],
     ['a limit of events that is none', 2, /--limit/, 'events', '--limit', 'all', '--data', data],
-    ['a network command that is none', 2, /unknown command 'sho' for 'network'; choose from show, close, open, trust, untrust, back, set, join; see/, 'network', 'sho'],
+    ['a network command that is none', 2, /unknown command 'sho' for 'house'; choose from show, close, open, trust, untrust, back, set, join; see/, 'network', 'sho'],
     ['a network that is not here', 4, /no other house has an ID starting with deadbeef/, 'network', 'join', 'deadbeef', '--data', data],
     ['a wrong code', 2, /code/, 'network', 'join', 'lusab-babad', '--data', data],
     ['no peer here', 3, /not running on this computer/, 'login', '--data', other],

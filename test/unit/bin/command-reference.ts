@@ -81,9 +81,9 @@ ${rowsOf(SHARED)}
 
 ## Earlier spellings
 
-These spellings keep working, with the same defaults, JSON and exit codes. Use them on a computer that runs release 0.7 or older.
+The spellings on the right keep working, with their own defaults, JSON and exit codes. A computer with an older release may only know those.
 
-| Current | Earlier |
+| Command | Also accepted |
 |---|---|
 | \`backup-disk\` | \`storage\` |
 | \`backup-disk add DIR\` | \`storage --full-copy --folder DIR\`, which only includes playlists, likes and history if you agree or add \`--with-data\` |

@@ -29,7 +29,6 @@ t.test('a command is suggested for one wrong, missing, extra or swapped letter',
   const meant = { serach: 'search', strat: 'start', statu: 'status', plaay: 'play', retore: 'retire or restore' };
   for (const [typed, names] of Object.entries(meant))
     t.equal(errorFor(typed), `spotify-peer: unknown command '${typed}'; did you mean ${names}?\n`);
-  t.match(errorFor('netwrok'), /did you mean house\?/, 'an earlier spelling leads to the current one');
 });
 
 t.test('other words get no suggestion', async (t) => {

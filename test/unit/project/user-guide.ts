@@ -11,17 +11,41 @@ const filesIn = (folder: string) =>
 
 const guide = filesIn('docs/guide').map(read).join('\n');
 
-t.test('the command line accepts every command in the README and the guide', async (t) => {
-  const lines = [...`${read('README.md')}\n${guide}`.matchAll(/(?<=`|^ {4,}|\$ )spotify-peer ([^`#\r\n]+)/gm)];
-  t.ok(lines.length > 30);
-  for (const [, line = ''] of lines) {
-    const program = createCommandLine();
-    for (const command of allCommands(program)) {
-      if (command.commands.length === 0) command.action(() => {});
-    }
-    const args = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
-    await t.resolves(program.parseAsync(args, { from: 'user' }), line);
+const manual = `${read('README.md')}\n${guide}`;
+const wholeCommands = manual.match(/(?<=(?:`|^ {4,}|\$ )spotify-peer )[^`#\r\n]+/gm) ?? [];
+const spellings = createCommandLine().commands.flatMap((command) => [command.name(), ...command.aliases()]);
+/** Sentences name a command without the program, and may leave out its arguments. */
+const mentions = [...manual.replaceAll(/^```[^]*?^```/gm, '').matchAll(/`([^`]+)`/g)]
+  .map(([, text = '']) => text.replaceAll(/\s+/g, ' '))
+  .filter((text) => spellings.includes(text.split(' ')[0] ?? ''));
+
+/** @returns Commander's code for what is wrong, if anything is */
+async function mistakeIn(line: string): Promise<string | undefined> {
+  const program = createCommandLine();
+  for (const command of allCommands(program)) {
+    command.configureOutput({ writeErr: () => {}, outputError: () => {} });
+    if (command.commands.length === 0) command.action(() => {});
   }
+  const args = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
+  return program.parseAsync(args, { from: 'user' }).then(
+    () => undefined,
+    (error) => (error.exitCode === 0 ? undefined : error.code),
+  );
+}
+
+t.test('the command line accepts every command in the README and the guide', async (t) => {
+  t.ok(wholeCommands.length > 30 && mentions.length > 30);
+  for (const line of wholeCommands) t.equal(await mistakeIn(line), undefined, line);
+  const incomplete = ['commander.missingArgument', 'commander.optionMissingArgument', 'commander.help'];
+  for (const line of mentions) t.ok([undefined, ...incomplete].includes(await mistakeIn(line)), line);
+});
+
+t.test('the README and the guide use the current spellings', async (t) => {
+  const earlier = /^(network|leave|correct)\b|--machine|--forget-disk|--full-copy --folder/;
+  t.strictSame(
+    [...wholeCommands, ...mentions].filter((line) => earlier.test(line)),
+    [],
+  );
 });
 
 t.test('every label that the guide tells people to select is in the web app', async (t) => {

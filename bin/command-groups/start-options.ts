@@ -56,7 +56,7 @@ export function addStartOptions(command: Command): Command {
     .option('--no-cloud-files', 'Skip online-only files')
     .option(
       '--reset <setting>',
-      'Reset a saved setting: folders, name, cache, speaker, sound-card, cloud-files or all (repeatable)',
+      'Reset a saved setting: folders, name, cache, speaker, sound-card, cloud-files, tag-encoding or all (repeatable)',
       collect,
     );
 }

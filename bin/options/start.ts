@@ -44,6 +44,8 @@ export async function parseStart(
   if (folders.includes(''))
     throw new PeerError('BAD_USAGE', 'a folder path is empty; check that any variable you used is set');
   const data = dataFolder(options);
+  const reset = parseReset(options.reset ?? []);
+  const tagEncoding = options.tagEncoding ?? (reset.includes(TAG_ENCODING) ? 'auto' : undefined);
   return {
     data,
     folders: folders.length > 0 ? folders : undefined,
@@ -51,7 +53,7 @@ export async function parseStart(
     speaker: options.speaker,
     soundCard: options.soundCard,
     cloudFiles: options.cloudFiles,
-    reset: (options.reset ?? []).flatMap((list) => list.split(',')).flatMap(parseReset),
+    reset: (Object.keys(RESET_WORDS) as SettingName[]).filter((name) => reset.includes(RESET_WORDS[name])),
     network: options.network === undefined ? undefined : parseNetworkName(options.network),
     networkKey: await networkKey(options.networkKey),
     port: options.port === undefined ? undefined : parsePort(options.port),
@@ -62,20 +64,21 @@ export async function parseStart(
     advertise: (options.advertise ?? []).map(parsePeer),
     roles: options.roles === undefined ? undefined : parseRoles(options.roles),
     cacheBytes: options.cache === undefined ? undefined : parseSize(options.cache, await freeBytes(data)),
-    tagEncoding: options.tagEncoding === undefined ? undefined : parseTagEncoding(options.tagEncoding),
+    tagEncoding: tagEncoding === undefined ? undefined : parseTagEncoding(tagEncoding),
   };
 }
 
-function parseReset(word: string): SettingName[] {
-  const names = (Object.keys(RESET_WORDS) as SettingName[]).filter(
-    (name) => word === 'all' || word === RESET_WORDS[name],
-  );
-  if (names.length === 0)
-    throw new PeerError(
-      'BAD_USAGE',
-      `can't reset '${word}'; choose from ${Object.values(RESET_WORDS).join(', ')} or all`,
-    );
-  return names;
+/** This setting isn't part of the start plan. Resetting it is the same as setting it to `auto`. */
+const TAG_ENCODING = 'tag-encoding';
+
+/** @returns the words of `--reset`, with `all` written out */
+function parseReset(lists: readonly string[]): string[] {
+  const known = [...Object.values(RESET_WORDS), TAG_ENCODING];
+  const words = lists.flatMap((list) => list.split(','));
+  const unknown = words.find((word) => word !== 'all' && !known.includes(word));
+  if (unknown !== undefined)
+    throw new PeerError('BAD_USAGE', `can't reset '${unknown}'; choose from ${known.join(', ')} or all`);
+  return words.includes('all') ? known : words;
 }
 
 function parseTagEncoding(text: string): CodePage | 'auto' {

@@ -2,7 +2,8 @@
 import t from 'tap';
 import { parseStart, type StartOptions } from '../../../bin/options/start.ts';
 
-const parse = (options: object) => parseStart([], { data: t.testdirName, ...options } as StartOptions);
+const parse = (options: object) =>
+  parseStart([], { data: t.testdirName, group: '239.255.83.80', ...options } as StartOptions);
 
 t.test('the tag encoding can be reset like any other saved setting', async (t) => {
   t.has(await parse({ reset: ['tag-encoding'] }), { tagEncoding: 'auto' });

@@ -6,9 +6,9 @@ import { startProgram } from './program.mjs';
 /** @import { Browser, BrowserContextOptions, Page } from 'playwright-core' */
 /** @typedef {{ address: string, file: string }} Shot the demo's web app, and where the picture goes */
 
-/** The song that is playing in the screenshots. It has lyrics. */
+/** The song that is playing in the screenshots. */
 const SONG = 'Please Hold';
-/** Long enough for the player to show progress, and for a line of the lyrics to be highlighted. */
+/** Long enough for the player to show progress. */
 const LISTENED_MS = 6_000;
 /** Short enough that the song is still being transferred. */
 const ON_ITS_WAY_MS = 1_500;
@@ -39,23 +39,26 @@ async function playingPage(browser, { person = 'Inés', song = SONG, ...options 
  */
 async function takeHouse(browser, { address, file }) {
   const { machines } = await (await fetch(`${address}/api/machines`)).json();
-  const tomas = await playingPage(browser, {
-    ...DESKTOP,
-    address: machines[1].url,
-    person: 'Tomás',
+  // This window ends above the page's next heading.
+  const ines = await playingPage(browser, {
+    viewport: { width: 1280, height: 760 },
+    colorScheme: 'dark',
+    address,
     song: 'Slack Water',
   });
-  // This window ends above the page's next heading.
-  const ines = await playingPage(browser, { viewport: { width: 1280, height: 760 }, colorScheme: 'dark', address });
   await ines.locator('.side a[href="/house"]').click();
   // Only the demo has this panel, and it would push the house out of the picture.
   await ines.locator('.demo').evaluate((panel) => panel.remove());
+  // Tomás starts last, because the demo's songs are short.
+  const tomas = await playingPage(browser, { ...DESKTOP, address: machines[1].url, person: 'Tomás' });
+  await ines.getByText('Tomás is listening').first().waitFor();
   // Skips songs that are already on this computer, because they show no transfer.
   for (let songs = 0; songs < SONGS_TRIED && (await ines.locator('.wires.broad g').count()) === 0; songs += 1) {
     await ines.locator('.player').getByRole('button', { name: 'Next', exact: true }).click();
     await ines.waitForTimeout(ON_ITS_WAY_MS);
   }
-  await savePicture(ines, file);
+  await ines.mouse.move(0, 0);
+  await savePicture(await ines.screenshot(), file);
   await Promise.all([tomas.close(), ines.close()]);
 }
 
@@ -68,7 +71,7 @@ async function takeHome(browser, { address, file }) {
   await page.mouse.move(0, 0);
   await page.evaluate('scrollTo(0, 0)');
   await page.waitForTimeout(LISTENED_MS);
-  await savePicture(page, file);
+  await savePicture(await page.screenshot(), file);
   await page.close();
 }
 
@@ -82,7 +85,7 @@ async function takePhone(browser, { address, file }) {
   // The pointer would highlight the button that is now below it.
   await page.mouse.move(0, 0);
   await page.waitForTimeout(LISTENED_MS);
-  await savePicture(page, file);
+  await savePicture(await page.screenshot(), file);
   await page.close();
 }
 

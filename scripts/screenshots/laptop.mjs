@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { DEMO_SONGS } from '../../build/bin/demo/albums.js';
 import { writeMusic } from '../../build/bin/demo/write-music.js';
-import { areaAround, openPage, savePicture } from './pictures.mjs';
+import { captureAround, openPage, savePicture, sideBySide } from './pictures.mjs';
 import { PROGRAM, startProgram } from './program.mjs';
 
 /** @import { Browser } from 'playwright-core' */
@@ -15,6 +15,7 @@ const DISK = '/media/Elements';
 const ENV = { HOME, PATH: process.env['PATH'], LANG: 'C.UTF-8' };
 /** Long enough for animations to end, and for the progress of a finished scan to disappear. */
 const SETTLED_MS = 3_000;
+const VIEWPORT = { width: 1280, height: 720 };
 const PLAYLISTS = { 'Road trip': 'Slack Water', 'Sunday morning': 'Please Hold' };
 
 /** @param {string} folder */
@@ -63,17 +64,17 @@ async function takeSetupAndBackUp(browser, folder) {
   await writeMusic(join(HOME, 'Music'), DEMO_SONGS);
   const { address, stop } = await startLaptop();
   try {
-    const page = await openPage(browser, { address, viewport: { width: 1280, height: 720 } });
+    const page = await openPage(browser, { address, viewport: VIEWPORT });
     await page.getByText(`${DEMO_SONGS.length} songs in your library`).waitFor();
     await page.getByRole('button', { name: 'Play my music' }).waitFor();
     await page.waitForTimeout(SETTLED_MS);
-    await savePicture(page, join(folder, 'setup.webp'));
+    await savePicture(await page.screenshot(), join(folder, 'setup.webp'));
 
     for (const [name, song] of Object.entries(PLAYLISTS)) {
       run('playlist', 'create', name, '--profile', 'Anna');
       run('playlist', 'add', name, song, '--profile', 'Anna');
     }
-    run('storage', '--full-copy', '--folder', DISK, '--with-data');
+    run('backup-disk', 'add', DISK);
     await page.goto(new URL('/house', address).href);
     await page.getByText(`${DEMO_SONGS.length} of ${DEMO_SONGS.length} songs · Last full backup`).waitFor();
     await page.getByText('Playlists and likes: Up to date').waitFor();
@@ -84,6 +85,7 @@ async function takeSetupAndBackUp(browser, folder) {
 }
 
 /**
+ * Shows the card and its dialog side by side, because the open dialog covers the card.
  * @param {Browser} browser
  * @param {string} folder
  */
@@ -91,16 +93,22 @@ async function takeRestore(browser, folder) {
   useNewHome();
   const { address, stop } = await startLaptop();
   try {
-    // In a window this tall, the dialog opens below the card instead of covering it.
-    const page = await openPage(browser, { address, viewport: { width: 1280, height: 980 }, deviceScaleFactor: 2 });
-    await page.locator('.restore-card').getByRole('button', { name: 'Restore', exact: true }).click();
-    await page
-      .getByRole('dialog')
-      .getByText(/ free$/)
-      .waitFor();
+    const page = await openPage(browser, { address, viewport: VIEWPORT });
+    const card = page.locator('.restore-card');
+    await card.getByText(`${DEMO_SONGS.length} songs`).waitFor();
     await page.waitForTimeout(SETTLED_MS);
-    const clip = await areaAround([page.locator('.first h1'), page.getByRole('dialog')]);
-    await savePicture(page, join(folder, 'restore.webp'), { clip });
+    const offer = await captureAround(page, [page.locator('.first h1'), card]);
+
+    const dialog = page.getByRole('dialog');
+    await card.getByRole('button', { name: 'Restore', exact: true }).click();
+    await dialog.getByText(/ free$/).waitFor();
+    // Scraps of the page's text would show around the dialog.
+    await page.locator('.first').evaluate((first) => first.style.setProperty('visibility', 'hidden'));
+    await page.waitForTimeout(SETTLED_MS);
+    const question = await captureAround(page, [dialog]);
+
+    const background = await page.evaluate('getComputedStyle(document.documentElement).backgroundColor');
+    await savePicture(await sideBySide({ left: offer, right: question, background }), join(folder, 'restore.webp'));
     await page.close();
   } finally {
     await stop();

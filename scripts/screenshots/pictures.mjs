@@ -2,14 +2,14 @@
 import { writeFile } from 'node:fs/promises';
 import sharp from 'sharp';
 
-/** @import { Browser, BrowserContextOptions, Locator, Page, PageScreenshotOptions } from 'playwright-core' */
+/** @import { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core' */
 
 /** The app uses the system's font, and this one resembles those of phones and desktops. */
 export const FONT = 'Inter';
 const TIMEOUT_MS = 120_000;
 const BYTES_MAX = 120_000;
 /** The space around the elements in a cropped picture, in CSS pixels. */
-const MARGIN = 32;
+const MARGIN = 24;
 
 /**
  * @param {Browser} browser
@@ -27,28 +27,45 @@ export async function openPage(browser, { address, person, ...device }) {
 }
 
 /**
+ * Captures the part of a page that contains the elements.
+ * @param {Page} page
  * @param {Locator[]} elements
- * @returns {Promise<{ x: number, y: number, width: number, height: number }>} the rectangle that contains them all
+ * @returns {Promise<Buffer>}
  */
-export async function areaAround(elements) {
+export async function captureAround(page, elements) {
   const boxes = await Promise.all(elements.map((one) => one.evaluate((node) => node.getBoundingClientRect().toJSON())));
   const x = Math.min(...boxes.map(({ left }) => left)) - MARGIN;
   const y = Math.min(...boxes.map(({ top }) => top)) - MARGIN;
   const width = Math.max(...boxes.map(({ right }) => right)) + MARGIN - x;
   const height = Math.max(...boxes.map(({ bottom }) => bottom)) + MARGIN - y;
-  return { x, y, width, height };
+  return page.screenshot({ clip: { x, y, width, height } });
 }
 
 /**
- * @param {Page} page
+ * @param {{ left: Buffer, right: Buffer, background: string }} parts the background fills in around the shorter picture
+ * @returns {Promise<Buffer>}
+ */
+export async function sideBySide({ left, right, background }) {
+  const leftSize = await sharp(left).metadata();
+  const rightSize = await sharp(right).metadata();
+  const width = leftSize.width + rightSize.width;
+  const height = Math.max(leftSize.height, rightSize.height);
+  return sharp({ create: { width, height, channels: 3, background } })
+    .composite([
+      { input: left, gravity: 'west' },
+      { input: right, gravity: 'east' },
+    ])
+    .png()
+    .toBuffer();
+}
+
+/**
+ * @param {Buffer} screenshot
  * @param {string} file
- * @param {PageScreenshotOptions} [options]
  * @returns {Promise<void>}
  */
-export async function savePicture(page, file, options) {
-  const picture = await sharp(await page.screenshot(options))
-    .webp({ quality: 80, effort: 6 })
-    .toBuffer();
+export async function savePicture(screenshot, file) {
+  const picture = await sharp(screenshot).webp({ quality: 80, effort: 6 }).toBuffer();
   if (picture.length > BYTES_MAX) throw new Error(`${file} has ${picture.length} bytes, and may have ${BYTES_MAX}`);
   await writeFile(file, picture);
   console.log(`${file}: ${Math.round(picture.length / 1_000)} kB`);

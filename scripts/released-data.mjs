@@ -21,6 +21,7 @@ import {
   RELEASES,
   releasedProgram,
   SECOND,
+  SIXTH,
   startProgram,
   THIRD,
 } from '../build/test/fixtures/released.js';
@@ -54,6 +55,7 @@ const hasFormat3 = hasFormat2 && release !== SECOND;
 const hasFormat4 = hasFormat3 && release !== THIRD;
 const hasFormat5 = hasFormat4 && release !== FOURTH;
 const hasFormat6 = hasFormat5 && release !== FIFTH;
+const hasFormat7 = hasFormat6 && release !== SIXTH;
 if (inside === undefined) {
   const enter = `ip link set lo up && mount -t tmpfs tmpfs ${DISK} && exec "$@"`;
   const namespaces = [
@@ -208,6 +210,7 @@ if (hasFormat3) await addFormat3Data(closed);
 if (hasFormat4) await addFormat4Data(closed);
 if (hasFormat5) await addFormat5Data(closed);
 if (hasFormat6) await addFormat6Data(closed);
+if (hasFormat7) await addFormat7Data(closed);
 if (hasFormat4) await addFullCopy(closed);
 if (hasFormat3) await saveBackup(closed);
 await closed.stop();
@@ -328,6 +331,22 @@ async function addFormat6Data({ ask }) {
   await ask(`songs/${found.songs[0].id}/lyrics/lookup`, {});
   // Tests that open this data must not contact the real services.
   await ask('network/set', { lookup: false });
+}
+
+/** Theo hides the attic, and Nora hides a playlist and dismisses an artist. Johanna's playlist follows a folder. */
+async function addFormat7Data({ ask }) {
+  run('hide', '--computer', 'attic', '--profile', 'Theo');
+  run('hide', '--playlist', 'Breakfast', '--profile', 'Nora');
+
+  const scrobbles = join(HOME, 'scrobbles.csv');
+  const rows = ['Tiny Tots,Bedtime,Moon', 'Tiny Tots,Bath Time,Duck', 'Ivo,Thaw,Icicle'];
+  writeFileSync(scrobbles, rows.map((row, i) => `${row},02 Mar 2024 1${i}:00\n`).join(''));
+  run('import', scrobbles, '--profile', 'Nora');
+  run('wishlist', 'dismiss', '--artist', 'Tiny Tots', '--profile', 'Nora');
+
+  const profile = 'Johanna';
+  const { id } = await ask('folders/playlist', { profile, path: musicOf('attic'), follow: true });
+  run('playlist', 'visibility', id, 'private', '--profile', profile);
 }
 
 async function addFullCopy({ ask }) {

@@ -8,10 +8,11 @@
 // Since data format 4, music/inbox has an upload, and disk is the external disk with the attic's full copy.
 // Since data format 5, answers.json holds an invitation's secret and a song's measured loudness.
 import { existsSync } from 'node:fs';
-import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
+import type { HiddenJson } from '../../../lib/api/hidden.ts';
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
@@ -19,9 +20,20 @@ import type { Peer } from '../../../peer/peer.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { Browser } from '../../fixtures/browser.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
+import { playlistsOn } from '../../fixtures/followed-playlist.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
-import { FIFTH, FIRST, FOURTH, type Release, RELEASES, SECOND, SIXTH, THIRD } from '../../fixtures/released.ts';
+import {
+  FIFTH,
+  FIRST,
+  FOURTH,
+  type Release,
+  RELEASES,
+  SECOND,
+  SEVENTH,
+  SIXTH,
+  THIRD,
+} from '../../fixtures/released.ts';
 import { scrobbleServer } from '../../fixtures/scrobble-server.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, original, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
@@ -227,6 +239,7 @@ for (const [release, folder] of [
   [FOURTH, 'killed'],
   [FIFTH, 'killed'],
   [SIXTH, 'killed'],
+  [SEVENTH, 'killed'],
 ] as const) {
   t.test(`${release}, ${folder}: accounts, passwords, corrections and shared queues survive the upgrade`, async (t) => {
     const peer = await open(t, release, folder);
@@ -313,7 +326,35 @@ async function checkWishlist(t: Test, api: Listener): Promise<void> {
   t.hasStrict((await api.get('wishlist?profile=Theo&dismissed=true')).albums, [{ album: 'Thaw', plays: 1 }]);
 }
 
-for (const release of [THIRD, FOURTH, FIFTH, SIXTH] as const) {
+/** Nora's imports have two albums by Tiny Tots. */
+async function checkDismissedArtist(t: Test, api: Listener): Promise<void> {
+  t.hasStrict(await api.get('wishlist?profile=Nora'), { total: 1, albums: [{ album: 'Thaw' }] }, 'one album is wanted');
+  t.hasStrict(
+    (await api.get('wishlist?profile=Nora&dismissed=true')).albums,
+    [{ artist: 'Tiny Tots', wholeArtist: true, plays: 2 }],
+    'the artist stays dismissed',
+  );
+}
+
+/** What a person has hidden, and the titles that their shuffle therefore leaves out. */
+async function hiddenBy(peer: Peer, api: Listener, profile: string): Promise<unknown> {
+  const { hidden, notShuffled = [] }: HiddenJson = await api.get(`hidden?profile=${profile}`);
+  const songs = (await songsOf(peer)).filter(({ id }) => notShuffled.includes(id));
+  return {
+    hidden: hidden.map(({ what, name }) => `${what} ${name}`),
+    notShuffled: songs.map(({ title }) => title).sort(),
+  };
+}
+
+async function checkHiddenPlaylist(t: Test, peer: Peer, api: Listener): Promise<void> {
+  t.strictSame(
+    await hiddenBy(peer, api, 'Nora'),
+    { hidden: ['playlist Breakfast'], notShuffled: ['Night Bus', 'Paper Boats'] },
+    'the playlist stays hidden',
+  );
+}
+
+for (const release of [THIRD, FOURTH, FIFTH, SIXTH, SEVENTH] as const) {
   t.test(
     `${release}: private data stays private, a long queue is whole, and a song in the trash can be restored`,
     async (t) => {
@@ -374,11 +415,15 @@ for (const release of [THIRD, FOURTH, FIFTH, SIXTH] as const) {
     );
     await checkPrivacy(t, peer, { Nora: password, Theo: password });
     if (hasFormat4(release)) await checkJohanna(t, peer, api);
-    if (release === SIXTH) await checkWishlist(t, api);
+    if (release === SIXTH || release === SEVENTH) await checkWishlist(t, api);
+    if (release === SEVENTH) {
+      await checkDismissedArtist(t, api);
+      await checkHiddenPlaylist(t, peer, api);
+    }
   });
 }
 
-for (const release of [FOURTH, FIFTH, SIXTH] as const) {
+for (const release of [FOURTH, FIFTH, SIXTH, SEVENTH] as const) {
   t.test(
     `${release}: a station, an alarm, a rename, scrobbling, the inbox and the full copy keep working`,
     async (t) => {
@@ -488,4 +533,36 @@ t.test(`${SIXTH}: the wishlist, plays of missing songs, chapters and lookups are
   t.match(JSON.stringify(await api.post(`songs/${id}/lyrics/lookup`, {})), /Dear Jo/);
   const headers = { authorization: `Bearer ${peer.core.token}` };
   t.match((await fetch(`${peer.httpUrl}/api/covers/${cover}`, { headers })).headers.get('content-type'), /^image/);
+});
+
+t.test(`${SEVENTH}: a hidden computer and playlist, a dismissed artist and a followed folder are kept`, async (t) => {
+  const root = await copyOf(t, SEVENTH);
+  const folders = { data: join(root, 'attic'), music: join(root, 'music', 'attic') };
+  const shared = [folders.music, join(root, 'music', 'inbox')];
+  const peer = await startPeerOf(t, folders, { ...ALONE, clock: await clockOf(SEVENTH), folders: shared });
+  const api = new Listener(peer.httpUrl, folders);
+  await settled(peer);
+
+  t.strictSame(
+    await hiddenBy(peer, api, 'Theo'),
+    { hidden: ['computer attic'], notShuffled: ['Blue Hour', 'Lantern Street', 'Low Tide', 'Night Bus', 'Postcard'] },
+    'the computer stays hidden',
+  );
+  await checkHiddenPlaylist(t, peer, api);
+  await checkDismissedArtist(t, api);
+
+  const listed = async () => (await api.get('playlists')).find(({ name }: { name: string }) => name === 'attic');
+  const songs = async () => (await playlistsOn(api)).find((playlist) => playlist.startsWith('attic'));
+  const before = 'attic (follows): Blue Hour Lantern Street Low Tide Night Bus';
+  t.hasStrict(await listed(), { followsFolder: true, visibility: 'private' }, 'the playlist follows a folder');
+  t.equal(await songs(), before, 'and has its songs');
+
+  // The folder's original path doesn't exist here. A folder with its songs only replaces it if it appears later.
+  await eventually(async () => (await listed()).fileProblem, 'missing');
+  const aside = join(root, 'aside');
+  await cp(folders.music, aside, { recursive: true });
+  await writeFile(join(aside, 'Pier.flac'), flac({ tags: { title: 'Pier' } }));
+  await rename(aside, join(folders.music, 'attic'));
+  await peer.core.folders.rescan();
+  t.strictSame(...(await eventually(songs, `${before} Pier`)), 'it finds the moved folder, and gets its new song');
 });

@@ -1,10 +1,10 @@
 // Measures downloads in Chromium beside plain HTTP on a 100 Mbit/s link. It then measures how fast the app opens and
-// searches them offline, beside the last release.
+// searches them offline, beside a phone with only 20 songs.
 //   node build/bench/downloads.js
 import '../test/lab/world.ts'; // first: it runs this file again in its own namespaces
-import { releasedProgramWithWebApp, SEVENTH } from '../test/fixtures/released.ts';
 import { quantile } from './figures.ts';
 import { type OfflineStart, PhoneWithDownloads } from './phone-with-downloads.ts';
+import { printHeader, printResult, time } from './rows.ts';
 
 const STARTS = 7;
 
@@ -17,24 +17,20 @@ const FIGURES: Readonly<Record<string, (start: OfflineStart) => number>> = {
   'a search': ({ searchMs }) => quantile(searchMs, 0.5),
 };
 
-const current = await PhoneWithDownloads.prepare({ name: 'downloads' });
-console.log(`downloads: ${Math.round(100 * current.shareOfCurl)}% of the speed of curl`);
-const released = await PhoneWithDownloads.prepare({
-  name: 'downloads-released',
-  program: releasedProgramWithWebApp(SEVENTH),
-});
+const full = await PhoneWithDownloads.prepare({ name: 'downloads', smallSongs: 1_980 });
+printHeader();
+printResult('downloading 20 songs of 6 MB', time(full.downloadMs), `curl: ${time(full.curlMs)}`);
+const sparse = await PhoneWithDownloads.prepare({ name: 'downloads-few', smallSongs: 0 });
 
-const now: OfflineStart[] = [];
-const before: OfflineStart[] = [];
+const fullStarts: OfflineStart[] = [];
+const sparseStarts: OfflineStart[] = [];
 for (let start = 0; start < STARTS; start++) {
-  now.push(await current.openOffline());
-  before.push(await released.openOffline());
+  fullStarts.push(await full.openOffline());
+  sparseStarts.push(await sparse.openOffline());
 }
 for (const [name, figure] of Object.entries(FIGURES)) {
-  const nowMs = medianOf(now, figure);
-  const beforeMs = medianOf(before, figure);
-  const ratio = (nowMs / beforeMs).toFixed(2);
-  console.log(`${name}: ${nowMs} ms, ${ratio} times the ${beforeMs} ms of ${SEVENTH} (medians of ${STARTS})`);
+  const baseline = `with 20 songs: ${time(medianOf(sparseStarts, figure))}`;
+  printResult(`${name}, with 2,000 songs`, time(medianOf(fullStarts, figure)), baseline);
 }
-await current.close();
-await released.close();
+await full.close();
+await sparse.close();

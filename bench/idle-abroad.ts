@@ -1,9 +1,8 @@
-// Measures what an idle laptop abroad sends and receives over WireGuard, linked to two and to three home computers, for
-// this build and for the last release side by side. Counts IP packets on the laptop's uplink, tunnel headers included.
+// Measures what an idle laptop abroad sends and receives over WireGuard, linked to two and to three home computers.
+// Counts IP packets on the laptop's uplink, tunnel headers included.
 //   node build/bench/idle-abroad.js [seconds]
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Release, releasedMissing, releasedProgram, SECOND } from '../test/fixtures/released.ts';
 import { holdersAmong, startPrivatePeer } from '../test/lab/homes.ts';
 import type { Host } from '../test/lab/lab.ts';
 import { generate } from '../test/lab/music.ts';
@@ -17,9 +16,9 @@ const SETTLE_MS = 200_000;
 /** WireGuard renews its keys every two minutes, so the default covers that twice. */
 const seconds = Number(process.argv[2] ?? 240);
 
-async function measure(homeComputers: number, release?: Release): Promise<string> {
+async function measure(homeComputers: number): Promise<string> {
   const sites = await Sites.create({
-    name: `idle-abroad-${homeComputers}-${release ?? 'current'}`,
+    name: `idle-abroad-${homeComputers}`,
     sites: [
       { subnet: '192.168.1', hosts: homeComputers },
       { subnet: '192.168.2', hosts: 1 },
@@ -27,13 +26,11 @@ async function measure(homeComputers: number, release?: Release): Promise<string
   });
   try {
     const [home, hotel] = sites.sites as [Site, Site];
-    const program = release === undefined ? {} : { program: releasedProgram(release) };
     const { length: files } = generate(home.hosts, { each: SONGS_EACH, soundBytes: 2_000 });
-    const atHome = await Promise.all(home.hosts.map((host) => startPrivatePeer(host, program)));
+    const atHome = await Promise.all(home.hosts.map((host) => startPrivatePeer(host)));
     await holdersAmong(atHome, MEET_MS);
-    // The release only reaches the computers that it is told about.
     const args = home.hosts.flatMap((host) => ['--join', sites.tunnelAddress(host)]);
-    const peers = [...atHome, await startPrivatePeer(hotel.hosts[0] as Host, { ...program, args })];
+    const peers = [...atHome, await startPrivatePeer(hotel.hosts[0] as Host, { args })];
     await meet(peers, MEET_MS);
     await agree(peers, files, MEET_MS);
     await sleep(SETTLE_MS);
@@ -47,16 +44,16 @@ async function measure(homeComputers: number, release?: Release): Promise<string
     const megabytesPerHour = ((bytes / seconds) * 3_600) / 1e6;
     const packetsPerSecond = (after.packets - before.packets) / seconds;
     const figures = `${megabytesPerHour.toFixed(2)} MB an hour, ${packetsPerSecond.toFixed(1)} packets a second`;
-    return `${homeComputers} home computers, ${release ?? 'this build'}: ${figures}`;
+    return `${homeComputers} home computers: ${figures}`;
   } finally {
     await sites.close();
   }
 }
 
-const missing = skip || Sites.missing() || releasedMissing();
+const missing = skip || Sites.missing();
 if (missing) {
   console.log(`skipped: ${missing}`);
 } else {
-  const lines = await Promise.all([2, 3].flatMap((count) => [measure(count), measure(count, SECOND)]));
+  const lines = await Promise.all([2, 3].map(measure));
   console.log(`an idle laptop abroad, over ${seconds} s\n${lines.join('\n')}`);
 }

@@ -46,5 +46,5 @@ for (let first = 0; first < paths.length; first += ALBUM_SONGS) {
 }
 const theirMs = cpuMs() - startMs - ourMs;
 
-console.log(`${paths.length} files: CPU ms ${ourMs} against ${theirMs} (${(ourMs / theirMs).toFixed(2)}, target 1.5)`);
+console.log(`${paths.length} files: CPU ms ${ourMs} against ${theirMs} for loudgain`);
 console.log(`largest difference: track ${largest.track.toFixed(2)} dB, album ${largest.album.toFixed(2)} dB`);

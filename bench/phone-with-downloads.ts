@@ -1,4 +1,4 @@
-// A phone that has downloaded 2,000 songs from a computer, and has then left the house.
+// A phone that has downloaded songs from a computer, and has then left the house.
 import { join } from 'node:path';
 import { chromium, type Page } from 'playwright-core';
 import { findChromium } from '../test/fixtures/chromium.ts';
@@ -9,7 +9,6 @@ import { apiOf, startPeer } from '../test/lab/peers.ts';
 import { SMALL_BYTES, writeMusic } from './scale/music-folder.ts';
 
 const LARGE = { count: 20, soundBytes: 6e6 };
-const SMALL = { first: LARGE.count, count: 1_980, soundBytes: SMALL_BYTES };
 const PLAYLIST_SONGS = 400;
 const SEARCHES = 7;
 const CPU_SLOWDOWN = 4;
@@ -48,8 +47,10 @@ const searchScript = (query: string): string => `(async () => {
 })()`;
 
 export class PhoneWithDownloads {
-  /** The speed of downloading the large songs, relative to curl. */
-  shareOfCurl = 0;
+  /** How long the app took to download the large songs. */
+  downloadMs = 0;
+  /** How long curl took for the same songs. */
+  curlMs = 0;
   readonly #lab: Lab;
   readonly #computer: Host;
   readonly #phone: Host;
@@ -62,10 +63,11 @@ export class PhoneWithDownloads {
     this.#url = `http://${this.#computer.address}:7700`;
   }
 
-  static async prepare(options: { readonly name: string; readonly program?: string }): Promise<PhoneWithDownloads> {
-    const { name, ...program } = options;
+  /** The phone gets 20 large songs, and then `smallSongs` more. */
+  static async prepare(options: { readonly name: string; readonly smallSongs: number }): Promise<PhoneWithDownloads> {
+    const { name, smallSongs } = options;
     const phone = new PhoneWithDownloads(await Lab.create({ name, hosts: 2 }));
-    await phone.#downloadAndLeave(program);
+    await phone.#downloadAndLeave(smallSongs);
     return phone;
   }
 
@@ -98,10 +100,11 @@ export class PhoneWithDownloads {
     return context.pages()[0] as Page;
   }
 
-  async #downloadAndLeave(program: { readonly program?: string }): Promise<void> {
+  async #downloadAndLeave(smallSongs: number): Promise<void> {
     const folder = musicFolder(this.#computer);
-    for (const range of [LARGE, SMALL]) writeMusic(folder, range);
-    const peer = await startPeer(this.#computer, { folders: [folder], ...program });
+    writeMusic(folder, LARGE);
+    writeMusic(folder, { first: LARGE.count, count: smallSongs, soundBytes: SMALL_BYTES });
+    const peer = await startPeer(this.#computer, { folders: [folder] });
     await peer.process.event('scanned', TIMEOUT_MS);
     const api = await apiOf(peer);
     const library = await api.search('');
@@ -111,7 +114,7 @@ export class PhoneWithDownloads {
 
     await this.#lab.rate(this.#phone, '100mbit');
     const targets = large.flatMap((id) => ['-o', '/dev/null', `${this.#url}/api/songs/${id}/audio`]);
-    const curlMs = await msOf(() => this.#phone.run('curl', ['-sf', ...targets]));
+    this.curlMs = await msOf(() => this.#phone.run('curl', ['-sf', ...targets]));
 
     const page = await this.#openBrowser();
     const downloadMs = async (songs: readonly string[]): Promise<number> => {
@@ -121,7 +124,7 @@ export class PhoneWithDownloads {
       await page.getByLabel('Download to this device').click();
       return msOf(() => page.locator('a[title=Downloaded]').waitFor());
     };
-    this.shareOfCurl = curlMs / (await downloadMs(large));
+    this.downloadMs = await downloadMs(large);
     while (ids.length > 0) await downloadMs(ids.splice(0, PLAYLIST_SONGS));
     await page.context().close();
     await this.#lab.cable(this.#phone, 'down');

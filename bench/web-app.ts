@@ -1,9 +1,10 @@
 // The web app with a large catalog, in a real browser: how long results take to show after each key, how much memory
 // the page takes once somebody has looked at everything, and whether it slows down when it stays open.
-//   node build/bench/web-app.js [scroll]
+//   node build/bench/web-app.js [typing|scroll]... [--songs N]     default: every part, with 107,000 songs
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import type { Page } from 'playwright-core';
 import { prepare } from '../lib/api/request.ts';
 import type { StatusJson } from '../lib/api/status.ts';
@@ -126,11 +127,16 @@ async function stayOpen(page: Page): Promise<void> {
   await turn('after an hour');
 }
 
+const { values, positionals: parts } = parseArgs({ allowPositionals: true, options: { songs: { type: 'string' } } });
+if (!parts.every((part) => part === 'typing' || part === 'scroll')) throw new Error('the parts are typing and scroll');
+const songs = Number(values.songs ?? Infinity);
+if (!(songs > 0)) throw new Error('--songs takes a positive number');
 const chromium = await findChromium();
 if (chromium === undefined) throw new Error('this benchmark needs Chromium');
 const folder = mkdtempSync(join(tmpdir(), 'bench-web-app-'));
 const network = `web-app-${process.pid}`;
-await writeForeignLogs(folder, { network, id: randomId<NetworkId>(), logs: foreignLogs(readCatalog(CATALOG), 3) });
+const rows = readCatalog(CATALOG).slice(0, songs);
+await writeForeignLogs(folder, { network, id: randomId<NetworkId>(), logs: foreignLogs(rows, 3) });
 const peer = await startProgram(['--data', folder, '--network', network]);
 // the catalog is read first
 await fetch(peer.http + prepare('GET /api/search', { query: { limit: 1 } }).path);
@@ -139,11 +145,13 @@ try {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(peer.http);
   await counted(peer.http);
-  if (process.argv[2] === 'scroll') await scrollSongs(page);
-  else {
+  const runsAll = parts.length === 0;
+  if (runsAll || parts.includes('typing')) {
     await typeWords(page, 'first searches since the start');
     await typeWords(page, 'later');
-    await scrollSongs(page);
+  }
+  if (runsAll || parts.includes('scroll')) await scrollSongs(page);
+  if (runsAll) {
     await lookAtAll(page);
     await stayOpen(page);
   }

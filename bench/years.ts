@@ -8,12 +8,12 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { printHeader } from './rows.ts';
 import { SONGS } from './years/aged-house.ts';
 import { measureHome, measureJoining, measureLists, measureRestoring } from './years/ageing.ts';
 import { measureCovers } from './years/covers.ts';
 import { Fixtures } from './years/fixtures.ts';
 import { measurePlayingPage } from './years/playing-page.ts';
-import { printHeader, printRow } from './years/rows.ts';
 import { measureSmallComputer } from './years/small-computer.ts';
 import { measureTranscoding } from './years/transcoding.ts';
 
@@ -63,8 +63,6 @@ for (const [name, measure] of Object.entries(SECTIONS)) {
     process.exitCode = 1;
   }
 }
-if (positionals.length === 0)
-  printRow('idle CPU as one of three computers, relative to release 0.4', 'see `npm run bench -- idle`', '0.6×');
 rmSync(scratch, { recursive: true, force: true });
 // A failed section may have left processes behind, which end with the lab's world.
 process.exit();

@@ -16,12 +16,6 @@ const PORT_LOSS_PERCENT = 100 * (1 - Math.sqrt(0.7));
 /** Peers rank equally after a minute; it is not waited for where somebody just tries this out. */
 const READY_FROM_ROUNDS = 10;
 
-const GOALS: ReadonlyMap<string, string> = new Map([
-  ['spotify-peer, no loss, process death', 'p50 100, p99 300'],
-  ['spotify-peer, 30% loss, process death', 'p50 200, p99 1000'],
-  ['spotify-peer, 30% loss, silent death', 'p50 1800, p99 2500'],
-]);
-
 if (skip) throw new Error(`this bench needs network namespaces: ${skip}`);
 const lab = await Lab.create({ name: 'coordination', hosts: 5 });
 const times = new Map<string, number[]>();
@@ -49,9 +43,6 @@ try {
 }
 
 console.log(`five hosts, ${loads.length} rounds, load average ${Math.min(...loads).toFixed(1)} to ${Math.max(...loads).toFixed(1)}; from the loss until it is replaced, ms:`);
-for (const [name, values] of times) {
-  const goal = [...GOALS].find(([prefix]) => name.startsWith(prefix))?.[1];
-  console.log(`  ${name}: ${summary(values, 0)}${goal === undefined ? '' : `; goal ${goal}`}`);
-}
+for (const [name, values] of times) console.log(`  ${name}: ${summary(values, 0)}`);
 console.log(`lost frames: each port of the switch loses ${PORT_LOSS_PERCENT.toFixed(1)}% each way, which is 30% between two hosts`);
 process.exit();

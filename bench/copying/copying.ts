@@ -1,5 +1,5 @@
-// The CPU time of copying albums to a second computer, beside Syncthing, and a song's first byte, beside release 0.6.
-//   node build/bench/copying/copying.js [--albums 5] [--runs 5] [--only cpu|first-byte]
+// The CPU time of copying albums to a second computer, beside Syncthing.
+//   node build/bench/copying/copying.js [--albums 5] [--runs 5]
 import { installed, skip } from '../../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,14 +9,14 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { Millis } from '../../lib/time.ts';
 import { id3v2 } from '../../test/fixtures/audio.ts';
-import { releasedProgram, SIXTH } from '../../test/fixtures/released.ts';
 import { Lab } from '../../test/lab/lab.ts';
-import { NO_COPIES, search, startPeer } from '../../test/lab/peers.ts';
+import { search, startPeer } from '../../test/lab/peers.ts';
 import type { Running } from '../../test/lab/running.ts';
 import { until } from '../../test/lab/until.ts';
-import { quantile, summary } from '../figures.ts';
+import { quantile } from '../figures.ts';
+import { time } from '../rows.ts';
 import { cpuMs } from '../scale/usage.ts';
-import { randomFrames, writeSongs } from '../songs.ts';
+import { randomFrames } from '../songs.ts';
 import { startSyncthings } from './syncthing.ts';
 
 const TRACKS = 10;
@@ -24,9 +24,6 @@ const SONG_BYTES = 8_000_000;
 const COVER_BYTES = 500_000;
 const JPEG_START = Buffer.of(0xff, 0xd8, 0xff, 0xe0);
 const CPU_RATIO_GOAL = 1.2;
-/** The releases take turns, so that other load on the machine affects both alike. */
-const TURNS = 6;
-const SONGS_PER_TURN = 25;
 const TIMEOUT_MS: Millis = 300_000;
 /** Lets the work that follows a start end, including V8's first idle collections. */
 const WARM_UP_MS: Millis = 12_000;
@@ -37,7 +34,6 @@ const { values } = parseArgs({
   options: {
     albums: { type: 'string', default: '5' },
     runs: { type: 'string', default: '5' },
-    only: { type: 'string' },
   },
 });
 const songCount = Number(values.albums) * TRACKS;
@@ -121,9 +117,14 @@ async function measureCopying(contender: Contender): Promise<Millis> {
 
 async function compareCopying(): Promise<void> {
   writeAlbums();
-  const ratios: number[] = [];
-  for (let run = 0; run < Number(values.runs); run++)
-    ratios.push((await measureCopying(OURS)) / (await measureCopying(SYNCTHING)));
+  const ours: Millis[] = [];
+  const theirs: Millis[] = [];
+  for (let run = 0; run < Number(values.runs); run++) {
+    ours.push(await measureCopying(OURS));
+    theirs.push(await measureCopying(SYNCTHING));
+  }
+  console.log(`median CPU time: ${time(quantile(ours, 0.5))}; Syncthing: ${time(quantile(theirs, 0.5))}`);
+  const ratios = ours.map((ms, run) => ms / theirs[run]!);
   const ratio = quantile(ratios, 0.5);
   const isMissed = ratio > CPU_RATIO_GOAL;
   console.log(`CPU time beside Syncthing: ${ratios.map((one) => `${one.toFixed(2)}×`).join(', ')}`);
@@ -131,42 +132,8 @@ async function compareCopying(): Promise<void> {
   if (isMissed) process.exitCode = 1;
 }
 
-/** @returns a function that times the next few uncached songs */
-async function startListener(name: string, program: string, folder: string): Promise<() => Promise<Millis[]>> {
-  const lab = await Lab.create({ name, hosts: 2 });
-  await startPeer(lab.host(1), { program, folders: [folder], args: NO_COPIES });
-  const listener = await startPeer(lab.host(2), { program, folders: [], args: NO_COPIES });
-  await untilCount('the listener knows the songs', TURNS * SONGS_PER_TURN, () => search(listener));
-  const ids = (await search(listener)).map(({ id }) => id);
-  const args = [join(import.meta.dirname, '../first-byte-client.js'), listener.http];
-  return async () =>
-    JSON.parse(await listener.host.run(process.execPath, args, ids.splice(0, SONGS_PER_TURN).join('\n'))) as Millis[];
-}
-
-async function compareFirstByte(): Promise<void> {
-  const folder = join(root, 'streamed');
-  writeSongs(folder, TURNS * SONGS_PER_TURN, () => ({ soundBytes: 1_500_000 }));
-  // Releases are compiled without bundling, so this version runs unbundled too.
-  const [timeCurrent, timeReleased] = await Promise.all([
-    startListener('current', join(import.meta.dirname, '../../bin/spotify-peer.js'), folder),
-    startListener('released', releasedProgram(SIXTH), folder),
-  ]);
-  await pause(WARM_UP_MS);
-  const current: Millis[] = [];
-  const released: Millis[] = [];
-  for (let turn = 0; turn < TURNS; turn++) {
-    if (turn % 2 === 0) current.push(...(await timeCurrent()));
-    released.push(...(await timeReleased()));
-    if (turn % 2 === 1) current.push(...(await timeCurrent()));
-  }
-  console.log(`first byte, ms: ${summary(current)}`);
-  console.log(`first byte with release ${SIXTH}, ms: ${summary(released)}`);
-  console.log(`median beside that release: ${(quantile(current, 0.5) / quantile(released, 0.5)).toFixed(2)}×; goal 1×`);
-}
-
 try {
-  if (values.only !== 'first-byte') await compareCopying();
-  if (values.only !== 'cpu') await compareFirstByte();
+  await compareCopying();
 } finally {
   rmSync(root, { recursive: true, force: true });
 }

@@ -13,12 +13,6 @@ import { until } from '../../test/lab/until.ts';
 const PATIENCE_MS = 120_000;
 const HTTP_HOST = '127.0.0.1:7700';
 
-/** A row for RESULTS.md. @param reached undefined where there is no goal */
-export function row(name: string, { what, goal, measured, reached }: { readonly what: string; readonly goal?: string; readonly measured: string; readonly reached?: boolean }): void {
-  const verdict = reached === false ? '**not reached**: ' : '';
-  console.log(`| ${what} | ${goal ?? ''} | ${verdict}${measured} | \`node build/bench/exchange/exchange.js ${name}\` |`);
-}
-
 /** Beside each table: figures of a machine with other work are for nobody. */
 export const load = (): string => `load average ${(loadavg()[0] as number).toFixed(1)}`;
 

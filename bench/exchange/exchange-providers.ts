@@ -2,15 +2,15 @@
 import { skip } from '../../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { Lab } from '../../test/lab/lab.ts';
 import { NO_COPIES } from '../../test/lab/peers.ts';
-import { drain, giveSong, goByLoss, idsByTitle, load, type Node, row, startNodes } from './exchange-lab.ts';
+import { drain, giveSong, goByLoss, idsByTitle, load, type Node, startNodes } from './exchange-lab.ts';
 import { wireRate } from './exchange-wire.ts';
 import { quantile } from '../figures.ts';
+import { printResult } from '../rows.ts';
 
 const PROVIDERS = 3;
 const ROUNDS = 5;
 const SOUND_BYTES = 80_000_000;
 const WARM_BYTES = 5_000_000;
-const GOAL_MBIT = 270;
 
 if (skip) throw new Error(`this bench needs network namespaces: ${skip}`);
 const lab = await Lab.create({ name: 'exchange-providers', hosts: PROVIDERS + 1 });
@@ -36,12 +36,11 @@ try {
   }
   const wire = await wireRate(providers, receiver.host);
   const median = quantile(rates, 0.5);
-  row('providers', {
-    what: `one receiver, ${PROVIDERS} providers capped at 100 Mbit/s each, songs of ${SOUND_BYTES / 1e6} MB: bytes of the song (${load()})`,
-    goal: `${GOAL_MBIT} Mbit/s`,
-    measured: `median ${median.toFixed(0)} Mbit/s of ${rates.map((rate) => rate.toFixed(0)).join(', ')}; plain TCP over the same cables: ${wire.toFixed(0)}; MB on the three: ${shares.join(', ')}`,
-    reached: median >= GOAL_MBIT,
-  });
+  printResult(
+    `one receiver, ${PROVIDERS} providers capped at 100 Mbit/s each, songs of ${SOUND_BYTES / 1e6} MB: bytes of the song (${load()})`,
+    `median ${median.toFixed(0)} Mbit/s of ${rates.map((rate) => rate.toFixed(0)).join(', ')}; MB on the three: ${shares.join(', ')}`,
+    `plain TCP over the same cables: ${wire.toFixed(0)} Mbit/s`,
+  );
 } finally {
   await lab.close();
 }

@@ -3,6 +3,7 @@
 //   node build/bench/exchange/exchange.js [first-byte|providers]...
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { printHeader } from '../rows.ts';
 
 const ALL = ['first-byte', 'providers'] as const;
 const words = process.argv.slice(2);
@@ -12,7 +13,7 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 
-console.log('| what | goal | measured | command |\n|---|---|---|---|');
+printHeader();
 for (const name of ALL.filter((name) => words.length === 0 || words.includes(name))) {
   const { status } = spawnSync(process.execPath, [fileURLToPath(new URL(`./exchange-${name}.js`, import.meta.url))], { stdio: 'inherit' });
   if (status !== 0) process.exitCode = 1;

@@ -1,4 +1,4 @@
-// Measures what audio analysis costs besides decoding: finding the songs, and storing and announcing the results.
+// Gives a library the results of audio analysis without decoding, so that no analysis runs during a measurement.
 import { networkHash, openNetwork } from '../../lib/crypto/network-key.ts';
 import { hex, type PeerId } from '../../lib/ids.ts';
 import { SOUND_NUMBERS } from '../../lib/music/audio-features.ts';
@@ -26,12 +26,11 @@ async function ownerOfFiles(store: OperationStore): Promise<PeerId> {
 /**
  * Analyses every file with an instant decoder. The results stay in the data folder.
  * @param data the data folder of a stopped peer that owns all songs of its open network
- * @returns the CPU time
  */
 export async function analyseInstantly(
   data: string,
   { network, files }: { readonly network: string; readonly files: number },
-): Promise<number> {
+): Promise<void> {
   const database = await openDatabase(data);
   const store = new OperationStore(database, await stateOf(database, hex(networkHash(openNetwork(network)))));
   const self = await ownerOfFiles(store);
@@ -47,7 +46,6 @@ export async function analyseInstantly(
     replica.listen({ changed: (_, winners) => void sounds.refresh(winners) });
     const random = seededRandom(1);
     const nextSound = () => Int16Array.from({ length: SOUND_NUMBERS }, () => integerBetween(random, -3_000, 3_000));
-    const before = process.cpuUsage();
     await new Promise<void>((resolve, reject) => {
       const analysis: AudioAnalysis = new AudioAnalysis({
         tasks: testTasks(),
@@ -69,9 +67,7 @@ export async function analyseInstantly(
       });
       analysis.look();
     });
-    const { user, system } = process.cpuUsage(before);
     if (sounds.size !== files) throw new Error(`only ${sounds.size} songs were analysed`);
-    return (user + system) / 1_000;
   } finally {
     clearInterval(keepAlive);
     await replica.close();

@@ -126,21 +126,27 @@ export async function measureMpd(folder: string, songs: number): Promise<MpdFigu
   }));
 }
 
-/** MPD scans by itself when it starts without a database. */
+export interface MpdScan {
+  readonly wallMs: number;
+  readonly cpuMs: number;
+  readonly memoryMiB: number;
+}
+
+/** MPD scans by itself when it starts without a database. @returns the scan with the median wall time of three */
 export async function measureMpdScan(
   folder: string,
   { music, files }: { readonly music: string; readonly files: number },
-): Promise<{ readonly scanMs: number; readonly memoryMiB: number }> {
+): Promise<MpdScan> {
   mkdirSync(folder, { recursive: true });
-  let memoryMiB = 0;
-  const scanMs = await medianOf(3, () => {
+  const scans: MpdScan[] = [];
+  while (scans.length < 3) {
     rmSync(join(folder, 'database'), { force: true });
-    return withMpd({ folder, music, songs: files }, async (ask, mpd) => {
-      while ((await ask('status')).some((line) => line.startsWith('updating_db'))) await pause(100);
+    const startedAt = performance.now();
+    await withMpd({ folder, music, songs: files }, async (ask, mpd) => {
+      while ((await ask('status')).some((line) => line.startsWith('updating_db'))) await pause(20);
       await search(ask, 1);
-      memoryMiB = privateMiB(mpd);
-      return cpuMs(mpd);
+      scans.push({ wallMs: performance.now() - startedAt, cpuMs: cpuMs(mpd), memoryMiB: privateMiB(mpd) });
     });
-  });
-  return { scanMs, memoryMiB };
+  }
+  return scans.toSorted((a, b) => a.wallMs - b.wallMs)[1] as MpdScan;
 }

@@ -1,16 +1,15 @@
 // Measures what gets slower as a house ages: restoring its backup, its home page and playlists, and joining it.
 import { setTimeout as pause } from 'node:timers/promises';
-import type { MixesJson } from '../../lib/api/recommendations.ts';
 import type { SearchJson } from '../../lib/api/search.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { quantile } from '../figures.ts';
 import type { Started } from '../program.ts';
+import { megabytes, printResult, time } from '../rows.ts';
 import { costOfOne, download, downloadJson, medianOf, untilQuiet } from '../scale/cost.ts';
 import { cpuMs } from '../scale/usage.ts';
 import { SEARCH_WORD } from './aged-house.ts';
 import type { Fixtures } from './fixtures.ts';
-import { appUrl, listPlaylists, openHomePage, withPeer } from './peers.ts';
-import { megabytes, printAmount, printRatio, printRow, time } from './rows.ts';
+import { appUrl, listPlaylists, loadMixes, openHomePage, withPeer } from './peers.ts';
 
 /** Enough requests to average over the major garbage collections, which cost as much as hundreds of them. */
 const LISTINGS = 1_000;
@@ -18,52 +17,68 @@ const HOME_ROUNDS = 3;
 const POLL_MS = 200;
 const JOIN_MS_MAX = 600_000;
 
-const byAge = ({ ages: [young, old] }: Fixtures): string => `year ${old} relative to year ${young}`;
+function printByAge(
+  name: string,
+  { ages }: Fixtures,
+  { young, old }: { readonly young: string; readonly old: string },
+): void {
+  printResult(`${name}, year ${ages[1]}`, old, `year ${ages[0]}: ${young}`);
+}
 
 export async function measureRestoring(fixtures: Fixtures): Promise<void> {
   const young = await fixtures.restore(fixtures.ages[0]);
   const old = await fixtures.restore(fixtures.ages[1]);
-  const cpu = { value: old.cpuMs, baseline: young.cpuMs, format: time, goal: 10 };
-  printRatio(`restoring a backup, ${byAge(fixtures)}`, cpu);
-  printRatio('bytes written for that, likewise', {
-    value: old.writtenBytes,
-    baseline: young.writtenBytes,
-    format: megabytes,
-  });
+  printByAge('restoring a backup', fixtures, { young: time(young.cpuMs), old: time(old.cpuMs) });
+  const written = { young: megabytes(young.writtenBytes), old: megabytes(old.writtenBytes) };
+  printByAge('bytes written by that restore', fixtures, written);
 }
 
-async function costOfHome({ child, http, event }: Started): Promise<number> {
+interface HomeCost {
+  readonly homeMs: number;
+  readonly mixesMs: number;
+}
+
+/** The house has no mixes yet, as on the first visit of each day. */
+async function costOfHome({ child, http, event }: Started): Promise<HomeCost> {
   await event('scanned');
   await untilQuiet(child);
   const homeMs = await costOfOne(child, () => openHomePage(http));
-  const { mixes } = await downloadJson<MixesJson>(`${http}/api/mixes?profile=Anna`);
-  if (mixes.length === 0) throw new Error('the home page has no mixes');
-  return homeMs;
+  const mixesMs = await costOfOne(child, () => loadMixes(http));
+  return { homeMs, mixesMs };
 }
 
 /** The two houses take turns, so that other load on the computer affects both alike. */
 export async function measureHome(fixtures: Fixtures): Promise<void> {
-  const young: number[] = [];
-  const old: number[] = [];
+  const young: HomeCost[] = [];
+  const old: HomeCost[] = [];
   for (let round = 0; round < HOME_ROUNDS; round++) {
     young.push(await withPeer({ data: await fixtures.house(fixtures.ages[0]) }, costOfHome));
     old.push(await withPeer({ data: await fixtures.house(fixtures.ages[1]) }, costOfHome));
   }
-  const cpu = { value: quantile(old, 0.5), baseline: quantile(young, 0.5), format: time, goal: 1.5 };
-  printRatio(`first home page, ${byAge(fixtures)}`, cpu);
+  const report = (name: string, part: keyof HomeCost): void => {
+    const median = (costs: readonly HomeCost[]): string =>
+      time(
+        quantile(
+          costs.map((cost) => cost[part]),
+          0.5,
+        ),
+      );
+    printByAge(name, fixtures, { young: median(young), old: median(old) });
+  };
+  report('Home after a start, without its mixes', 'homeMs');
+  report("the day's first mixes", 'mixesMs');
 }
 
 interface Cost {
   readonly name: string;
   readonly cpuMs: number;
-  readonly goal?: number;
 }
 
 async function costsOfLists({ child, http, event }: Started): Promise<Cost[]> {
   await event('scanned');
   await untilQuiet(child);
   const startMs = cpuMs(child);
-  const homeMs = await costOfOne(child, () => openHomePage(http));
+  await openHomePage(http);
   const smartMs = await costOfOne(child, () => download(`${http}/api/playlists`));
   await untilQuiet(child);
   const costOfEach = async (request: () => Promise<unknown>): Promise<number> => {
@@ -75,22 +90,21 @@ async function costsOfLists({ child, http, event }: Started): Promise<Cost[]> {
   const repeated = (url: string): Promise<number> => costOfEach(() => download(url));
   return [
     { name: 'start until quiet', cpuMs: startMs },
-    { name: 'first home page with the totals of smart playlists, which follow', cpuMs: homeMs + smartMs },
+    { name: 'the first totals of smart playlists, which follow Home', cpuMs: smartMs },
     {
       name: 'listing playlists in the web app',
       cpuMs: await costOfEach(() => listPlaylists(http)),
-      goal: 2,
     },
-    { name: 'the same with exact totals', cpuMs: await repeated(`${http}/api/playlists`), goal: 2 },
-    { name: 'the same in a music app', cpuMs: await repeated(await appUrl(http, 'getPlaylists', 'Anna')), goal: 2 },
+    { name: 'listing playlists with exact totals', cpuMs: await repeated(`${http}/api/playlists`) },
+    { name: 'listing playlists in a music app', cpuMs: await repeated(await appUrl(http, 'getPlaylists', 'Anna')) },
   ];
 }
 
 export async function measureLists(fixtures: Fixtures): Promise<void> {
   const young = await withPeer({ data: await fixtures.house(fixtures.ages[0]) }, costsOfLists);
   const old = await withPeer({ data: await fixtures.house(fixtures.ages[1]) }, costsOfLists);
-  for (const [index, { name, cpuMs: value, goal }] of old.entries())
-    printRatio(`${name}, ${byAge(fixtures)}`, { value, baseline: (young[index] as Cost).cpuMs, format: time, goal });
+  for (const [index, { name, cpuMs: oldMs }] of old.entries())
+    printByAge(name, fixtures, { young: time((young[index] as Cost).cpuMs), old: time(oldMs) });
 }
 
 async function waitFor(url: string): Promise<number> {
@@ -139,10 +153,10 @@ export async function measureJoining(fixtures: Fixtures): Promise<void> {
       ]);
       const wallMs = performance.now() - startedAt;
       if (!(await downloadJson<SearchJson>(search(newcomer))).total) throw new Error('the new computer finds no songs');
-      const wait = { baseline, format: time, goal: 1_000 };
-      printAmount(`longest wait for a search while joining in year ${years}`, { ...wait, value: newMs }, 'when quiet');
-      printAmount('the same on the computer that it joins', { ...wait, value: oldMs }, 'when quiet');
-      printRow('the whole join', time(wallMs), '', `${time(cpuMs(newcomer.child))} of the new computer's CPU time`);
+      const quiet = `a search when quiet: ${time(baseline)}`;
+      printResult(`longest wait for a search on a computer that joins in year ${years}`, time(newMs), quiet);
+      printResult('longest wait for a search on the computer that it joins', time(oldMs), quiet);
+      printResult('the whole join', time(wallMs), `the new computer's CPU time: ${time(cpuMs(newcomer.child))}`);
     });
   });
 }

@@ -5,12 +5,12 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Lab } from '../../test/lab/lab.ts';
 import { apiOf, NO_COPIES, type Peer, startPeer, status } from '../../test/lab/peers.ts';
 import { until } from '../../test/lab/until.ts';
+import { mebibytes, megabytes, printResult, time } from '../rows.ts';
 import { costOfOne, untilQuiet } from '../scale/cost.ts';
 import { privateMiB, processTree } from '../scale/usage.ts';
 import type { Fixtures } from './fixtures.ts';
 import { GRID } from './media.ts';
 import { showGrid } from './peers.ts';
-import { mebibytes, megabytes, printAmount, printRatio, time } from './rows.ts';
 
 const PATIENCE_MS = 60_000;
 /** Longer than a child process stays idle, and over before audio analysis begins. */
@@ -47,14 +47,12 @@ export async function measureCovers(fixtures: Fixtures): Promise<void> {
     const firstMs = await costOfOne(first.process, () => gridOn(first));
     for (let second = 0; second < REST_SECONDS_MAX && processTree(first.process).length > 1; second++)
       await pause(1_000);
-    const left = { value: privateMiB(first.process) - beforeMiB, baseline: beforeMiB, format: mebibytes, goal: 20 };
-    printAmount('memory left by a grid', left, 'before it');
+    printResult('memory after a grid', mebibytes(privateMiB(first.process)), `before it: ${mebibytes(beforeMiB)}`);
     await first.process.kill();
 
     const owner = await startOwner();
     const againMs = await costOfOne(owner.process, () => gridOn(owner));
-    const again = { value: againMs, baseline: firstMs, format: time, goal: 0.1 };
-    printRatio('the same grid after a restart, relative to the first time', again);
+    printResult('a grid of new covers', time(firstMs), `the same grid after a restart: ${time(againMs)}`);
 
     const args = [...NO_COPIES, '--cache', '0'];
     const other = await startPeer(lab.host(2), {
@@ -73,8 +71,7 @@ export async function measureCovers(fixtures: Fixtures): Promise<void> {
     const shownBytes = await gridOn(other);
     const after = await lab.traffic(other.host);
     const lanBytes = after.sentBytes + after.receivedBytes - before.sentBytes - before.receivedBytes;
-    const lan = { value: lanBytes, baseline: shownBytes, format: megabytes, goal: 1.5 };
-    printRatio('LAN bytes for a grid, relative to the pictures shown', lan);
+    printResult('LAN bytes for a grid', megabytes(lanBytes), `the pictures shown: ${megabytes(shownBytes)}`);
   } finally {
     await lab.close();
   }

@@ -1,6 +1,7 @@
 // Starts the peers of bench/years.ts, and makes the requests that several of its sections share.
 import { readFileSync } from 'node:fs';
 import type { AlbumsJson } from '../../lib/api/library.ts';
+import type { MixesJson } from '../../lib/api/recommendations.ts';
 import type { SearchJson } from '../../lib/api/search.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import type { SongId } from '../../lib/ids.ts';
@@ -42,16 +43,21 @@ export async function appUrl(http: string, call: string, person: string): Promis
 export const listPlaylists = (http: string): Promise<Buffer> =>
   download(`${http}/api/playlists?countSmart=false`).catch(() => download(`${http}/api/playlists`));
 
-/** Makes the requests that the web app needs to draw Anna's home page, except for its files and covers. */
+/** Makes the requests that the web app needs to draw Anna's home page, except for its files, covers and mixes. */
 export async function openHomePage(http: string): Promise<void> {
   const paths = [
     ...['session', 'profiles', 'machines', 'status', 'time', 'house', 'devices', 'queues', 'safe'],
-    ...['stars/ids', 'hidden', 'mixes', 'history/recent', 'playlists/placements'].map((name) => `${name}?profile=Anna`),
+    ...['stars/ids', 'hidden', 'history/recent', 'playlists/placements'].map((name) => `${name}?profile=Anna`),
     `charts?from=${Date.now() - 30 * 24 * 60 * 60_000}&limit=6`,
     'albums?order=newest&limit=6',
     'albums?order=random&seed=1&limit=6',
   ];
   await Promise.all([listPlaylists(http), ...paths.map((path) => download(`${http}/api/${path}`))]);
+}
+
+export async function loadMixes(http: string): Promise<void> {
+  const { mixes } = await downloadJson<MixesJson>(`${http}/api/mixes?profile=Anna`);
+  if (mixes.length === 0) throw new Error('the home page has no mixes');
 }
 
 /** A browser opens this many connections to one server. */

@@ -2,11 +2,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { heardTo, secondOf, visit } from '../../test/browser/app-parts/visitor.ts';
 import { openBrowser, shell } from '../../test/browser/engine-parts/browser.ts';
+import { perSecond, printResult } from '../rows.ts';
 import type { Fixtures } from './fixtures.ts';
 import { framesPerSecond } from './frames.ts';
 import { LOSSLESS } from './media.ts';
 import { withPeer } from './peers.ts';
-import { perSecond, printAmount } from './rows.ts';
 
 /** Animations that show the start of a song are over by then. */
 const SETTLE_MS = 6_000;
@@ -35,7 +35,7 @@ export async function measurePlayingPage(fixtures: Fixtures): Promise<void> {
         "void document.querySelector('.playing-song').animate({ opacity: [1, 0] }, { duration: 1000, iterations: Infinity })",
       );
       const baseline = await framesPerSecond(page, ANIMATED_MS);
-      printAmount('frames while playing', { value, baseline, format: perSecond, goal: 5 }, 'with an endless animation');
+      printResult('frames while playing', perSecond(value), `with an endless animation: ${perSecond(baseline)}`);
     } finally {
       await browser.close();
     }

@@ -1,12 +1,12 @@
 // Measures the peak memory of the old house on one core. It starts and shows the home page, and then shows a grid of
 // new covers while it transcodes for three listeners.
 import type { SongId } from '../../lib/ids.ts';
+import { mebibytes, printResult } from '../rows.ts';
 import { download } from '../scale/cost.ts';
 import { residentMiB } from '../scale/usage.ts';
 import { PEOPLE } from './aged-house.ts';
 import type { Fixtures } from './fixtures.ts';
-import { appUrl, listen, losslessSongs, openHomePage, showGrid, withPeer } from './peers.ts';
-import { mebibytes, printAmount } from './rows.ts';
+import { appUrl, listen, loadMixes, losslessSongs, openHomePage, showGrid, withPeer } from './peers.ts';
 
 const SAMPLE_MS = 50;
 const LISTENERS = PEOPLE.slice(0, 3);
@@ -21,17 +21,17 @@ export async function measureSmallComputer(fixtures: Fixtures): Promise<void> {
     try {
       await event('scanned');
       const startMiB = peakMiB;
-      await openHomePage(http);
+      await Promise.all([openHomePage(http), loadMixes(http)]);
       await download(`${http}/api/playlists`);
       const songs = await losslessSongs(http);
       await Promise.all([
         showGrid((path) => download(http + path)),
         ...LISTENERS.map(async (person, index) => listen(await appUrl(http, 'stream', person), songs[index] as SongId)),
       ]);
-      printAmount(
+      printResult(
         `peak memory in year ${years} on one core: a start, the home page, a grid and three listeners`,
-        { value: peakMiB, baseline: startMiB, format: mebibytes, goal: 512 },
-        'of the start alone',
+        mebibytes(peakMiB),
+        `the start alone: ${mebibytes(startMiB)}`,
       );
     } finally {
       clearInterval(sampler);

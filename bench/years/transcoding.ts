@@ -1,10 +1,10 @@
 // Measures six listeners who ask one core for different FLAC songs as MP3 at the same moment, beside one who is alone.
 import type { SongId } from '../../lib/ids.ts';
+import { printResult, time } from '../rows.ts';
 import { untilQuiet } from '../scale/cost.ts';
 import { cpuMs } from '../scale/usage.ts';
 import type { Fixtures } from './fixtures.ts';
 import { appUrl, listen, losslessSongs, withPeer } from './peers.ts';
-import { printRatio, time } from './rows.ts';
 
 export async function measureTranscoding(fixtures: Fixtures): Promise<void> {
   const options = { data: fixtures.emptyFolder(), args: [await fixtures.lossless()], onOneCore: true };
@@ -20,17 +20,9 @@ export async function measureTranscoding(fixtures: Fixtures): Promise<void> {
     const alone = await listen(url, single);
     const betweenMs = cpuMs(child);
     const together = await Promise.all(songs.map((song, index) => listen(urls[index] as string, song)));
-    printRatio("the sixth listener's wait on one core, in whole transcodings", {
-      value: Math.max(...together.map(({ startMs }) => startMs)),
-      baseline: alone.endMs,
-      format: time,
-      goal: 1.2,
-    });
-    printRatio('CPU time for those six, relative to six transcodings in a row', {
-      value: cpuMs(child) - betweenMs,
-      baseline: songs.length * (betweenMs - beforeMs),
-      format: time,
-      goal: 1.2,
-    });
+    const longestMs = Math.max(...together.map(({ startMs }) => startMs));
+    printResult("the sixth listener's wait on one core", time(longestMs), `a single listener: ${time(alone.startMs)}`);
+    const singleMs = betweenMs - beforeMs;
+    printResult('CPU time for six songs', time(cpuMs(child) - betweenMs), `for a single song: ${time(singleMs)}`);
   });
 }

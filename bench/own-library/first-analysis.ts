@@ -20,14 +20,21 @@ async function costsOfPeer(installation: Installation): Promise<Costs> {
   const owner = await startOwner(installation, { SPOTIFY_PEER_NO_LOUDNESS: '' });
   await untilScanned(owner, installation.music);
   await untilQuiet(owner.process);
-  const costUntil = (holds: (status: StatusJson) => boolean): Promise<number> =>
-    costOfOne(owner.process, () => untilDone(owner, async () => holds(await status(owner)), POLL_MS));
-  const audioMs = await costUntil(({ sounds }) => sounds?.described === songs);
   // Until the songs have been counted, none seem to remain.
-  const countingMs = await costUntil(({ loudness }) => loudness?.remaining !== 0);
-  const measuringMs = await costUntil(({ loudness }) => loudness?.remaining === 0);
+  let isCounted = false;
+  const costUntil = (holds: (status: StatusJson) => boolean): Promise<number> => {
+    const isDone = async (): Promise<boolean> => {
+      const now = await status(owner);
+      isCounted ||= Boolean(now.loudness?.remaining);
+      if (now.sounds?.resting) console.error(`(the analysis of ${songs} songs is paused: ${now.sounds.resting})`);
+      return holds(now);
+    };
+    return costOfOne(owner.process, () => untilDone(owner, isDone, POLL_MS));
+  };
+  const audioMs = await costUntil(({ sounds }) => sounds?.described === songs);
+  const loudnessMs = await costUntil(({ loudness }) => isCounted && loudness?.remaining === 0);
   await owner.process.kill();
-  return { audioMs, loudnessMs: countingMs + measuringMs };
+  return { audioMs, loudnessMs };
 }
 
 /** The installations run side by side, because each waits for two minutes. */

@@ -38,7 +38,8 @@ async function playingPage(browser, { person = 'Inés', song = SONG, ...options 
  * @param {Shot} shot
  */
 async function takeHouse(browser, { address, file }) {
-  const { machines } = await (await fetch(`${address}/api/machines`)).json();
+  const response = await fetch(`${address}/api/machines`);
+  const { machines } = /** @type {{ machines: [{ url: string }, { url: string }] }} */ (await response.json());
   // This window ends above the page's next heading.
   const ines = await playingPage(browser, {
     viewport: { width: 1280, height: 760 },

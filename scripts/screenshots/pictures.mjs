@@ -19,7 +19,7 @@ const MARGIN = 24;
 export async function openPage(browser, { address, person, ...device }) {
   const context = await browser.newContext({ locale: 'en', colorScheme: 'light', deviceScaleFactor: 1.5, ...device });
   context.setDefaultTimeout(TIMEOUT_MS);
-  if (person !== undefined) await context.addInitScript((name) => localStorage.setItem('profile', name), person);
+  if (person !== undefined) await context.addInitScript(`localStorage.setItem('profile', ${JSON.stringify(person)})`);
   const page = await context.newPage();
   await page.goto(address);
   await page.locator('html').evaluate((html, font) => html.style.setProperty('--font', font), FONT);
@@ -33,6 +33,7 @@ export async function openPage(browser, { address, person, ...device }) {
  * @returns {Promise<Buffer>}
  */
 export async function captureAround(page, elements) {
+  /** @type {Record<'left' | 'top' | 'right' | 'bottom', number>[]} */
   const boxes = await Promise.all(elements.map((one) => one.evaluate((node) => node.getBoundingClientRect().toJSON())));
   const x = Math.min(...boxes.map(({ left }) => left)) - MARGIN;
   const y = Math.min(...boxes.map(({ top }) => top)) - MARGIN;

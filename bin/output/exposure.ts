@@ -72,7 +72,8 @@ export const EXPOSURE_TEXTS: { readonly [K in ExposureKind]: (problem: Detected<
   ],
   'private-nearby': ({ nearby }) => [
     `Found a private house nearby, on ${nearby.map(nameOf).join(', ')}.`,
-    `If it is yours, get its join code there with '${program} network show', then run: ${program} house join CODE`,
+    "If it is yours, open this computer's web app, and enter an owner's name and password.",
+    `Or get its join code there with '${program} network show', then run: ${program} house join CODE`,
   ],
   'still-open': joiningNotice,
   'not-joined': joiningNotice,

@@ -56,7 +56,9 @@ export function webAppLines(heading: Heading): Line[] {
     ];
   }
   // Some devices and networks can't look up names that end in .local.
-  const fallback: Line[] = heading.hasBrowser ? [] : [['', `if it doesn't open, run: ${program} login`]];
+  const fallback: Line[] = heading.hasBrowser
+    ? []
+    : [['', `if it doesn't open, use another terminal to run: ${program} login`]];
   if (isFirstStart)
     return [['set up', 'open this link, then bookmark the page:'], ['', address + loginPath], ...fallback];
   return [['web app', address], ...vpn, ['log in', `in a new browser, open ${address}${loginPath}`], ...fallback];

@@ -101,7 +101,7 @@ appTest('a backup disk is not called unplugged when its computer is switched off
   const page = await watch.open({ ...PHONE, locale: 'en-GB' });
   await visit(page, `${desk.peer.httpUrl}/house`, 'Anna');
   await page.locator('.facade li', { hasText: 'RED' }).getByText('laptop is offline').waitFor();
-  await page.getByText(/^This includes laptop, which has been off since \d+:\d\d\.$/).waitFor();
+  await page.getByText(/^This includes laptop, which has been offline since \d+:\d\d\.$/).waitFor();
   t.notMatch(await page.locator('main').innerText(), /unplugged/i);
   t.strictSame(await faultsOf(page), []);
 });

@@ -37,7 +37,8 @@ export const house = {
   noneSafe: 'Your music isn’t safe yet.',
   someSafe: (safe: number, songs: number): string =>
     `${number(safe)} of ${common.songs(songs)} ${plural(safe, { one: 'is', other: 'are' })} safe.`,
-  reliesOn: (name: string, since: Moment): string => `This includes ${name}, which has been off since ${since.text}.`,
+  reliesOn: (name: string, since: Moment): string =>
+    `This includes ${name}, which has been offline since ${since.text}.`,
   trash: 'Trash',
   uploads: 'Add music',
   on: ({ on, off, unreachable }: Counts): string =>

@@ -103,10 +103,10 @@ export const replacement = {
   again: 'Continue',
   keep: (old: string): string => `Keep ${old}`,
   forget: (old: string): string => `Forget ${old}`,
-  nothingMissing: 'None of its songs are missing.',
+  nothingMissing: 'Forgetting removes that computer from House. None of its songs are missing.',
   acceptMissing: (songs: number): string =>
     `No computer has a copy of ${common.songs(songs)}, which will leave your library. If you have a backup disk, restore from it first.`,
   resets: (own: string, old: string): string =>
-    `Anyone who uses ${own} can then reset the passwords that ${old} could.`,
+    `${own} takes over resetting forgotten passwords from ${old}. Anyone who can run commands on ${own} can reset them.`,
   done: (own: string, old: string): string => `${own} has replaced ${old}.`,
 };

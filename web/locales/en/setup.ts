@@ -45,8 +45,8 @@ export const startAtLogin = {
 
 export const addDevices = {
   title: 'Add a phone or computer',
-  phoneMore: 'Connect it to the same Wi-Fi, then scan this code or open:',
-  phoneVpn: 'Connect it to the same VPN, then scan this code or open:',
+  phoneMore: 'Connect the phone to the same Wi-Fi, then scan this code or open:',
+  phoneVpn: 'Connect the phone to the same VPN, then scan this code or open:',
   windows:
     'Windows blocks phones on a network marked Public. At home, open Settings > Network & internet > Properties in ' +
     'Windows, and choose Private. An administrator must also allow Node.js in Windows Firewall.',

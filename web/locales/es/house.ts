@@ -30,7 +30,7 @@ export const house: Texts['house'] = {
   noneSafe: 'Tu música aún no está a salvo.',
   someSafe: (safe, songs) =>
     `${number(safe)} de ${common.songs(songs)} ${plural(safe, { one: 'está', other: 'están' })} a salvo.`,
-  reliesOn: (name, since) => `Esto incluye ${name}, que está apagado desde ${withArticle(since)}.`,
+  reliesOn: (name, since) => `Esto incluye ${name}, que está sin conexión desde ${withArticle(since)}.`,
   trash: 'Papelera',
   uploads: 'Añadir música',
   on: ({ on, off, unreachable }) =>

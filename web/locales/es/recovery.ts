@@ -103,9 +103,10 @@ export const replacement: Texts['replacement'] = {
   again: 'Continuar',
   keep: (old) => `Conservar ${old}`,
   forget: (old) => `Olvidar ${old}`,
-  nothingMissing: 'No falta ninguna de sus canciones.',
+  nothingMissing: 'Al olvidarlo, ese ordenador desaparece de Casa. No falta ninguna de sus canciones.',
   acceptMissing: (songs) =>
     `Tu biblioteca perderá ${common.songs(songs)} sin copia en ningún ordenador. Si tienes un disco de respaldo, restáuralo antes.`,
-  resets: (own, old) => `Quien use ${own} podrá restablecer las mismas contraseñas que ${old}.`,
+  resets: (own, old) =>
+    `${own} se encargará de restablecer contraseñas olvidadas en lugar de ${old}. Podrá hacerlo quien ejecute comandos en ${own}.`,
   done: (own, old) => `${own} ha sustituido a ${old}.`,
 };

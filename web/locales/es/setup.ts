@@ -45,8 +45,8 @@ export const startAtLogin: Texts['startAtLogin'] = {
 
 export const addDevices: Texts['addDevices'] = {
   title: 'Añadir un móvil o un ordenador',
-  phoneMore: 'Conéctalo a la misma wifi y escanea este código o abre:',
-  phoneVpn: 'Conéctalo a la misma VPN y escanea este código o abre:',
+  phoneMore: 'Conecta el móvil a la misma wifi y escanea este código o abre:',
+  phoneVpn: 'Conecta el móvil a la misma VPN y escanea este código o abre:',
   windows:
     'Windows bloquea los móviles si la red es pública. En casa, abre Configuración > Red e Internet > Propiedades ' +
     'en Windows y elige Privada. Además, un administrador debe permitir Node.js en el Firewall de Windows.',

@@ -41,7 +41,10 @@ function LastStep({ disk }: Pick<DiskRestore, 'disk'>): VNode {
       )}
       {keepsDisk.value && isOpen && <p class="small soft">{words.keepMore}</p>}
       {keepsDisk.value && !isOpen && (
-        <UserDataQuestion question={backupDisks.askWithData} onAnswer={(answer) => (withData.value = answer)} />
+        <UserDataQuestion
+          question={backupDisks.keepSaving([disk.name])}
+          onAnswer={(answer) => (withData.value = answer)}
+        />
       )}
       {fault}
       {people.length > 0 && <h2>{words.who}</h2>}

@@ -1,33 +1,37 @@
 // Asks before doing something that is hard to undo.
-import { createInterface } from 'node:readline/promises';
+import { createInterface } from 'node:readline';
 import { PeerError } from '../lib/errors.ts';
 import { wrap } from './output/wrap.ts';
 
-/** Scripts are never asked, and never agree. */
-export async function agrees(question: string): Promise<boolean> {
-  if (!process.stdin.isTTY) return false;
-  const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  const prompt = wrap(`${question} [y/N]`, process.stderr.columns || Infinity);
-  const answer = await terminal.question(`${prompt} `).catch(() => '');
-  terminal.close();
-  return /^y(es)?$/i.test(answer.trim());
-}
+const YES = /^y(es)?$/i;
+const NO = /^no?$/i;
 
-/** For a question on a terminal that has no default answer. @throws PeerError CANCELLED */
-export async function askYesOrNo(question: string): Promise<boolean> {
-  const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  terminal.setPrompt(`${wrap(`${question} [y/n]`, process.stderr.columns || Infinity)} `);
+/** Ctrl-C and Ctrl-D end the command. They never count as "no", after which a command may carry on.
+ *  @throws PeerError CANCELLED */
+async function ask(question: string, isAnswer: (line: string) => boolean): Promise<string> {
+  const prompt = `${wrap(question, process.stderr.columns || Infinity)} `;
+  const terminal = createInterface({ input: process.stdin, output: process.stderr, prompt });
   terminal.prompt();
   for await (const line of terminal) {
-    const answer = line.trim();
-    if (/^(y|yes|n|no)$/i.test(answer)) {
+    if (isAnswer(line.trim())) {
       terminal.close();
-      return /^y/i.test(answer);
+      return line.trim();
     }
     terminal.setPrompt('Please answer y or n: ');
     terminal.prompt();
   }
-  throw new PeerError('CANCELLED', 'nothing was changed');
+  process.stderr.write('\n');
+  throw new PeerError('CANCELLED', 'cancelled');
+}
+
+/** Scripts are never asked, and never agree. @throws PeerError CANCELLED */
+export async function agrees(question: string): Promise<boolean> {
+  return process.stdin.isTTY === true && YES.test(await ask(`${question} [y/N]`, () => true));
+}
+
+/** For a question on a terminal that has no default answer. @throws PeerError CANCELLED */
+export async function askYesOrNo(question: string): Promise<boolean> {
+  return YES.test(await ask(`${question} [y/n]`, (line) => YES.test(line) || NO.test(line)));
 }
 
 /** Scripts are never asked. @throws PeerError CANCELLED */

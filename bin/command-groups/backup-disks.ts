@@ -39,7 +39,7 @@ export function declareBackupDisks(program: Command): void {
     .command('forget')
     .description('Stop using and counting a backup disk, and leave its music alone')
     .argument('<name...>', 'Disk name or ID prefix')
-    .option('--yes', "Don't ask for confirmation, and delete nothing from the disk")
+    .option('--yes', 'Ask no questions, and delete nothing from the disk')
     .option('--json', 'Output the remaining disks as JSON')
     .addHelpText('after', examples('backup-disk forget usb'))
     .action(async (name, options) => (await file()).forget(name, all(options)));

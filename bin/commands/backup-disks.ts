@@ -86,6 +86,9 @@ export async function add(typed: string, options: Options): Promise<void> {
   }
   if (options.json) return print(JSON.stringify(disk));
   await printDisks(client, [disk]);
+  // A mistyped path, or that of a share which isn't mounted, leads to the computer's own disk.
+  if (!before && disk.isSameDisk)
+    print(`If this is the wrong folder, run: ${program} backup-disk forget ${printable(quoted(disk.name))}`);
 }
 
 export async function forget(name: readonly string[], options: Options): Promise<void> {

@@ -26,8 +26,8 @@ function splitAfterName(words: readonly string[], names: readonly string[]): Dev
 async function splitAfterDevice(client: Client, words: readonly string[]): Promise<DeviceWords | undefined> {
   const devices = await fetchOnlineDevices(client);
   const { peer, members } = await client.status();
-  const computers = [peer, ...members.filter(({ state }) => state === 'alive')];
-  // A computer's name stands for its speaker. If the computer has no speaker, the command explains that.
+  const computers = [peer, ...members];
+  // A computer's name stands for its speaker. If the computer is offline or has no speaker, the command explains that.
   const withSpeaker = computers.filter(({ id }) => devices.some((device) => isOwnSpeaker(device, id)));
   const deviceNames = [...devices.map(({ called }) => called), ...withSpeaker.map(({ name }) => name)];
   const computerNames = computers.map(({ name }) => name);

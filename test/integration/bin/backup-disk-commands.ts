@@ -6,6 +6,7 @@ import t, { type Test } from 'tap';
 import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
 import { ALBUMS, caughtUp, onDisk, withMusic } from '../../fixtures/backup-disks.ts';
 import { carryOut } from '../../fixtures/command.ts';
+import { inTerminal, terminalMissing } from '../../fixtures/terminal.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 async function laptopAndDisk(t: Test, { isPrivate = false } = {}) {
@@ -63,7 +64,7 @@ t.test('a private house needs an answer before anything is written, and --yes is
     t.match(await laptop.run('backup-disk', 'add', disk, ...more), { code: 2, stderr: /--with-data.*--no-with-data/ });
   t.match(await answering('\n', 'add', disk, '--yes'), {
     code: 1,
-    stderr: /unencrypted.*y or n.*nothing was changed/s,
+    stderr: /unencrypted.*y or n.*cancelled/s,
   });
   t.notOk(existsSync(disk));
 
@@ -89,6 +90,14 @@ t.test('forgetting a disk deletes its user data only if a person agrees', async 
   await caughtUp(laptop);
   t.match(await answering('y\n', 'forget', 'My disk'), { code: 0, stderr: /user data was deleted/ });
   t.notOk(await hasUserData());
+});
+
+t.test('Ctrl-C at a question cancels the command, instead of answering no', { skip: terminalMissing }, async (t) => {
+  const { laptop, disk, choices } = await laptopAndDisk(t);
+  await laptop.run('backup-disk', 'add', disk);
+  await caughtUp(laptop);
+  t.match(await inTerminal(t, laptop.data, 'backup-disk forget My disk', '\x03'), /Also delete.*cancelled/s);
+  t.strictSame(await choices(), [true]);
 });
 
 t.test('an empty folder name is refused', async (t) => {

@@ -2,6 +2,9 @@
 import t from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { type CommandHouse, commandHouse, KITCHEN } from '../../fixtures/command-house.ts';
+import { computer } from '../../fixtures/computer.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { settled } from '../../fixtures/settled.ts';
 
 const as =
   ({ attempt }: CommandHouse) =>
@@ -47,6 +50,15 @@ t.test('words that name a device as a whole still do, and several readings are r
     code: 2,
     stderr: /more than one device fits.*beta radio gamma. --on kitchen, or gamma --on .kitchen beta radio./,
   });
+});
+
+t.test('a computer that is offline is named alone in the error', async (t) => {
+  const house = await commandHouse(t);
+  const attic = await computer(t, 'attic');
+  await settled(house.peer, attic.peer);
+  await attic.peer.stop();
+  await eventually(async () => (await house.peer.core.status()).members[0]?.state, 'left');
+  t.match(await as(house)('play --on attic beta'), { code: 4, stderr: /no online device is named 'attic';/ });
 });
 
 t.test('only an exact name is split off, and a missing argument is still wrong usage', async (t) => {

@@ -11,6 +11,9 @@ const NO = /^no?$/i;
 async function ask(question: string, isAnswer: (line: string) => boolean): Promise<string> {
   const prompt = `${wrap(question, process.stderr.columns || Infinity)} `;
   const terminal = createInterface({ input: process.stdin, output: process.stderr, prompt });
+  // Lines may still be waiting after the input has ended, and prompting then throws.
+  let isOpen = true;
+  terminal.once('close', () => (isOpen = false));
   terminal.prompt();
   for await (const line of terminal) {
     if (isAnswer(line.trim())) {
@@ -18,7 +21,7 @@ async function ask(question: string, isAnswer: (line: string) => boolean): Promi
       return line.trim();
     }
     terminal.setPrompt('Please answer y or n: ');
-    terminal.prompt();
+    if (isOpen) terminal.prompt();
   }
   process.stderr.write('\n');
   throw new PeerError('CANCELLED', 'cancelled');

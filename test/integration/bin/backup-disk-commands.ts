@@ -64,7 +64,7 @@ t.test('a private house needs an answer before anything is written, and --yes is
     t.match(await laptop.run('backup-disk', 'add', disk, ...more), { code: 2, stderr: /--with-data.*--no-with-data/ });
   t.match(await answering('\n', 'add', disk, '--yes'), {
     code: 1,
-    stderr: /unencrypted.*y or n.*cancelled/s,
+    stderr: /unencrypted.*cancelled/s,
   });
   t.notOk(existsSync(disk));
 
@@ -74,7 +74,7 @@ t.test('a private house needs an answer before anything is written, and --yes is
   t.notOk(await hasUserData());
 
   await laptop.run('backup-disk', 'forget', 'My', 'disk');
-  t.match(await answering('yes\n', 'add', disk), { code: 0 }, 'a forgotten disk is asked about again');
+  t.match(await answering('maybe\nyes\n', 'add', disk), { code: 0 }, 'a forgotten disk is asked about again');
   t.strictSame(await choices(), [true]);
   t.ok(await hasUserData());
 });

@@ -81,7 +81,7 @@ async function logInBoth(t: Test, http: string): Promise<Logins> {
   return logins;
 }
 
-/** What a person's browser shows. */
+/** Lists the songs, playlists, likes and plays that a person's browser shows. */
 async function seenBy(name: Person, browser: Browser) {
   const get = async (path: string): Promise<any> => {
     const { status, json } = await browser.ask(`/api/${path}`);

@@ -336,7 +336,7 @@ async function checkDismissedArtist(t: Test, api: Listener): Promise<void> {
   );
 }
 
-/** What a person has hidden, and the titles that their shuffle therefore leaves out. */
+/** Lists a person's hidden music, and the titles that their shuffle therefore leaves out. */
 async function hiddenBy(peer: Peer, api: Listener, profile: string): Promise<unknown> {
   const { hidden, notShuffled = [] }: HiddenJson = await api.get(`hidden?profile=${profile}`);
   const songs = (await songsOf(peer)).filter(({ id }) => notShuffled.includes(id));

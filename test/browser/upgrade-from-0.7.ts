@@ -19,6 +19,7 @@ import { WINDOW } from './app-parts/house.ts';
 import { logIn } from './app-parts/login.ts';
 import { Phone } from './away-parts/phone.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
+import { makeChanges, unsentOn } from './away-parts/unsent-changes.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
 const TEST_MS = 500_000;
@@ -128,25 +129,6 @@ async function checkDisks(t: Test, api: Listener, ids: { red: string; blue: stri
   );
   t.strictSame(value, expected, 'the same disks are up to date, and keep their choices about user data');
 }
-
-/** Plays Kettle to its end, likes it and adds it to the playlist, with the labels of release 0.7. */
-async function makeChanges(phone: Phone): Promise<void> {
-  const row = phone.page.locator('main .song', { hasText: 'Kettle' });
-  const choose = async (name: RegExp): Promise<void> => {
-    await row.locator('[aria-haspopup]').tap();
-    await phone.page.getByRole('menuitem', { name }).tap();
-  };
-  await row.locator('.song-title').tap();
-  await choose(/^Like/);
-  await choose(/^Add to playlist/);
-  await phone.page.getByRole('dialog').getByRole('button', { name: 'Presents' }).tap();
-}
-
-const unsentOn = (phone: Phone): Promise<string[]> =>
-  phone.page.evaluate(`Object.keys(localStorage)
-    .filter((key) => key.startsWith('unsent'))
-    .map((key) => JSON.parse(localStorage[key]).kind)
-    .sort()`);
 
 /** The script that a phone stores to open the app offline. */
 const appOf = async ({ http }: Running): Promise<string> => (await fetch(`${http}/offline-player.js`)).text();

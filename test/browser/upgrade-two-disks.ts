@@ -18,6 +18,7 @@ import { WINDOW } from './app-parts/house.ts';
 import { logIn } from './app-parts/login.ts';
 import { Phone } from './away-parts/phone.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
+import { makeChanges, unsentOn } from './away-parts/unsent-changes.ts';
 import { withChromium } from './engine-parts/browser.ts';
 
 const TEST_MS = 400_000;
@@ -81,25 +82,6 @@ async function start(t: Test, program: string, { music, data }: Home) {
   const started = await startProgram(t, program, [music, '--data', data, ...network]);
   return { ...started, music, data, api: new Listener(started.http, { music, data }) };
 }
-
-/** Plays Kettle to its end, likes it and adds it to the playlist, with the labels of release 0.6. */
-async function makeChanges(phone: Phone): Promise<void> {
-  const row = phone.page.locator('main .song', { hasText: 'Kettle' });
-  const choose = async (name: RegExp): Promise<void> => {
-    await row.locator('[aria-haspopup]').tap();
-    await phone.page.getByRole('menuitem', { name }).tap();
-  };
-  await row.locator('.song-title').tap();
-  await choose(/^Like/);
-  await choose(/^Add to playlist/);
-  await phone.page.getByRole('dialog').getByRole('button', { name: 'Presents' }).tap();
-}
-
-const unsentOn = (phone: Phone): Promise<string[]> =>
-  phone.page.evaluate(`Object.keys(localStorage)
-    .filter((key) => key.startsWith('unsent'))
-    .map((key) => JSON.parse(localStorage[key]).kind)
-    .sort()`);
 
 async function checkRestore(t: Test, disk: string, files: object, contents: Contents): Promise<void> {
   const fresh = await computer(t, 'fresh', undefined, { interfaces: ['none'] });

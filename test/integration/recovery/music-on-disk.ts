@@ -173,7 +173,7 @@ t.test('a computer without a copy only gets the names of files that are lost', a
   await attic.peer.stop();
   for (const { peer } of [hall, den])
     await eventually(async () => (await peer.core.session()).members.isOnline(attic.peer.core.id), false);
-  t.match((await den.run('forget', 'attic')).stdout, /restore --machine/);
+  t.match((await den.run('forget', 'attic')).stdout, /restore --computer/);
   await restore('--machine', 'attic');
   t.strictSame(await hashesIn(den.music), files);
   await eventually(async () => (await den.peer.core.status()).copyOnly?.songs, 0);

@@ -41,7 +41,7 @@ t.test('edit is correct', async (t) => {
 
 t.test('retire is leave, and restore takes --computer for --machine', async (t) => {
   // All these songs are restored into one album folder, which gets the cover of whichever song is written first.
-  const withOneCover = { ...ALBUMS, 'Kites/cover.jpg': ALBUMS['Reeds/Marsh/Folder.JPG'] };
+  const withOneCover = { ...ALBUMS, 'Kites/cover.jpg': ALBUMS['Reeds/Marsh/Folder.JPG']! };
   const laptop = await withMusic(t, 'laptop', withOneCover);
   const desk = await computer(t, 'desk');
   await protectedSongs(desk, 4);

@@ -87,14 +87,16 @@ export const PLAYLIST_FILE_ACTIONS = {
       const { name, owner, items } = await read();
       if (name !== choice.playlist || items.length !== 1) return 'It has been edited.';
       const path = join(world.house.homeOf(choice.computer).music, name);
-      writeShelf(path, SONGS.slice(0, 1));
+      // A folder only takes over a playlist that has its songs, and an imported playlist can have any song.
+      const title = items[0]?.song?.title as string;
+      writeShelf(path, [title]);
       await rescan();
       const body = { profile: owner, path, follow: true };
       await world.house.client(choice.computer).api('POST /api/folders/playlist', { body });
       item.isEdited = true;
       await rescan();
       renameSync(path, `${path} mix`);
-      writeShelf(`${path} mix`, SONGS.slice(1, 2));
+      writeShelf(`${path} mix`, SONGS.filter((other) => other !== title).slice(0, 1));
       await rescan();
       await until('the playlist follows its renamed folder', SOON_MS, read, ({ songs }) => songs === 2);
       return undefined;

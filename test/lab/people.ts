@@ -21,6 +21,9 @@ export interface Word {
   readonly deleted: boolean;
   /** Somebody was told that it is written; otherwise nobody knows. */
   readonly acknowledged: boolean;
+  /** It happened between these times. All hosts share the test's clock. */
+  readonly askedAt: number;
+  readonly endedAt: number;
 }
 
 /** What registers were told, each by its key and in order. */
@@ -37,6 +40,7 @@ export class Person {
   readonly #random: Random;
   readonly #songs: readonly string[];
   #made = 0;
+  #askedAt = 0;
   #stopped = false;
   #rest = (): void => {};
 
@@ -131,6 +135,7 @@ export class Person {
   }
 
   async #write<T extends object>(path: string, body: object): Promise<T | 'refused' | 'unanswered'> {
+    this.#askedAt = Date.now();
     try {
       const done = await this.#api.post<T & { readonly acknowledged: 'replicated' | 'local only' }>(path, body);
       this.acknowledged[done.acknowledged] += 1;
@@ -147,7 +152,7 @@ export class Person {
   #tell(key: string, done: object | 'refused' | 'unanswered', deleted: boolean): void {
     if (done === 'refused') return;
     const words = this.record.get(key) ?? [];
-    words.push({ deleted, acknowledged: done !== 'unanswered' });
+    words.push({ deleted, acknowledged: done !== 'unanswered', askedAt: this.#askedAt, endedAt: Date.now() });
     this.record.set(key, words);
   }
 }

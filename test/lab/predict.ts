@@ -3,10 +3,18 @@
 // together. Those rules are written down here once more, in a few lines, so that the program's merging is compared with
 // something that is not it.
 import type { Api } from './api.ts';
-import type { Person, Words } from './people.ts';
+import type { Person, Word, Words } from './people.ts';
 import type { View } from './views.ts';
 
 type Event = Awaited<ReturnType<Api['log']>>[number];
+
+/** For likes and hiding, the later action wins, whichever host it was made on. */
+const isTimed = (key: string): boolean => key.startsWith('star/') || key.startsWith('hidden/');
+const isBefore = (a: Word, b: Word): boolean => a.endedAt < b.askedAt;
+
+/** The actions that no acknowledged one came after. */
+const possiblyLast = (words: readonly Word[]): Word[] =>
+  words.filter((word) => !words.some((other) => other.acknowledged && isBefore(word, other)));
 
 /** Registers that do not say what their host was told last, and what is in the log though nobody asked for it.
  *  @param people by the ids of their peers */
@@ -19,6 +27,12 @@ export function contradictions(log: readonly Event[], people: ReadonlyMap<string
       // before anything was acknowledged there may be nothing
       const may = new Set<boolean | undefined>(words.slice(Math.max(0, last)).map(({ deleted }) => deleted));
       if (last < 0) may.add(undefined);
+      if (isTimed(key)) {
+        // A host whose action has lost repeats the later one for older releases.
+        const own = words[Math.max(0, last)] as Word;
+        const everybody = [...people.values()].flatMap((person) => person.record.get(key) ?? []);
+        for (const word of everybody) if (!isBefore(word, own)) may.add(word.deleted);
+      }
       const event = found.get(`${origin} ${key}`);
       const is = event && event.deleted === true;
       if (!may.has(is)) wrong.push(`${key} of ${origin} is ${said(is)}, and should be ${[...may].map(said).join(' or ')}`);
@@ -89,6 +103,10 @@ export function broken(view: View, people: Iterable<Person>): string[] {
     if (!MARKS.includes(kind as string)) continue;
     if (said.every(({ deleted }) => !deleted) && isMade(key) && !marks.has(key)) wrong.push(`${key}: everybody said so, and it is not there`);
     if (said.every(({ deleted }) => deleted) && marks.has(key)) wrong.push(`${key}: nobody said so, and it is there`);
+    if (isTimed(key) && said.some(({ acknowledged }) => acknowledged)) {
+      const isLastShown = possiblyLast(said).some(({ deleted }) => deleted !== marks.has(key));
+      if (!isLastShown) wrong.push(`${key}: an earlier action has beaten a later one`);
+    }
   }
   return wrong;
 }

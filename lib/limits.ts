@@ -231,6 +231,8 @@ export const CHAPTERS_BYTES_MAX = 6 * KiB;
 export const CHAPTERS_MAX = 600;
 /** Albums that a file was on before, two for each change where no tag names the album's artist. */
 export const FORMER_ALBUMS_MAX = 8;
+/** Numbers that are kept of a file's name: enough for a date, a time, a season and an episode. */
+export const NAME_NUMBERS_MAX = 12;
 /** Files that went lately. One that comes back under another name is the same to everybody. */
 export const LOST_FILES_REMEMBERED_MAX = 1_024;
 /** Of a search. */

@@ -3,7 +3,8 @@
 //
 // The details are a tuple whose trailing elements may be omitted:
 //
-// 0        [guessed, added ms, changed ms]; bit i of `guessed` is set if GUESSABLE[i] was guessed
+// 0        [guessed, added ms, changed ms, number in the file's name, …]; bit i of `guessed` is set if GUESSABLE[i]
+//          was guessed
 // 1        [compilation, number of tracks on the disc, number of discs]
 // 2        [sample rate, channels, bits per sample, leading silent samples, trailing silent samples]
 // 3        [track loudness, album loudness], each null or [gain in units of 0.01 dB, peak in units of 0.0001]
@@ -32,7 +33,7 @@ import { decodeValue } from '../codec.ts';
 import { PeerError } from '../errors.ts';
 import { idToBytes } from '../ids.ts';
 import { decodeExtendedTags, encodeExtendedTags, type ExtendedTags, NO_EXTENDED_TAGS } from './extended-tags.ts';
-import { TAG_CHARACTERS_MAX, TAG_VALUES_MAX, VALUE_BYTES_MAX } from '../limits.ts';
+import { NAME_NUMBERS_MAX, TAG_CHARACTERS_MAX, TAG_VALUES_MAX, VALUE_BYTES_MAX } from '../limits.ts';
 
 /** The fields of Tags that can be guessed from the names of the file and its folders when no tag provides them. */
 export const GUESSABLE = ['title', 'artist', 'album', 'albumArtist', 'track', 'disc', 'year'] as const;
@@ -82,6 +83,9 @@ export interface FileDetails extends ExtendedTags {
   /** When the file was added to its machine, and when it was last modified. Unix time, 0 when unknown. */
   readonly addedMs: number;
   readonly changedMs: number;
+  /** The numbers in the file's own name, which order songs whose tags don't. Absent if the name has none, or begins
+   *  with the track number. */
+  readonly nameNumbers?: readonly number[];
   readonly compilation: boolean;
   /** The number of tracks on the disc, and of discs in the album; 0 when unknown. */
   readonly tracks: number;
@@ -183,6 +187,7 @@ export function encodeDetails(details: FileDetails): unknown[] {
       GUESSABLE.reduce((bits, field, i) => bits + (guessed.includes(field) ? 2 ** i : 0), 0),
       details.addedMs,
       details.changedMs,
+      ...(details.nameNumbers ?? []),
     ],
     [details.compilation ? 1 : 0, details.tracks, details.discs],
     [details.samplesPerSecond, details.channels, details.bitsPerSample, details.encoderDelay, details.encoderPadding],
@@ -241,7 +246,7 @@ function decodeGroups(groups: readonly unknown[]): FileDetails {
     };
   };
 
-  const [bits, addedMs, changedMs] = group(0).map(count);
+  const [bits, addedMs, changedMs, ...nameNumbers] = group(0).map(count);
   const [compilation, tracks, discs] = group(1).map(count);
   const [samplesPerSecond, channels, bitsPerSample, encoderDelay, encoderPadding] = group(2).map(count);
   const [trackLoudness, albumLoudness] = group(3);
@@ -254,6 +259,7 @@ function decodeGroups(groups: readonly unknown[]): FileDetails {
     guessed: GUESSABLE.filter((_, i) => ((bits ?? 0) & (2 ** i)) !== 0),
     addedMs: addedMs ?? 0,
     changedMs: changedMs ?? 0,
+    ...(nameNumbers.length > 0 && { nameNumbers: nameNumbers.slice(0, NAME_NUMBERS_MAX) }),
     compilation: compilation === 1,
     tracks: tracks ?? 0,
     discs: discs ?? 0,

@@ -1,7 +1,31 @@
-// Orders of albums that depend on more than the albums: chance, and what people play.
+// Orders of albums: by their names and dates, by chance, and by what people play.
 import type { SongId } from '../../lib/ids.ts';
 import { mix } from '../../lib/mix.ts';
 import type { Album } from './album-artist-genre.ts';
+
+export type AlbumOrder = 'artist' | 'name' | 'newest' | 'year';
+
+function byName(a: Album, b: Album): number {
+  a.table.described(a.row);
+  return b.table.described(b.row).compareNames(a.row, b.row);
+}
+
+function byArtist(a: Album, b: Album): number {
+  const { artists } = a.listings;
+  const rowA = a.mainArtist?.row ?? 0;
+  const rowB = b.mainArtist?.row ?? 0;
+  artists.described(rowA);
+  return artists.described(rowB).compareSorts(rowA, rowB);
+}
+
+export const oldestFirst = (a: Album, b: Album): number => a.year - b.year || byName(a, b);
+
+export const ALBUM_ORDERS: Readonly<Record<AlbumOrder, (a: Album, b: Album) => number>> = {
+  artist: (a, b) => byArtist(a, b) || oldestFirst(a, b),
+  name: byName,
+  newest: (a, b) => b.addedSeconds - a.addedSeconds || byName(a, b),
+  year: (a, b) => b.year - a.year || byName(a, b),
+};
 
 /** More than any list has albums. A key and an index below it still fit into one number. */
 const INDEXES = 2 ** 21;

@@ -3,6 +3,7 @@
 import { contentId, type SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { compareCompleteness } from './completeness.ts';
+import { type FilePlaces, placesOf } from './file-places.ts';
 import { plainName, splitDisc } from '../../lib/music/names.ts';
 import { albumsOfTags, artistIdOf, creditedArtists, hashOf } from './names.ts';
 import type { Holding, Song, SongFile } from './song-view.ts';
@@ -21,9 +22,11 @@ export interface Entry {
   readonly others: readonly FileDescription[];
   /** For a deleted entry, the song that was recorded as its replacement. */
   readonly successor?: SongId | undefined;
+  readonly places: FilePlaces;
 }
 
-type Draft = Omit<Entry, 'id' | 'album'>;
+type UnplacedEntry = Omit<Entry, 'places'>;
+type Draft = Omit<UnplacedEntry, 'id' | 'album'>;
 
 /** Digital silence can be on any number of albums; beyond this, further files count as copies. */
 const ALBUMS_MAX = 256;
@@ -47,6 +50,13 @@ export const cueTrackId = (audio: SongId, index: number): SongId => contentId<So
 /** @param encoding the merged files that exist; undefined if there are none
  *  @param holdings everything that was said about this audio, including cue tracks and deleted files */
 export function entriesOf(audio: SongId, encoding: Song | undefined, holdings: readonly Holding[]): readonly Entry[] {
+  return unplacedEntriesOf(audio, encoding, holdings).map(({ id, album, state, shown, others, successor }) => {
+    const places = placesOf([shown.description, ...others], holdings);
+    return { id, album, state, shown, others, successor, places };
+  });
+}
+
+function unplacedEntriesOf(audio: SongId, encoding: Song | undefined, holdings: readonly Holding[]): UnplacedEntry[] {
   if (encoding && holdings.length === 1) return withIds(audio, [{ state: 'live', shown: encoding.shown, others: [] }]);
   const files = new Map(encoding?.files.map((file) => [file.description.file, file]));
   const gone: SongFile[] = [];
@@ -132,7 +142,7 @@ function originalFirst(a: Draft, b: Draft): number {
   return keyOf(a) < keyOf(b) ? -1 : 1;
 }
 
-function withIds(audio: SongId, drafts: readonly Draft[]): Entry[] {
+function withIds(audio: SongId, drafts: readonly Draft[]): UnplacedEntry[] {
   const taken = new Set<number>();
   return drafts.map((draft, i) => {
     let album = shortHash(albumOf(draft.shown));
@@ -143,13 +153,13 @@ function withIds(audio: SongId, drafts: readonly Draft[]): Entry[] {
 }
 
 /** Machines may have different sheets for the same audio. The tracks all come from the one with the fullest tags. */
-function cueTracks(audio: SongId, excerpts: readonly SongFile[], image: Song | undefined): Entry[] {
+function cueTracks(audio: SongId, excerpts: readonly SongFile[], image: Song | undefined): UnplacedEntry[] {
   const sorted = fullestFirst(excerpts);
   const exists = ({ providers }: SongFile): boolean => providers.length > 0;
   const indexOf = ({ description }: SongFile): number => description.excerpt?.index ?? 0;
   const sheet = sorted.find(exists)?.description.file;
   const live = sorted.filter((file) => exists(file) && file.description.file === sheet);
-  const tracks = new Map<number, Entry>();
+  const tracks = new Map<number, UnplacedEntry>();
   for (const file of [...live, ...sorted.filter((each) => !exists(each))]) {
     const index = indexOf(file);
     if (tracks.has(index)) continue;

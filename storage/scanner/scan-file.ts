@@ -30,6 +30,7 @@ import { leadingTags } from './formats/layout-tags.ts';
 import { blankFrameAt } from './formats/mpeg-frames.ts';
 import { video } from './formats/refusals.ts';
 import { refuseUnsupported } from './formats/unsupported.ts';
+import { nameNumbersOf } from './tags/name-numbers.ts';
 import { type ParsedTags, parseTags } from './tags/parse-tags.ts';
 import { DISC } from './tags/path-words.ts';
 import { silenceOf } from './tags/silence.ts';
@@ -130,6 +131,7 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
   const beside = { cover, lyricsFile: await facts.lyricsFor(path) };
   const { codec, extensions: [suffix] } = formatOf(layout.container, file.stream?.codec ?? codecOf(parsed));
   const blankFrame = layout.container === 'mp3' && blankFrameAt(source, start);
+  const nameNumbers = nameNumbersOf(basename(path), tags);
   const scanned: ScannedFile = {
     manifest: hashes.manifest ?? null,
     sizeBytes: before.size,
@@ -162,6 +164,7 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
         formerArtists: [],
         chapters: chaptersOf(file, parsed, texts.native, durationMs),
         changedMs: Math.round(before.mtimeMs),
+        ...(nameNumbers.length > 0 && { nameNumbers }),
       },
     },
   };

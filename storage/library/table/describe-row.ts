@@ -90,6 +90,7 @@ export function describeRow(
     (entry.state === 'gone' ? 0 : FLAG[entry.state]) |
     (excerpt ? FLAG.cueTrack : entry.id === shown.song ? 0 : FLAG.reissue) |
     (isOwn ? FLAG.own : 0) |
+    (entry.places.wasPart ? FLAG.deletedPart : 0) |
     (details.trackVersion === '' ? 0 : FLAG.versioned) |
     (titleWithoutGuests(tags.title) === tags.title ? 0 : FLAG.guestInTitle) |
     ((shown === original ? isOriginalVague : isVague(shown)) ? FLAG.vague : 0);
@@ -125,6 +126,8 @@ export function describeRow(
   cells[COLUMN.fileAlbum] = entry.album;
   const isInFolder = album !== '' && details.folder !== '' && entry.state !== 'image';
   cells[COLUMN.folder] = isInFolder ? columns.texts.numberOf(`${details.folder} ${plainName(album)}`) : 0;
+  cells[COLUMN.nameNumbers] = columns.texts.numberOf(entry.places.nameNumbers);
+  cells[COLUMN.allFolders] = columns.texts.numberOf(entry.places.folders);
   cells[COLUMN.format] = columns.formats.numberOf(formatOf(shown));
   cells[COLUMN.bitrate] = Math.min(shown.bitrate, CELL_MAX);
   cells[COLUMN.taggedDisc] = Math.min(tags.disc, CELL_MAX);

@@ -36,6 +36,7 @@ export interface AlbumTags extends ManualGrouping {
   readonly recordLabels?: readonly string[] | undefined;
   readonly moods?: readonly string[] | undefined;
   readonly explicit?: string | undefined;
+  readonly conductors?: readonly string[] | undefined;
 }
 
 export interface Format {
@@ -101,6 +102,7 @@ export const albumTagsOf = ({ tags, details, recording, edition }: FileDescripti
   recordLabels: ifAny(details.recordLabels),
   moods: ifAny(details.moods),
   explicit: ifAny(details.explicit),
+  conductors: ifAny(details.contributors.filter(({ role }) => role === 'conductor').map(({ name }) => name)),
   recording,
   edition,
 });

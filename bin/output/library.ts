@@ -58,7 +58,7 @@ export function albumText({ album, tracks }: AlbumPageJson, look: Look): string 
     { name: 'ID', share: 0, paint: look.colors.dim },
   ];
   const rows = tracks.map((track) => [
-    `${discs > 1 ? `${discOf(track)}-` : ''}${track.track || '-'}`,
+    `${discs > 1 ? `${discOf(track)}-` : ''}${(track.shownTrack ?? track.track) || '-'}`,
     track.title,
     ...(various ? [track.artist || '-'] : []),
     formatDuration(track.durationMs),

@@ -58,6 +58,14 @@ const optionalSongFields = {
     description: 'ID under which likes, ratings and plays of this song are listed; the same on every album',
   },
   versions: array(id, { description: "IDs of this song's other encodings, best first" }),
+  position: {
+    ...count,
+    description: "Position on its disc in the order of playing, where the album's track numbers don't give that",
+  },
+  shownTrack: {
+    ...count,
+    description: "Number to show instead of track, if most of the disc's track numbers are missing or repeated",
+  },
   machines: {
     ...count,
     description:

@@ -10,12 +10,14 @@
 // has the same audio, or if a new file with that audio is found by a scan that began no more than a minute after the
 // deletion. In the second case, the record exists until the new file has been read.
 //
+// The record of a part says that it was one. Otherwise the last remaining part would pass for its replacement.
+//
 // The record of a file that grew names the longer song, and doesn't count as a deletion.
 //
 // After a downgrade, release 0.2 leaves its own records and cue tracks untouched, even if the file is deleted later,
 // and release 0.1 removes them.
 import { PeerError } from '../../lib/errors.ts';
-import type { PeerId } from '../../lib/ids.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
 import {
   decodeHolding,
   encodeHolding,
@@ -43,6 +45,8 @@ interface Context {
   readonly wallMs: number;
   /** The keys of the files that were left out rather than deleted. */
   readonly leftOut: ReadonlySet<string>;
+  /** Whether the library lists a song apart from a file in its folder that has the same tags and length. */
+  readonly isPart: (song: SongId) => Promise<boolean>;
 }
 
 /** The record for a description that is deleted at `wallMs`. */
@@ -50,10 +54,10 @@ export function recordOf(
   key: string,
   value: Value,
   wallMs: number,
-  { isLeftOut = false, isKept = false } = {},
+  { isLeftOut = false, isKept = false, wasPart = false } = {},
 ): Value | undefined {
   const file = descriptionIn(key, value);
-  return file && encodeHolding({ ...file, goneAtMs: Math.round(wallMs), isLeftOut, isKept });
+  return file && encodeHolding({ ...file, goneAtMs: Math.round(wallMs), isLeftOut, isKept, wasPart });
 }
 
 function descriptionIn(key: string, value: Value): FileDescription | undefined {
@@ -84,7 +88,7 @@ async function cancellationOf(key: string, description: Value, store: OperationS
 /** Turns updates into one batch of changes that also writes and removes the records they affect. */
 export async function withDeletionRecords(
   updates: ReadonlyMap<string, Update>,
-  { store, self, wallMs, leftOut }: Context,
+  { store, self, wallMs, leftOut, isPart }: Context,
 ): Promise<Change[]> {
   const changes: Change[] = [...updates].map(([key, update]) => ({
     key,
@@ -99,7 +103,10 @@ export async function withDeletionRecords(
     const before = held[i]?.value;
     if (!before || updates.has(key + GONE_SUFFIX)) continue;
     let value: Value | null | undefined = null;
-    if (update === DELETED) value = recordOf(key, before, wallMs, { isLeftOut: leftOut.has(key) });
+    if (update === DELETED) {
+      const wasPart = await isPart(parseDescriptionKey(key)?.song as SongId);
+      value = recordOf(key, before, wallMs, { isLeftOut: leftOut.has(key), wasPart });
+    }
     if (update === KEPT) value = await cancellationOf(key, before, store);
     if (value !== undefined) changes.push({ key: key + GONE_SUFFIX, value });
   }

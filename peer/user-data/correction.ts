@@ -15,6 +15,7 @@ import { defineKind, defineRegister } from './base/kind.ts';
 import { newest, setWithin } from './base/merge.ts';
 import { withField } from './base/move.ts';
 import type { NamedProfile } from './base/profile.ts';
+import type { SongRelations } from './base/song-relations.ts';
 import type { Writer } from './base/writer.ts';
 import { type GroupingField, isGroupingField } from '../../storage/library/manual-grouping.ts';
 import { fingerprintsOf, hasLapsed } from '../../storage/library/replaced-tags.ts';
@@ -122,12 +123,13 @@ class CorrectionsOfPeople {
       const at = this.#writer.wall();
       const changes: Change[] = [];
       for (const track of songs) {
-        const { id: song, madeFor } = recordings.correctionTarget(track);
         const files = (await Promise.all(recordings.idsOfTrack(track).map((id) => this.#writer.filesOf(id)))).flat();
-        for (const { field, value } of words) {
-          const rest = this.#shown().get(song)?.get(field)?.rest ?? [];
-          const record = { value, by: who.profile, at, madeFor, replaced: fingerprintsOf(field, files), rest };
-          changes.push({ key: CORRECTION_KEY.of({ song, field }), value: encodeCorrection(record) });
+        for (const { id: song, madeFor } of recordings.correctionTargets(track)) {
+          for (const { field, value } of words) {
+            const rest = this.#shown().get(song)?.get(field)?.rest ?? [];
+            const record = { value, by: who.profile, at, madeFor, replaced: fingerprintsOf(field, files), rest };
+            changes.push({ key: CORRECTION_KEY.of({ song, field }), value: encodeCorrection(record) });
+          }
         }
       }
       // the picture goes first, so that other machines have it before a song names it
@@ -176,7 +178,7 @@ class CorrectionsOfPeople {
   ): Promise<{ readonly undone: number; readonly acknowledged: Acknowledgement }> {
     return this.#writer.inTurn('corrections', async () => {
       const recordings = await this.#writer.settledRecordings();
-      const records = songs.flatMap((song) => this.#within(recordings.correctionScope(song))).filter(isEdit);
+      const records = songs.flatMap((song) => this.#editsToUndo(song, recordings));
       const all = [...new Map(records.map((record) => [CORRECTION_KEY.of(record), record])).values()];
       const changes = all
         .filter(({ by }) => by === profile)
@@ -192,6 +194,13 @@ class CorrectionsOfPeople {
       }
       return { undone: changes.length, acknowledged: await this.#writer.write(changes) };
     });
+  }
+
+  /** The parts of a book may share an earlier edit. It only goes once a part has no edit of its own to undo. */
+  #editsToUndo(song: SongId, recordings: SongRelations): (Corrected & Stamped)[] {
+    const edits = this.#within(recordings.correctionScope(song)).filter(isEdit);
+    const own = recordings.hasLookAlikes(song) ? edits.filter((edit) => edit.song === edit.madeFor) : [];
+    return own.length > 0 ? own : edits;
   }
 
   /** The registers that give a track this date added. */

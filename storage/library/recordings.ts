@@ -4,7 +4,9 @@
 import type { SongId } from '../../lib/ids.ts';
 import type { LibrarySong } from './album-artist-genre.ts';
 import { type CorrectionOrigin, type CorrectionScope, everythingUnder } from './correction.ts';
-import { CANDIDATES_MAX, haveSameFileTags, haveSameId } from './grouping/same-recording.ts';
+import { haveOtherConductors } from './grouping/conductors.ts';
+import { areNeighbours, areNumberedAsSeries, areOtherParts } from './grouping/parts.ts';
+import { areOtherPerformances, CANDIDATES_MAX, haveSameFileTags, haveSameId } from './grouping/same-recording.ts';
 import { bestFirst } from './quality.ts';
 import { COLUMN } from './table/columns.ts';
 import type { SongTable } from './table/song-table.ts';
@@ -18,6 +20,11 @@ export interface MissingSong {
   readonly durationMs: number;
 }
 
+export interface CorrectionTarget {
+  readonly id: SongId;
+  readonly madeFor?: SongId;
+}
+
 /** Following the links takes quadratic time, so recordings with this many entries are remembered. */
 const LARGE_RECORDING = 5;
 
@@ -26,6 +33,15 @@ const ALBUM_ENTRIES_MAX = 512;
 
 const withoutAdvisory = (title: string): string =>
   plainName(title.replace(/ [([](?:clean|edited|explicit)(?: version)?[)\]]$/i, ''));
+
+const areKeptApart = (a: LibrarySong, b: LibrarySong): boolean => areOtherParts(a, b) || areOtherPerformances(a, b);
+
+/** Like `areKeptApart`, but by the files alone, because corrections must not decide where corrections apply. */
+function mayOnlyLookAlike(a: LibrarySong, b: LibrarySong): boolean {
+  if (!haveSameFileTags(a, b)) return false;
+  const wereListedTogether = (a.exists && b.exists) || a.is('deletedPart') || b.is('deletedPart');
+  return haveOtherConductors(a, b) || areNumberedAsSeries(a, b) || (wereListedTogether && areNeighbours(a, b));
+}
 
 const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)];
 
@@ -165,24 +181,46 @@ export class Recordings {
     );
   }
 
-  /** The id to store a correction under. Releases before 0.3 only read the audio's id, so that is used if unambiguous. */
-  correctionTarget(id: SongId): { readonly id: SongId; readonly madeFor?: SongId } {
+  /** If different songs may have this entry's file tags, as the parts of a book do, all entries with those tags. */
+  lookAlikesOf(song: LibrarySong): LibrarySong[] {
+    const songs = [song, ...this.#candidates('match', song)];
+    return songs.some((one, i) => songs.slice(0, i).some((other) => mayOnlyLookAlike(one, other))) ? songs : [];
+  }
+
+  /** Whether an id's track shares its file tags with what may be other songs. */
+  hasLookAlikes(id: SongId): boolean {
+    const song = this.playable(id);
+    return song !== undefined && this.#track(song).some((each) => this.lookAlikesOf(each).length > 0);
+  }
+
+  /** The id to store a correction under. Releases before 0.3 only read the audio's id, so that is used if unambiguous.
+   *  A correction under the audio's id applies to all twins, whereas look-alikes don't share one under a stable id. */
+  correctionTarget(id: SongId): CorrectionTarget {
     const song = this.playable(id);
     if (!song) return { id };
-    const isOnlyAlbum = this.#withSameAudio(song).length === 1;
-    return { id: isOnlyAlbum ? song.id : song.stableId, madeFor: song.stableId };
+    const isUnambiguous = this.#withSameAudio(song).length === 1 && !this.hasLookAlikes(id);
+    return { id: isUnambiguous ? song.id : song.stableId, madeFor: song.stableId };
+  }
+
+  /** Where to store an edit so that it reaches all encodings of a track. */
+  correctionTargets(id: SongId): CorrectionTarget[] {
+    const ids = this.hasLookAlikes(id) ? [id, ...this.versionsOf(id)] : [id];
+    return ids.map((each) => this.correctionTarget(each));
   }
 
   /** The corrections of a track, in all its encodings. */
   correctionScope(id: SongId): CorrectionScope {
     const song = this.#table.find(id);
     if (!song || (id !== song.id && id !== song.stableId)) return everythingUnder(id);
-    return this.scopeOf(this.#track(song).flatMap((each) => [each, ...this.twinsOf(each)]));
+
+    const track = this.#track(song);
+    const withTwins = track.flatMap((each) => [each, ...this.twinsOf(each)]);
+    return this.scopeOf(withTwins, this.hasLookAlikes(id) ? track : withTwins);
   }
 
-  scopeOf(songs: readonly LibrarySong[]): CorrectionScope {
-    const ids = new Set<SongId>();
-    for (const song of songs) ids.add(song.storedId).add(song.stableId);
+  /** @param withStableIds those of the songs whose corrections also count if they are stored under a stable id */
+  scopeOf(songs: readonly LibrarySong[], withStableIds = songs): CorrectionScope {
+    const ids = new Set([...songs.map((song) => song.storedId), ...withStableIds.map((song) => song.stableId)]);
     return { ids: [...ids], includes: (id, origin) => songs.includes(this.#corrected(id, origin) as LibrarySong) };
   }
 
@@ -217,7 +255,7 @@ export class Recordings {
     const others = this.#candidates(column, song);
     if (others.length === 0) return others;
     const [own, ...keys] = versionKeys([song, ...others].map((each) => this.#track(each)));
-    return others.filter((other, i) => keys[i] === own || areMergedSongs(song, other));
+    return others.filter((other, i) => (keys[i] === own || areMergedSongs(song, other)) && !areKeptApart(song, other));
   }
 
   #candidates(column: 'match' | 'recording', song: LibrarySong): LibrarySong[] {
@@ -261,7 +299,11 @@ export class Recordings {
 
   #successorOf(linked: readonly LibrarySong[]): LibrarySong | undefined {
     if (linked.some((song) => song.exists)) return undefined;
-    const successors = linked.flatMap(({ successor }) => (successor && this.#table.find(successor)) ?? []);
+    const successors = linked.flatMap((song) => {
+      const successor = song.successor && this.#table.find(song.successor);
+      // Releases up to 0.8 record a deleted part as replaced by its neighbour.
+      return !successor || (haveSameFileTags(song, successor) && areKeptApart(song, successor)) ? [] : successor;
+    });
     return successors.filter((song) => !linked.includes(song)).sort(bestFirst)[0];
   }
 

@@ -1,6 +1,7 @@
 // Connects the replica to the network, and keeps this computer's own registers in line with its disk.
 import { headOf } from '../../../lib/protocol/vector.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
+import { isPart } from '../../../storage/library/grouping/parts.ts';
 import type { BackupDisks } from '../../backup-disks/backup-disks.ts';
 import type { Copies } from '../../copies/copies.ts';
 import { OwnRegisters } from '../../replication/own-registers.ts';
@@ -28,6 +29,7 @@ export function openOwnRegisters(
     onCopyGone: (payload) => later().copies.copyGone(payload),
     hasCopyElsewhere: async (song) =>
       (await later().catalog.encoding(song))?.copiers.some((peer) => peer !== self) === true,
+    isPart: async (song) => (await later().catalog.soFar()).entriesOf(song).some(isPart),
     onError: trouble('cannot write the catalog'),
   });
   shutdown.add(() => ownRegisters.settled());

@@ -1,6 +1,7 @@
 // Recognises the playlist files that rippers and shops put into an album's folder.
 import type { SongId } from '../../../lib/ids.ts';
 import type { Library } from '../../../storage/library/library.ts';
+import { byPosition } from '../../../storage/library/track-order.ts';
 import { DISC } from '../../../storage/scanner/tags/path-words.ts';
 import { partsOf } from '../../user-data/playlists/files/path-ends.ts';
 
@@ -25,6 +26,6 @@ export function repeatsAlbum(file: string, entries: readonly Entry[], library: L
   const discs = new Set(songs.map(({ disc }) => disc));
   const listed = new Set(songs.map(({ id }) => id));
   const tracks = [...album.songs].filter(({ disc }) => discs.has(disc));
-  const isInOrder = songs.toSorted((a, b) => a.place - b.place).every((song, i) => song === songs[i]);
+  const isInOrder = songs.toSorted(byPosition).every((song, i) => song === songs[i]);
   return isInOrder && tracks.length === songs.length && tracks.every(({ id }) => listed.has(id));
 }

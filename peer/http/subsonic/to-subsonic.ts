@@ -96,7 +96,7 @@ function songShown(asker: Asker, song: SongJson): Content {
     albumId,
     artist: song.artist || UNKNOWN_ARTIST,
     artistId: artists[0]?.id ?? NO_ARTIST,
-    track: some(song.track),
+    track: some(song.shownTrack ?? song.track),
     discNumber: some(song.disc),
     year: some(song.year),
     genre: song.genre[0],

@@ -18,6 +18,8 @@ export type SongRelations = Pick<
   | 'playable'
   | 'cleanVersionOf'
   | 'correctionTarget'
+  | 'correctionTargets'
+  | 'hasLookAlikes'
   | 'correctionScope'
   | 'correctedTrack'
 >;
@@ -35,6 +37,8 @@ export const UNRELATED: SongRelations = {
   playable: () => undefined,
   cleanVersionOf: () => undefined,
   correctionTarget: (id) => ({ id }),
+  correctionTargets: (id) => [{ id }],
+  hasLookAlikes: () => false,
   correctionScope: everythingUnder,
   correctedTrack: (id) => id,
 };

@@ -4,6 +4,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
+import { discOf } from '../../../storage/library/track-order.ts';
 import type { CalledSong } from './playlist-records.ts';
 import { remembering } from '../../../lib/collections/remembering.ts';
 import { sortedRows } from '../../../lib/music/playlist-order.ts';
@@ -35,8 +36,16 @@ function rowOf({ song: id, addedAt, called }: Entry, index: number, library: Lib
   const song = library.song(id);
   const { title, artist, album } = song?.tags ?? called ?? library.recordings.missing(id) ?? NAMELESS;
   const { durationMs } = song ?? called ?? library.recordings.missing(id) ?? NAMELESS;
-  const { disc = 0, track = 0 } = song?.tags ?? {};
-  return { index, addedAt, title, artist, album, disc, track, durationMs };
+  return {
+    index,
+    addedAt,
+    title,
+    artist,
+    album,
+    disc: song ? discOf(song) : 0,
+    track: song?.position ?? 0,
+    durationMs,
+  };
 }
 
 function filtered(rows: readonly Row[], q: string): readonly Row[] {

@@ -3,7 +3,7 @@
 // pressings. So songs are first sorted into parts, and parts stay together unless their track lists contradict.
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
-import { fitSamePosition } from './same-recording.ts';
+import { areOtherPerformances, fitSamePosition } from './same-recording.ts';
 import { isInMergedAlbum } from './versions.ts';
 
 /** One contradiction is a typo or a bonus track. */
@@ -19,6 +19,8 @@ class Edition<T extends Row> {
   readonly releaseGroups = new Set<string>();
   readonly years = new Set<number>();
   readonly folders = new Set<number>();
+  /** The songs that name a conductor, by their position, or by their title if they have none. */
+  readonly conducted = new Map<string, T[]>();
 
   add(songs: readonly T[]): this {
     for (const song of songs) {
@@ -30,15 +32,38 @@ class Edition<T extends Row> {
       if (albumTags.releaseGroup) this.releaseGroups.add(albumTags.releaseGroup);
       if (year > 0) this.years.add(year);
       this.folders.add(song.cell(COLUMN.folder));
+      if (albumTags.conductors) this.#addConducted(song);
     }
     return this;
+  }
+
+  #addConducted(song: T): void {
+    const key = song.place > 0 ? `${song.place}` : `title ${song.titleHash}`;
+    const there = this.conducted.get(key) ?? [];
+    if (there.length < COMPARED_PER_POSITION) this.conducted.set(key, [...there, song]);
+  }
+
+  /** Whether the pieces that both have are all under different conductors. A compilation in one folder may do that. */
+  isOtherPerformanceThan(other: Edition<T>): boolean {
+    if (overlap(this.folders, other.folders)) return false;
+
+    const pairs = [...this.conducted].flatMap(([key, songs]) =>
+      songs.flatMap((song) => (other.conducted.get(key) ?? []).map((one) => [song, one] as const)),
+    );
+    return pairs.length > 0 && pairs.every(([song, one]) => areOtherPerformances(song, one));
+  }
+
+  get hasSeveralPerformances(): boolean {
+    return [...this.conducted.values()].some(([first, ...rest]) =>
+      rest.some((song) => areOtherPerformances(first as T, song)),
+    );
   }
 
   get contradictsItself(): boolean {
     const clashes = [...this.positions.values()].filter(([first, ...rest]) =>
       rest.some((song) => !fitSamePosition(first as T, song)),
     );
-    return clashes.length >= CONTRADICTIONS_MIN;
+    return clashes.length >= CONTRADICTIONS_MIN || this.hasSeveralPerformances;
   }
 }
 
@@ -54,7 +79,7 @@ function fitOf<T extends Row>(part: Edition<T>, edition: Edition<T>): number | u
     if (there?.some((one) => songs.some((song) => fitSamePosition(one, song)))) agreeing += 1;
     else if (there) contradicting += 1;
   }
-  if (differ(part.releaseGroups, edition.releaseGroups)) return undefined;
+  if (differ(part.releaseGroups, edition.releaseGroups) || part.isOtherPerformanceThan(edition)) return undefined;
   const areOtherReleases =
     differ(part.releases, edition.releases) && !overlap(part.releaseGroups, edition.releaseGroups);
   if (areOtherReleases && agreeing === 0 && (contradicting > 0 || differ(part.years, edition.years))) return undefined;

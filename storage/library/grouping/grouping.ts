@@ -5,6 +5,7 @@ import { splitDisc } from '../../../lib/music/names.ts';
 import { type AlbumId, albumIdOfKey, albumKeyOf, editionIdOf } from '../names.ts';
 import { COLUMN } from '../table/columns.ts';
 import type { SongTable } from '../table/song-table.ts';
+import { positionCellsOf } from '../track-order.ts';
 import { editionMarkOf, editionsOf } from './editions.ts';
 import { albumCreditsIn, ownAlbumCredit } from './folder-album.ts';
 import { tracksOf } from './tracks.ts';
@@ -75,7 +76,17 @@ export class Grouping {
 
   #groupTracks(songs: readonly LibrarySong[], album: AlbumId | ''): void {
     const albumId = this.#table.columns.texts.numberOf(album);
-    for (const encodings of tracksOf(songs)) {
+    const tracks = tracksOf(songs, (song, isPart) => this.#table.update(song, 'part', Number(isPart)));
+
+    if (album !== '') {
+      const listed = tracks.map(([best]) => best as LibrarySong).filter((song) => song.exists);
+      const positions = positionCellsOf(listed);
+      for (const encodings of tracks)
+        for (const song of encodings)
+          this.#table.update(song, 'position', positions.get(encodings[0] as LibrarySong) ?? 0);
+    }
+
+    for (const encodings of tracks) {
       const [best] = encodings as [LibrarySong];
       for (const song of encodings) {
         this.#table.update(song, 'albumId', albumId);

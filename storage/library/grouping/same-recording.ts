@@ -2,11 +2,12 @@
 // nuisance, but a wrong merge hides a song.
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
-import { creditSameGuests } from './guests.ts';
+import { haveOtherConductors } from './conductors.ts';
+import { bareTitleHash, creditSameGuests } from './guests.ts';
 import { areMergedSongs, isInMergedAlbum } from './versions.ts';
 
 /** Encoders add silence, and rippers place the gap between tracks differently. */
-const LENGTH_TOLERANCE_MS = 2_000;
+export const LENGTH_TOLERANCE_MS = 2_000;
 /** Without a track number, the length is all that tells two songs with one title apart. */
 const UNNUMBERED_TOLERANCE_MS = 1_000;
 /** Masterings of one recording differ in their fades and pauses. More than this is a wrong tag. */
@@ -22,6 +23,10 @@ const haveEqual = (a: Row, b: Row, column: typeof COLUMN.match | typeof COLUMN.r
   a.cell(column) !== 0 && a.cell(column) === b.cell(column) && a.cell(column, 1) === b.cell(column, 1);
 
 export const hasRecordingId = (song: Row): boolean => song.cell(COLUMN.recording) !== 0;
+
+/** Entries can only be the same track if they share one of these keys. */
+export const matchKeysOf = (song: Row): string[] =>
+  hasRecordingId(song) ? [`t${bareTitleHash(song)}`, `r${song.cell(COLUMN.recording)}`] : [`t${bareTitleHash(song)}`];
 
 /** A merge by hand replaces the id, or overrules it. */
 const isMerged = (song: Row): boolean => isInMergedAlbum(song) || areMergedSongs(song, song);
@@ -44,6 +49,10 @@ function soundAlike(a: Row, b: Row): boolean {
   return a.durationMs > 0 && lengthsAgree(a, b, toleranceMs) && !haveDifferentIds(a, b);
 }
 
+/** A recording id or a merge by hand outweighs the names, which may be in different scripts. */
+export const areOtherPerformances = (a: Row, b: Row): boolean =>
+  haveOtherConductors(a, b) && !haveSameId(a, b) && !(isInMergedAlbum(a) && isInMergedAlbum(b));
+
 /** Whether the files' own tags, before any correction, name the same artist, title, album and position. */
 export const haveSameFileTags = (a: Row, b: Row): boolean => haveEqual(a, b, COLUMN.match) && soundAlike(a, b);
 
@@ -56,12 +65,12 @@ export function areSameTrack(a: Row, b: Row): boolean {
   if (haveSameId(a, b)) return true;
   const haveSameTitle = a.titleHash === b.titleHash || creditSameGuests(a, b);
   const haveSameNames = haveSameTitle && a.cell(COLUMN.artistHash) === b.cell(COLUMN.artistHash);
-  return haveSameNames && !a.is('vague') && !b.is('vague') && soundAlike(a, b);
+  return haveSameNames && !a.is('vague') && !b.is('vague') && soundAlike(a, b) && !areOtherPerformances(a, b);
 }
 
 /** Whether two entries at the same position look like the same track list. This is weaker than `areSameTrack`. */
 export function fitSamePosition(a: Row, b: Row): boolean {
   // Guests are only compared with a deleted file, because joining two existing albums would change their ids.
   const haveSameTitle = a.titleHash === b.titleHash || (a.exists !== b.exists && creditSameGuests(a, b));
-  return haveSameId(a, b) || (haveSameTitle && lengthsAgree(a, b, LENGTH_TOLERANCE_MS));
+  return haveSameId(a, b) || (haveSameTitle && lengthsAgree(a, b, LENGTH_TOLERANCE_MS) && !areOtherPerformances(a, b));
 }

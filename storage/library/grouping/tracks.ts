@@ -3,13 +3,16 @@ import { bestFirst } from '../quality.ts';
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
 import { bareTitleHash, creditOtherGuests } from './guests.ts';
+import { areMergedByHand, areNeighbours, areOtherParts, partNameOf, partsAmong } from './parts.ts';
 import {
   areAtOtherPlaces,
+  areOtherPerformances,
   areSameTrack,
   CANDIDATES_MAX,
   haveDifferentIds,
   hasRecordingId,
   haveSameId,
+  matchKeysOf,
 } from './same-recording.ts';
 import { areMergedSongs, areOtherVersions } from './versions.ts';
 
@@ -28,28 +31,49 @@ function areAllDifferent(entries: readonly Row[]): boolean {
   return new Set(entries.map(bareTitleHash)).size === entries.length && new Set(ids).size === ids.length;
 }
 
-/** @returns the encodings of each track, the best first. The order of `entries` makes no difference. */
-export function tracksOf<T extends Row>(entries: readonly T[]): T[][] {
-  if (areAllDifferent(entries)) return entries.map((entry) => [entry]);
+/** The keys under which an entry's track is filed, and those under which the entry looks for a track. */
+function keysOf(entry: Row): { readonly filed: string[]; readonly sought: string[] } {
+  const names = matchKeysOf(entry);
+  const placed = names.map((name) => `${name} ${entry.place}`);
+  // A long book has too many parts to compare them all, so they also find each other by their file names.
+  const named = names.map((name) => `${name} part ${partNameOf(entry)}`);
+
+  // An entry without a number may belong to a track at any position; one with a number, to one that has none.
+  const mayBeAnywhere = entry.place === 0 || areMergedSongs(entry, entry);
+  const sought = mayBeAnywhere ? names : [...placed, ...names.map((name) => `${name} 0`)];
+
+  return { filed: [...names, ...placed, ...named], sought: [...sought, ...named] };
+}
+
+/** @param markPart stores whether an entry is a part, which the rules here and those for recordings then read
+ *  @returns the encodings of each track, the best first. The order of `entries` makes no difference. */
+export function tracksOf<T extends Row>(entries: readonly T[], markPart: (entry: T, isPart: boolean) => void): T[][] {
+  const needsMatching = !areAllDifferent(entries);
+  const parts = needsMatching ? partsAmong(entries) : undefined;
+  for (const entry of entries) markPart(entry, entry.is('deletedPart') || (parts?.has(entry) ?? false));
+  if (!needsMatching) return entries.map((entry) => [entry]);
+
   const tracks: T[][] = [];
   const byKey = new Map<string, Set<T[]>>();
   for (const entry of entries.toSorted(clearestFirst)) {
-    const names = [`t${bareTitleHash(entry)}`, ...(hasRecordingId(entry) ? [`r${entry.cell(COLUMN.recording)}`] : [])];
-    const placed = names.map((name) => `${name} ${entry.place}`);
-    // An entry without a number may belong to a track at any position; one with a number, to one that has none.
-    const sought =
-      entry.place === 0 || areMergedSongs(entry, entry) ? names : [...placed, ...names.map((name) => `${name} 0`)];
+    const { filed, sought } = keysOf(entry);
     const candidates = sought.flatMap((key) => {
       const some = byKey.get(key);
       return some && some.size <= CANDIDATES_MAX ? [...some] : [];
     });
+
     const [only, ...further] = [...new Set(candidates)].filter((track) => belongsTo(entry, track));
     const track = only && further.length === 0 ? only : [];
     if (track.push(entry) === 1) tracks.push(track);
-    for (const key of [...names, ...placed]) byKey.set(key, (byKey.get(key) ?? new Set()).add(track));
+    for (const key of filed) byKey.set(key, (byKey.get(key) ?? new Set()).add(track));
   }
+
   return tracks.map((track) => track.sort(bestFirst));
 }
+
+/** Two files of one folder may both resemble a third, although they don't resemble each other. */
+const areUnlikeNeighbours = (a: Row, b: Row): boolean =>
+  a.exists && b.exists && !areSameTrack(a, b) && areNeighbours(a, b) && !areMergedByHand(a, b);
 
 /** An entry has to match the first of a track, or lengths could drift apart from one encoding to the next. */
 function belongsTo(entry: Row, track: readonly Row[]): boolean {
@@ -57,6 +81,9 @@ function belongsTo(entry: Row, track: readonly Row[]): boolean {
     haveDifferentIds(entry, other) ||
     areAtOtherPlaces(entry, other) ||
     areOtherVersions(entry, other) ||
+    areOtherPerformances(entry, other) ||
+    areOtherParts(entry, other) ||
+    areUnlikeNeighbours(entry, other) ||
     (creditOtherGuests(entry, other) && !haveSameId(entry, other));
   if (track.length > CANDIDATES_MAX || track.some(conflicts)) return false;
   const [first] = track as [Row];

@@ -68,7 +68,7 @@ export function SongList<T extends SongJson>(props: SongListProps<T>): VNode {
     detail: ({ song }) => detail?.(song),
     more: ({ song }) => more?.(song),
     heading: ({ song }, index) => heading?.(song, index),
-    ...(isNumbered && { numberOf: ({ song }) => song.track }),
+    ...(isNumbered && { numberOf: ({ song }) => song.shownTrack ?? song.track }),
     ...(hasAlbums && { columns: ({ song }) => <AlbumCell song={song} /> }),
   };
   const head = props.hasHeadings && <ColumnHeads isNumbered={isNumbered} hasAlbums={hasAlbums} />;

@@ -36,7 +36,7 @@ export class Selection {
     this.fits = testOf(rules, dayOf(moment.now));
     const orders = [...rules.order, ...followersOf(rules.order.at(-1) as Order)];
     this.#columns = orders.map(({ by, descending }) => ({
-      keyOf: by === 'random' ? chanceOf(moment) : sortKeyOf(fieldOf(by)),
+      keyOf: by === 'random' ? chanceOf(moment) : by === 'track' ? positionOf : sortKeyOf(fieldOf(by)),
       descending,
       keys: [],
     }));
@@ -84,6 +84,9 @@ const FOLLOWERS: Partial<Record<Order['by'], readonly Order['by'][]>> = {
 };
 const followersOf = (last: Order): readonly Order[] =>
   (FOLLOWERS[last.by] ?? []).map((by) => ({ by, descending: false }));
+
+/** Track numbers may be missing or repeated, and the album's order is what people mean by them. */
+const positionOf = ({ file }: Facts): number => file.position ?? file.tags.track;
 
 function sortKeyOf(field: Field): (facts: Facts) => SortKey {
   if (field.kind === 'text' || field.kind === 'playlist') {

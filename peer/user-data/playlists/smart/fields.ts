@@ -26,7 +26,7 @@ export interface Facts extends Heard {
   readonly file: Pick<
     Row,
     'tags' | 'furtherDetails' | 'format' | 'durationMs' | 'sizeBytes' | 'bitrate' | 'changedSeconds' | 'cover'
-  > & { readonly isExplicit?: boolean };
+  > & { readonly isExplicit?: boolean; readonly position?: number };
   /** Time at which the first file of the song came to the network. */
   readonly addedAt: WallClock;
   readonly skips: number;

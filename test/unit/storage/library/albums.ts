@@ -213,7 +213,7 @@ t.test('albums of one name in one folder stay apart, however many songs each has
 
 t.test('a compilation in two encodings is one album', (t) => {
   const artists = ['Ann', 'Ben', 'Cleo', 'Dora'];
-  t.same(albumsIn(...album('Mix', artists), ...album('Mix', artists, { details: { addedMs: 1 } })), [
+  t.same(albumsIn(...album('Mix', artists), ...album('Mix', artists, { details: { bitsPerSample: 24 } })), [
     'Various Artists: Mix, 4',
   ]);
   t.end();

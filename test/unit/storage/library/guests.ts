@@ -31,7 +31,7 @@ t.test('a file that credits the same guests elsewhere takes over the id and its 
     const { recordings } = libraryWith([deleted(before), after, solo]);
     t.equal(recordings.trackOf(before.song), after.song, name);
     t.strictSame(recordings.storedIds(after.song), [after.song, before.song]);
-    const both = libraryWith([before, after, solo]);
+    const both = libraryWith([before, file('b', { ...b, folder: 'retagged' }), solo]);
     t.equal(both.size, 2);
     for (const { song } of [before, after, solo]) t.equal(both.song(song)?.id, song);
   }

@@ -100,7 +100,9 @@ t.test('a file that matches two tracks joins neither', async (t) => {
   t.equal(libraryWith([...movements, file('c', { title: 'Allegro', track: 0 })]).size, 3);
   const identified = ['a', 'b'].map((name) => file(name, { title: 'Heron', recording: mbid(name) }));
   t.equal(libraryWith([...identified, file('c', { title: 'Heron' })]).size, 3);
-  const drifting = [0, 1_500, 3_000].map((ms) => file(`${ms}`, { title: 'Heron', durationMs: 180_000 + ms }));
+  const drifting = [0, 1_500, 3_000].map((ms) =>
+    file(`${ms}`, { title: 'Heron', durationMs: 180_000 + ms, folder: `${ms}` }),
+  );
   t.equal(libraryWith(drifting).size, 2, 'and lengths do not drift from file to file');
 });
 

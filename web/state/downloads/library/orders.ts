@@ -6,7 +6,8 @@ import { mix } from '../../../../lib/mix.ts';
 import { compareSortTexts } from '../../../../lib/music/collation.ts';
 import { fold } from '../../../../lib/music/fold.ts';
 import { letterOf, LETTERS, NAMELESS } from '../../../../lib/music/letters.ts';
-import { NOT_IN_NAMES, sortText, splitDisc } from '../../../../lib/music/names.ts';
+import { NOT_IN_NAMES, sortText } from '../../../../lib/music/names.ts';
+import { discOf, positionOf } from '../../../../lib/music/song-position.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
 
 /** A stable sort that computes each item's keys once. */
@@ -28,10 +29,8 @@ export const byName = <T extends { readonly name: string; readonly sortName?: st
 
 export const byYear = (albums: readonly AlbumJson[]): AlbumJson[] => sortedBy(albums, ({ year }) => [year]);
 
-export const discOf = ({ album, disc }: SongJson): number => splitDisc(album).disc || disc;
-
 export const inAlbumOrder = (songs: readonly SongJson[]): SongJson[] =>
-  sortedBy(songs, (song) => [discOf(song) || 1, song.track, song.title]);
+  sortedBy(songs, (song) => [discOf(song), positionOf(song), song.title]);
 
 export const shuffled = <T extends { readonly id: string }>(items: readonly T[], seed: number): T[] =>
   sortedBy(items, ({ id }) => [mix(Number.parseInt(id.slice(-8), 16) ^ mix(seed))]);
@@ -50,7 +49,12 @@ const letterIn = (words: string): number => (words === '' ? NAMELESS : letterOf(
 
 export function sortedSongs(songs: readonly SongJson[], order = 'title', isDescending = false): SongJson[] {
   const words = remembering(wordsOf);
-  const place = (song: SongJson) => [words(song.albumArtist || song.artist), words(song.album), song.disc, song.track];
+  const place = (song: SongJson) => [
+    words(song.albumArtist || song.artist),
+    words(song.album),
+    discOf(song),
+    positionOf(song),
+  ];
   if (order === 'title' || order === 'artist' || order === 'album') {
     const sorted = sortedBy(songs, (song) => [letterIn(words(song[order])), words(song[order]), ...place(song)]);
     return isDescending ? sorted.reverse() : sorted;

@@ -2,6 +2,7 @@
 import type { ItemJson, PLAYLIST_COVERS, PlaylistJson } from '../../../../lib/api/playlists.ts';
 import type { Input } from '../../../../lib/api/request.ts';
 import { sortedRows } from '../../../../lib/music/playlist-order.ts';
+import { discOf, positionOf } from '../../../../lib/music/song-position.ts';
 import type { Download } from '../../../storage/downloads.ts';
 import { type PlaylistChange, savedId } from '../../../storage/outbox.ts';
 import { durationOf, type StoredLibrary } from './library.ts';
@@ -59,6 +60,12 @@ export function itemsInView(
     .map((song, index) => ({ id: `stored-${index}`, songId: song.id, addedAtMs: 0, index, ...items?.[index], song }))
     .filter(({ song }) => matches(song));
   if (sort === undefined) return found;
-  const rows = found.map((item) => ({ ...item.song, addedAt: item.addedAtMs, item }));
+  const rows = found.map((item) => ({
+    ...item.song,
+    disc: discOf(item.song),
+    track: positionOf(item.song),
+    addedAt: item.addedAtMs,
+    item,
+  }));
   return sortedRows(rows, sort, descending).map(({ item }) => item);
 }

@@ -4,10 +4,11 @@ import type { RecentSourceJson } from '../../../../lib/api/plays.ts';
 import type { Input, JsonRoute, Output } from '../../../../lib/api/request.ts';
 import type { SongJson } from '../../../../lib/api/songs.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../../lib/limits.ts';
+import { splitDisc } from '../../../../lib/music/names.ts';
 import { durationOf, type StoredLibrary } from './library.ts';
 import { likedSongs, type Listener } from './listener.ts';
 import { storedMix } from './mixes.ts';
-import { byYear, discOf, lettersOf, shuffled, sortedAlbums, sortedSongs } from './orders.ts';
+import { byYear, lettersOf, shuffled, sortedAlbums, sortedSongs } from './orders.ts';
 import { itemsInView, playlistOf, playlistsOf, withChanges } from './playlists.ts';
 import { bestFirst, named, songMatcher } from './search.ts';
 
@@ -35,7 +36,11 @@ const version = 0;
 const GROUP = { limit: 6 };
 
 const pageOf = <T>(items: readonly T[], { offset = 0, limit = 50 }: Page): T[] => items.slice(offset, offset + limit);
-const trackOf = (song: SongJson): TrackJson => ({ versions: [], ...song, disc: discOf(song) });
+const trackOf = (song: SongJson): TrackJson => ({
+  versions: [],
+  ...song,
+  disc: splitDisc(song.album).disc || song.disc,
+});
 const tracksPage = (songs: readonly SongJson[], page: Page) => ({
   total: songs.length,
   songs: pageOf(songs, page).map(trackOf),

@@ -239,6 +239,10 @@ export const LOST_FILES_REMEMBERED_MAX = 1_024;
 export const QUERY_CHARACTERS_MAX = 512;
 /** Words of a query that are looked at: enough for any title, and the work of a search grows with them. */
 export const QUERY_WORDS_MAX = 16;
+/** Other spacings of a query that are tried. Each costs a search, and people rarely misplace more than one space. */
+export const RESPACINGS_MAX = 4;
+/** Titles and names that one search reads to see whether a word is written as two: a few milliseconds of work. */
+export const RESPACED_TEXTS_MAX = 20_000;
 /** Letters of a word that are looked at; longer words are equal if these are. */
 export const WORD_CHARACTERS_MAX = 40;
 export const SEARCH_RESULTS_MAX = 10_000;

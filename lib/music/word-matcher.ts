@@ -1,6 +1,8 @@
 // Filters a list by typed words, without an index.
+import { QUERY_WORDS_MAX } from '../limits.ts';
 import { fold } from './fold.ts';
 import { NOT_IN_NAMES } from './names.ts';
+import { hasSpacing, spacingsOf } from './spacings.ts';
 
 /** Scripts that put no spaces between words, so that a match may begin anywhere. */
 const UNSPACED = /[\p{sc=Han}\p{scx=Hira}\p{sc=Hang}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/u;
@@ -14,15 +16,23 @@ function findable(text: string): string {
 
 const known = new WeakMap<object, string>();
 
-/** Whether each word of a query begins a word of an item. */
-export function matcher<T extends object>(query: string, textOf: (item: T) => string): (item: T) => boolean {
+/** Whether each word of a query begins a word of an item.
+ *  @param options.respace whether to forgive a space more or less */
+export function matcher<T extends object>(
+  query: string,
+  textOf: (item: T) => string,
+  { respace = false } = {},
+): (item: T) => boolean {
   const typed = fold(query).trim();
   if (typed === '') return () => true;
   const words = typed.split(NOT_IN_NAMES).filter((word) => word !== '' && word !== 'and');
   const wanted = (words.length > 0 ? words : [typed]).map((word) => (UNSPACED.test(word) ? word : ` ${word}`));
+  const spacings = respace ? spacingsOf(words.slice(0, QUERY_WORDS_MAX)) : [];
+  const spacingsByWord = wanted.map((_, i) => spacings.filter(({ first, last }) => first === i || last === i));
+
   return (item) => {
     const text = known.get(item) ?? findable(textOf(item));
     known.set(item, text);
-    return wanted.every((word) => text.includes(word));
+    return wanted.every((word, i) => text.includes(word) || spacingsByWord[i]?.some((one) => hasSpacing(text, one)));
   };
 }

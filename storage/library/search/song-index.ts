@@ -10,6 +10,7 @@
 //     songs.ts, releases.ts, names.ts: columns and order      query.ts, ranking.ts, best.ts: a search
 //
 // A search lists the songs of its rarest term and ranks those that have the others too, reading their words from texts.ts.
+// Songs that have the words as typed come first, then those with a space more or less (respace.ts), then those with typos.
 import type { SongId } from '../../../lib/ids.ts';
 import { SEARCH_RESULTS_MAX } from '../../../lib/limits.ts';
 import { ChangeLog } from '../change-log.ts';
@@ -18,9 +19,10 @@ import { Best } from './best.ts';
 import { Lists } from './lists.ts';
 import { Names } from './names.ts';
 import { keywordsBeside } from './keywords.ts';
-import { type Match, matchTerm, type Term, termsOf } from './query.ts';
-import { Judgements, Ranking, rarity } from './ranking.ts';
+import { distinct, type Match, matchTerm, type Term, termsInOrder, termsOf } from './query.ts';
+import { Judgements, Ranking, rarity, SCORE_LIMIT } from './ranking.ts';
 import { Releases } from './releases.ts';
+import { type Halves, respace, type Respaced } from './respace.ts';
 import { Scratch } from './scratch.ts';
 import type { SongSet } from './song-set.ts';
 import { placeOn, Songs } from './songs.ts';
@@ -61,10 +63,20 @@ interface Finds {
   offer(key: number, song: number): void;
 }
 
+interface Findings<T extends Finds> {
+  readonly kept: T;
+  readonly found: number;
+  readonly triedTypos: boolean;
+}
+
 /** Fewer answers than this, and words with typing errors are accepted after them. */
 const FEW = 5;
 /** Releases fit 2^28 many times over; a rank and a distance share one exact number. */
 const RANKS = 2 ** 28;
+/** Keys below this are of songs that have the words without typos. Adding it to a key puts a song behind all of those. */
+const TIER = (SCORE_LIMIT + 1) * RANKS;
+/** So many of the best songs show how a misspelled name is written. */
+const SPELLING_SONGS = 20;
 /** A name stands for about so many songs when the work of a term is estimated. */
 const SONGS_PER_NAME = 10;
 /** Ranking a song takes as long as listing so many. */
@@ -91,6 +103,8 @@ export class SongIndex {
     releases: this.#releases,
   };
   #version = 0;
+  /** Albums and artists are searched right after the songs, and shouldn't repeat that search for `foundDespiteTypos`. */
+  #latest: { readonly words: string; readonly version: number; readonly despiteTypos: readonly number[] } | undefined;
   /** The numbers of the songs that were put or deleted. */
   readonly changes = new ChangeLog<number>(this.#version);
 
@@ -153,10 +167,26 @@ export class SongIndex {
   find(words: string, { limit, offset = 0 }: { readonly limit: number; readonly offset?: number }): { readonly ids: SongId[]; readonly total: number } {
     const first = Math.max(0, Math.floor(offset) || 0);
     const count = Math.min(Math.max(0, Math.floor(limit) || 0), SEARCH_RESULTS_MAX);
-    const terms = termsOf(words);
-    const { songs, found } = terms.length === 0 ? { songs: this.#releases.page(first, count), found: this.songs } : this.#find(terms, first + count);
-    const page = terms.length === 0 ? songs : songs.slice(first);
-    return { ids: page.map((song) => this.#songs.idOf(song)), total: found };
+    const terms = termsInOrder(words);
+    if (terms.length === 0) return { ids: this.#releases.page(first, count).map((song) => this.#songs.idOf(song)), total: this.songs };
+
+    const { kept, found, triedTypos } = this.#findBest(terms, () => new Best(Math.max(first + count, SPELLING_SONGS), this.#compareWithinRelease));
+    const songs = kept.drain();
+    this.#latest = { words, version: this.#version, despiteTypos: triedTypos ? songs.slice(0, SPELLING_SONGS) : [] };
+    return { ids: songs.slice(first, first + count).map((song) => this.#songs.idOf(song)), total: found };
+  }
+
+  /** The best few songs for words that may be misspelled. None if enough songs have the words as typed. */
+  foundDespiteTypos(words: string): SongId[] {
+    const remembered = (): readonly number[] | undefined =>
+      this.#latest?.words === words && this.#latest.version === this.#version ? this.#latest.despiteTypos : undefined;
+    if (remembered() === undefined) this.find(words, { limit: 0 });
+    return (remembered() ?? []).map((song) => this.#songs.idOf(song));
+  }
+
+  /** The words with a space more or less, as far as names of albums or artists are written that way. */
+  respacedNames(words: string): Respaced[] {
+    return respace(termsInOrder(words), this.#vocabulary, [this.#names.texts]);
   }
 
   /** Whether any song has all of these words, without typing errors. */
@@ -167,7 +197,7 @@ export class SongIndex {
 
   /** Adds to `found` all songs that `find` finds, by their numbers. */
   findAll(words: string, found: SongSet): void {
-    this.#findBest(termsOf(words), () => ({ offer: (_key, song) => found.add(song) }));
+    this.#findBest(termsInOrder(words), () => ({ offer: (_key, song) => found.add(song) }));
   }
 
   persist(archive: Archive): void {
@@ -203,23 +233,64 @@ export class SongIndex {
     this.#names.release(artist);
   }
 
-  #find(terms: readonly Term[], count: number): { readonly songs: number[]; readonly found: number } {
-    const { kept, found } = this.#findBest(terms, () => new Best(count, this.#compareWithinRelease));
-    return { songs: kept.drain(), found };
-  }
-
   /** Offers the songs that match to what `empty` makes. Words with typing errors count if too few match without. */
-  #findBest<T extends Finds>(terms: readonly Term[], empty: () => T): { readonly kept: T; readonly found: number } {
-    const kept = empty();
-    const found = this.#rank(this.#match(terms, { typos: false }), kept);
-    if (found >= FEW || terms.every(([word]) => typosAllowed(word) === 0)) return { kept, found };
-    const more = empty();
-    return { kept: more, found: this.#rank(this.#match(terms, { typos: true }), more) };
+  #findBest<T extends Finds>(typed: readonly Term[], empty: () => T): Findings<T> {
+    const terms = distinct(typed);
+    const respaced = this.#findRespaced(typed);
+
+    const strict = this.#rankWith(respaced, this.#match(terms, { typos: false }), empty());
+    if (strict.asTyped >= FEW || terms.every(([word]) => typosAllowed(word) === 0)) return { ...strict, triedTypos: false };
+    return { ...this.#rankWith(respaced, this.#match(terms, { typos: true }), empty()), triedTypos: true };
   }
 
-  #match(terms: readonly Term[], { typos }: { readonly typos: boolean }): Match[] {
+  /** Offers the songs that match and the respaced ones, each once and in the best of its places. */
+  #rankWith<T extends Finds>(respaced: ReadonlyMap<number, number>, matches: readonly Match[], kept: T): { readonly kept: T; readonly found: number; readonly asTyped: number } {
+    if (respaced.size === 0) {
+      const found = this.#rank(matches, kept);
+      return { kept, found, asTyped: found };
+    }
+
+    const onlyRespaced = new Map(respaced);
+    let found = 0;
+    const asTyped = this.#rank(matches, {
+      offer: (key, song) => {
+        const hasTypos = key >= TIER;
+        if (hasTypos && respaced.has(song)) return;
+        onlyRespaced.delete(song);
+        kept.offer(hasTypos ? key + TIER : key, song);
+        found += 1;
+      },
+    });
+
+    for (const [song, key] of onlyRespaced) kept.offer(key + TIER, song);
+    return { kept, found: found + onlyRespaced.size, asTyped };
+  }
+
+  /** The songs that have the words with a space more or less, each with its key. */
+  #findRespaced(typed: readonly Term[]): ReadonlyMap<number, number> {
+    const keys = new Map<number, number>();
+    for (const { terms, spacings } of respace(typed, this.#vocabulary, [this.#titles, this.#names.texts])) {
+      const whole = spacings.flatMap(({ words, isUnfinished }) => (isUnfinished ? words.slice(0, -1) : words));
+      const divided = spacings.flatMap(({ halves }) => halves ?? []);
+      this.#rank(this.#match(distinct(terms), { typos: false, whole }), {
+        offer: (key, song) => {
+          if (divided.every((halves) => this.#hasHalves(song, halves))) keys.set(song, Math.min(key, keys.get(song) ?? key));
+        },
+      });
+    }
+    return keys;
+  }
+
+  #hasHalves(song: number, halves: Halves): boolean {
+    const release = this.#songs.releaseOf(song);
+    const names = [this.#songs.artistOf(song), this.#releases.artistOf(release), this.#releases.albumOf(release)];
+    return halves.areIn(this.#titles, song) || names.some((name) => halves.areIn(this.#names.texts, name));
+  }
+
+  /** @param options.whole words that don't match the beginning of a longer one */
+  #match(terms: readonly Term[], { typos, whole = [] }: { readonly typos: boolean; readonly whole?: readonly string[] }): Match[] {
     this.#scratch.begin({ songs: this.#songs.end, words: this.#vocabulary.end });
-    return terms.map((term) => matchTerm(term, this.#vocabulary, { typos, qualities: this.#scratch.wordColumn() }));
+    return terms.map((term) => matchTerm(term, this.#vocabulary, { typos, isWhole: whole.includes(term[0]), qualities: this.#scratch.wordColumn() }));
   }
 
   /** Offers all songs that match all of `matches`.

@@ -39,6 +39,12 @@ export class Vocabulary {
     return this.#count;
   }
 
+  /** The number of `word`, or -1 if no text has it. */
+  find(word: string): number {
+    this.#seek(word);
+    return this.#table.find(this.#hash(this.#sought, 0, this.#soughtBytes), this.#isSought);
+  }
+
   /** The number of `word`, a new one if need be. It stays only if somebody retains it. */
   intern(word: string): number {
     this.#seek(word);

@@ -5,10 +5,11 @@ import t from 'tap';
 import { contentId, type SongId } from '../../../../lib/ids.ts';
 import { QUERY_WORDS_MAX } from '../../../../lib/limits.ts';
 import { mix } from '../../../../lib/mix.ts';
+import { hasSpacing, spacingsOf } from '../../../../lib/music/spacings.ts';
 import { seededRandom } from '../../../../lib/random.ts';
 import { Lists } from '../../../../storage/library/search/lists.ts';
 import { NumberTable } from '../../../../storage/library/search/number-table.ts';
-import { termsOf } from '../../../../storage/library/search/query.ts';
+import { termsInOrder, termsOf } from '../../../../storage/library/search/query.ts';
 import { type IndexedSong, SongIndex } from '../../../../storage/library/search/song-index.ts';
 import { SortedNumbers } from '../../../../storage/library/search/sorted-numbers.ts';
 import { lettersMissing, lettersOf, signatureOf, TypoPattern, typosAllowed } from '../../../../storage/library/search/typos.ts';
@@ -99,6 +100,18 @@ class NaiveIndex {
     if (terms.length === 0) return this.order().map(({ id }) => id);
     const strict = this.#search(terms, false);
     return strict.length >= 5 || terms.every(([word]) => typosAllowed(word) === 0) ? strict : this.#search(terms, true);
+  }
+
+  /** Where another spacing of the query finds songs too, they only have to follow those that have it as typed. */
+  allowsRespaced(query: string, found: readonly SongId[]): boolean {
+    const texts = this.order().flatMap((song) => Object.values(NaiveIndex.fields(song)));
+    const written = texts.flatMap(({ words, joined }) => [words.join(' '), ...joined.map(({ word }) => word)]);
+    const spacings = spacingsOf(termsInOrder(query).map(([word]) => word));
+    if (!spacings.some((spacing) => written.some((text) => hasSpacing(` ${text}`, spacing)))) return false;
+
+    const expected = this.search(query);
+    const asTyped = expected.slice(0, this.#search(termsOf(query), false).length);
+    return asTyped.every((id, i) => found[i] === id) && expected.every((id) => found.includes(id)) && new Set(found).size === found.length;
   }
 
   #search(terms: ReturnType<typeof termsOf>, typos: boolean): SongId[] {
@@ -206,7 +219,7 @@ t.test('after any changes every search gives exactly what looking at every song 
       if (index.songs !== naive.catalog.size) throw new Error(`${index.songs} songs, naive ${naive.catalog.size}`);
       for (const words of ['', ...queries]) {
         const [found, expected] = [index.search(words, { limit: 100 }), naive.search(words)];
-        if (found.join() === expected.join()) continue;
+        if (found.join() === expected.join() || naive.allowsRespaced(words, found)) continue;
         const shown = (ids: readonly SongId[]): unknown => ids.map((id) => naive.catalog.get(id));
         throw new Error(`"${words}" gives ${JSON.stringify(shown(found), null, 1)}, naive ${JSON.stringify(shown(expected), null, 1)}`);
       }

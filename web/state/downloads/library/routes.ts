@@ -10,7 +10,7 @@ import { likedSongs, type Listener } from './listener.ts';
 import { storedMix } from './mixes.ts';
 import { byYear, lettersOf, shuffled, sortedAlbums, sortedSongs } from './orders.ts';
 import { itemsInView, playlistOf, playlistsOf, withChanges } from './playlists.ts';
-import { bestFirst, named, songMatcher } from './search.ts';
+import { foundSongs, named, songMatcher } from './search.ts';
 
 interface Call<Query = unknown> {
   readonly library: StoredLibrary;
@@ -120,7 +120,7 @@ const handlers: Handlers = {
   'GET /api/search': async (call) => {
     const { library, query } = call;
     const { q = '' } = query;
-    const songs = bestFirst([...library.songs.values()].filter(songMatcher(q)), q, ({ title }) => title);
+    const songs = foundSongs([...library.songs.values()], q);
     return {
       total: songs.length,
       songs: pageOf(songs, query),

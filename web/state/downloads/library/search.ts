@@ -3,22 +3,32 @@ import type { SongJson } from '../../../../lib/api/songs.ts';
 import { plainName } from '../../../../lib/music/names.ts';
 import { matcher } from '../../../../lib/music/word-matcher.ts';
 
-export const songMatcher = (query = ''): ((song: SongJson) => boolean) =>
-  matcher(query, ({ title, artist, album, albumArtist }) => `${title} ${artist} ${album} ${albumArtist}`);
+const textOfSong = ({ title, artist, album, albumArtist }: SongJson): string =>
+  `${title} ${artist} ${album} ${albumArtist}`;
 
-/** Exact matches come first, then those whose names begin with the query. */
-export function bestFirst<T>(items: readonly T[], query: string, nameOf: (item: T) => string): T[] {
+export const songMatcher = (query = ''): ((song: SongJson) => boolean) => matcher(query, textOfSong, { respace: true });
+
+/** Exact matches come first, then those whose names begin with the query. Those with a space more or less come last. */
+function bestFirst<T extends object>(
+  items: readonly T[],
+  query: string,
+  { nameOf, textOf }: Readonly<Record<'nameOf' | 'textOf', (item: T) => string>>,
+): T[] {
   const plain = plainName(query);
-  const ranks: [T[], T[], T[]] = [[], [], []];
-  for (const item of items) {
+  const isAsTyped = matcher(query, textOf);
+  const ranks: [T[], T[], T[], T[]] = [[], [], [], []];
+  for (const item of items.filter(matcher(query, textOf, { respace: true }))) {
     const name = plain && plainName(nameOf(item));
-    ranks[name === plain ? 0 : name.startsWith(plain) ? 1 : 2].push(item);
+    ranks[name === plain ? 0 : name.startsWith(plain) ? 1 : isAsTyped(item) ? 2 : 3].push(item);
   }
   return ranks.flat();
 }
+
+export const foundSongs = (songs: readonly SongJson[], query: string): SongJson[] =>
+  bestFirst(songs, query, { nameOf: ({ title }) => title, textOf: textOfSong });
 
 export const named = <T extends { readonly name: string; readonly artist?: string }>(
   items: readonly T[],
   query = '',
 ): T[] =>
-  bestFirst(items.filter(matcher(query, ({ name, artist = '' }) => `${name} ${artist}`)), query, ({ name }) => name);
+  bestFirst(items, query, { nameOf: ({ name }) => name, textOf: ({ name, artist = '' }) => `${name} ${artist}` });

@@ -8,6 +8,11 @@ import { SongSchema } from './songs.ts';
 const coverId = { ...nullable(id), description: 'Cover ID, for /api/covers/{id}; null if there is no cover' };
 const sortName = { ...text, description: 'Sort name as tagged, such as "Abel, Zora"' };
 const date = { ...text, description: 'YYYY, YYYY-MM or YYYY-MM-DD' };
+/** Off by default, because commands up to release 0.8 change whatever these lists return. */
+const respell = {
+  ...flag,
+  description: 'Whether `q` forgives typos and a space more or less, as /api/search does. Exact matches come first.',
+};
 
 export const AlbumSchema = object(
   {
@@ -125,6 +130,7 @@ export const libraryRoutes = {
       {},
       {
         q: { ...q, description: 'Words to search for in the album or artist name' },
+        respell,
         order: { ...choice(['artist', 'name', 'newest', 'year', 'played', 'random']), description: 'Default: artist' },
         seed: {
           ...count,
@@ -148,7 +154,7 @@ export const libraryRoutes = {
   'GET /api/artists': {
     summary: 'List artists by name (paginated)',
     audience: 'listener',
-    query: input({}, { q, computer: originalsOn, ...page }),
+    query: input({}, { q, respell, computer: originalsOn, ...page }),
     response: ArtistsSchema,
   },
   'GET /api/artists/:id': {

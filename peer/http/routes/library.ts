@@ -42,8 +42,8 @@ export async function rankedSongs(core: Core, artist: string, listener: Profile 
 export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   'GET /api/albums': async ({ query, core }) => {
     const { library } = await core.session();
-    const { order = 'artist', seed = Math.floor(Math.random() * SEEDS), artist, genre, computer } = query;
-    return library.albums({ words: wordsOf(query), order, seed, artist, genre, computer, ...pageOf(query) });
+    const { order = 'artist', seed = Math.floor(Math.random() * SEEDS), artist, genre, computer, respell } = query;
+    return library.albums({ words: wordsOf(query), respell, order, seed, artist, genre, computer, ...pageOf(query) });
   },
 
   'GET /api/albums/:id': async ({ params, core }) => {
@@ -56,7 +56,11 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   },
 
   'GET /api/artists': async ({ query, core }) =>
-    (await core.session()).library.artists(wordsOf(query), pageOf(query), query.computer),
+    (await core.session()).library.artists(
+      wordsOf(query),
+      { ...pageOf(query), respell: query.respell },
+      query.computer,
+    ),
 
   'GET /api/artists/:id': async ({ params, core }) => {
     const { library } = await core.session();

@@ -7,10 +7,8 @@ import type { Viewer } from '../../user-data/viewer.ts';
 import { viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { playlistsNamed } from './playlists.ts';
-import { respeller } from '../../../storage/library/search/respell.ts';
 
 const SEARCH_LIMIT_DEFAULT = 50;
-const SPELLING_SONGS = 20;
 
 /** Albums, artists, genres and playlists to show above the songs of a search: as many as fit there. */
 const GROUP = { limit: 6, offset: 0 };
@@ -19,31 +17,20 @@ async function groupsOf(
   core: Core,
   viewer: Viewer,
   words: string,
-  { songs }: SearchJson,
 ): Promise<Omit<Output<'GET /api/search'>, keyof SearchJson>> {
   // The search for songs has just had its turn, which is a long one for a single letter.
   await setImmediate();
   const { library } = await core.session();
   const years = /^[12]\d{3}$/.test(words) ? { from: Number(words), to: Number(words) } : undefined;
-  // The search for songs tolerates typos, so its results show how a misspelled artist or album is written.
-  const respell = respeller(words);
-  const spellings = songs.slice(0, SPELLING_SONGS).flatMap(({ artist, album }) => respell(`${artist} ${album}`) ?? []);
-  const despiteTypos = async <T>(find: (spelling: string) => Promise<readonly T[]>): Promise<readonly T[]> => {
-    for (const spelling of new Set([words, ...spellings])) {
-      const found = await find(spelling);
-      if (found.length > 0) return found;
-    }
-    return [];
-  };
-  const [named, ofYear, artists, { genres }, playlists] = await Promise.all([
-    despiteTypos(async (text) => (await library.albums({ words: text, order: 'name', seed: 0, ...GROUP })).albums),
+  const [named, ofYear, { artists }, { genres }, playlists] = await Promise.all([
+    library.albums({ words, respell: true, order: 'name', seed: 0, ...GROUP }),
     years && library.albums({ words: '', years, order: 'newest', seed: 0, ...GROUP }),
-    despiteTypos(async (text) => (await library.artists(text, GROUP)).artists),
+    library.artists(words, { respell: true, ...GROUP }),
     library.genres(words, GROUP),
     playlistsNamed({ core, viewer }, words, GROUP.limit),
   ]);
   // An album called "1989" comes before the albums released in 1989.
-  const albums = new Map([...named, ...(ofYear?.albums ?? [])].map((album) => [album.id, album]));
+  const albums = new Map([...named.albums, ...(ofYear?.albums ?? [])].map((album) => [album.id, album]));
   return { albums: [...albums.values()].slice(0, GROUP.limit), artists, genres, playlists };
 }
 
@@ -53,6 +40,6 @@ export const searchHandlers: Handlers<typeof searchRoutes> = {
     const { q = '', limit = SEARCH_LIMIT_DEFAULT, offset = 0, groups = false } = call.query;
     const words = q.trim();
     const songs = await core.songs.search(words, { limit, offset });
-    return groups ? { ...songs, ...(await groupsOf(core, await viewerOf(call), words, songs)) } : songs;
+    return groups ? { ...songs, ...(await groupsOf(core, await viewerOf(call), words)) } : songs;
   },
 };

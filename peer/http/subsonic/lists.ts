@@ -127,14 +127,16 @@ async function search(call: Call, form: AlbumForm): Promise<Content> {
   const { library } = await call.peer.session();
   const words = wordsIn(call, 'query');
   const pageOf = (what: string): Page => pageIn(call, { size: `${what}Count`, offset: `${what}Offset`, usual: FOUND });
-  const artistPage = pageOf('artist');
+  const artistPage = { ...pageOf('artist'), respell: true };
   const albumPage = pageOf('album');
   const page = pageOf('song');
-  const albumQuery = { words, order: 'artist', seed: 0, otherSongs: true, ...albumPage } as const;
-  const { artists } = artistPage.limit === 0 ? { artists: [] } : await library.artists(words, artistPage);
-  const { albums } = albumPage.limit === 0 ? { albums: [] } : await library.findAlbums(albumQuery);
+
+  // Songs go first, because their search also finds out how a misspelled name is written.
   const { songs } =
     page.limit === 0 ? { songs: [] } : await call.peer.songs.search(words, page, { withHolders: false });
+  const albumQuery = { words, respell: true, order: 'artist', seed: 0, otherSongs: true, ...albumPage } as const;
+  const { artists } = artistPage.limit === 0 ? { artists: [] } : await library.artists(words, artistPage);
+  const { albums } = albumPage.limit === 0 ? { albums: [] } : await library.findAlbums(albumQuery);
   return {
     artist: await toSubsonicArtists(call, artists),
     album: await albumEntries(call, albums, form),

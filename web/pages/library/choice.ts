@@ -52,7 +52,9 @@ export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T
   const isLovedOnly = only === 'loved';
   // Both routes support paging, but the compiler can't see that while the route is generic.
   const inputOf = (page?: Pick<QueryOf<'GET /api/albums' | 'GET /api/artists'>, 'limit' | 'offset'>) =>
-    ({ query: { ...query, computer: chosenComputer.value, ...page } }) as Input<Name> & RequestOptions;
+    ({
+      query: { ...query, respell: query.q ? true : undefined, computer: chosenComputer.value, ...page },
+    }) as Input<Name> & RequestOptions;
   const pages = usePages(urlOf(name, inputOf()), async (offset, limit) => {
     const answer = await api(name, inputOf({ offset, limit }));
     return { total: answer.total, items: itemsOf(answer) };

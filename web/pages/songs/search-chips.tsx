@@ -34,7 +34,7 @@ export const SearchChips = (): VNode => (
   </div>
 );
 
-/** The search's own few results come first, because only they allow for typos. */
+/** The search's own few results come first, so that they stay in place while the others load. */
 function merged<T extends { readonly id: string }>(best: readonly T[] = [], more: readonly T[] = []): T[] {
   return [...best, ...more.filter(({ id }) => !best.some((one) => one.id === id))];
 }
@@ -42,10 +42,11 @@ function merged<T extends { readonly id: string }>(best: readonly T[] = [], more
 /** Keeps the results of the chosen kind, and fetches more of them. */
 export function useNarrowed(q: string, found: Found | undefined, lists: FoundLists): [Found | undefined, FoundLists] {
   const kind = searchKind.value;
-  const inputFor = (wanted: SearchKind) => (found && kind === wanted ? { query: { q, limit: RESULTS_MAX } } : null);
+  const inputFor = (wanted: SearchKind, more?: { readonly respell: true }) =>
+    found && kind === wanted ? { query: { q, limit: RESULTS_MAX, ...more } } : null;
   const songs = useQuery('GET /api/search', inputFor('songs')).value.value?.songs;
-  const albums = useQuery('GET /api/albums', inputFor('albums')).value.value?.albums;
-  const artists = useQuery('GET /api/artists', inputFor('artists')).value.value?.artists;
+  const albums = useQuery('GET /api/albums', inputFor('albums', { respell: true })).value.value?.albums;
+  const artists = useQuery('GET /api/artists', inputFor('artists', { respell: true })).value.value?.artists;
   if (kind === 'all' || found === undefined) return [found, lists];
   return [
     {

@@ -1,0 +1,34 @@
+// Searches albums or artists as forgivingly as songs. The web app, music apps and commands all end up here.
+import { hasSpacing } from '../../../lib/music/spacings.ts';
+import type { Library } from '../library.ts';
+import { type Findable, matching } from '../matching.ts';
+import { respeller } from './respell.ts';
+
+/** What has the words as typed, then what has them with a space more or less. Typos only count if nothing else does. */
+export function findNamed<T extends Findable>(things: readonly T[], query: string, library: Library): readonly T[] {
+  const find = (words: string): readonly T[] => matching(things, words, library.version);
+
+  const asTyped = find(query);
+  const respaced = library.index.respacedNames(query).flatMap(({ terms, spacings }) => {
+    const found = find(terms.map(([word]) => word).join(' '));
+    return found.filter(({ words }) => spacings.every((spacing) => hasSpacing(words, spacing)));
+  });
+  if (respaced.length > 0) return [...new Set([...asTyped, ...respaced])];
+  if (asTyped.length > 0) return asTyped;
+
+  for (const spelling of spellingsOf(query, library)) {
+    const found = find(spelling);
+    if (found.length > 0) return found;
+  }
+  return [];
+}
+
+/** The search for songs tolerates typos, so its results show how a misspelled artist or album is written. */
+function spellingsOf(query: string, library: Library): ReadonlySet<string> {
+  const songs = library.index.foundDespiteTypos(query).flatMap((id) => library.song(id) ?? []);
+  if (songs.length === 0) return new Set();
+
+  const respell = respeller(query);
+  const names = new Set(songs.map(({ tags }) => `${tags.artist} ${tags.album} ${tags.albumArtist}`));
+  return new Set([...names].flatMap((name) => respell(name) ?? []));
+}

@@ -7,7 +7,7 @@ import { wholeNumber } from '../options/whole-number.ts';
 import { albumTable, albumText, artistTable, genreTable } from '../output/library.ts';
 import { type Look, lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
-import { findOne, isIdOf, list, type Listed, type Lists, SINGULAR, type Query } from '../resolve/albums.ts';
+import { findOne, isIdOf, list, type Listed, type Lists, search, SINGULAR, type Query } from '../resolve/albums.ts';
 import { emptyLibraryHint } from '../resolve/empty-library.ts';
 import { findComputer } from '../resolve/peer.ts';
 
@@ -34,8 +34,8 @@ export async function albums(words: readonly string[], options: AlbumsOptions): 
   const seed = options.seed === undefined ? Math.floor(Math.random() * SEEDS) : wholeNumber('--seed', options.seed, 0);
   const client = await Client.any(dataFolder(options));
   const found = isIdOf('albums', asked)
-    ? { total: 1, items: [await findOne(client, 'albums', asked)] }
-    : await list(
+    ? { total: 1, items: [await findOne(client, 'albums', asked, 'read')] }
+    : await search(
         client,
         'albums',
         { q: asked, ...(await narrowed(client, options)), ...orderOf(options, seed) },
@@ -62,8 +62,8 @@ async function computerId(client: Client, name: string | undefined): Promise<Pee
 async function narrowed(client: Client, { artist, genre, computer }: AlbumsOptions): Promise<Query<'albums'>> {
   return {
     computer: await computerId(client, computer),
-    artist: artist && (await findOne(client, 'artists', artist.join(' '))).id,
-    genre: genre && (await findOne(client, 'genres', genre.join(' '))).id,
+    artist: artist && (await findOne(client, 'artists', artist.join(' '), 'read')).id,
+    genre: genre && (await findOne(client, 'genres', genre.join(' '), 'read')).id,
   };
 }
 
@@ -77,7 +77,7 @@ export async function artists(words: readonly string[], options: ListOptions): P
   const limit = limitOf(options);
   const client = await Client.any(dataFolder(options));
   const computer = await computerId(client, options.computer);
-  await show(client, 'artists', await list(client, 'artists', { q: asked, computer }, limit), artistTable, {
+  await show(client, 'artists', await search(client, 'artists', { q: asked, computer }, limit), artistTable, {
     asked,
     ...options,
   });

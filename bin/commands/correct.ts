@@ -53,7 +53,7 @@ export async function correct(
         ? "--undo reverts all your edits and can't be combined with new ones"
         : `specify what to change, for example: ${program} edit ${words.join(' ')} --title …`,
     );
-  const { songs } = await selectSongs(client, { words, album: undefined, artist: undefined, all: false });
+  const { songs } = await selectSongs(client, { words, album: undefined, artist: undefined, all: false }, 'change');
   if (songs.length > HTTP_SONGS_MAX)
     throw new PeerError(
       'BAD_USAGE',

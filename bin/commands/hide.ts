@@ -33,7 +33,7 @@ function kindIn(options: HideOptions): Kind | undefined {
 
 function find(client: Client, kind: Kind, asked: string, profile: string): Promise<Pick<Hidden, 'id' | 'name'>> {
   if (kind === 'computer') return findComputer(client, asked, [({ forgotten }) => !forgotten]);
-  return kind === 'playlist' ? findPlaylist(client, asked, profile) : findOne(client, `${kind}s`, asked);
+  return kind === 'playlist' ? findPlaylist(client, asked, profile) : findOne(client, `${kind}s`, asked, 'change');
 }
 
 export async function hide(words: readonly string[], options: HideOptions): Promise<void> {

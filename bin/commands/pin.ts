@@ -69,7 +69,7 @@ async function pinCollection(words: readonly string[], options: PinOptions, pinn
   const [kind = 'likes', asked, profile] = [kindIn(words, options), words.join(' '), profileOf(options)];
   const client = await Client.local(dataFolder(options));
   const finders = {
-    album: async () => (await findOne(client, 'albums', asked)).id,
+    album: async () => (await findOne(client, 'albums', asked, 'change')).id,
     playlist: async () => (await findPlaylist(client, asked, profile)).id,
     likes: async () => findProfile(await client.api('GET /api/profiles'), profile)?.id ?? comparable(profile),
   };

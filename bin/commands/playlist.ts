@@ -97,7 +97,11 @@ export async function add(
     (album ?? artist)
       ? { playlist: await findPlaylist(client, typed.join(' '), profile, 'edit'), words: [] }
       : await findPlaylistAndWords(client, typed, profile);
-  const { songs } = await selectSongs(client, { words, album: album?.join(' '), artist: artist?.join(' '), all });
+  const { songs } = await selectSongs(
+    client,
+    { words, album: album?.join(' '), artist: artist?.join(' '), all },
+    'change',
+  );
   const items: string[] = [];
   let acknowledged: WrittenJson['acknowledged'] = 'replicated';
   for (let i = 0; i < songs.length; i += HTTP_SONGS_MAX) {

@@ -71,6 +71,28 @@ export async function list<Kind extends keyof Lists>(
   }
 }
 
+/** Like `list`, but forgives typos and a space more or less in the name of an album or artist. */
+export async function search<Kind extends keyof Lists>(
+  client: Client,
+  kind: Kind,
+  query: Query<Kind>,
+  limit: number,
+): Promise<Listed<Lists[Kind]>> {
+  if (kind === 'genres' || !query.q) return list(client, kind, query, limit);
+
+  try {
+    return await list(client, kind, { ...query, respell: true }, limit);
+  } catch (error) {
+    // Release 0.8 and earlier only find names as they are typed.
+    if (error instanceof PeerError && error.message.includes('unknown parameter respell'))
+      return list(client, kind, query, limit);
+    throw error;
+  }
+}
+
+/** A command that reads or plays may use a respelled name. One that changes something only suggests it. */
+export type Purpose = 'read' | 'change';
+
 /** Album, artist or genre of this id, or else the one whose name fits the words best. Others that fit as well are named on
  *  stderr.
  *  @param query narrows the list
@@ -79,14 +101,22 @@ export async function findOne<Kind extends keyof Lists>(
   client: Client,
   kind: Kind,
   words: string,
+  purpose: Purpose,
   query: Query<Kind> = {},
 ): Promise<Lists[Kind]> {
   const one = SINGULAR[kind];
   if (isIdOf(kind, words)) return READERS[kind].byId(client, words);
   if (words.trim() === '') throw new PeerError('BAD_USAGE', `the ${one} name is empty`);
-  const { best, others } = bestNameMatch((await list(client, kind, { ...query, q: words }, CANDIDATES)).items, words);
-  if (best === undefined)
-    throw new PeerError('NOT_FOUND', printable(`no ${one} matches '${words}'${await emptyLibraryHint(client)}`));
+
+  const bestOf = async (find: typeof list) =>
+    bestNameMatch((await find(client, kind, { ...query, q: words }, CANDIDATES)).items, words);
+  const { best, others } = await bestOf(purpose === 'read' ? search : list);
+  if (best === undefined) {
+    const meant = purpose === 'change' ? (await bestOf(search)).best : undefined;
+    const hint = meant ? `; did you mean '${meant.name}'?` : await emptyLibraryHint(client);
+    throw new PeerError('NOT_FOUND', printable(`no ${one} matches '${words}'${hint}`));
+  }
+
   if (others.length > 0) {
     const named = others.slice(0, OTHERS_NAMED).map(nameAndArtist);
     const more = others.length > named.length ? ` and ${others.length - named.length} more` : '';

@@ -4,7 +4,7 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { Client } from '../client.ts';
 import { pageSource, searchSource, type Source } from '../player/queue-source.ts';
-import { findOne, isIdOf } from './albums.ts';
+import { findOne, isIdOf, type Purpose } from './albums.ts';
 import { chooseSongs, looksLikeSongId, SONGS_MAX } from './songs.ts';
 
 export interface SongRequest {
@@ -24,13 +24,17 @@ export interface Selection {
 }
 
 /** @throws PeerError NOT_FOUND, BAD_USAGE */
-export async function selectSongs(client: Client, { words, album, artist, all }: SongRequest): Promise<Selection> {
+export async function selectSongs(
+  client: Client,
+  { words, album, artist, all }: SongRequest,
+  purpose: Purpose,
+): Promise<Selection> {
   if (album === undefined && artist === undefined) return selectByWords(client, words, { all });
   if (words.length > 0)
     throw new PeerError('BAD_USAGE', "search terms and IDs can't be combined with --album or --artist");
-  const person = artist === undefined ? undefined : await findOne(client, 'artists', artist);
+  const person = artist === undefined ? undefined : await findOne(client, 'artists', artist, purpose);
   if (album === undefined) return selectArtist(client, person as ArtistJson);
-  const { id } = await findOne(client, 'albums', album, person ? { artist: person.id } : {});
+  const { id } = await findOne(client, 'albums', album, purpose, person ? { artist: person.id } : {});
   return selectAlbum(client, id);
 }
 

@@ -54,7 +54,7 @@ async function chooseMusic(client: Client, profile: string, options: AddOptions)
   if (!kind) return 'library';
   const asked = options[kind]?.join(' ') ?? '';
   if (kind === 'playlist') return `playlist:${(await findPlaylist(client, asked, profile)).id}`;
-  if (kind === 'album') return `album:${(await findOne(client, 'albums', asked)).id}`;
+  if (kind === 'album') return `album:${(await findOne(client, 'albums', asked, 'change')).id}`;
   const mixes = kind === 'mix' ? (await client.api('GET /api/mixes', { query: { profile } })).mixes : undefined;
   const all = mixes?.map(({ key, title }) => ({ id: key, name: title })) ?? (await client.api('GET /api/stations'));
   const matches = all.filter(({ name }) => comparable(name).includes(comparable(asked)));

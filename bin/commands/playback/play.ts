@@ -35,7 +35,11 @@ export async function play(
     if (words.length === 0 && !album && !artist) return takeTo(client, { on: device, profile, yes });
   }
   const names = { album: album?.join(' '), artist: artist?.join(' ') };
-  const { songs, source } = await selectSongs(client, { words, ...names, all: shuffle && output === undefined });
+  const { songs, source } = await selectSongs(
+    client,
+    { words, ...names, all: shuffle && output === undefined },
+    'read',
+  );
   const [first, another] = songs;
   if (!first) throw new PeerError('NOT_FOUND', 'no songs to play');
   if (another && (output ?? options.file) !== undefined) {

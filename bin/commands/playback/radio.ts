@@ -75,10 +75,10 @@ async function beginning(
     return { id: `pl-${id}`, name };
   }
   const [kind] = kinds;
-  if (kind !== undefined) return findOne(client, kind, (named[kind] ?? []).join(' '));
+  if (kind !== undefined) return findOne(client, kind, (named[kind] ?? []).join(' '), 'read');
   const text = words.join(' ');
   const kindOfId = (['albums', 'artists', 'genres'] as const).find((one) => isIdOf(one, text));
-  return kindOfId ? findOne(client, kindOfId, text) : oneSong(client, words);
+  return kindOfId ? findOne(client, kindOfId, text, 'read') : oneSong(client, words);
 }
 
 async function oneSong(client: Client, words: readonly string[]): Promise<Named> {

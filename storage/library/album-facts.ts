@@ -12,6 +12,7 @@ import type { Genre } from './genres.ts';
 import { editionMarkOf } from './grouping/editions.ts';
 import { mostUsed, tally } from '../../lib/music/most-used.ts';
 import { splitDisc } from '../../lib/music/names.ts';
+import { type ReleaseDates, releaseDayIn } from '../../lib/music/release-day.ts';
 import { type AlbumId, albumIdOf, editionIdOf, OTHER_SONGS, VARIOUS_ARTISTS } from './names.ts';
 import { COLUMN } from './table/columns.ts';
 import { NAMED } from './table/named-rows.ts';
@@ -37,6 +38,7 @@ export function describeAlbum(album: Album): void {
   const { artist, mainArtist, year, addedSeconds, addedBy, cover } = factsOf(songs);
   const genres = songs[0]?.cell(COLUMN.genres) ?? 0;
   rows.set(row, NAMED.year, year);
+  rows.set(row, NAMED.releaseDay, isOthers ? 0 : releaseDayIn(year, releaseDatesOf(songs.flatMap(withVersions))));
   rows.set(row, NAMED.addedSeconds, addedSeconds);
   rows.set(row, NAMED.addedBy, columns.peers.find(addedBy ?? ''));
   rows.set(row, NAMED.cover, columns.covers.find(cover));
@@ -59,13 +61,25 @@ export function totalsOf(songs: Iterable<LibrarySong>): AlbumTotals {
   const genres = new Set<Genre>();
   let durationMs = 0;
   let sizeBytes = 0;
-  for (const song of [...songs].sort((a, b) => a.place - b.place || (a.id < b.id ? -1 : 1))) {
+  for (const song of [...songs].sort((a, b) => a.disc - b.disc || a.position - b.position || (a.id < b.id ? -1 : 1))) {
     for (const { of } of albumArtistsOf(song)) artists.add(of);
     for (const { of } of song.genres) genres.add(of);
     for (const encoding of withVersions(song)) sizeBytes += encoding.sizeBytes;
     durationMs += song.durationMs;
   }
   return { durationMs, sizeBytes, artists, genres };
+}
+
+/** The dates that most of an album's encodings have. */
+export function releaseDatesOf(encodings: readonly LibrarySong[]): ReleaseDates {
+  const releases = new Map<string, number>();
+  const originals = new Map<string, number>();
+  for (const { albumTags } of encodings) {
+    tally(releases, albumTags.releaseDate);
+    tally(originals, albumTags.originalReleaseDate);
+  }
+
+  return { releaseDate: mostUsed(releases) || undefined, originalReleaseDate: mostUsed(originals) || undefined };
 }
 
 function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {

@@ -18,13 +18,15 @@ function byArtist(a: Album, b: Album): number {
   return artists.described(rowB).compareSorts(rowA, rowB);
 }
 
-export const oldestFirst = (a: Album, b: Album): number => a.year - b.year || byName(a, b);
+export const byDate = (a: Album, b: Album): number => a.year - b.year || a.releaseDay - b.releaseDay;
+
+export const oldestFirst = (a: Album, b: Album): number => byDate(a, b) || byName(a, b);
 
 export const ALBUM_ORDERS: Readonly<Record<AlbumOrder, (a: Album, b: Album) => number>> = {
   artist: (a, b) => byArtist(a, b) || oldestFirst(a, b),
   name: byName,
   newest: (a, b) => b.addedSeconds - a.addedSeconds || byName(a, b),
-  year: (a, b) => b.year - a.year || byName(a, b),
+  year: (a, b) => byDate(b, a) || byName(a, b),
 };
 
 /** More than any list has albums. A key and an index below it still fit into one number. */

@@ -12,6 +12,13 @@ function guessedIn({ details: { guessed } }: FileDescription, filled: number): n
   return fields > 0 ? fields : filled === 1 ? 1 : 0;
 }
 
+/** Releases up to 0.8 don't read "Part 2" as a disc. The time of a copy must not decide which reading of a file is
+ *  shown, or an album would be made of both. */
+function compareReadings(a: FileDescription, b: FileDescription): number {
+  const hasDiscFromPath = ({ details }: FileDescription): number => Number(details.guessed.includes('disc'));
+  return a.file === b.file ? hasDiscFromPath(b) - hasDiscFromPath(a) : 0;
+}
+
 /** @returns a negative number if `a` is more complete: by tagged fields, then guessed fields, then the latest edit */
 export function compareCompleteness(a: FileDescription, b: FileDescription): number {
   const filledA = filledIn(a);
@@ -23,6 +30,7 @@ export function compareCompleteness(a: FileDescription, b: FileDescription): num
     guessedB - guessedA ||
     // Releases before 0.4 describe the same file without its version.
     Math.sign(b.details.trackVersion.length) - Math.sign(a.details.trackVersion.length) ||
+    compareReadings(a, b) ||
     b.details.changedMs - a.details.changedMs;
   if (difference !== 0) return difference;
   const [textA, textB] = [a, b].map(({ file, tags }) => file + JSON.stringify(tags)) as [string, string];

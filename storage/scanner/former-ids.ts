@@ -4,7 +4,7 @@ import { FORMER_ALBUMS_MAX, TAG_VALUES_MAX } from '../../lib/limits.ts';
 import type { FileDetails } from '../../lib/music/file-details.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { splitDisc } from '../../lib/music/names.ts';
-import { albumIdOf, artistIdOf, VARIOUS_ARTISTS } from '../library/names.ts';
+import { albumIdOf, artistIdOf, otherSongsIdOf, VARIOUS_ARTISTS } from '../library/names.ts';
 
 type Described = Pick<FileDescription, 'tags' | 'details'>;
 
@@ -33,6 +33,12 @@ function artistsOf(file: Described): string[] {
   return names.filter((name) => name !== '').map((name) => digitsOf(artistIdOf(name)));
 }
 
+/** A song that had no album was among its artist's other songs, until this version found an album in its path. */
+const otherSongsOf = (before: Described, after: Described): string[] =>
+  before.tags.album === '' && after.details.guessed.includes('album')
+    ? [digitsOf(otherSongsIdOf(artistIdOf(songArtistsOf(before)[0] as string)))]
+    : [];
+
 const without = (ids: readonly string[], current: readonly string[]): string[] =>
   [...new Set(ids)].filter((id) => !current.includes(id));
 
@@ -45,8 +51,9 @@ export function formerIdsOf({
   readonly after: Described;
 }): Pick<FileDetails, 'formerAlbums' | 'formerArtists'> {
   const { formerAlbums, formerArtists } = before.details;
+  const albums = [...albumsOf(before), ...otherSongsOf(before, after), ...formerAlbums];
   return {
-    formerAlbums: without([...albumsOf(before), ...formerAlbums], albumsOf(after)).slice(0, FORMER_ALBUMS_MAX),
+    formerAlbums: without(albums, albumsOf(after)).slice(0, FORMER_ALBUMS_MAX),
     formerArtists: without([...artistsOf(before), ...formerArtists], artistsOf(after)).slice(0, TAG_VALUES_MAX),
   };
 }

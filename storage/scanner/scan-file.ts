@@ -32,7 +32,7 @@ import { video } from './formats/refusals.ts';
 import { refuseUnsupported } from './formats/unsupported.ts';
 import { nameNumbersOf } from './tags/name-numbers.ts';
 import { type ParsedTags, parseTags } from './tags/parse-tags.ts';
-import { DISC } from './tags/path-words.ts';
+import { DISC, PART } from './tags/path-words.ts';
 import { silenceOf } from './tags/silence.ts';
 import { lyricsInTags } from './tags/tag-lyrics.ts';
 import { saySomething, tagsOf, TagTexts } from './tags/tags.ts';
@@ -159,7 +159,7 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
         ...(layout.container === 'mp4' && /^[ae]c-3$/.test(codec) && { channels: dolbyChannels(source) ?? 0 }),
         ...(cover?.place === 'tags' && coverFile && { unusedCover: coverFile.id }),
         addedMs: cameMs(before),
-        folder: albumFolderId(path),
+        folder: albumFolderId(path, tags.disc),
         formerAlbums: [],
         formerArtists: [],
         chapters: chaptersOf(file, parsed, texts.native, durationMs),
@@ -231,9 +231,12 @@ export async function readNamingTags(source: ByteSource, untitled: string): Prom
 }
 
 /** Equal for the discs of an album, each in a folder of its own. */
-function albumFolderId(path: string): string {
+function albumFolderId(path: string, disc: number): string {
   const folder = dirname(path);
-  return contentId('folder', DISC.test(basename(folder)) ? dirname(folder) : folder);
+  // A part that isn't read as that disc is an album of its own, or has several discs.
+  const part = PART.exec(basename(folder))?.[1];
+  const isDisc = part === undefined ? DISC.test(basename(folder)) : Number(part) === disc;
+  return contentId('folder', isDisc ? dirname(folder) : folder);
 }
 
 /** When a file came to this disk. Some file systems do not know, and say 0 or the time of the last change. */

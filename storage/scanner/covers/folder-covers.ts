@@ -13,6 +13,7 @@ import {
   keyBeforeBrackets,
   GENERIC_FOLDERS,
   MIXED_FOLDERS,
+  PART,
   UNKNOWN_ALBUM,
   UNKNOWN_ARTIST,
   VARIOUS,
@@ -160,8 +161,9 @@ export class FolderCovers {
     const own = this.#pictures;
     const parent = DISC.test(basename(this.#folder)) ? dirname(this.#folder) : undefined;
     const box = parent === undefined ? undefined : await Pictures.in(parent);
-    // The cover of a box set outranks those of its discs. "Music/CD 1" is not part of a box set.
-    const isBoxSet = parent !== undefined && !isGeneralFolder(parent);
+    // The cover of a box set outranks those of its discs. "Music/CD 1" is not part of a box set, and "Part 2" may
+    // be an album in its artist's folder.
+    const isBoxSet = parent !== undefined && !isGeneralFolder(parent) && !PART.test(basename(this.#folder));
     if (own.isEmpty && (box?.isEmpty ?? true)) return;
 
     if (box && isBoxSet) yield* box.standard();

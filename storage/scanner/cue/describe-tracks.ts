@@ -13,6 +13,7 @@ import { isTrackNumber } from '../tags/guess-tags.ts';
 import { isUnknownArtist, keyBeforeBrackets, UNKNOWN_ALBUM } from '../tags/path-words.ts';
 import { loudness } from '../tags/tag-gains.ts';
 import { genresOf } from '../tags/tags.ts';
+import { isNumberedCd } from '../tags/unknown-cd.ts';
 import type { CueFields, CueFile, CueSheet, CueTrack } from './sheet.ts';
 
 export const framesToMs = (frames: number): number => Math.round((frames * 1000) / CUE_FRAMES_PER_SECOND);
@@ -30,6 +31,17 @@ function textIn(value: string | undefined, isPlaceholder: (text: string) => bool
 
 const isUnknownAlbum = (name: string): boolean =>
   UNKNOWN_ALBUM.has(keyBeforeBrackets(name)) || /^unknown title$/i.test(name);
+
+/** What rippers call the image of any CD. */
+const NAMELESS_IMAGE = /^(?:(?:cd ?)?image|range|audio ?cd|unknown(?: title| album.*)?)$/i;
+
+/** The album's name where neither the sheet nor the tags have one. The title of a whole disc is that of its album. */
+function guessAlbum({ album }: CueTrack, { tags, details }: FileDescription): string {
+  const fromFolder = details.guessed.includes('title') && !isUnknownAlbum(tags.album) ? tags.album : '';
+  const name = fromFolder || tags.title;
+  const placeholders = [cleanText(album['TITLE']).normalize('NFC'), tags.album];
+  return (NAMELESS_IMAGE.test(name) && placeholders.find(isNumberedCd)) || name;
+}
 
 export const titleOf = ({ fields }: CueTrack): string => textIn(fields['TITLE'], isTrackNumber);
 
@@ -59,8 +71,7 @@ function tagsOf(track: CueTrack, whole: FileDescription, fileName: string): { ta
   const tags = {
     title: stated.title || `Track ${String(track.number).padStart(2, '0')}`,
     artist: stated.artist || file.artist,
-    // The title of a whole disc is the name of its album.
-    album: stated.album || (details.guessed.includes('title') && file.album) || file.title,
+    album: stated.album || guessAlbum(track, whole),
     albumArtist: stated.albumArtist || (stated.artist === '' ? file.albumArtist : ''),
     track: stated.track,
     disc: stated.disc || file.disc || numberIn(DISC_IN_NAME.exec(fileName)?.[1], 99),

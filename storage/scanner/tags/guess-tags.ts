@@ -11,6 +11,7 @@ import {
   isFileAnnotation,
   keyBeforeBrackets,
   GENERIC_FOLDERS,
+  PART,
   UNKNOWN_ALBUM,
   UNKNOWN_ARTIST,
   VARIOUS,
@@ -121,18 +122,30 @@ interface Place {
   readonly says: number;
 }
 
+/** Reads a folder such as "Part 2" as a disc of the album above it, if that folder names one. */
+function placeOfPart(path: readonly string[]): Place | undefined {
+  const disc = Number(PART.exec(clean(path.at(-1) ?? '', isFileAnnotation))?.[1] ?? 0);
+  const whole = disc > 0 ? placeOf(path.slice(0, -1)) : undefined;
+  if (!whole?.album) return undefined;
+
+  // A single folder above may be the artist as well as the album, and releases up to 0.8 took it for the artist.
+  return { ...whole, artist: whole.artist || whole.album, disc, says: ON_ALBUM };
+}
+
+const discIn = (text: string): string | undefined => (PART.test(text) ? undefined : DISC.exec(text)?.[1]);
+
 function placeOf(path: readonly string[]): Place {
   let disc = 0;
   let year = 0;
   const takeNumber = (text: string): boolean => {
-    const discFound = DISC.exec(text)?.[1];
+    const discFound = discIn(text);
     const yearFound = YEAR.exec(text)?.[1];
     disc = Number(discFound ?? disc);
     year = Number(yearFound ?? year);
     return (discFound ?? yearFound) !== undefined;
   };
   const names = path.map((name) => clean(name, isFileAnnotation)).filter((name) => name !== '');
-  if (DISC.test(names.at(-1) ?? '')) takeNumber(names.pop() as string);
+  if (discIn(names.at(-1) ?? '')) takeNumber(names.pop() as string);
   const folders = names
     .map((name) => ({ name, key: keyBeforeBrackets(name) }))
     .filter(({ key }) => !GENERIC_FOLDERS.has(key));
@@ -268,11 +281,12 @@ function settle(place: Place, { isNumbered, artists, artist }: FolderNames): Pla
   return isArtist ? { ...place, artist: place.album, album: '' } : { ...place, artist };
 }
 
-/** @param names the naming pattern of all music files in the folder */
-export function guessTags(path: string, names: FolderNames): Guess {
+/** @param names the naming pattern of all music files in the folder
+ *  @param partsAreDiscs false if the tags show that a folder such as "Part 2" is a whole album */
+export function guessTags(path: string, names: FolderNames, { partsAreDiscs = true } = {}): Guess {
   const folders = path.split(/[\\/]/);
   const file = folders.pop() as string;
-  const place = settle(placeOf(folders), names);
+  const place = settle((partsAreDiscs && placeOfPart(folders)) || placeOf(folders), names);
   const own = readName(nameOf(file), place, names.numbers);
 
   const album = own.album || place.album;

@@ -16,8 +16,14 @@ export const GENERIC_FOLDERS = keys(
 export const MIXED_FOLDERS = keys(
   'singles, tracks, mixed, miscellaneous, other, others, random, inbox, varios, divers, sonstiges, разное',
 );
-/** The folder of one disc of an album: "CD1", "Disc.2", "CD 4 - Live", but not "Disco 80s". */
-export const DISC = /^(?:cd|dis[ck]|disque|disco(?! ?[5-9]\d)|диск)(?:[ .#_-]| - )?(\d{1,2})(?!\d)/i;
+const DISC_NUMBER = /(?:[ .#_-]| - )?(\d{1,2})(?!\d)/.source;
+const PART_WORDS = 'part|teil|partie|parte|deel';
+/** The folder of one disc of an album: "CD1", "Disc.2", "CD 4 - Live", "Part 2", but not "Disco 80s". */
+export const DISC = new RegExp(`^(?:cd|dis[ck]|disque|disco(?! ?[5-9]\\d)|диск|${PART_WORDS})${DISC_NUMBER}`, 'i');
+/** Those disc folders whose name may also be that of a whole album. */
+export const PART = new RegExp(`^(?:${PART_WORDS})${DISC_NUMBER}`, 'i');
+/** Matches the album "Dome, Part 2". */
+export const PART_IN_NAME = new RegExp(`(?<!\\p{L})(?:${PART_WORDS}|pt\\.?)${DISC_NUMBER}`, 'iu');
 /** Genre folders that group artists. Directly above a song, the same word is an album: Queen made one called "Jazz". */
 export const GENRES = keys(
   'rock, pop, jazz, blues, metal, punk, folk, country, classical, klassik, classique, electronic, techno, house, hip hop, rap, soul, reggae, indie',
@@ -25,9 +31,12 @@ export const GENRES = keys(
 export const UNKNOWN_ARTIST = keys(
   'unknown artist, unknown, unbekannter künstler, unbekannter interpret, artiste inconnu, artista desconocido, artista sconosciuto, неизвестный исполнитель',
 );
-export const UNKNOWN_ALBUM = keys(
-  'unknown album, unbekanntes album, album inconnu, álbum desconocido, album sconosciuto, неизвестный альбом, unsorted, unsortiert, non album',
+const UNKNOWN_CD = keys(
+  'unknown album, unbekanntes album, album inconnu, álbum desconocido, album sconosciuto, неизвестный альбом',
 );
+export const UNKNOWN_ALBUM: ReadonlySet<string> = new Set([...UNKNOWN_CD, ...keys('unsorted, unsortiert, non album')]);
+/** Whether this is a ripper's name for a CD that it didn't recognise. */
+export const isUnknownCd = (name: string): boolean => UNKNOWN_CD.has(keyBeforeBrackets(name));
 export const isUnknownArtist = (name: string): boolean => UNKNOWN_ARTIST.has(keyBeforeBrackets(name));
 /** The album artist of a compilation, as iTunes and most players write it. */
 export const VARIOUS_ARTISTS = 'Various Artists';

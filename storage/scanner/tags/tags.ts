@@ -11,7 +11,8 @@ import { distinct, NativeTags, SLASHED, WITHOUT_ENCODING } from './native-tags.t
 import type { ParsedTags } from './parse-tags.ts';
 import { isBy, isUnknownArtist, keyBeforeBrackets, UNKNOWN_ALBUM, VARIOUS_ARTISTS } from './path-words.ts';
 import { datesOf } from './tag-dates.ts';
-import { type FileNames, positionInPath, positionInTags } from './track-numbers.ts';
+import { type FileNames, hasDefaultDisc, partOf, positionInPath, positionInTags } from './track-numbers.ts';
+import { unknownCdOf } from './unknown-cd.ts';
 import { titleWithVersion } from '../../library/names.ts';
 import { trackVersionOf } from './extended-details.ts';
 
@@ -95,7 +96,7 @@ function guessBeside(said: Omit<Tags, 'genre'>, names: FileNames): Guess {
 
 function guessNames(said: Omit<Tags, 'genre'>, { name, folder }: FileNames): Guess {
   if (said.title !== '' && said.artist !== '' && said.album !== '') return NO_GUESS;
-  const guess = guessTags(name, folder.songNames);
+  const guess = guessTags(name, folder.songNames, { partsAreDiscs: partOf(name, said) > 0 });
   if (said.album === '' && said.artist === '') return guess;
   // Folders are believed about the album only where they agree about the artist: a tagged single lies in any folder.
   const owner = guess.albumArtist || guess.artist;
@@ -144,14 +145,16 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
     year: datesOf(texts.native).year,
   };
   const guess = guessBeside(said, names);
+  // "Track 1" is still better than the name of a file, unless that name is a numbered song's.
+  const shownTitle = said.title || (guess.track === 0 && title) || guess.title;
+  const part = said.album === '' ? 0 : partOf(names.name, said);
   const shown = {
-    // "Track 1" is still better than the name of a file, unless that name is a numbered song's.
-    title: said.title || (guess.track === 0 && title) || guess.title,
+    title: shownTitle,
     artist: said.artist || guess.artist,
-    album: said.album || guess.album,
+    album: said.album || guess.album || unknownCdOf({ tag: texts.first('album'), title: shownTitle, path: names.name }),
     albumArtist: said.albumArtist || (common.compilation === true ? VARIOUS_ARTISTS : guess.albumArtist),
     track: said.track || guess.track,
-    disc: said.disc || guess.disc,
+    disc: (hasDefaultDisc(parsed, texts.native) && part) || said.disc || guess.disc || part,
     year: said.year || guess.year,
   };
   return {

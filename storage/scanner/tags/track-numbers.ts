@@ -1,9 +1,10 @@
 // A song's disc and track, where the tags have no plain numbers: sides of records, and numbers in the path.
-import { isSame } from '../../../lib/music/fold.ts';
+import { isSame, keyOf } from '../../../lib/music/fold.ts';
 import { cleanNumber } from './clean-text.ts';
 import { discOfFolder, type FolderNames, guessTags } from './guess-tags.ts';
 import { type NativeTags, tagNames } from './native-tags.ts';
 import type { ParsedTags } from './parse-tags.ts';
+import { isBy, PART, PART_IN_NAME } from './path-words.ts';
 
 export interface Position {
   /** 0 when unknown, as is the track. */
@@ -46,6 +47,23 @@ export function positionInTags({ common }: ParsedTags, tags: NativeTags, path: s
   return { disc, track: cleanNumber(common.track?.no, 9_999) };
 }
 
+/** The disc that a folder such as "Part 2" stands for. It is 0 if the tags show that the folder holds a whole album. */
+export function partOf(path: string, { artist, album }: { readonly artist: string; readonly album: string }): number {
+  const [, folder = '', above = ''] = path.split(/[\\/]/).reverse();
+  const part = Number(PART.exec(folder)?.[1] ?? 0);
+  if (part === 0) return 0;
+  if (album === '') return artist !== '' && isBy(artist, above) ? 0 : part;
+
+  // "Part 2 - The Return" is one book of a series if its album is "The Return".
+  const namesAlbum = (name: string): boolean => keyOf(name).includes(keyOf(album));
+  const isWholeAlbum = Number(PART_IN_NAME.exec(album)?.[1]) === part || (namesAlbum(folder) && !namesAlbum(above));
+  return isWholeAlbum ? 0 : part;
+}
+
+/** Whether the tags say "disc 1" and know of no other, as many programs write by default. */
+export const hasDefaultDisc = ({ common: { disk } }: ParsedTags, tags: NativeTags): boolean =>
+  disk?.no === 1 && (disk.of ?? 1) <= 1 && sideOf(tags) === '';
+
 /** What the path says about the position of a song whose tags name its album. */
 export function positionInPath(said: Position & { readonly title: string }, { name, folder }: FileNames): Position {
   const stem = name.replace(/^.*[\\/]|\.[^.]*$/g, '');
@@ -54,6 +72,6 @@ export function positionInPath(said: Position & { readonly title: string }, { na
   const names = folder.songNames;
   // The number in "5. Sinfonie" belongs to the title, unless the files around it are numbered.
   if (isSame(stem, said.title) && !names.numbers.has('01')) return byFolder;
-  const { disc, track } = guessTags(name, names);
+  const { disc, track } = guessTags(name, names, { partsAreDiscs: false });
   return said.track === 0 || said.track === track ? { disc, track } : byFolder;
 }

@@ -272,12 +272,19 @@ t.test('the words of a ripper that knows no names are no tags', async (t) => {
   t.strictSame(await shown('Track 01.flac', { ...tags, TITLE: 'Track 1' }), [
     'Track 01',
     '',
+    tags.ALBUM,
     '',
-    '',
-    'title track',
+    'title album track',
     '',
   ]);
-  t.strictSame(await shown('x7.flac', { ...tags, TITLE: 'Track 1' }), ['Track 1', '', '', '', 'title', '']);
+  t.strictSame(await shown('x7.flac', { ...tags, TITLE: 'Track 1' }), [
+    'Track 1',
+    '',
+    tags.ALBUM,
+    '',
+    'title album',
+    '',
+  ]);
   for (const TITLE of ['Track', 'Track 1 - Boats', 'Soundtrack 1', 'Titel 3 Mal']) {
     t.strictSame(
       await shown('Nora Feld/Blue Hour/01.flac', { TITLE, ARTIST: 'Unknown Mortals', ALBUM: 'Unknown Pleasures' }),

@@ -9,14 +9,13 @@ import {
   withVersions,
 } from './album-artist-genre.ts';
 import type { Genre } from './genres.ts';
-import { editionMarkOf } from './grouping/editions.ts';
+import { formerAlbumIdsOf } from './former-album-ids.ts';
 import { mostUsed, tally } from '../../lib/music/most-used.ts';
 import { splitDisc } from '../../lib/music/names.ts';
 import { type ReleaseDates, releaseDayIn } from '../../lib/music/release-day.ts';
-import { type AlbumId, albumIdOf, editionIdOf, OTHER_SONGS, VARIOUS_ARTISTS } from './names.ts';
+import { OTHER_SONGS } from './names.ts';
 import { COLUMN } from './table/columns.ts';
 import { NAMED } from './table/named-rows.ts';
-import { isInMergedAlbum, versionMarksOf } from './grouping/versions.ts';
 
 /** Fills an album's row. */
 export function describeAlbum(album: Album): void {
@@ -29,6 +28,7 @@ export function describeAlbum(album: Album): void {
     },
   } = album;
   const songs = [...album.songs];
+  const encodings = isOthers ? [] : songs.flatMap(withVersions);
   const names = new Map<string, number>();
   const sorts = new Map<string, number>();
   for (const { albumTags } of isOthers ? [] : songs) {
@@ -38,7 +38,7 @@ export function describeAlbum(album: Album): void {
   const { artist, mainArtist, year, addedSeconds, addedBy, cover } = factsOf(songs);
   const genres = songs[0]?.cell(COLUMN.genres) ?? 0;
   rows.set(row, NAMED.year, year);
-  rows.set(row, NAMED.releaseDay, isOthers ? 0 : releaseDayIn(year, releaseDatesOf(songs.flatMap(withVersions))));
+  rows.set(row, NAMED.releaseDay, releaseDayIn(year, releaseDatesOf(encodings)));
   rows.set(row, NAMED.addedSeconds, addedSeconds);
   rows.set(row, NAMED.addedBy, columns.peers.find(addedBy ?? ''));
   rows.set(row, NAMED.cover, columns.covers.find(cover));
@@ -48,7 +48,7 @@ export function describeAlbum(album: Album): void {
     name: isOthers ? OTHER_SONGS : mostUsed(names),
     sortName: mostUsed(sorts),
     artist,
-    formerIds: isOthers ? [] : formerIdsOf(album.id, songs),
+    formerIds: formerAlbumIdsOf(album.id, encodings),
   });
 }
 
@@ -117,33 +117,4 @@ function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {
     addedBy: last?.addedBy,
     cover: mostUsed(covers),
   };
-}
-
-/** The ids that an album had before its tags were corrected, while it shared its name with another album, while its
- *  discs were separate albums, and while too few of its songs were known to tell its artist. */
-function formerIdsOf(id: AlbumId, songs: readonly LibrarySong[]): readonly AlbumId[] {
-  const ids = new Set<AlbumId>();
-  const artists = new Set<string>();
-  const names = new Set<string>();
-  const marks = new Set<string>();
-  let base = id;
-  for (const song of songs.flatMap(withVersions)) {
-    const { albumTags, albumCredit, credit } = song;
-    const name = splitDisc(albumTags.name).album;
-    for (const former of albumTags.former ?? []) ids.add(`al-${former}` as AlbumId);
-    if (artists.size === 0) base = albumIdOf(albumCredit.text, name);
-    artists.add(albumCredit.text);
-    names.add(name).add(albumTags.name);
-    for (const version of versionMarksOf(song)) marks.add(editionMarkOf(song) + version);
-    // Editions with the same mark are named after their first songs.
-    if ((id !== base || isInMergedAlbum(song)) && song.cell(COLUMN.track) === 1)
-      for (const detail of [song.id, song.titleHash]) marks.add(`${editionMarkOf(song)} ${detail}`);
-    const [own = ''] = credit.names;
-    if (!song.namesAlbumArtist && own !== '' && own !== albumCredit.text) artists.add(own).add(VARIOUS_ARTISTS);
-  }
-  const bases = [base, ...ids];
-  for (const artist of artists) for (const name of names) ids.add(albumIdOf(artist, name));
-  for (const one of bases) for (const mark of marks) ids.add(editionIdOf(one, mark));
-  ids.delete(id);
-  return [...ids];
 }

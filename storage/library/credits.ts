@@ -110,7 +110,8 @@ export class Credits {
       const own = songs + this.albumSongs.get(row) > 0 && credit.ids?.[position - 1];
       if (own && name === artist.row) formerIds.add(namesakeIdOf(artist.id, own));
       // The id that a song had before its credit changed goes to its main artist.
-      if (position === 1 && songs > 0) for (const id of credit.former ?? []) formerIds.add(`ar-${id}`);
+      if (position === 1 && songs + this.albumSongs.get(row) > 0)
+        for (const id of credit.former ?? []) formerIds.add(`ar-${id}`);
     }
     return {
       name: mostUsed(names),

@@ -6,15 +6,14 @@ import { artistIdOf, VARIOUS_ARTISTS } from '../names.ts';
 import { isFirstTrack } from '../search/songs.ts';
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
-import { type Credit, NO_CREDIT } from '../table/shared-tags.ts';
+import { type Credit, NO_CREDIT, VARIOUS_CREDIT } from '../table/shared-tags.ts';
+import { type AlbumVote, hostOf, nameOf } from './duets.ts';
 
-interface FolderSong {
+interface FolderSong extends AlbumVote {
   /** The id of its main artist. */
   readonly singer: string;
   /** The ids of its album artists, or else `singer`. */
   readonly artists: string;
-  readonly credit: Credit;
-  readonly namesAlbumArtist: boolean;
   /** Disc and track in one number; 0 when the track is unknown. */
   readonly place: number;
   readonly titleHash: number;
@@ -32,7 +31,6 @@ const EQUAL_NAMES_MAX = 8;
  *  200. */
 const SONGS_MAX = 2_000;
 
-const VARIOUS: Credit = { text: VARIOUS_ARTISTS, names: [VARIOUS_ARTISTS] };
 const VARIOUS_ID: string = artistIdOf(VARIOUS_ARTISTS);
 
 /** Songs by the ids of their artists. */
@@ -151,7 +149,7 @@ function ownerOf<T extends FolderSong>(groups: readonly Group<T>[]): Credit | un
   const songs = groups.flatMap(([, some]) => some);
   const hasMost = most.length * 2 > songs.length;
   if (hasMost && most.some(isNamed)) return nameOf(most);
-  if (groups.some(([artists]) => artists === VARIOUS_ID)) return VARIOUS;
+  if (groups.some(([artists]) => artists === VARIOUS_ID)) return VARIOUS_CREDIT;
   if (hasMost) return nameOf(most);
   const numbered = songs.filter(({ place }) => place > 0);
   const places = placesOf(numbered);
@@ -163,28 +161,19 @@ function ownerOf<T extends FolderSong>(groups: readonly Group<T>[]): Credit | un
     places.size === recordings &&
     [...places].every((place) => isFirstTrack(place) || places.has(place - 1));
   const named = groups.filter(([, own]) => own.some(isNamed));
-  if (isWhole && groups.length > 1) return named.length === 1 ? nameOf(named[0]?.[1] ?? []) : VARIOUS;
+  if (isWhole && named.length === 1) return nameOf(named[0]?.[1] ?? []);
+
   const isNumberedOnce = places.size * 2 > recordings || recordings === 0;
   // Songs that name their album artist are on no compilation.
-  return groups.length - named.length >= ARTISTS_MIN && isNumberedOnce ? VARIOUS : undefined;
+  const isShared = isWhole || (groups.length - named.length >= ARTISTS_MIN && isNumberedOnce);
+  const host = isNumberedOnce ? hostOf(songs) : undefined;
+  if (!isShared) return host;
+
+  // Releases up to 0.8 listed such an album under Various Artists, whose id apps may have stored.
+  return host ? { ...host, former: [VARIOUS_ID.slice('ar-'.length)] } : VARIOUS_CREDIT;
 }
 
 const isNamed = ({ namesAlbumArtist }: FolderSong): boolean => namesAlbumArtist;
 const recordingOf = ({ place, titleHash }: FolderSong): string => `${place} ${titleHash}`;
 const placesOf = (songs: readonly FolderSong[]): ReadonlySet<number> =>
   new Set(songs.map(({ place }) => place).filter((place) => place > 0));
-
-/** The spelling that most songs use. Album artists go before artists of songs. */
-function nameOf(songs: readonly FolderSong[]): Credit {
-  const counts = new Map<string, number>();
-  const named = songs.filter(isNamed);
-  for (const { credit } of named.length > 0 ? named : songs) {
-    const text = [credit.text, ...credit.names].join('\0');
-    counts.set(text, (counts.get(text) ?? 0) + 1);
-  }
-  const [text = '', ...names] = mostUsed(counts).split('\0');
-  const [ids] = songs
-    .flatMap(({ credit }) => (credit.text === text && credit.ids?.length === names.length ? credit.ids.join() : []))
-    .sort();
-  return { text, names, ids: ids?.split(',') };
-}

@@ -8,6 +8,7 @@ import type { SongTable } from '../table/song-table.ts';
 import { positionCellsOf } from '../track-order.ts';
 import { editionMarkOf, editionsOf } from './editions.ts';
 import { albumCreditsIn, ownAlbumCredit } from './folder-album.ts';
+import { joinedCreditsOf, NAMESAKE_SONGS_MAX } from './scattered-albums.ts';
 import { tracksOf } from './tracks.ts';
 import { versionsOf } from './versions.ts';
 
@@ -15,6 +16,8 @@ export class Grouping {
   readonly #table: SongTable;
   readonly #onTrack: (encodings: readonly LibrarySong[]) => void;
   readonly #folders = new Set<number>();
+  /** Values of `albumAndYear`. */
+  readonly #namesakes = new Set<number>();
   readonly #albums = new Set<number>();
   /** Songs on no album are grouped with those that have the same tags. */
   readonly #singles = new Set<number>();
@@ -35,6 +38,7 @@ export class Grouping {
 
   removing(song: LibrarySong): void {
     this.#folders.add(song.cell(COLUMN.folder));
+    this.#namesakes.add(song.cell(COLUMN.albumAndYear));
     this.#albums.add(song.cell(COLUMN.albumKey));
     if (song.albumTags.name === '') this.#singles.add(song.cell(COLUMN.match));
   }
@@ -43,9 +47,13 @@ export class Grouping {
   *regroup(): Generator<number> {
     for (const folder of drain(this.#folders)) {
       const songs = this.#table.having('folder', folder);
-      for (const [song, credit] of albumCreditsIn(songs)) this.#credit(song, this.#numberOf(credit));
+      for (const [song, credit] of albumCreditsIn(songs)) {
+        this.#setFolderCredit(song, this.#numberOf(credit));
+        this.#namesakes.add(song.cell(COLUMN.albumAndYear));
+      }
       yield songs.length;
     }
+    for (const albumAndYear of drain(this.#namesakes)) yield this.#joinFolders(albumAndYear);
     for (const key of drain(this.#albums)) {
       const songs = this.#table.having('albumKey', key);
       const base = albumIdOfKey(this.#table.columns.texts.at(key));
@@ -63,6 +71,29 @@ export class Grouping {
 
   #numberOf(credit: LibrarySong['credit']): number {
     return this.#table.columns.credits.numberOf(credit);
+  }
+
+  #setFolderCredit(song: LibrarySong, credit: number): void {
+    this.#table.update(song, 'joinedAlbum', 0);
+    this.#table.update(song, 'folderCredit', 0);
+    this.#credit(song, credit);
+  }
+
+  /** Undoes the joins among the albums of one name and year, and makes them anew. @returns the number of entries */
+  #joinFolders(albumAndYear: number): number {
+    for (const song of this.#table.having('joinedAlbum', albumAndYear))
+      this.#setFolderCredit(song, song.cell(COLUMN.folderCredit));
+
+    const songs = this.#table.having('albumAndYear', albumAndYear, NAMESAKE_SONGS_MAX + 1);
+    if (songs.length > NAMESAKE_SONGS_MAX) return songs.length;
+
+    const folderOf = (song: LibrarySong): LibrarySong[] => this.#table.having('folder', song.cell(COLUMN.folder));
+    for (const [song, credit] of joinedCreditsOf(songs, folderOf)) {
+      this.#table.update(song, 'joinedAlbum', albumAndYear);
+      this.#table.update(song, 'folderCredit', song.cell(COLUMN.albumCredit));
+      this.#credit(song, this.#numberOf(credit));
+    }
+    return songs.length;
   }
 
   #credit(song: LibrarySong, credit: number): void {

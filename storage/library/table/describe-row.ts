@@ -126,6 +126,10 @@ export function describeRow(
   cells[COLUMN.fileAlbum] = entry.album;
   const isInFolder = album !== '' && details.folder !== '' && entry.state !== 'image';
   cells[COLUMN.folder] = isInFolder ? columns.texts.numberOf(`${details.folder} ${plainName(album)}`) : 0;
+  if (album !== '' && entry.state !== 'image' && tags.year > 0 && tags.track > 0 && details.tracks >= tags.track) {
+    cells[COLUMN.albumAndYear] = hashOf(`${plainName(album)} ${tags.year}`) || 1;
+    cells[COLUMN.trackTotal] = Math.min(details.tracks, CELL_MAX);
+  }
   cells[COLUMN.nameNumbers] = columns.texts.numberOf(entry.places.nameNumbers);
   cells[COLUMN.allFolders] = columns.texts.numberOf(entry.places.folders);
   cells[COLUMN.format] = columns.formats.numberOf(formatOf(shown));

@@ -58,6 +58,7 @@ export const formatOf = ({ codec, suffix, details }: FileDescription): Format =>
 });
 
 export const NO_CREDIT: Credit = { text: '', names: [] };
+export const VARIOUS_CREDIT: Credit = { text: VARIOUS_ARTISTS, names: [VARIOUS_ARTISTS] };
 
 const ifAny = <T extends { readonly length: number }>(value: T): T | undefined =>
   value.length > 0 ? value : undefined;

@@ -7,6 +7,7 @@ import { compareSortTexts } from '../../../../lib/music/collation.ts';
 import { fold } from '../../../../lib/music/fold.ts';
 import { letterOf, LETTERS, NAMELESS } from '../../../../lib/music/letters.ts';
 import { NOT_IN_NAMES, sortText } from '../../../../lib/music/names.ts';
+import { releaseDayIn } from '../../../../lib/music/release-day.ts';
 import { discOf, positionOf } from '../../../../lib/music/song-position.ts';
 import { remembering } from '../../../../lib/collections/remembering.ts';
 
@@ -27,7 +28,9 @@ function sortedBy<T>(items: readonly T[], keysOf: (item: T) => readonly (string 
 export const byName = <T extends { readonly name: string; readonly sortName?: string }>(items: readonly T[]): T[] =>
   sortedBy(items, ({ name, sortName }) => [sortText(name, sortName)]);
 
-export const byYear = (albums: readonly AlbumJson[]): AlbumJson[] => sortedBy(albums, ({ year }) => [year]);
+const dateOf = (album: AlbumJson): number[] => [album.year, releaseDayIn(album.year, album)];
+
+export const byYear = (albums: readonly AlbumJson[]): AlbumJson[] => sortedBy(albums, dateOf);
 
 export const inAlbumOrder = (songs: readonly SongJson[]): SongJson[] =>
   sortedBy(songs, (song) => [discOf(song), positionOf(song), song.title]);
@@ -38,9 +41,9 @@ export const shuffled = <T extends { readonly id: string }>(items: readonly T[],
 /** Play counts aren't stored, so that order falls back to names.
  *  @param albums by name */
 export function sortedAlbums(albums: readonly AlbumJson[], order = 'artist', seed = Date.now()): readonly AlbumJson[] {
-  if (order === 'artist') return sortedBy(albums, ({ artist, year }) => [sortText(artist), year]);
+  if (order === 'artist') return sortedBy(albums, (album) => [sortText(album.artist), ...dateOf(album)]);
   if (order === 'newest') return sortedBy(albums, ({ addedAtMs }) => [-addedAtMs]);
-  if (order === 'year') return sortedBy(albums, ({ year }) => [-year]);
+  if (order === 'year') return sortedBy(albums, (album) => dateOf(album).map((part) => -part));
   return order === 'random' ? shuffled(albums, seed) : albums;
 }
 

@@ -33,10 +33,14 @@ export function partNameOf(song: Row): string {
   return numbers.length === 0 ? '' : `${discOf(song)} ${numbers.join()}`;
 }
 
-/** Files without track numbers whose names have other numbers in the same places, as with a folder for each episode. */
+/** Whether the names have other numbers in the same places, and no track numbers say that the files are the same. This
+ *  happens with a folder for each episode, and when a deleted part is restored to another folder. */
 export function areNumberedAsSeries(a: Row, b: Row): boolean {
-  const areNamedAlike = a.place === 0 && b.place === 0 && a.nameNumbers.length === b.nameNumbers.length;
-  return areNamedAlike && a.format.codec === b.format.codec && a.nameNumbers.join() !== b.nameNumbers.join();
+  if ((a.place > 0 && b.place > 0) || a.format.codec !== b.format.codec) return false;
+
+  const first = numbersOf(a);
+  const second = numbersOf(b);
+  return first.length === second.length && first.join() !== second.join();
 }
 
 /** Tags and lengths prove nothing about a part. It only matches a file elsewhere whose name has the same numbers. */

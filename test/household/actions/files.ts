@@ -8,6 +8,7 @@ import { takeAway } from '../drill.ts';
 import type { Holding, Model } from '../model.ts';
 
 const ALBUMS = 'Amber Birch Cedar Dune Ember Fjord Glade Harbour Iris Juniper Kelp Lagoon Meadow Nettle'.split(' ');
+const BOOK = 'Tide';
 /** Past the bytes by which a damaged file is recognised. */
 const DAMAGE_OFFSET = 1_000;
 
@@ -44,6 +45,22 @@ export const FILE_ACTIONS = {
         const path = join(house.homeOf(computer).music, album, `${title}.wav`);
         house.disks.write(path, title, { title, album, artist: `The ${album} Band` });
         model.songs.set(title, { title, album, owners: new Set() });
+      }
+      await house.rescan(computer);
+    },
+  }),
+
+  addBook: action({
+    weight: 1,
+    followUps: ['deleteSong'],
+    choices: (model) => (model.songs.has(BOOK) ? [] : withMusicDisk(model)),
+    tell: ({ computer }) => `A book is added on ${computer}, cut into two parts with the same tags and length.`,
+    async run({ house, model }, { computer }) {
+      // The library ignores punctuation when it compares titles, while the model knows each song by its exact title.
+      for (const [i, title] of [BOOK, `${BOOK}!`].entries()) {
+        const path = join(house.homeOf(computer).music, BOOK, `${BOOK} ${i + 1}.wav`);
+        house.disks.write(path, title, { title, album: BOOK, artist: 'Ona Quill' });
+        model.songs.set(title, { title, album: BOOK, owners: new Set() });
       }
       await house.rescan(computer);
     },

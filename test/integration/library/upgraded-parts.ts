@@ -3,6 +3,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { equalParts, filesOf, songIdsIn, twoConductors, unorderedParts } from '../../fixtures/collections/books.ts';
+import { album, song } from '../../fixtures/collections/files.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { eventually, type Listener } from '../../fixtures/listener.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
@@ -11,7 +12,28 @@ import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 
 const BOOKS = { ...equalParts(), ...unorderedParts() };
-const OTHERS = Object.values(twoConductors());
+
+const SOUNDTRACK = ['Ola Birch', 'Pim Gale', 'Quin Hart'].map((ARTIST, i) =>
+  song(`${ARTIST}/Nights/0${i + 1}.flac`, {
+    TITLE: ARTIST,
+    ARTIST,
+    ALBUM: 'Nights',
+    DATE: 2004,
+    TRACKNUMBER: `${i + 1}/3`,
+  }),
+);
+const DUETS = ['Kit Moss', 'Kit Moss & Una Vale', 'Kit Moss, Bo Lind', 'Kit Moss x Pia Roe'].map((ARTIST, i) =>
+  song(`Company/0${i + 1}.flac`, { TITLE: `Duet ${i}`, ARTIST, ALBUM: 'Company', TRACKNUMBER: i + 1 }),
+);
+const COMPILATION = album('Mix', { ARTIST: 'Jo Park', ALBUM: 'Mix', ALBUMARTIST: 'Various Artists' }, ['Kite']);
+const UNKNOWN_CDS = ['5-12-33 PM', '5-40-01 PM'].map((time) =>
+  [1, 2].map((n) => {
+    const ALBUM = `Unknown album (3-4-2009 ${time})`;
+    const tags = { TITLE: `Track ${n}`, ARTIST: 'Unknown artist', ALBUM, TRACKNUMBER: n };
+    return song(`Unknown artist/${ALBUM}/0${n} Track ${n}.flac`, tags, { sound: time + n });
+  }),
+);
+const OTHERS = [...Object.values(twoConductors()), SOUNDTRACK, DUETS, COMPILATION, ...UNKNOWN_CDS];
 
 const idsOf = (items: readonly any[]): string[] => items.map(({ id }) => id);
 
@@ -31,15 +53,15 @@ async function contentsOf(api: Listener, albums: string[], artists: string[]) {
 async function userDataOf(api: Listener, playlist: string) {
   const stars = await api.get('stars?profile=Anna');
   return {
-    liked: idsOf(stars.songs.map(({ song }: any) => song)),
-    ratings: await api.get('ratings?profile=Anna'),
+    liked: stars.stars.map(({ songId }: any) => songId),
+    ratings: (await api.get('ratings?profile=Anna')).ratings.map(({ songId, rating }: any) => [songId, rating]),
     plays: (await api.get('plays?profile=Anna')).total,
     playlist: (await api.get(`playlists/${playlist}`)).items.map(({ songId }: any) => songId),
-    bookmarks: (await api.get('bookmarks?profile=Anna')).bookmarks.map(({ song, positionMs }: any) => [
-      song.id,
+    bookmarks: (await api.get('bookmarks?profile=Anna')).bookmarks.map(({ songIds, positionMs }: any) => [
+      songIds[0],
       positionMs,
     ]),
-    pins: (await api.get('pins')).total,
+    pins: (await api.get('pins/collections')).map(({ name }: any) => name),
     trash: (await api.get('trash')).songs,
   };
 }
@@ -55,17 +77,28 @@ t.test('an upgrade from 0.8 lists every part, and loses nothing', { skip: releas
   await old.api.act('stars', { songs: [merged], starred: true });
   await old.api.act('ratings', { song: merged, rating: 4 });
   await old.api.act('plays', { song: merged, listenedMs: 4_000 });
-  await old.api.post('pins', { song: merged, pinned: true });
+  const { albumId } = await old.api.get(`songs/${merged}`);
+  await old.api.post('pins/collections', { kind: 'album', id: albumId, pinned: true });
   await old.api.act('corrections', { songs: listed, year: 1999 });
   await (await appOn(old.api, old.http)).ask('createBookmark', { id: `so-${merged}`, position: 2_000 });
+  await old.api.act('corrections', { songs: await songIdsIn(old.music, UNKNOWN_CDS[0]!), album: 'Wedding' });
   const playlist = await old.api.act('playlists', { name: 'Evening', songs: listed });
   await settled(old.api, staying.api);
 
   const albums = idsOf((await old.api.get('albums')).albums);
   const artists = idsOf((await old.api.get('artists')).artists);
   const contents = await contentsOf(old.api, albums, artists);
+  await old.api.act('stars', { albums, starred: true });
+  await settled(old.api, staying.api);
   const userData = await userDataOf(old.api, playlist.id);
-  t.match(userData, { liked: [merged], plays: 1, playlist: listed, bookmarks: [[merged, 2_000]], pins: 1 });
+  t.match(userData, {
+    liked: [merged],
+    plays: 1,
+    playlist: listed,
+    bookmarks: [[merged, 2_000]],
+    ratings: [[merged, 4]],
+    pins: ['The Long Tide'],
+  });
   await old.stop();
 
   const desk = await computer(t, 'desk', old);
@@ -82,7 +115,7 @@ t.test('an upgrade from 0.8 lists every part, and loses nothing', { skip: releas
     'no audio is hashed again',
   );
   t.strictSame(await userDataOf(api, playlist.id), userData);
-  t.strictSame(await userDataOf(staying.api, playlist.id), { ...userData, pins: 0 }, 'nor on the 0.8 computer');
+  t.strictSame(await userDataOf(staying.api, playlist.id), { ...userData, pins: [] }, 'nor on the 0.8 computer');
 
   for (const [id, songs] of await contentsOf(api, albums, artists))
     t.ok(
@@ -90,6 +123,14 @@ t.test('an upgrade from 0.8 lists every part, and loses nothing', { skip: releas
       `${id} leads to its music`,
     );
   for (const id of new Set([...contents.values()].flat())) t.equal((await api.get(`songs/${id}`)).id, id);
+
+  const likedAlbums = (await api.get('stars/ids?profile=Anna')).albums;
+  for (const id of albums) t.ok(likedAlbums.includes((await api.get(`albums/${id}`)).album.id), `${id} is still liked`);
+
+  t.equal((await api.album('Nights', 3))[0]?.albumArtists?.[0]?.name, 'Various Artists');
+  t.equal((await api.album('Company', 4))[0]?.albumArtists?.[0]?.name, 'Kit Moss');
+  t.strictSame(idsOf(await api.album('Wedding', 2)), await songIdsIn(desk.music, UNKNOWN_CDS[0]!));
+  await api.album('Unknown album (3-4-2009 5-40-01 PM)', 2);
 
   const years = async () => (await api.album('The Long Tide', 6)).map(({ year }) => year);
   const edited = tide.map((id) => (id === merged ? 2001 : 1999));

@@ -72,6 +72,10 @@ for (const [claim, actions] of [
       ...['addComputer', 'deleteSong', 'deletePlaylist', 'recoverDatabase', 'restoreDeleted'],
     ],
   ],
+  [
+    "a book's deleted part is restored with its like",
+    ['addComputer', 'addComputer', 'addBook', 'like', 'deleteSong', 'restoreDeleted'],
+  ],
   ['nothing is lost while a music folder hangs', ['addComputer', 'addComputer', 'addAlbum', 'stallFolder']],
   [
     "an undone upload outlasts a crash of the house's only computer",

@@ -213,7 +213,7 @@ t.test('the format number changes whenever snapshots do', async (t) => {
     hash.update('array' in section ? section.array : JSON.stringify(section.value));
   t.same(
     [SNAPSHOT_FORMAT, hash.digest('hex').slice(0, 16)],
-    [11, 'fc1af5b998a62838'],
+    [12, '9909fb3459c9e9e1'],
     'if this fails, increment SNAPSHOT_FORMAT and update both values here',
   );
 });

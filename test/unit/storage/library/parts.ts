@@ -59,6 +59,7 @@ t.test('parts stay apart when two computers have them in folders of their own', 
 
 t.test('episodes in a folder each stay apart if the numbers in their names differ', async (t) => {
   t.equal(libraryWith([part(1, { folder: 'May' }), part(2, { folder: 'June' })]).size, 2);
+  t.equal(libraryWith([part(1), part(2, { folder: 'Restored', track: 2, nameNumbers: undefined })]).size, 2);
   t.equal(libraryWith([part(1, { folder: 'May' }), part(1, { folder: 'Copy' })]).size, 1);
 });
 

@@ -5,8 +5,7 @@ import { Readable } from 'node:stream';
 import type { ImportedJson } from '../../lib/api/imports.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_SONGS_MAX, PLAYLIST_FILE_BYTES_MAX } from '../../lib/limits.ts';
-import type { PlaylistEntry } from '../../peer/user-data/playlists/files/entries.ts';
-import { writeM3u8 } from '../../lib/music/m3u8.ts';
+import { exportPlaylist } from '../../lib/music/playlist-export.ts';
 import { toNsp } from '../../peer/user-data/playlists/smart/nsp.ts';
 import { decodeRules } from '../../peer/user-data/playlists/smart/rules.ts';
 import { Client } from '../client.ts';
@@ -139,24 +138,16 @@ export async function exportFile(
     client,
     playlist.items.map(({ songId }) => songId),
   );
-  const entries = playlist.items.map(({ songId, song, called, missing }): PlaylistEntry => {
-    const path = paths.get(songId);
-    const { title = '', artist = '', album = '', durationMs = 0 } = song ?? called ?? missing ?? {};
-    return { title, artist, album, durationMs, ...(path !== undefined && { path }) };
-  });
+  const { text: m3u8, skipped } = exportPlaylist(playlist, paths);
   const isSmart = playlist.rules !== undefined && output?.toLowerCase().endsWith('.nsp');
-  const text = isSmart
-    ? toNsp(decodeRules(playlist.rules), playlist.name)
-    : writeM3u8({ name: playlist.name, entries });
+  const text = isSmart ? toNsp(decodeRules(playlist.rules), playlist.name) : m3u8;
   if (output === undefined || output === '-') return void process.stdout.write(Buffer.from(text));
   const suggest = async (): Promise<string> => `${playlist.name.replaceAll('/', '_')}.m3u8`;
   if (!(await writeOutput(output, { open: async () => Readable.from([text]), suggest }))) return;
   if (isSmart)
     return void process.stdout.write(`${printable(`Exported the rules for ${playlist.name} to ${output}`)}\n`);
-  const elsewhere = entries.length - entries.filter(({ path }) => path !== undefined).length;
-  const note =
-    elsewhere > 0 ? `. Other players will skip ${plural(elsewhere, 'song')} not stored on this computer.` : '';
-  process.stdout.write(`${printable(`Exported ${plural(entries.length, 'song')} to ${output}${note}`)}\n`);
+  const note = skipped > 0 ? `. Other players will skip ${plural(skipped, 'song')} not stored on this computer.` : '';
+  process.stdout.write(`${printable(`Exported ${plural(playlist.items.length, 'song')} to ${output}${note}`)}\n`);
 }
 
 /** The local paths of songs. Empty if the peer is on another machine, because it keeps its paths private. */

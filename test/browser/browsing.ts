@@ -6,6 +6,7 @@ import './app-parts/recordings.ts';
 import './app-parts/playlist-editing.ts';
 import './app-parts/playlist-details.ts';
 import './app-parts/versions.ts';
+import './app-parts/playlist-export.ts';
 import './app-parts/touch.ts';
 import './app-parts/phone-player.ts';
 import './app-parts/computer-filter.ts';

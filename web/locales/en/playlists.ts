@@ -90,6 +90,10 @@ export const playlists = {
   playNext: 'Play next',
   addToQueue: 'Add to queue',
   saveFile: 'Export as M3U',
+  exportSkips: (songs: number): string =>
+    `Exported. Other players will skip ${common.songs(songs)} not stored on this computer.`,
+  exportHasNoPaths: (songs: number): string =>
+    `Exported. Other players will skip ${common.songs(songs)}, because only an owner can export file paths.`,
 
   // Adding songs
   addTitle: 'Add to playlist',

@@ -92,6 +92,10 @@ export const playlists: Texts['playlists'] = {
   playNext: 'Reproducir a continuación',
   addToQueue: 'Añadir a la cola',
   saveFile: 'Exportar como M3U',
+  exportSkips: (songs) =>
+    `Lista exportada. Otros reproductores omitirán ${common.songs(songs)} sin archivo en este ordenador.`,
+  exportHasNoPaths: (songs) =>
+    `Lista exportada. Otros reproductores omitirán ${common.songs(songs)}, porque solo un propietario puede exportar las rutas.`,
 
   addTitle: 'Añadir a una lista',
   added: (songs, name) =>

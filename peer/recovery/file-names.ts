@@ -5,12 +5,12 @@ import { fromMacSpelling } from '../../storage/backup-disk/backup-index.ts';
 import type { NamingTags } from '../../storage/scanner/scan-file.ts';
 
 /** Leaves room for a number and an extension within the 143 bytes that encrypted home folders allow. */
-const NAME_BYTES_MAX = 120;
+export const NAME_BYTES_MAX = 120;
 const FORBIDDEN = /[<>:"/\\|?*\p{Cc}\p{Cs}\p{Co}\p{Cn}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
 const WINDOWS_DEVICE = /^(?=(?:con|prn|aux|nul|com[\d¹²³]|lpt[\d¹²³]|conin\$|conout\$) *(?:\.|$))/i;
 
 export interface SongPath {
-  readonly folders: readonly [artist: string, album: string];
+  readonly folders: readonly [artist: string, album: string, ...disc: string[]];
   readonly stem: string;
   readonly extension: string;
 }

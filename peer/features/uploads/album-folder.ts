@@ -2,6 +2,7 @@
 // same name gets a numbered folder, so that it keeps its own cover and can be tagged on its own.
 import { PICTURE } from '../../../lib/pictures/picture-type.ts';
 import { isAudioExtension } from '../../../storage/scanner/formats/formats.ts';
+import { nameNumbersOf } from '../../../storage/scanner/tags/name-numbers.ts';
 import type { Examined, Song } from './examine.ts';
 import { type FileName, fileNameOf, nameKey, numbered } from './names.ts';
 import type { Places } from './places.ts';
@@ -23,9 +24,13 @@ const titleKey = (stem: string): string => nameKey(stem.replace(/(?: \(\d+\))+$/
 
 /** Whether the folder has the song's track number, but only for other titles. */
 function isPositionTaken({ song, name }: AlbumSong, names: readonly string[]): boolean {
-  const { album, track } = song.audio.description.tags;
+  const { tags } = song.audio.description;
   const position = POSITION.exec(name.stem)?.[0];
-  if (album === '' || track === 0 || position === undefined) return false;
+  if (tags.album === '' || tags.track === 0 || position === undefined) return false;
+
+  // A name that was kept may begin with another number, such as a year, which many songs share.
+  if (nameNumbersOf(name.stem + name.extension, tags).length > 0) return false;
+
   const rivals = names
     .filter((other) => other.startsWith(position))
     .map(fileNameOf)

@@ -3,11 +3,13 @@ import { basename, parse, posix } from 'node:path';
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { keyOf } from '../../../lib/music/fold.ts';
 import { isAudioExtension } from '../../../storage/scanner/formats/formats.ts';
+import { discOfFolder } from '../../../storage/scanner/tags/guess-tags.ts';
 import { DISC, VARIOUS_ARTISTS, withoutGuests } from '../../../storage/scanner/tags/path-words.ts';
 import { safeName, songPathOf } from '../../recovery/file-names.ts';
 import { albumNumberOf, type AlbumSong, withAlbumNumber } from './album-folder.ts';
 import { type Examined, folderOf, isSong, type Song } from './examine.ts';
-import { type FileName, nameKey, numbered } from './names.ts';
+import { songsOrderedByName } from './kept-names.ts';
+import { type FileName, nameKey, numbered, shortenedAroundNumbers } from './names.ts';
 import { type Place, Places } from './places.ts';
 
 /** These keep a path from tags under 200 characters, which leaves 60 of Windows' 260 for the inbox's own path. */
@@ -38,19 +40,28 @@ function isCompilation(song: Song, songs: readonly Song[]): boolean {
   return mainArtists.size > 1 && new Set(numbers).size === numbers.length;
 }
 
-function groupOf(song: Song, songs: readonly Song[], hasFixedNames: boolean): Group {
+interface Naming extends Pick<Group, 'hasFixedNames'> {
+  readonly isOrderedByName: boolean;
+}
+
+function groupOf(song: Song, songs: readonly Song[], { hasFixedNames, isOrderedByName }: Naming): Group {
   const { description, tracks } = song.audio;
   const fromTags = songPathOf(description, tracks);
   const [artist, album] = fromTags.folders;
   const mainArtist = tagsOf(song).albumArtist ? artist : withoutGuests(artist);
   const folders = [isCompilation(song, songs) ? VARIOUS_ARTISTS : mainArtist, album];
+
   // An untagged file's name is all that is known about it.
-  const keepsName = hasFixedNames || description.details.guessed.some((tag) => tag === 'title' || tag === 'artist');
-  const disc = DISC.exec(posix.basename(folderOf(song)))?.[1];
-  if (keepsName && disc) folders.push(`CD${disc}`);
+  const keepsWholeName =
+    hasFixedNames || description.details.guessed.some((tag) => tag === 'title' || tag === 'artist');
+  const keepsName = keepsWholeName || isOrderedByName;
+  const disc = discOfFolder(song.path);
+  if (keepsName && disc > 0) folders.push(`CD${disc}`);
+
   const own = ownName(song);
+  const keptStem = keepsWholeName ? own.stem : shortenedAroundNumbers(own.stem, CHARACTERS_MAX.stem);
   const name = {
-    stem: keepsName ? own.stem : shortened(fromTags.stem, CHARACTERS_MAX.stem),
+    stem: keepsName ? keptStem : shortened(fromTags.stem, CHARACTERS_MAX.stem),
     extension: isAudioExtension(own.extension.slice(1)) ? own.extension : `.${fromTags.extension}`,
   };
   return {
@@ -64,7 +75,10 @@ function groupOf(song: Song, songs: readonly Song[], hasFixedNames: boolean): Gr
 function groupsOf(files: readonly Examined[]): Set<Group> {
   const songs = files.filter(isSong);
   const inSheets = new Set(files.flatMap((file) => file.songs ?? []));
-  const groups = new Map<Examined, Group>(songs.map((song) => [song, groupOf(song, songs, inSheets.has(song))]));
+  const byName = songsOrderedByName(songs);
+  const namingOf = (song: Song): Naming => ({ hasFixedNames: inSheets.has(song), isOrderedByName: byName.has(song) });
+  const groups = new Map<Examined, Group>(songs.map((song) => [song, groupOf(song, songs, namingOf(song))]));
+
   const add = (group: Group, file: Examined, { stem, extension }: FileName): void => {
     const taken = new Set([...group.files.values()].map((name) => nameKey(name.stem + name.extension)));
     let number = 1;

@@ -1,6 +1,6 @@
 // Names for uploaded files. Nothing from a client, a ZIP or a tag reaches the disk without passing `safeName`.
 import { posix } from 'node:path';
-import { safeName } from '../../recovery/file-names.ts';
+import { NAME_BYTES_MAX, safeName } from '../../recovery/file-names.ts';
 
 export interface FileName {
   readonly stem: string;
@@ -15,10 +15,20 @@ export const numbered = (name: string, number: number): string => (number === 1 
 
 export const withSlashes = (path: string): string => path.replaceAll('\\', '/');
 
+/** A safe name that leaves out words instead of numbers, because those at its end may give the order of a book. */
+export function shortenedAroundNumbers(stem: string, charactersMax = NAME_BYTES_MAX): string {
+  for (let end = Math.min(stem.length, charactersMax); end > 0; end--) {
+    const head = end === stem.length ? stem : stem.slice(0, end).replace(/(?:\d+|\p{Cs})$/u, '');
+    const name = [head, ...(stem.slice(head.length).match(/\d+/g) ?? [])].join(' ');
+    if (name.length <= charactersMax && Buffer.byteLength(name) <= NAME_BYTES_MAX) return safeName(name, 'Untitled');
+  }
+  return safeName(stem.slice(0, charactersMax), 'Untitled');
+}
+
 export function fileNameOf(path: string): FileName {
   const name = posix.basename(withSlashes(path));
   const extension = /\.[a-z\d]{1,8}$/i.exec(name)?.[0] ?? '';
-  return { stem: safeName(name.slice(0, name.length - extension.length), 'Untitled'), extension };
+  return { stem: shortenedAroundNumbers(name.slice(0, name.length - extension.length).normalize('NFC')), extension };
 }
 
 /** Files that operating systems add to folders and archives. */

@@ -8,6 +8,7 @@ import type { FileDescription } from '../../../lib/music/song.ts';
 import { putInPlace, syncFile, syncFolder } from '../../../storage/files/durable.ts';
 import { hashOfFile } from '../../../storage/files/read-hashes.ts';
 import { lstat, mkdir, rm, rmdir } from '../../../storage/gate/fs.ts';
+import type { LibrarySong } from '../../../storage/library/album-artist-genre.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
@@ -30,11 +31,19 @@ export interface PlanOptions extends Pick<UnzipOptions, 'reserve' | 'signal'> {
   readonly verify: (file: RemoteFile) => Promise<boolean>;
 }
 
-function hasSimilar(library: Library, { song, tags, durationMs }: FileDescription): boolean {
+/** The parts of a book may differ in nothing but their audio and the numbers in their names. */
+function isOtherPart(other: LibrarySong, { tags, codec, details }: FileDescription): boolean {
+  const numbersOf = (numbers: readonly number[] = []): string => numbers.join() || String(tags.track);
+  const isAlike = other.format.codec === codec && other.tags.album === tags.album && other.tags.track === tags.track;
+  return isAlike && numbersOf(other.nameNumbers) !== numbersOf(details.nameNumbers);
+}
+
+function hasSimilar(library: Library, file: FileDescription): boolean {
+  const { song, tags, durationMs } = file;
   if (library.song(song)) return true;
   return library.index.find(`${tags.title} ${tags.artist}`, { limit: 20, offset: 0 }).ids.some((id) => {
     const other = library.song(id);
-    if (!other || Math.abs(other.durationMs - durationMs) > SAME_LENGTH_MS) return false;
+    if (!other || Math.abs(other.durationMs - durationMs) > SAME_LENGTH_MS || isOtherPart(other, file)) return false;
     return isSame(other.tags.title, tags.title) && isSame(other.tags.artist, tags.artist);
   });
 }

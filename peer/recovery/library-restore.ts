@@ -1,13 +1,14 @@
 // The library as the source of a restore: fetches the planned files from their copies.
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { codeOf } from '../../lib/errors.ts';
-import type { PeerId } from '../../lib/ids.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { FileIds } from '../../lib/protocol/unreadable.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Destination } from './destinations.ts';
-import { pathText, songPathOf } from './file-names.ts';
+import { pathText, type SongPath, songPathOf } from './file-names.ts';
 import { NamedFolder } from './named-folder.ts';
+import { type NumberedDisc, numberedPathOf, unorderedSongs } from './numbered-names.ts';
 import { shownName } from './outcome.ts';
 import { Problems } from './problems.ts';
 import { type FileResult, type RestoreFile, type RestoreSource, totalsOf } from './restore-job.ts';
@@ -33,6 +34,8 @@ export interface LibraryRestoreOptions {
 
 interface Task extends Place {
   readonly source: Source;
+  /** The other paths from tags that an earlier restore may have chosen. */
+  readonly others: readonly SongPath[];
   readonly signal: AbortSignal;
 }
 
@@ -43,6 +46,7 @@ export class LibraryRestore implements RestoreSource {
   readonly #options: LibraryRestoreOptions;
   readonly #targets = new Map<string, NamedFolder>();
   readonly #placing = new SerialQueue();
+  #unordered: ReadonlyMap<SongId, NumberedDisc> | undefined;
 
   constructor(options: LibraryRestoreOptions, folders: readonly string[] = []) {
     this.#options = options;
@@ -67,14 +71,34 @@ export class LibraryRestore implements RestoreSource {
     return planned.source ?? sourceOf(planned, plan, (await session()).catalog);
   }
 
+  /** The song's path from its tags, and then the one that an earlier restore may have chosen. Release 0.8 never put
+   *  numbers first, and whether they are needed can change with the rest of the album. */
+  async #pathsOf({ audio }: PlannedFile, source: Source): Promise<[SongPath, ...SongPath[]]> {
+    const { plan, session } = this.#options;
+    const fromTags = songPathOf({ ...source.planned, suffix: source.description.suffix }, source.cueTracks);
+    if (source.cueTracks.length > 0) return [fromTags];
+
+    this.#unordered ??= unorderedSongs(
+      plan.files.map((file) => file.audio),
+      await (await session()).catalog.library(),
+    );
+    const disc = this.#unordered.get(audio);
+    const numbered = numberedPathOf(fromTags, source.planned, disc ?? { numbersMax: 0 });
+
+    // A song may be on no album, or belong to a previous network.
+    const isUnordered = disc !== undefined || source.planned.tags.track === 0;
+    return isUnordered ? [numbered, fromTags] : [fromTags, numbered];
+  }
+
   async #place(planned: PlannedFile, signal: AbortSignal): Promise<Task | undefined> {
     const source = await this.#sourceOf(planned);
     if (!source) return undefined;
-    const name = songPathOf({ ...source.planned, suffix: source.description.suffix }, source.cueTracks);
+
+    const [name, ...others] = await this.#pathsOf(planned, source);
     const place = this.#options.destinationsOf
       ? { path: pathText(name), exists: false }
-      : await this.#target(this.#options.to).reserve(name, source.description);
-    return place && { ...place, source, signal };
+      : await this.#target(this.#options.to).reserve(name, source.description, others);
+    return place && { ...place, source, others, signal };
   }
 
   async #restore(planned: PlannedFile, signal: AbortSignal): Promise<FileResult> {
@@ -123,8 +147,13 @@ export class LibraryRestore implements RestoreSource {
     const { changedMs } = name ?? file.details;
     const target = this.#target(root);
     const open = (): Contents => readers.files.open({ file, start: 0, end: sizeOf(file), isUncached: true, signal });
-    const place = task.exists ? task : await target.put(name?.path ?? task.path, file, { open, changedMs });
+
+    // Where stored names are used, nothing was reserved for a song that turns out to have none.
+    const isUnreserved = this.#options.destinationsOf !== undefined && !name;
+    const found = task.exists ? task : await target.findEarlier(isUnreserved ? task.others : [], file);
+    const place = found ?? (await target.put(name?.path ?? task.path, file, { open, changedMs }));
     if (!place) return undefined;
+
     const read = (id: string): Promise<Uint8Array> => readers.companions.read(id, planned, signal);
     await target.putSidecars(sidecarsBeside(place.path, { ...sidecarFactsOf(source), name }, read), 'no-copy');
     if (file.file !== planned.file) this.problems.add(place.path, 'other-tags');

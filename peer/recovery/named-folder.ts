@@ -3,11 +3,13 @@
 import { dirname, join, posix } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import { KeyedQueue } from '../../lib/async/keyed-queue.ts';
+import { groupBy } from '../../lib/collections/group-by.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import { displayPath, pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { StoredLayout } from '../../storage/cache/stored-copies.ts';
 import { ignoreUnlessAway } from '../../storage/disks/away.ts';
 import { syncFolder } from '../../storage/files/durable.ts';
+import { entriesOf } from '../../storage/gate/entries.ts';
 import { lstat, mkdir, stat } from '../../storage/gate/fs.ts';
 import { isWindowsName, portablePath, safeName, type SongPath } from './file-names.ts';
 import type { Problems } from './problems.ts';
@@ -65,6 +67,7 @@ export class NamedFolder {
   readonly #spellings = new Map<string, string>();
   /** The reserved paths, in lower case. */
   readonly #reserved = new Set<string>();
+  readonly #listings = new Map<string, ReadonlyMap<string, readonly string[]>>();
 
   constructor(root: string, problems: Problems, options: FolderOptions = {}) {
     this.#root = root;
@@ -72,13 +75,52 @@ export class NamedFolder {
     this.#options = options;
   }
 
-  /** Chooses a path from tags. Call this for one song at a time, in the same order in every run. */
-  async reserve({ folders, stem, extension }: SongPath, file: StoredLayout): Promise<Place | undefined> {
-    const wanted = `${this.#spelled(`${this.#spelled(folders[0])}/${folders[1]}`)}/${stem}`;
-    const choice = this.#choose(wanted, `.${extension}`, file, { taken: this.#reserved });
-    const place = await this.#attempt(`${wanted}.${extension}`, choice);
+  /** Chooses a path from tags. Call this for one song at a time, in the same order in every run.
+   *  @param others the paths that an earlier restore may have given the file instead */
+  async reserve(path: SongPath, file: StoredLayout, others: readonly SongPath[] = []): Promise<Place | undefined> {
+    const wanted = this.#stemOf(path);
+    const earlier = await this.findEarlier(others, file);
+    const place =
+      earlier ??
+      (await this.#attempt(
+        `${wanted}.${path.extension}`,
+        this.#choose(wanted, `.${path.extension}`, file, { taken: this.#reserved }),
+      ));
+
     if (place) this.#reserved.add(place.path.toLowerCase());
     return place;
+  }
+
+  /** Finds a file that an earlier restore wrote under one of these paths, with any number after its name. */
+  async findEarlier(paths: readonly SongPath[], file: StoredLayout): Promise<Place | undefined> {
+    for (const path of paths) {
+      const { dir, base } = posix.parse(`${this.#stemOf(path)}.${path.extension}`);
+      for (const name of (await this.#namesBefore(dir)).get(keyOf(base)) ?? []) {
+        const found = `${dir}/${name}`;
+        if (this.#reserved.has(found.toLowerCase())) continue;
+        if (await this.#hasFile(found, file).catch(ignoreUnlessAway)) return { path: found, exists: true };
+      }
+    }
+    return undefined;
+  }
+
+  async #hasFile(path: string, file: StoredLayout): Promise<boolean> {
+    return (await this.#sizeAt(path)) === sizeOf(file) && hasContentsOf(join(this.#root, path), file);
+  }
+
+  /** The names that a folder had when it was first asked for, by `keyOf`. */
+  async #namesBefore(folder: string): Promise<ReadonlyMap<string, readonly string[]>> {
+    const known = this.#listings.get(folder);
+    if (known) return known;
+
+    const entries = await entriesOf(join(this.#root, folder)).catch(ignoreUnlessAway);
+    const names = groupBy(entries?.map(({ name }) => name) ?? [], keyOf);
+    this.#listings.set(folder, names);
+    return names;
+  }
+
+  #stemOf({ folders: [artist, album, ...disc], stem }: SongPath): string {
+    return [this.#spelled(`${this.#spelled(artist)}/${album}`), ...disc, stem].join('/');
   }
 
   /** Writes a file, unless it is there already. @throws whatever `open` throws, and the failure of the whole disk */

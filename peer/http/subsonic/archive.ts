@@ -15,7 +15,7 @@ import type { Call } from './endpoint.ts';
 export interface Archive {
   readonly name: string;
   readonly songs: readonly SongJson[];
-  /** What each file name starts with. A song without a track number always uses its position. */
+  /** What each file name starts with. Positions are also used if the track numbers don't give the order. */
   readonly numbering: 'position' | 'track';
 }
 
@@ -26,21 +26,23 @@ function safeStem(text: string): string {
   return safe.slice(0, read);
 }
 
-/** File names without extensions. They start with a number, so none is a reserved name such as "CON". */
+function areInTrackOrder(songs: readonly SongJson[]): boolean {
+  return songs.every(({ disc, track }, index) => {
+    const before = songs[index - 1];
+    return track > 0 && (!before || ((disc || 1) - (before.disc || 1) || track - before.track) > 0);
+  });
+}
+
+/** File names without extensions. Each starts with its own number, so none repeats or is reserved, like "CON". */
 function stemsOf({ songs, numbering }: Archive): string[] {
   const digits = Math.max(2, String(songs.length).length);
   const hasDiscs = songs.some(({ disc }) => disc > 1);
-  const used = new Map<string, number>();
+  const isByTrack = numbering === 'track' && areInTrackOrder(songs);
+
   return songs.map(({ disc, track, artist, title }, index) => {
-    const isByTrack = numbering === 'track' && track > 0;
     const number = String(isByTrack ? track : index + 1).padStart(digits, '0');
     const prefix = isByTrack && hasDiscs ? `${disc || 1}-${number}` : number;
-    const stem = safeStem([prefix, artist, title].filter(Boolean).join(' - '));
-    // Many file systems ignore case and Unicode normalisation.
-    const key = stem.normalize().toLowerCase();
-    const times = (used.get(key) ?? 0) + 1;
-    used.set(key, times);
-    return times === 1 ? stem : `${stem} (${times})`;
+    return safeStem([prefix, artist, title].filter(Boolean).join(' - '));
   });
 }
 

@@ -7,6 +7,7 @@ import { DISK_IS_AWAY } from '../../../lib/errors.ts';
 import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import { ChangeTimes } from '../../../peer/library/change-times.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { flac } from '../../fixtures/audio.ts';
 import { failWith } from '../../fixtures/faulty-disk.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
 import { privateHouse } from '../../fixtures/private-house.ts';
@@ -185,6 +186,21 @@ t.test('private listening stays out of what other people see', async (t) => {
   t.strictSame(await seenBy(apps.Gil), [undefined, undefined]);
   t.match(await apps.Ben.ask('download', { id: `pl-${secret}` }), { error: { code: 70 } });
   t.equal((await unzip(await apps.Anna.send('download', { id: `pl-${secret}` }))).length, 2);
+});
+
+t.test('the archive of an album whose track numbers repeat is numbered in playing order', async (t) => {
+  const folders = await home(t);
+  const parts = [1, 2, 1].map((track, i) =>
+    flac({ frequency: 300 + i, tags: { title: `Part ${i + 1}`, artist: 'Ona', album: 'Saga', track } }),
+  );
+  for (const [i, bytes] of parts.entries()) await writeFile(join(folders.music, `Saga_${i + 1}.flac`), bytes);
+  const app = await MusicApp.of(await startPeerOf(t, folders));
+  const [{ albumId }] = await app.songs(parts.length);
+
+  t.strictSame(
+    await unzip(await app.send('download', { id: albumId })),
+    parts.map((bytes, i) => [`0${i + 1} - Ona - Part ${i + 1}.flac`, bytes]),
+  );
 });
 
 t.test('times of change survive a restart, and grow even if the clock goes back', async (t) => {

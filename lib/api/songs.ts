@@ -89,6 +89,9 @@ const optionalSongFields = {
     description: "ID of the song's or album's cover, for /api/covers/{id}; null if there is no cover",
   },
   addedAtMs: { ...count, description: 'When the song was added, in milliseconds since the Unix epoch' },
+  nameNumbers: array(count, {
+    description: "The numbers in the file's name; absent if it has none, or begins with the track number",
+  }),
   composers: array(text),
   ...extendedTags,
   samplesPerSecond: { ...count, description: '0 if unknown, as with channels and bitsPerSample' },

@@ -1,4 +1,7 @@
 // Splitting and merging by hand.
+import { flac } from '../../fixtures/audio.ts';
+import { withMusic } from '../../fixtures/backup-disks.ts';
+import { BOOKS } from '../../fixtures/named-parts.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
@@ -29,4 +32,43 @@ appTest('albums are merged and split by hand, and an album offers its other vers
   await page.getByRole('searchbox', { name: 'Merge with' }).fill('spoons');
   await press('Merge');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
+});
+
+appTest('the parts of a book in one folder are told apart, merged and split', async (t, watch) => {
+  const { peer, api } = await withMusic(t, 'attic', BOOKS.Shore);
+  const page = await watch.open(PHONE);
+  const rows = page.locator('.versions .line');
+  const part = (number: number) => rows.filter({ hasText: `File no. ${number}` });
+  const openSheet = async (songs: number) => {
+    await page.locator('.by', { hasText: `${songs} songs` }).waitFor();
+    await page.locator('.song [aria-haspopup]').first().click();
+    await page.getByRole('menuitem', { name: labels.songMenu.details }).click();
+    await page.getByRole('button', { name: 'Split or merge' }).click();
+  };
+  await visit(page, `${peer.httpUrl}/albums/${(await api.get('albums')).albums[0].id}`, 'Anna');
+
+  await openSheet(3);
+  await part(3).waitFor();
+  await part(2).getByRole('button', { name: 'Merge' }).click();
+
+  await openSheet(2);
+  await part(1).waitFor();
+  await page.getByRole('textbox', { name: 'Name of the version' }).fill('Second');
+  await part(2).getByRole('button', { name: 'Split' }).click();
+  await page.locator('.by', { hasText: '3 songs' }).waitFor();
+});
+
+appTest('two rips of an album are told apart without their paths', async (t, watch) => {
+  const rip = (frequency: number) => flac({ frequency, tags: { title: 'Allegro', artist: 'Ona', album: 'Fifth' } });
+  const files = { 'secret/a.flac': rip(300), 'hidden/a.flac': rip(310) };
+  const { peer, api } = await withMusic(t, 'attic', files);
+  const page = await watch.open(PHONE);
+  await visit(page, `${peer.httpUrl}/albums/${(await api.get('albums')).albums[0].id}`, 'Anna');
+  await page.getByRole('button', { name: 'More options for Fifth', exact: true }).first().click();
+  await page.getByRole('menuitem', { name: 'Split or merge' }).click();
+
+  await page.getByRole('button', { name: 'Split', exact: true }).nth(1).waitFor();
+  const rows = await page.locator('.version-names').allInnerTexts();
+  t.equal(new Set(rows).size, 2);
+  t.notMatch(rows.join(), /secret|hidden|\.flac/);
 });

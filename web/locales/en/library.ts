@@ -55,6 +55,10 @@ export const albumPage = {
   split: 'Split',
   mergeWith: 'Merge with',
   merge: 'Merge',
+  trackNumber: (track: number): string => `Track ${track}`,
+  fileNumber: (numbers: string): string => `File no. ${numbers}`,
+  addedAt: (moment: string): string => `Added ${moment}`,
+  versionNumber: (number: number): string => `Version ${number}`,
   undoGrouping: 'Undo split or merge',
   regrouped: 'Library updated',
 };

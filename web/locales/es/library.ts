@@ -53,6 +53,10 @@ export const albumPage: Texts['albumPage'] = {
   split: 'Separar',
   mergeWith: 'Unir con',
   merge: 'Unir',
+  trackNumber: (track) => `Pista ${track}`,
+  fileNumber: (numbers) => `Archivo n.º ${numbers}`,
+  addedAt: (moment) => `Se añadió el ${moment}`,
+  versionNumber: (number) => `Versión ${number}`,
   undoGrouping: 'Deshacer la separación o unión',
   regrouped: 'Biblioteca actualizada',
 };

@@ -1,7 +1,6 @@
 // The dialog that splits a version off a song or album, or merges two of them.
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { SongJson } from '../../../lib/api/songs.ts';
 import { VERSION_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
@@ -9,14 +8,13 @@ import { useQuery } from '../../api/use-query.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { FilterField } from '../../components/filter-field.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { withVersion } from '../../components/names.ts';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { showToast } from '../../components/toast.tsx';
-import { clock } from '../../locales/format.ts';
 import { albumPage as words } from '../../locales/later-texts.ts';
 import { common, songMenu } from '../../locales/texts.ts';
 import { playSongs } from '../../state/player/player.ts';
-import { formatOf } from './formats.tsx';
+import { type DescribedRow, distinctDetails } from './distinct-rows.ts';
+import { albumRow, songRow } from './version-rows.ts';
 import './versions-sheet.css';
 
 const RESULTS = 6;
@@ -27,8 +25,11 @@ interface Subject {
   readonly name: string;
 }
 
-const detailOf = (song: SongJson): string =>
-  [formatOf(song), clock(song.durationMs / 1000), song.album].filter(Boolean).join(' · ');
+/** Gives rows that would look the same more details. */
+function toldApart<Row extends DescribedRow>(rows: readonly Row[]): Row[] {
+  const details = distinctDetails(rows, words.versionNumber);
+  return rows.map((row, i) => ({ ...row, detail: details[i] ?? row.detail }));
+}
 
 const Names = ({ name, detail }: { readonly name: string; readonly detail: string }): VNode => (
   <div class="version-names" dir="auto">
@@ -47,14 +48,23 @@ function VersionsSheet({ id, name: title }: Subject): VNode {
   const { parts = [], isEdited } = useQuery('GET /api/versions/:id', { params }).value.value ?? {};
   const found = useQuery('GET /api/search', q.trim() ? { query: { q, limit: RESULTS, groups: isAlbum } } : null).value
     .value;
-  const others = isAlbum
-    ? found?.albums?.map((album) => ({
-        ...album,
-        detail: withVersion(album, `${album.artist} · ${common.songs(album.songs)}`),
-      }))
+  const { value: computers = [] } = useQuery('GET /api/computers', {}, ['members']).value;
+
+  const partRows = parts.flatMap(({ songId: part, song, songs }) =>
+    song ? { ...songRow(song, computers), ...(isAlbum && { name: common.songs(songs) }), part, song } : [],
+  );
+  const candidates = isAlbum
+    ? found?.albums?.map((album) => ({ ...albumRow(album, computers), id: album.id }))
     : found?.songs
-        .filter((song) => song.recordingId !== parts[0]?.song?.recordingId)
-        .map((song) => ({ id: song.id, name: song.title, detail: `${song.artist} · ${detailOf(song)}` }));
+        .filter((song) => song.id === id || song.recordingId !== parts[0]?.song?.recordingId)
+        .map((song) => {
+          const row = songRow(song, computers);
+          return { ...row, id: song.id, detail: `${song.artist} · ${row.detail}` };
+        });
+
+  // The subject is left out last, so that its only lookalike still shows how it differs.
+  const others = toldApart(candidates ?? []).filter((other) => other.id !== id);
+
   const saving = (work: () => Promise<unknown>) => (): void =>
     void attempt(async () => {
       await work();
@@ -83,42 +93,35 @@ function VersionsSheet({ id, name: title }: Subject): VNode {
               onInput={({ currentTarget }) => setName(currentTarget.value)}
             />
           </label>
-          {parts.map(
-            ({ songId: part, song, songs }) =>
-              song && (
-                <div key={part} class="line">
-                  <IconButton icon="play" label={songMenu.playNow(song.title)} onClick={() => playSongs([song])} />
-                  <Names name={isAlbum ? common.songs(songs) : song.title} detail={detailOf(song)} />
-                  <Button
-                    disabled={name.trim() === ''}
-                    onClick={saving(() =>
-                      api('POST /api/versions/:id/split', { params, body: { ...body, part, name } }),
-                    )}
-                  >
-                    {words.split}
-                  </Button>
-                </div>
-              ),
-          )}
+          {toldApart(partRows).map(({ part, song, ...row }) => (
+            <div key={part} class="line">
+              <IconButton icon="play" label={songMenu.playNow(song.title)} onClick={() => playSongs([song])} />
+              <Names name={row.name} detail={row.detail} />
+              <Button
+                disabled={name.trim() === ''}
+                onClick={saving(() => api('POST /api/versions/:id/split', { params, body: { ...body, part, name } }))}
+              >
+                {words.split}
+              </Button>
+            </div>
+          ))}
         </section>
       )}
       <section class="versions">
         <h3>{words.mergeWith}</h3>
         <FilterField label={words.mergeWith} value={q} onInput={setQuery} />
-        {others
-          ?.filter((other) => other.id !== id)
-          .map((other) => (
-            <div key={other.id} class="line">
-              <Names name={other.name} detail={other.detail} />
-              <Button
-                onClick={saving(() =>
-                  api('POST /api/versions/:id/merge', { params, body: { ...body, other: other.id } }),
-                )}
-              >
-                {words.merge}
-              </Button>
-            </div>
-          ))}
+        {others.map((other) => (
+          <div key={other.id} class="line">
+            <Names name={other.name} detail={other.detail} />
+            <Button
+              onClick={saving(() =>
+                api('POST /api/versions/:id/merge', { params, body: { ...body, other: other.id } }),
+              )}
+            >
+              {words.merge}
+            </Button>
+          </div>
+        ))}
       </section>
     </Sheet>
   );

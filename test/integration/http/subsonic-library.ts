@@ -50,7 +50,7 @@ t.test('on an open network', async (t) => {
   const peer = await startPeerOf(t, folders);
   const app = await MusicApp.of(peer);
   const songs = await app.songs(FILES.length);
-  const [dawn, long, tide] = [1, 3, undefined].map((number) => songs.find(({ track }) => track === number));
+  const [dawn, long, tide] = ['Dawn', 'é', 'Tide'].map((word) => songs.find(({ title }) => title.includes(word)));
   const albums = async (type: string): Promise<string[]> =>
     (await app.ask('getAlbumList2', { type })).albumList2.album.map(({ name }: any) => name);
 

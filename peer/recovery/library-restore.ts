@@ -78,10 +78,7 @@ export class LibraryRestore implements RestoreSource {
     const fromTags = songPathOf({ ...source.planned, suffix: source.description.suffix }, source.cueTracks);
     if (source.cueTracks.length > 0) return [fromTags];
 
-    this.#unordered ??= unorderedSongs(
-      plan.files.map((file) => file.audio),
-      await (await session()).catalog.library(),
-    );
+    this.#unordered ??= unorderedSongs(plan, await (await session()).catalog.library());
     const disc = this.#unordered.get(audio);
     const numbered = numberedPathOf(fromTags, source.planned, disc ?? { numbersMax: 0 });
 

@@ -6,8 +6,10 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { COLUMN } from '../../storage/library/table/columns.ts';
+import { discOf } from '../../storage/library/track-order.ts';
 import { nameNumbersOf } from '../../storage/scanner/tags/name-numbers.ts';
 import { safeName, type SongPath } from './file-names.ts';
+import type { Plan } from './restore-plan.ts';
 
 /** The scanner takes up to three digits at the start of a name for a track number, or for a disc and a track. */
 const FIRST_DIGITS = 4;
@@ -23,7 +25,7 @@ const isOnAlbum = (song: LibrarySong): boolean => song.cell(COLUMN.folder) !== 0
 
 /** The formats of an album repeat each other's track numbers, so each counts as a disc of its own. */
 const discKeyOf = (song: LibrarySong): string =>
-  `${song.cell(COLUMN.folder)} ${song.disc} ${song.format.codec} ${song.albumTags.name}`;
+  `${song.cell(COLUMN.folder)} ${discOf(song)} ${song.format.codec} ${song.albumTags.name}`;
 
 function unorderedOn(disc: readonly LibrarySong[]): readonly LibrarySong[] {
   const byTrack = groupBy(disc, (song) => song.cell(COLUMN.track));
@@ -34,8 +36,11 @@ function unorderedOn(disc: readonly LibrarySong[]): readonly LibrarySong[] {
 }
 
 /** Finds the songs that their track numbers don't order, among those to restore and the rest of their discs. */
-export function unorderedSongs(restored: readonly SongId[], library: Library): Map<SongId, NumberedDisc> {
-  const entries = restored.flatMap((id) => library.entry(id) ?? []).filter(isOnAlbum);
+export function unorderedSongs({ files }: Plan, library: Library): Map<SongId, NumberedDisc> {
+  const ofThisNetwork = files.filter(({ source }) => source === undefined);
+  const entries = ofThisNetwork.flatMap(({ audio }) => library.entry(audio) ?? []).filter(isOnAlbum);
+  if (entries.length === 0) return new Map();
+
   const folders = new Set(entries.map((song) => song.cell(COLUMN.folder)));
   const songs = new Map(entries.map((song) => [song.id, song]));
   for (const song of library.allEntries())

@@ -1,14 +1,15 @@
 // Restores keep the order of books whose tags don't give one, and agree with what release 0.8 has written.
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import t, { type Test } from 'tap';
+import t from 'tap';
 import type { RestoreJson } from '../../../lib/api/recovery.ts';
-import { caughtUp, fill, inodesOn, withMusic } from '../../fixtures/backup-disks.ts';
+import { caughtUp, inodesOn, onDisk, withMusic } from '../../fixtures/backup-disks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
+import { eventually, type Listener } from '../../fixtures/listener.ts';
 import { ALL_FILES, BOOKS, ordersOn, RIGHT_ORDERS } from '../../fixtures/named-parts.ts';
-import { EIGHTH_COMMIT, programOfCommit, releasedMissing, startProgram } from '../../fixtures/released.ts';
-import { GROUP, type Home, home, networkOf } from '../../fixtures/whole-peer.ts';
+import { releasedComputer } from '../../fixtures/released-computer.ts';
+import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
+import { home } from '../../fixtures/whole-peer.ts';
 
 const SONGS = Object.keys(ALL_FILES).length;
 
@@ -56,44 +57,30 @@ t.test('restored books keep their order, and get the same names when they are re
   t.strictSame(await deleteAndRestore(onePart), first, 'one part is ordered among those that stayed');
 });
 
-async function eighth(t: Test, { music, data }: Home) {
-  const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
-  const started = await startProgram(t, programOfCommit(EIGHTH_COMMIT), [music, '--data', data, ...network]);
-  return { ...started, api: new Listener(started.http, { music, data }) };
-}
-
 t.test('after an upgrade from 0.8, nothing is written twice or renamed', { skip: releasedMissing() }, async (t) => {
   const files = { ...BOOKS.Tale, ...BOOKS.Shore, ...BOOKS.Saga, ...BOOKS.Dome };
   const songs = Object.keys(files).length;
-  const atticHome = await home(t);
-  const hallHome = await home(t);
+  const oldAttic = await releasedComputer(t, EIGHTH_COMMIT, files);
+  const oldHall = await releasedComputer(t, EIGHTH_COMMIT, {});
   const { music: disk } = await home(t);
-  const to = join(dirname(hallHome.music), 'restored');
-  await fill(atticHome.music, files);
+  const to = join(dirname(oldHall.music), 'restored');
 
-  const oldAttic = await eighth(t, atticHome);
-  const oldHall = await eighth(t, hallHome);
   await oldHall.api.post('storage/disks', { folder: disk });
-  await eventually(
-    () =>
-      inodesOn(disk)
-        .then(Object.keys, () => [])
-        .then((paths) => paths.sort()),
-    Object.keys(files).sort(),
-  );
+  const pathsOnDisk = (): Promise<string[]> => pathsIn(onDisk(disk, 'Music')).catch(() => []);
+  await eventually(pathsOnDisk, Object.keys(files).sort());
   await eventually(async () => (await oldHall.api.get('storage')).backupDisks[0].songs, songs);
   const machine = (await oldAttic.api.get('computers'))[0].id;
   t.match(await restore(oldHall.api, { machine, to }), { restored: songs });
   await Promise.all([oldAttic.stop(), oldHall.stop()]);
   const restored = await hashesIn(to);
-  const onDisk = await inodesOn(disk);
+  const inodes = await inodesOn(disk);
 
-  const attic = await computer(t, 'attic', atticHome);
-  const hall = await computer(t, 'hall', hallHome);
+  const attic = await computer(t, 'attic', oldAttic);
+  const hall = await computer(t, 'hall', oldHall);
   const shore = async (): Promise<unknown> => (await ordersOn(hall.api))['Shore'];
   t.strictSame(...(await eventually(shore, RIGHT_ORDERS['Shore'])));
   await caughtUp(hall, attic);
-  t.strictSame(await inodesOn(disk), onDisk, 'the backup disk has the same files');
+  t.strictSame(await inodesOn(disk), inodes, 'the backup disk has the same files');
 
   t.match(await restore(hall.api, { machine, to }), { restored: 0, existing: songs });
   t.strictSame(await hashesIn(to), restored);

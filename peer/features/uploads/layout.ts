@@ -4,7 +4,7 @@ import { groupBy } from '../../../lib/collections/group-by.ts';
 import { keyOf } from '../../../lib/music/fold.ts';
 import { isAudioExtension } from '../../../storage/scanner/formats/formats.ts';
 import { discOfFolder } from '../../../storage/scanner/tags/guess-tags.ts';
-import { DISC, VARIOUS_ARTISTS, withoutGuests } from '../../../storage/scanner/tags/path-words.ts';
+import { DISC, PART, VARIOUS_ARTISTS, withoutGuests } from '../../../storage/scanner/tags/path-words.ts';
 import { safeName, songPathOf } from '../../recovery/file-names.ts';
 import { albumNumberOf, type AlbumSong, withAlbumNumber } from './album-folder.ts';
 import { type Examined, folderOf, isSong, type Song } from './examine.ts';
@@ -40,6 +40,15 @@ function isCompilation(song: Song, songs: readonly Song[]): boolean {
   return mainArtists.size > 1 && new Set(numbers).size === numbers.length;
 }
 
+/** A part keeps its word, because the scanner decides whether it is a disc or a whole album. */
+function discFolderOf(song: Song): string[] {
+  const part = PART.exec(posix.basename(folderOf(song)))?.[1];
+  if (part !== undefined) return [`Part ${part}`];
+
+  const disc = discOfFolder(song.path);
+  return disc > 0 ? [`CD${disc}`] : [];
+}
+
 interface Naming extends Pick<Group, 'hasFixedNames'> {
   readonly isOrderedByName: boolean;
 }
@@ -55,8 +64,7 @@ function groupOf(song: Song, songs: readonly Song[], { hasFixedNames, isOrderedB
   const keepsWholeName =
     hasFixedNames || description.details.guessed.some((tag) => tag === 'title' || tag === 'artist');
   const keepsName = keepsWholeName || isOrderedByName;
-  const disc = discOfFolder(song.path);
-  if (keepsName && disc > 0) folders.push(`CD${disc}`);
+  if (keepsName) folders.push(...discFolderOf(song));
 
   const own = ownName(song);
   const keptStem = keepsWholeName ? own.stem : shortenedAroundNumbers(own.stem, CHARACTERS_MAX.stem);

@@ -25,7 +25,8 @@ t.test('books keep their names and their order, and a well-tagged album is named
   const { Long: _, ...others } = BOOKS;
   const stored = Object.keys(await hashesIn(join(inbox, 'Ona Quill'))).filter((path) => !path.startsWith('Long'));
   const roads = ['Roads/01 Gravel.flac', 'Roads/02 Route 66.flac', 'Roads/03 Dust.flac'];
-  t.strictSame(stored.sort(), [...Object.values(others).flatMap(Object.keys), ...roads].sort());
+  const kept = Object.values(others).flatMap(Object.keys);
+  t.strictSame(stored.sort(), [...kept, ...roads].sort());
 });
 
 t.test('parts that arrive one at a time are all stored, in one folder and in order', async (t) => {

@@ -29,9 +29,9 @@ let frequency = 200;
 const song = (album: string, title: string): Buffer =>
   flac({ frequency: (frequency += 7), seconds: 3, tags: { title, artist: 'Kite', album } });
 const albumOf = (album: string): Files => ({
-  'a.flac': song(album, 'One'),
-  'a.lrc': '[00:00.10]Up',
-  'b.flac': song(album, 'Two'),
+  'One.flac': song(album, 'One'),
+  'One.lrc': '[00:00.10]Up',
+  'Two.flac': song(album, 'Two'),
   'cover.jpg': `picture of ${album}`,
 });
 const upload = (files: Files, profile = 'Anna'): Promise<UploadJson> => uploadTo(nas.peer.httpUrl, files, { profile });
@@ -84,8 +84,13 @@ t.test('files that were there, have changed, or are needed by another upload sta
   await mkdir(join(music, 'Kite', 'Mix'), { recursive: true });
   await writeFile(join(music, 'Kite', 'Mix', 'There.flac'), there);
   const shared = song('Mix', 'Shared');
-  const done = await upload({ ...albumOf('Mix'), 'b.lrc': '[00:00.10]Down', 'c.flac': there, 'd.flac': shared });
-  await upload({ 'd.flac': shared, 'e.flac': song('Mix', 'Later') }, 'Ben');
+  const done = await upload({
+    ...albumOf('Mix'),
+    'Two.lrc': '[00:00.10]Down',
+    'There.flac': there,
+    'Shared.flac': shared,
+  });
+  await upload({ 'Shared.flac': shared, 'Later.flac': song('Mix', 'Later') }, 'Ben');
   await appendFile(join(music, 'Kite', 'Mix', 'One.flac'), 'edited');
   const { 'Kite/Mix/Two.flac': two, 'Kite/Mix/Two.lrc': lyrics, ...staying } = await hashesIn(music);
   t.match(await undo(done), { state: 'done', songs: 1, skipped: 4 });
@@ -167,7 +172,7 @@ t.test('the trash leaves out undone songs while they are in the library again', 
 });
 
 t.test('a damaged file in the trash is not put back as if it were intact', async (t) => {
-  await undo(await upload({ 'a.flac': song('Fog', 'One') }));
+  await undo(await upload({ 'One.flac': song('Fog', 'One') }));
   for (const name of await readdir(keptFolder)) await appendFile(join(keptFolder, name), 'x');
   const before = await hashesIn(music);
   t.match(await putBack(await idsOf('Fog')), stoppedBy('damaged'));
@@ -257,7 +262,7 @@ t.test(
     const { network } = peer.core;
     const { uploads } = peer.features.uploads;
     await api.post('inbox', { path });
-    const uploadOf = (album: string) => uploadTo(peer.httpUrl, { 'a.flac': song(album, 'One') }, { profile: 'Anna' });
+    const uploadOf = (album: string) => uploadTo(peer.httpUrl, { 'One.flac': song(album, 'One') }, { profile: 'Anna' });
     const one = await uploadOf('East');
     const two = await uploadOf('West');
     const recent = async (): Promise<number> => (await uploads.list()).recent.length;

@@ -14,6 +14,7 @@ import {
 } from '../../storage/library/manual-grouping.ts';
 import { plainName } from '../../lib/music/names.ts';
 import { COLUMN } from '../../storage/library/table/columns.ts';
+import { inPlayingOrder } from '../../storage/library/track-order.ts';
 
 /** A song or an album, with all its encodings. */
 export interface Grouped {
@@ -27,7 +28,7 @@ export interface Grouped {
 export function groupOf(library: Library, id: string): Grouped {
   const songs = isId(id)
     ? library.recordings.tracksOf(id as SongId).flatMap((track) => library.song(track) ?? [])
-    : [...(library.album(id)?.songs ?? [])].sort((a, b) => a.place - b.place || (a.id < b.id ? -1 : 1));
+    : inPlayingOrder(library.album(id)?.songs ?? []);
   if (songs.length === 0) throw new PeerError('NOT_FOUND', 'there is no such song or album');
   return { field: isId(id) ? 'recording' : 'edition', songs: songs.flatMap(withVersions) };
 }

@@ -6,7 +6,7 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { COLUMN } from '../../storage/library/table/columns.ts';
-import { discOf } from '../../storage/library/track-order.ts';
+import { discOf, orderingOf, withoutOwnNumber } from '../../storage/library/track-order.ts';
 import { nameNumbersOf } from '../../storage/scanner/tags/name-numbers.ts';
 import { safeName, type SongPath } from './file-names.ts';
 import type { Plan } from './restore-plan.ts';
@@ -28,10 +28,7 @@ const discKeyOf = (song: LibrarySong): string =>
   `${song.cell(COLUMN.folder)} ${discOf(song)} ${song.format.codec} ${song.albumTags.name}`;
 
 function unorderedOn(disc: readonly LibrarySong[]): readonly LibrarySong[] {
-  const byTrack = groupBy(disc, (song) => song.cell(COLUMN.track));
-  const unordered = [...byTrack].flatMap(([track, songs]) => (track === 0 || songs.length > 1 ? songs : []));
-  const affected = unordered.length > disc.length / 2 ? disc : unordered;
-
+  const affected = orderingOf(disc) === 'names' ? disc : withoutOwnNumber(disc);
   return affected.some(({ nameNumbers }) => nameNumbers.length > 0) ? affected : [];
 }
 

@@ -35,12 +35,15 @@ function fullDateOf({ albumTags: { releaseDate = '', originalReleaseDate = '' } 
   return [releaseDate, originalReleaseDate].find((date) => date.length > YEAR_DIGITS) ?? '';
 }
 
-function orderingOf(songs: readonly Row[]): OrderedDisc<Row>['orderedBy'] {
-  const byTrack = [...groupBy(songs, trackOf)];
-  const ownNumbers = byTrack.filter(([track, sharing]) => track > 0 && sharing.length === 1).length;
+/** The songs of a disc that lack a track number or share one. */
+export function withoutOwnNumber<T extends Row>(disc: readonly T[]): T[] {
+  return [...groupBy(disc, trackOf)].flatMap(([track, songs]) => (track === 0 || songs.length > 1 ? songs : []));
+}
 
-  if (ownNumbers === songs.length) return 'tracks';
-  return 2 * ownNumbers >= songs.length ? 'mostly tracks' : 'names';
+export function orderingOf(disc: readonly Row[]): OrderedDisc<Row>['orderedBy'] {
+  const unordered = withoutOwnNumber(disc).length;
+  if (unordered === 0) return 'tracks';
+  return 2 * unordered > disc.length ? 'names' : 'mostly tracks';
 }
 
 function orderDisc<T extends Row>(songs: readonly T[]): OrderedDisc<T> {

@@ -1,11 +1,13 @@
 // Rows of Split or merge that would look the same.
 import t from 'tap';
-import { distinctDetails } from '../../../web/widgets/song-details/distinct-rows.ts';
+import { webModule } from '../../fixtures/web-module.ts';
+
+const { distinctDetails } = await webModule('widgets/song-details/distinct-rows.ts');
 
 const detailsOf = (...rows: (readonly [detail: string, ...facts: string[]])[]): string[] =>
   distinctDetails(
     rows.map(([detail, ...facts]) => ({ name: 'Allegro', detail, facts })),
-    (number) => `Version ${number}`,
+    (number: number) => `Version ${number}`,
   );
 
 t.test('a row gets only the facts that tell it from its lookalikes', async (t) => {

@@ -91,7 +91,7 @@ export const playlists = {
   addToQueue: 'Add to queue',
   saveFile: 'Export as M3U',
   exportSkips: (songs: number): string =>
-    `Exported. Other players will skip ${common.songs(songs)} not stored on this computer.`,
+    `Exported. Other players will skip ${common.songs(songs)} stored on other computers.`,
   exportHasNoPaths: (songs: number): string =>
     `Exported. Other players will skip ${common.songs(songs)}, because only an owner can export file paths.`,
 

@@ -92,8 +92,7 @@ export const playlists: Texts['playlists'] = {
   playNext: 'Reproducir a continuación',
   addToQueue: 'Añadir a la cola',
   saveFile: 'Exportar como M3U',
-  exportSkips: (songs) =>
-    `Lista exportada. Otros reproductores omitirán ${common.songs(songs)} sin archivo en este ordenador.`,
+  exportSkips: (songs) => `Lista exportada. Otros reproductores omitirán ${common.songs(songs)} de otros ordenadores.`,
   exportHasNoPaths: (songs) =>
     `Lista exportada. Otros reproductores omitirán ${common.songs(songs)}, porque solo un propietario puede exportar las rutas.`,
 

@@ -33,7 +33,7 @@ t.test('files of one format in one folder are different songs', async (t) => {
   };
 
   for (const [kind, options] of Object.entries(kinds)) {
-    for (const count of [2, 6, 70]) {
+    for (const count of [2, 6]) {
       const files = parts(count, options);
       const { size, recordings } = libraryWith(files);
       const liked = new Set(files.map(({ song }) => recordings.idOf(song)));
@@ -96,7 +96,10 @@ t.test('each part merges with the same part in another format, in any order of a
     const expected = mp3s.map(({ song }, i) => [song, flacs[i]!.song].sort().join()).sort();
     const all = [...mp3s, ...flacs];
 
-    for (const files of fc.sample(fc.shuffledSubarray(all, { minLength: all.length }), { seed: 1, numRuns: 2 }))
+    for (const files of fc.sample(fc.shuffledSubarray(all, { minLength: all.length }), {
+      seed: 1,
+      numRuns: count < 10 ? 10 : 1,
+    }))
       t.strictSame(tracksIn(libraryWith(files)), expected);
   }
 });

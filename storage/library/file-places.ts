@@ -5,7 +5,7 @@ import { hashOf } from './names.ts';
 import type { Holding } from './song-view.ts';
 
 export interface FilePlaces {
-  /** A short hash of each computer's folder, sorted and joined by spaces. */
+  /** A short hash of each folder, sorted and joined by spaces. */
   readonly folders: string;
   /** The numbers in the file's name, joined by spaces. */
   readonly nameNumbers: string;
@@ -18,9 +18,8 @@ const isGone = ({ goneAtMs }: FileDescription): boolean => goneAtMs !== undefine
 const isSameFile = (a: FileDescription, b: FileDescription): boolean =>
   a.file === b.file && a.excerpt?.index === b.excerpt?.index && isGone(a) === isGone(b);
 
-/** Two computers may use the same path for different folders. */
-const folderOf = ({ origin, description: { details } }: Holding): string =>
-  details.folder === '' ? '' : (hashOf(origin + details.folder) >>> 0).toString(36);
+const folderOf = ({ description: { details } }: Holding): string =>
+  details.folder === '' ? '' : (hashOf(details.folder) >>> 0).toString(36);
 
 /** @param files the entry's files
  *  @param holdings all registers of their audio */

@@ -19,7 +19,7 @@ class Edition<T extends Row> {
   readonly releaseGroups = new Set<string>();
   readonly years = new Set<number>();
   readonly folders = new Set<number>();
-  /** The songs that name a conductor, by their position, or by their title if they have none. */
+  /** The songs that name a conductor, by their position and title. */
   readonly conducted = new Map<string, T[]>();
 
   add(songs: readonly T[]): this {
@@ -38,7 +38,7 @@ class Edition<T extends Row> {
   }
 
   #addConducted(song: T): void {
-    const key = song.place > 0 ? `${song.place}` : `title ${song.titleHash}`;
+    const key = `${song.place} ${song.titleHash}`;
     const there = this.conducted.get(key) ?? [];
     if (there.length < COMPARED_PER_POSITION) this.conducted.set(key, [...there, song]);
   }
@@ -53,17 +53,18 @@ class Edition<T extends Row> {
     return pairs.length > 0 && pairs.every(([song, one]) => areOtherPerformances(song, one));
   }
 
-  get hasSeveralPerformances(): boolean {
-    return [...this.conducted.values()].some(([first, ...rest]) =>
+  /** The number of pieces that it has under several conductors. */
+  get repeatedPerformances(): number {
+    return [...this.conducted.values()].filter(([first, ...rest]) =>
       rest.some((song) => areOtherPerformances(first as T, song)),
-    );
+    ).length;
   }
 
   get contradictsItself(): boolean {
     const clashes = [...this.positions.values()].filter(([first, ...rest]) =>
       rest.some((song) => !fitSamePosition(first as T, song)),
     );
-    return clashes.length >= CONTRADICTIONS_MIN || this.hasSeveralPerformances;
+    return clashes.length >= CONTRADICTIONS_MIN || this.repeatedPerformances > 0;
   }
 }
 
@@ -104,7 +105,16 @@ function partsBy<T extends Row>(songs: readonly T[], keyOf: (song: T) => string 
 export const editionMarkOf = ({ albumTags, year }: Row): string => albumTags.release ?? String(year);
 
 const areOnePart = (a: Row, b: Row): boolean =>
-  a.exists === b.exists && a.cell(COLUMN.folder) === b.cell(COLUMN.folder) && editionMarkOf(a) === editionMarkOf(b);
+  a.exists === b.exists &&
+  a.cell(COLUMN.folder) === b.cell(COLUMN.folder) &&
+  editionMarkOf(a) === editionMarkOf(b) &&
+  !areOtherPerformances(a, b);
+
+/** Two performances share a folder after a restore that names files from their tags. */
+function byPerformance<T extends Row>(folder: Edition<T>): Edition<T>[] {
+  if (folder.repeatedPerformances < CONTRADICTIONS_MIN) return [folder];
+  return partsBy(folder.songs, ({ albumTags }) => albumTags.conductors?.join() ?? '');
+}
 
 /** @returns the songs of each album, the most telling one first. The order of `entries` makes no difference. */
 export function editionsOf<T extends Row>(entries: readonly T[]): (readonly T[])[] {
@@ -114,7 +124,7 @@ export function editionsOf<T extends Row>(entries: readonly T[]): (readonly T[])
   const parts = partsBy(sorted, (song) => `${song.exists} ${isInMergedAlbum(song) || editionMarkOf(song)}`)
     .flatMap((part) =>
       part.contradictsItself && !part.songs.some(isInMergedAlbum)
-        ? partsBy(part.songs, (song) => song.cell(COLUMN.folder))
+        ? partsBy(part.songs, (song) => song.cell(COLUMN.folder)).flatMap(byPerformance)
         : [part],
     )
     // Deleted files come last, so that they never change how the existing ones are grouped.

@@ -130,7 +130,7 @@ t.test('a new part separates what was merged, and the others merge again when it
 });
 
 t.test('different conductors keep recordings and albums apart', async (t) => {
-  for (const options of [{}, { track: 0 }]) {
+  for (const options of [{}, { track: 0 }, { folder: 'restored' }]) {
     const carlos = conductedBy('Carlos Reed', options);
     const erich = conductedBy('Erich Reed', options);
     const library = libraryWith([...carlos, ...erich]);

@@ -8,7 +8,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Destination } from './destinations.ts';
 import { pathText, type SongPath, songPathOf } from './file-names.ts';
 import { NamedFolder } from './named-folder.ts';
-import { type NumberedDisc, numberedPathOf, unorderedSongs } from './numbered-names.ts';
+import { needsDiscFolder, type NumberedDisc, numberedPathOf, unorderedSongs } from './numbered-names.ts';
 import { shownName } from './outcome.ts';
 import { Problems } from './problems.ts';
 import { type FileResult, type RestoreFile, type RestoreSource, totalsOf } from './restore-job.ts';
@@ -83,7 +83,7 @@ export class LibraryRestore implements RestoreSource {
     const numbered = numberedPathOf(fromTags, source.planned, disc ?? { numbersMax: 0 });
 
     // A song may be on no album, or belong to a previous network.
-    const isUnordered = disc !== undefined || source.planned.tags.track === 0;
+    const isUnordered = disc !== undefined || source.planned.tags.track === 0 || needsDiscFolder(source.planned);
     return isUnordered ? [numbered, fromTags] : [fromTags, numbered];
   }
 

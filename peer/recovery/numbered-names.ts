@@ -8,11 +8,13 @@ import type { Library } from '../../storage/library/library.ts';
 import { COLUMN } from '../../storage/library/table/columns.ts';
 import { discOf, orderingOf, withoutOwnNumber } from '../../storage/library/track-order.ts';
 import { nameNumbersOf } from '../../storage/scanner/tags/name-numbers.ts';
-import { safeName, type SongPath } from './file-names.ts';
+import { safeName, type SongPath, songPathOf } from './file-names.ts';
 import type { Plan } from './restore-plan.ts';
 
 /** The scanner takes up to three digits at the start of a name for a track number, or for a disc and a track. */
 const FIRST_DIGITS = 4;
+/** It reads "9-01 Title" as a disc and a track, but not "10-01 Title". */
+const DISC_IN_NAME_MAX = 9;
 const NO_TRACK_NUMBER = /^(?:\p{L}|\d{4})/u;
 
 /** A disc on which some songs depend on the numbers in their names. */
@@ -88,9 +90,16 @@ export function numberedPathOf(fromTags: SongPath, file: FileDescription, disc: 
 
   // The name has no place for a disc that only the song's folder gave.
   const [artist, album] = fromTags.folders;
+  const hasDiscFolder = details.guessed.includes('disc');
+  const plain = hasDiscFolder ? songPathOf({ ...file, tags: { ...tags, disc: 0 } }, []) : fromTags;
+
   return {
     ...fromTags,
-    folders: details.guessed.includes('disc') ? [artist, album, `CD${tags.disc}`] : [artist, album],
-    stem: numbers ? stemOf(file, numbers, disc) : fromTags.stem,
+    folders: hasDiscFolder ? [artist, album, `CD${tags.disc}`] : [artist, album],
+    stem: numbers ? stemOf(file, numbers, disc) : plain.stem,
   };
 }
+
+/** Whether the scanner would miss a song's disc without a folder for it. */
+export const needsDiscFolder = ({ tags, details }: FileDescription): boolean =>
+  details.guessed.includes('disc') && tags.disc > DISC_IN_NAME_MAX;

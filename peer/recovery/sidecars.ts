@@ -58,6 +58,9 @@ const picture = (stem: string, content: string, read: ReadCompanion): Sidecar =>
   extensionOf: (bytes) => PICTURE_EXTENSIONS.find((each) => pictureTypeOf(bytes) === `image/${each}`),
 });
 
+/** A path from tags has one after the album if the song's disc isn't tagged. */
+const DISC_FOLDER = /(?<=\/[^/]+\/)CD\d+\/$/;
+
 function* artistPictureOf(
   path: string,
   { artistPicture, name }: SidecarFacts,
@@ -68,7 +71,7 @@ function* artistPictureOf(
   if (stored !== undefined || !artistPicture || artistPicture.place === 'tags') return;
   // A path from tags is "Artist/Album/Song", whereas the folders above a stored path could be anyone's.
   const isAbove = !name && artistPicture.place === 'artist folder';
-  const folder = isAbove ? folderOf(folderOf(path).slice(0, -1)) : folderOf(path);
+  const folder = isAbove ? folderOf(folderOf(path).replace(DISC_FOLDER, '').slice(0, -1)) : folderOf(path);
   yield picture(`${folder}artist`, artistPicture.id, read);
 }
 

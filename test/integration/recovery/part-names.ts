@@ -4,6 +4,8 @@ import { dirname, join } from 'node:path';
 import t from 'tap';
 import type { RestoreJson } from '../../../lib/api/recovery.ts';
 import { caughtUp, inodesOn, onDisk, withMusic } from '../../fixtures/backup-disks.ts';
+import { filesOf } from '../../fixtures/collections/books.ts';
+import { song } from '../../fixtures/collections/files.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually, type Listener } from '../../fixtures/listener.ts';
 import { ALL_FILES, BOOKS, ordersOn, RIGHT_ORDERS } from '../../fixtures/named-parts.ts';
@@ -87,4 +89,19 @@ t.test('after an upgrade from 0.8, nothing is written twice or renamed', { skip:
 
   await rm(join(to, 'Ona Quill/Shore/01 Shore.flac'));
   t.match(await restore(hall.api, { machine, to }), { restored: 1, existing: songs - 1 }, 'a gap hides no other file');
+});
+
+t.test('the tenth disc of a book is restored as the tenth', async (t) => {
+  const tags = { ARTIST: 'Ona Quill', ALBUM: 'Winter', TITLE: 'Winter' };
+  const parts = [2, 10].map((disc) => song(`Winter/Part ${disc}/01.flac`, tags, { sound: `${disc}` }));
+  const attic = await withMusic(t, 'attic', await filesOf(parts));
+  await computer(t, 'hall');
+  await protectedSongs(attic, 2);
+
+  await rm(join(attic.music, 'Winter/Part 10'), { recursive: true });
+  await eventually(() => trashed(attic), 1);
+  await restore(attic.api, { to: attic.music });
+
+  const positions = (await attic.api.album('Winter', 2)).map(({ disc, track }) => `${disc}-${track}`);
+  t.strictSame(positions, ['2-1', '10-1']);
 });

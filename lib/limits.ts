@@ -233,6 +233,16 @@ export const CHAPTERS_MAX = 600;
 export const FORMER_ALBUMS_MAX = 8;
 /** Numbers that are kept of a file's name: enough for a date, a time, a season and an episode. */
 export const NAME_NUMBERS_MAX = 12;
+/** A search moves this many folders to the front of a scan. An open search gets the next ones when these are read. */
+export const REQUESTED_FOLDERS_MAX = 3;
+/** A folder with more files is no album, so a search only moves the matching ones, and at most this many. */
+export const REQUESTED_FILES_MAX = 100;
+/** The folders of earlier searches go back to their usual turn. Typing one name makes about ten searches. */
+export const REQUESTED_SEARCHES_MAX = 32;
+/** Further searches leave the scan alone, so that they can neither hold it up nor pile up. */
+export const SCAN_SEARCHES_AT_ONCE = 16;
+/** A command or music app waits this long for a file that it moved forward. Apps give up after ten seconds or more. */
+export const SCAN_WAIT_MS = 5_000;
 /** Files that went lately. One that comes back under another name is the same to everybody. */
 export const LOST_FILES_REMEMBERED_MAX = 1_024;
 /** Of a search. */

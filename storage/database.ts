@@ -92,6 +92,13 @@ const failed = new WeakMap<Database, PeerError>();
 /** Why the database refuses writes, if it does. */
 export const writeFailureOf = (database: Database): PeerError | undefined => failed.get(database);
 
+/** Whether a database can save changes, as the API names it. */
+export function diskStateOf(database: Database): 'ok' | 'full' | 'failing' {
+  const failure = writeFailureOf(database);
+  if (!failure) return 'ok';
+  return failure.code === 'DISK_FULL' ? 'full' : 'failing';
+}
+
 /** Makes a database writable again after a failed write. Reads fail for the moment that this takes.
  *  @throws PeerError DISK_FULL, DATA_FOLDER_UNUSABLE */
 export async function reopenIfFailed(database: Database): Promise<void> {

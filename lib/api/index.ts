@@ -26,6 +26,7 @@ import { backupRoutes } from './backups.ts';
 import { recoveryRoutes } from './recovery.ts';
 import { replacementRoutes } from './replacement.ts';
 import { restoreOfferRoutes } from './restore-offers.ts';
+import { scanRoutes } from './scans.ts';
 import { scrobblingRoutes } from './scrobbling.ts';
 import { searchRoutes } from './search.ts';
 import { sessionRoutes } from './session.ts';
@@ -72,6 +73,7 @@ export const routes = {
   ...backupDiskRoutes,
   ...rendererRoutes,
   ...searchRoutes,
+  ...scanRoutes,
   ...scrobblingRoutes,
   ...sessionRoutes,
   ...songListRoutes,

@@ -10,6 +10,7 @@ import { coordinationShown } from '../coordination/shown.ts';
 import { playbackShown } from '../streaming/status.ts';
 import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import type { OwnMusic } from './this-computer/local-music.ts';
+import { scanProgressJson } from '../library/scan-states.ts';
 import type { Session } from './session/session.ts';
 
 /** Facts that belong to the machine and not to its session. */
@@ -35,7 +36,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
   const { self, uptimeMs, key, appPassword, copies, music, nameOf } = facts;
   const { catalog, roles, neighbours, otherNetworks, replica, sharing } = session;
   const { chunks } = session.cache;
-  const { scanning, problems, rereading, filesDone, filesTotal, secondsLeft } = music.progress;
+  const { problems, rereading } = music.progress;
   return {
     peer: { ...self, uptimeMs: Math.round(uptimeMs), leaving: catalog.leaves(self.id) },
     network: {
@@ -75,13 +76,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
       ...catalog.counts,
       indexingPercent: catalog.indexingPercent,
       scanning: music.scanning(),
-      scan: scanning
-        ? {
-            done: filesDone,
-            total: filesTotal,
-            ...(secondsLeft !== null && { secondsLeft: Math.max(0, Math.ceil(secondsLeft)) }),
-          }
-        : null,
+      scan: scanProgressJson(music.progress),
       problems,
       unreadableFolders: music.folderWarnings.length,
       rereading,

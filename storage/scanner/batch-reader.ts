@@ -108,6 +108,11 @@ export class BatchReader {
     await this.#known.settled;
   }
 
+  /** A file's path below its music folder. */
+  nameOf(path: string): string {
+    return displayPath(relative(this.#rootOf(path) ?? dirname(path), path));
+  }
+
   close(): Promise<void> {
     this.#closing.abort();
     return this.#options.pool.close();
@@ -144,7 +149,7 @@ export class BatchReader {
     const { path, sheetStamp = NO_SHEETS, artistFiles } = file;
     const known = before?.description ?? undefined;
     const isUntouched = before !== undefined && hasCurrentHashes(before) && isUnchanged(before, file);
-    const name = displayPath(relative(this.#rootOf(path) ?? dirname(path), path));
+    const name = this.nameOf(path);
     const { guestFiles } = this;
     return {
       path,

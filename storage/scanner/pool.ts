@@ -1,6 +1,7 @@
 // The scan workers: started when there is work, ended soon after, because an idle thread costs 10 MB. A worker that crashes or
 // hangs is replaced, and the file it was at is refused rather than tried again and again. The rest of its batch
 // is read by the next worker.
+import assert from 'node:assert/strict';
 import { Worker } from 'node:worker_threads';
 import { type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
 import { SCAN_STALL_MS } from '../../lib/limits.ts';
@@ -40,8 +41,10 @@ export const AWAY = { error: new PeerError('UNREADABLE', 'is on a disk that is n
 
 const cancelled = (): PeerError => new PeerError('CANCELLED', 'the scanner is closed');
 
-const resultOf = (reply: ScanReply): ScanResult =>
-  reply.kind === 'scanned' ? reply.file : { error: new PeerError(reply.code as ErrorCode, reply.reason) };
+function resultOf(reply: ScanReply): ScanResult {
+  assert(reply.kind !== 'named', 'only readNames asks for names');
+  return reply.kind === 'scanned' ? reply.file : { error: new PeerError(reply.code as ErrorCode, reply.reason) };
+}
 
 interface Thread {
   readonly worker: Worker;
@@ -88,10 +91,7 @@ export class ScanPool {
       const rest = [...(await this.run(requests.filter((request) => !away.has(request)))).results];
       return { results: requests.map((request) => (away.has(request) ? AWAY : rest.shift()!)), isDiskBound: true };
     }
-    const outcome = await new Promise<BatchReply | Failure>((resolve) => {
-      this.#waiting.push({ requests, resolve });
-      this.#assign();
-    });
+    const outcome = await this.#send(requests);
     if ('replies' in outcome) return { results: outcome.replies.map(resultOf), isDiskBound: outcome.isDiskBound };
     const { error, at } = outcome;
     // The results so far went with the worker. They may also be what filled its heap, so a file is only refused for
@@ -100,6 +100,20 @@ export class ScanPool {
     const before = await this.run(requests.slice(0, at));
     const after = await this.run(requests.slice(isProven ? at + 1 : at));
     return { results: [...before.results, ...(isProven ? [{ error }] : []), ...after.results], isDiskBound: true };
+  }
+
+  /** The names in each file's tags. A file that fails has none, and its real scan finds out why. */
+  async readNames(paths: readonly string[]): Promise<(readonly string[])[]> {
+    if (this.#closed || paths.length === 0) return [];
+    const outcome = await this.#send(paths.map((path) => ({ path, isForNames: true })));
+    return 'replies' in outcome ? outcome.replies.map((reply) => (reply.kind === 'named' ? reply.names : [])) : [];
+  }
+
+  #send(requests: readonly ScanRequest[]): Promise<BatchReply | Failure> {
+    return new Promise((resolve) => {
+      this.#waiting.push({ requests, resolve });
+      this.#assign();
+    });
   }
 
   /** While `yielding`, workers use a quarter of their time. */

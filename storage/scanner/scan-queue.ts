@@ -6,7 +6,7 @@ import type { SeenFile } from './folders/folder.ts';
 /** Storing and announcing a larger batch would block the event loop noticeably. */
 export const BATCH_FILES_MAX = 256;
 /** A slow network disk takes a few seconds for this much, during which no progress shows. */
-const BATCH_BYTES_MAX = 32 * 2 ** 20;
+export const BATCH_BYTES_MAX = 32 * 2 ** 20;
 
 interface Entry {
   readonly file: SeenFile;
@@ -58,7 +58,7 @@ export class ScanQueue {
   }
 
   /** Takes the next batch. Small folders share one, and a large folder is split. Empty if no file is waiting. */
-  take(device: number, filesMax = BATCH_FILES_MAX): SeenFile[] {
+  take(device: number, filesMax = BATCH_FILES_MAX, bytesMax = BATCH_BYTES_MAX): SeenFile[] {
     const lane = this.#lanes.get(device) ?? [];
     const batch: SeenFile[] = [];
     let bytes = 0;
@@ -70,7 +70,7 @@ export class ScanQueue {
       batch.push(file);
       const next = lane.at(-1);
       bytes += file.sizeBytes;
-      const fullness = Math.max(batch.length / filesMax, (bytes + (next?.file.sizeBytes ?? 0)) / BATCH_BYTES_MAX);
+      const fullness = Math.max(batch.length / filesMax, (bytes + (next?.file.sizeBytes ?? 0)) / bytesMax);
       // Another folder only joins a batch in which it will probably fit.
       if (fullness >= (next?.folder === folder ? 1 : 0.75)) break;
     }

@@ -7,6 +7,7 @@ import { totalReadingMs } from './byte-source.ts';
 import { SheetReader } from './cue/folder-sheets.ts';
 import { FolderFactsCache } from './tags/folder-facts.ts';
 import { scanFile } from './scan-file.ts';
+import { readNames } from './search/read-names.ts';
 import { type BatchReply, CURRENT, READS, type ScanReply, type ScanRequest, YIELDING } from './worker-messages.ts';
 
 /** While music plays a worker rests three times as long as its read took: a quarter of the disk, and still an end in sight. */
@@ -31,13 +32,14 @@ if (parentPort !== null) {
   const scanBatch = async (requests: readonly ScanRequest[]): Promise<BatchReply> => {
     const [begun, readingMs] = [performance.now(), totalReadingMs()];
     const replies: ScanReply[] = [];
-    for (const { path, ...options } of requests) {
+    for (const { path, isForNames, ...options } of requests) {
       Atomics.store(signals, CURRENT, replies.length);
       // Some files are finished without a call of `between`, and a long run of them is not a hang.
       Atomics.add(signals, READS, 1);
       readSince = performance.now();
       try {
-        replies.push({ kind: 'scanned', file: await scanFile(path, { surroundings, sheets, between, ...options }) });
+        if (isForNames) replies.push({ kind: 'named', names: await readNames(path).finally(between) });
+        else replies.push({ kind: 'scanned', file: await scanFile(path, { surroundings, sheets, between, ...options }) });
       } catch (error) {
         replies.push({ kind: 'failed', code: codeOf(error) ?? 'BAD_FILE', reason: messageOf(error) });
       }

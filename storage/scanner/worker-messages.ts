@@ -5,9 +5,14 @@ export interface ScanRequest
   extends Pick<ScanOptions, 'name' | 'tagEncoding' | 'known' | 'isUntouched' | 'sheetStamp'>,
     Pick<ScanOptions, 'artistFiles' | 'guestFiles'> {
   readonly path: string;
+  /** Only the names in its tags are wanted, for searches. */
+  readonly isForNames?: boolean;
 }
 
-export type ScanReply = { readonly kind: 'scanned'; readonly file: ScannedFile } | { readonly kind: 'failed'; readonly code: string; readonly reason: string };
+export type ScanReply =
+  | { readonly kind: 'scanned'; readonly file: ScannedFile }
+  | { readonly kind: 'named'; readonly names: readonly string[] }
+  | { readonly kind: 'failed'; readonly code: string; readonly reason: string };
 
 /** The answer to a list of requests. */
 export interface BatchReply {

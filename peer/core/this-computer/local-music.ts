@@ -2,12 +2,14 @@
 // everything else of playing and sharing that outlives a change of networks.
 import type { Background } from '../../../lib/async/background.ts';
 import { messageOf } from '../../../lib/errors.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { SCAN_WAIT_MS } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import { eachStep } from '../../../lib/async/shutdown.ts';
 import type { Clock, Millis } from '../../../lib/time.ts';
 import type { NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
-import type { Database } from '../../../storage/database.ts';
+import { type Database, diskStateOf } from '../../../storage/database.ts';
 import type { DiskOf } from '../../../storage/disks/disk.ts';
 import type { ListDrives } from '../../../storage/disks/drives.ts';
 import { FileStore } from '../../../storage/file-store.ts';
@@ -15,11 +17,13 @@ import { isOriginal } from '../../../storage/files/verify-original.ts';
 import { type FileChange, LocalFiles } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import type { Problem } from '../../../storage/scanner/folders/folder.ts';
+import type { ScanWait } from '../../../storage/scanner/scan-lanes.ts';
 import { Scanner, type ScanProgress } from '../../../storage/scanner/scanner.ts';
 import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
 import { FoldersInBackups } from '../../backup-disks/folders-in-backups.ts';
 import { OwnDisks } from '../../copies/protection/own-disks.ts';
 import type { Layout } from '../../copies/protection/rule.ts';
+import { scanProgressJson, type ScanState } from '../../library/scan-states.ts';
 import { FileAnnouncer, type ScanChange } from '../../replication/file-announcer.ts';
 import { SentBytes } from '../../sharing/sent-bytes.ts';
 import { Originals } from '../../verification/originals.ts';
@@ -31,6 +35,9 @@ import type { Session } from '../session/session.ts';
 import { ExchangeStats } from '../../sharing/exchange-stats.ts';
 import type { CacheLocation } from '../settings/cache-location.ts';
 import { DatesAdded } from './date-added.ts';
+
+/** A rescan with no more files than a few albums is over before a notice would be of use. */
+const FEW_FILES = 50;
 
 export interface OwnMusicOptions {
   readonly folders: readonly string[];
@@ -79,6 +86,7 @@ export class OwnMusic implements MachineMusic {
   readonly #checking = new Set<string>();
   #scan: Promise<void> | undefined;
   #scanned = false;
+  #hadNoSongs = false;
   #endFirstScan = (): void => undefined;
   readonly firstScan = new Promise<void>((resolve) => (this.#endFirstScan = resolve));
   readonly #disks: OwnDisks;
@@ -116,6 +124,7 @@ export class OwnMusic implements MachineMusic {
       folders,
       files: this.files,
       clock,
+      background: options.background,
       tagEncoding,
       cloudFiles,
       songInLibrary: (payload) => latest()?.catalog.audiosOf(payload)[0],
@@ -183,6 +192,35 @@ export class OwnMusic implements MachineMusic {
 
   get progress(): ScanProgress {
     return this.#scanner.progress;
+  }
+
+  /** How far the scan is, for the notice that the library is incomplete and for other computers' searches. */
+  get scanState(): ScanState {
+    const { scanning, filesTotal } = this.#scanner.progress;
+    const disk = diskStateOf(this.#options.database);
+
+    // Before any file is counted, only a computer without songs is known to have a scan ahead of it.
+    const isFirstScan = !this.#scanned && this.#hadNoSongs && this.#scanner.folders.length > 0;
+    const isLarge = scanning && filesTotal > FEW_FILES;
+    return {
+      hasWaitingFiles: scanning,
+      isIncomplete: this.scanning() && (isFirstScan || isLarge || disk !== 'ok'),
+      progress: scanProgressJson(this.#scanner.progress),
+      disk,
+    };
+  }
+
+  /** Scans the waiting files that match a search next. @returns the songs of those that were awaited */
+  async scanFirst(words: string, wait: ScanWait): Promise<readonly SongId[]> {
+    if (!this.#scanner.progress.scanning) return [];
+
+    const late = new AbortController();
+    const cancel = this.#options.clock.after(SCAN_WAIT_MS, () => late.abort());
+    const files = await this.#scanner.readFirst(words, wait, late.signal).finally(cancel);
+
+    // This also ends the pause in which a long scan gathers its announcements.
+    if (files.length > 0) await (await this.#options.session()).ownRegisters.settled();
+    return files.flatMap((file) => file?.description?.song ?? []);
   }
 
   get hasChangesToScan(): boolean {
@@ -287,9 +325,9 @@ export class OwnMusic implements MachineMusic {
   async #readFolders(): Promise<void> {
     const { session, onChange } = this.#options;
     try {
-      await (
-        await session()
-      ).catalog.loaded;
+      const { catalog } = await session();
+      await catalog.loaded;
+      this.#hadNoSongs = catalog.counts.ownSongs === 0;
       const isWhole = await this.#scanner.start();
       if (!isWhole) return; // this machine stops
       let current: Session;

@@ -25,6 +25,7 @@ import { backupHandlers } from './backups.ts';
 import { recoveryHandlers } from './recovery.ts';
 import { replacementHandlers } from './replacement.ts';
 import { rendererHandlers } from './renderers.ts';
+import { scanHandlers } from './scans.ts';
 import { searchHandlers } from './search.ts';
 import { sessionHandlers } from './session.ts';
 import { songListHandlers } from './song-list.ts';
@@ -61,6 +62,7 @@ export const coreHandlers = {
   ...backupHandlers,
   ...backupDiskHandlers,
   ...rendererHandlers,
+  ...scanHandlers,
   ...searchHandlers,
   ...sessionHandlers,
   ...songListHandlers,

@@ -41,6 +41,7 @@ export async function rankedSongs(core: Core, artist: string, listener: Profile 
 
 export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   'GET /api/albums': async ({ query, core }) => {
+    core.scans.request(wordsOf(query));
     const { library } = await core.session();
     const { order = 'artist', seed = Math.floor(Math.random() * SEEDS), artist, genre, computer, respell } = query;
     return library.albums({ words: wordsOf(query), respell, order, seed, artist, genre, computer, ...pageOf(query) });
@@ -55,12 +56,11 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
     return otherVersions.length > 0 ? { ...page, otherVersions } : page;
   },
 
-  'GET /api/artists': async ({ query, core }) =>
-    (await core.session()).library.artists(
-      wordsOf(query),
-      { ...pageOf(query), respell: query.respell },
-      query.computer,
-    ),
+  'GET /api/artists': async ({ query, core }) => {
+    core.scans.request(wordsOf(query));
+    const { library } = await core.session();
+    return library.artists(wordsOf(query), { ...pageOf(query), respell: query.respell }, query.computer);
+  },
 
   'GET /api/artists/:id': async ({ params, core }) => {
     const { library } = await core.session();

@@ -1,10 +1,12 @@
 // Routes for the party of the house.
 import type { partyRoutes } from '../../../lib/api/party.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import { type Millis, within } from '../../../lib/time.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
 
 const FOUND = 10;
+const SCANS_MS: Millis = 250;
 
 export const partyHandlers: Handlers<typeof partyRoutes> = {
   'GET /api/party': async ({ core, access, request }) => {
@@ -45,8 +47,13 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
   'POST /api/party/votes': ({ body, who, core }) => written(core.party.vote(who, body.song, body.isFor !== false)),
 
   'GET /api/party/search': async ({ query, core }) => {
-    const { songs } = await core.songs.search(query.q.trim(), { limit: FOUND, offset: 0 });
-    return { songs };
+    const words = query.q.trim();
+    core.scans.request(words);
+
+    // Guests may call no other route, so they get the scans here. A computer that is slow to answer is left out.
+    const scans = (await within(core.clock, SCANS_MS, core.scans.list())) ?? [];
+    const { songs } = await core.songs.search(words, { limit: FOUND, offset: 0 });
+    return { songs, ...(scans.length > 0 && { scans }) };
   },
 
   'POST /api/party/enter': async ({ body, core, persons, reply }) => {

@@ -39,6 +39,8 @@ export const searchHandlers: Handlers<typeof searchRoutes> = {
     const { core } = call;
     const { q = '', limit = SEARCH_LIMIT_DEFAULT, offset = 0, groups = false } = call.query;
     const words = q.trim();
+    core.scans.request(words);
+
     const songs = await core.songs.search(words, { limit, offset });
     return groups ? { ...songs, ...(await groupsOf(core, await viewerOf(call), words)) } : songs;
   },

@@ -26,6 +26,7 @@ async function queryOf(caller: Caller, query: InputOf<'GET /api/songs', 'query'>
 export const songListHandlers: Handlers<typeof songListRoutes> = {
   'GET /api/songs': async (call) => {
     const { query, core } = call;
+    core.scans.request(query.q?.trim() ?? '');
     const { songList } = await core.session();
     const { limit = LIMIT_DEFAULT, offset = 0 } = query;
     return songList.page(await queryOf(call, query), { limit, offset });

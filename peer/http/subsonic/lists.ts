@@ -131,6 +131,8 @@ async function search(call: Call, form: AlbumForm): Promise<Content> {
   const albumPage = pageOf('album');
   const page = pageOf('song');
 
+  await call.peer.scans.requestAndWait(words);
+
   // Songs go first, because their search also finds out how a misspelled name is written.
   const { songs } =
     page.limit === 0 ? { songs: [] } : await call.peer.songs.search(words, page, { withHolders: false });
@@ -179,6 +181,7 @@ export const lists: Endpoints = {
       .filter(Boolean)
       .join(' ');
     const page = pageIn(call, { size: 'count', usual: FOUND });
+    await call.peer.scans.requestAndWait(words);
     const { total, songs } = await call.peer.songs.search(words, page, { withHolders: false });
     const match = await toSubsonicSongs(call, songs);
     return { searchResult: { offset: page.offset, totalHits: total ?? songs.length, match } };

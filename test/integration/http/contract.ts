@@ -248,6 +248,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('GET /api/playlists/:id', { params });
   await api('POST /api/playlists/placements', { body: { profile, playlists: [params.id], folder: 'Trips' } });
   await api('GET /api/playlists/placements', { query: { profile } });
+  await api('GET /api/scans');
+  await api('POST /api/scans/first', { body: { q: 'song' } });
   await api('GET /api/search', { query: { q: 'song', groups: true } });
   await api('POST /api/playlists/:id/delete', { params });
   await api('GET /api/playlists/deleted');

@@ -181,6 +181,8 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/log/follow': ['guest'],
 
   // The library.
+  'GET /api/scans': ['guest'],
+  'POST /api/scans/first': ['guest', { body: { q: 'surprise' } }],
   'GET /api/search': ['guest', { query: { q: 'surprise', groups: true } }],
   'GET /api/albums': ['guest'],
   'GET /api/albums/:id': ['guest', { params: { id: albumId } }],

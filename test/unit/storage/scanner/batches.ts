@@ -25,7 +25,15 @@ async function lanesFor(count: number, { sizeBytes = 1, isDiskBound = true }) {
     running -= 1;
     return { isDiskBound };
   };
-  const lanes = new ScanLanes({ clock: systemClock, lanesMax: () => 3, read, onChange() {} });
+  const lanes = new ScanLanes({
+    clock: systemClock,
+    lanesMax: () => 3,
+    read,
+    readNames: async () => [],
+    nameOf: String,
+    onUrgency() {},
+    onChange() {},
+  });
   const stamp = { sizeBytes, mtimeMs: 1, ctimeMs: 1, inode: 1, device: 1, disk: '', isPlaceholder: false };
   lanes.add(Array.from({ length: count }, (_, i) => ({ path: `/flat/${i}.mp3`, ...stamp })));
   await lanes.idle();

@@ -1,0 +1,101 @@
+// Asks other computers about their scans, and remembers each answer for a moment, so that typing a search or having
+// several pages open costs few requests.
+import type { ScanJson } from '../../lib/api/scans.ts';
+import { codeOf } from '../../lib/errors.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import * as codec from '../../lib/records/codecs.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { ReadProgress } from '../../storage/scanner/scan-lanes.ts';
+import type { Members } from '../members/members.ts';
+import { callsTo, type RequestTable } from '../transport/requests/declared.ts';
+
+export interface ScanState extends Pick<ScanJson, 'progress' | 'disk'> {
+  /** Whether a search may find files that are not scanned yet. */
+  readonly hasWaitingFiles: boolean;
+  /** Whether enough is missing from the library to tell people. */
+  readonly isIncomplete: boolean;
+}
+
+interface Computers {
+  readonly members: Pick<Members, 'ask'>;
+  readonly copies: { isScanning(peer: PeerId): Promise<boolean | undefined> };
+}
+
+const REMEMBERED_MS: Millis = 1_000;
+/** Releases up to 0.8 don't say how large a scan is. One that lasts this long has more than a few files. */
+const SHORT_SCAN_MS: Millis = 1_500;
+
+const NOT_SCANNING: ScanState = { hasWaitingFiles: false, isIncomplete: false, progress: null, disk: 'ok' };
+
+export function scanProgressJson({ scanning, filesDone, filesTotal, secondsLeft }: ReadProgress): ScanJson['progress'] {
+  if (!scanning) return null;
+  const timeLeft = secondsLeft !== null && { secondsLeft: Math.max(0, Math.ceil(secondsLeft)) };
+  return { done: filesDone, total: filesTotal, ...timeLeft };
+}
+
+const PROGRESS = codec.tuple({ done: codec.count, total: codec.count, secondsLeft: codec.nullable(codec.count) });
+const progressField: codec.Codec<ScanState['progress']> = {
+  encode: (progress) => progress && PROGRESS.encode({ ...progress, secondsLeft: progress.secondsLeft ?? null }),
+  decode(wire) {
+    if (wire === null) return null;
+    const { done, total, secondsLeft } = PROGRESS.decode(wire);
+    return { done, total, ...(secondsLeft !== null && { secondsLeft }) };
+  },
+};
+
+export const SCAN_STATE = {
+  'scan-state': {
+    audience: 'house',
+    since: 'next',
+    timeoutMs: 2_000,
+    params: codec.nothing,
+    value: codec.tuple({
+      hasWaitingFiles: codec.flag,
+      isIncomplete: codec.flag,
+      progress: progressField,
+      disk: codec.oneOf(['ok', 'full', 'failing'] as const),
+    }),
+  },
+} satisfies RequestTable;
+
+interface Answer {
+  readonly state: Promise<ScanState>;
+  /** Infinite while the request is under way. */
+  expiresAt: Millis;
+}
+
+export class ScanStates {
+  readonly #clock: Clock;
+  readonly #answers = new Map<PeerId, Answer>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Never rejects. A computer that doesn't answer counts as not scanning. */
+  of(peer: PeerId, computers: Computers): Promise<ScanState> {
+    const known = this.#answers.get(peer);
+    if (known && known.expiresAt > this.#clock.now()) return known.state;
+
+    const state = this.#ask(peer, computers, known?.state).catch(() => NOT_SCANNING);
+    const answer = { state, expiresAt: Infinity };
+    void state.then(() => (answer.expiresAt = this.#clock.now() + REMEMBERED_MS));
+    this.#answers.set(peer, answer);
+    return state;
+  }
+
+  async #ask(peer: PeerId, { members, copies }: Computers, before?: Promise<ScanState>): Promise<ScanState> {
+    try {
+      return await callsTo(peer, SCAN_STATE, members)['scan-state'](null);
+    } catch (error) {
+      if (codeOf(error) !== 'UNSUPPORTED') throw error;
+    }
+
+    if (!(await copies.isScanning(peer))) return NOT_SCANNING;
+    if (!(await before)?.isIncomplete) {
+      await new Promise<void>((resolve) => this.#clock.after(SHORT_SCAN_MS, resolve));
+      if (!(await copies.isScanning(peer))) return NOT_SCANNING;
+    }
+    return { ...NOT_SCANNING, isIncomplete: true };
+  }
+}

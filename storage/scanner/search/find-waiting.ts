@@ -1,0 +1,84 @@
+// Finds the waiting files that match a search, with the words and the spacings of the library's own search.
+import { setImmediate } from 'node:timers/promises';
+import { QUERY_WORDS_MAX, REQUESTED_FILES_MAX, REQUESTED_FOLDERS_MAX } from '../../../lib/limits.ts';
+import { compareSortTexts } from '../../../lib/music/collation.ts';
+import { hasSpacing, spacingsOf } from '../../../lib/music/spacings.ts';
+import { isAnd, wordsOf } from '../../library/search/words.ts';
+import type { SeenFile } from '../folders/folder.ts';
+import { NAME_END, type WaitingFolder, type WaitingNames } from './waiting-names.ts';
+
+/** A few milliseconds of matching. */
+const FILES_PER_TURN = 1_000;
+
+/** How well a file matches, the best first. */
+const WHOLE_NAME = 0;
+const WHOLE_WORDS = 1;
+const BEGINNINGS = 2;
+
+interface FolderMatch {
+  readonly folder: WaitingFolder;
+  readonly rank: number;
+  /** The files that match this well. */
+  readonly files: readonly SeenFile[];
+}
+
+/** @returns a function that ranks a text of `WaitingNames`, with undefined for one that doesn't match */
+function rankingOf(query: string): ((text: string) => number | undefined) | undefined {
+  const typed = wordsOf(query).words.slice(0, QUERY_WORDS_MAX);
+  const said = typed.filter((word) => !isAnd(word));
+  const words = said.length > 0 ? said : typed;
+  // One letter is only the start of what somebody is typing.
+  if (/^[a-z\d]?$/.test(words.join(''))) return undefined;
+
+  const spacings = spacingsOf(words);
+  const terms = words.map((word, i) => ({
+    beginning: ` ${word}`,
+    spacings: spacings.filter(({ first, last }) => first === i || last === i),
+  }));
+  const wholeName = `${NAME_END} ${typed.join(' ')}${NAME_END}`;
+
+  return (text) => {
+    if (!terms.every((term) => text.includes(term.beginning) || term.spacings.some((one) => hasSpacing(text, one))))
+      return undefined;
+    if (text.includes(wholeName)) return WHOLE_NAME;
+    return terms.every(({ beginning }) => text.includes(`${beginning} `)) ? WHOLE_WORDS : BEGINNINGS;
+  };
+}
+
+const byName = (a: SeenFile, b: SeenFile): number => compareSortTexts(a.path, b.path);
+
+/** The matching files, and then the rest of their folder unless it is too large to be an album. */
+function filesToRead({ folder, files }: FolderMatch, isUnread: (file: SeenFile) => boolean): SeenFile[] {
+  const matching = files.slice(0, REQUESTED_FILES_MAX).sort(byName);
+  if (folder.files.length > REQUESTED_FILES_MAX) return matching;
+
+  return [...matching, ...folder.files.filter((file) => isUnread(file) && !matching.includes(file)).sort(byName)];
+}
+
+/** @returns the files to read from each of the best few folders, the best first */
+export async function findWaiting(
+  query: string,
+  names: WaitingNames,
+  isUnread: (file: SeenFile) => boolean,
+): Promise<SeenFile[][]> {
+  const rankOf = rankingOf(query);
+  if (!rankOf) return [];
+
+  const best: FolderMatch[] = [];
+  let done = 0;
+  for (const folder of names.folders) {
+    const byRank: SeenFile[][] = [[], [], []];
+    for (const file of folder.files) {
+      if (++done % FILES_PER_TURN === 0) await setImmediate();
+      const rank = isUnread(file) ? rankOf(names.wordsOfFolder(folder) + names.wordsOfFile(file)) : undefined;
+      if (rank !== undefined) byRank[rank]?.push(file);
+    }
+
+    const rank = byRank.findIndex(({ length }) => length > 0);
+    if (rank < 0) continue;
+    best.push({ folder, rank, files: byRank[rank] as SeenFile[] });
+    best.sort((a, b) => a.rank - b.rank).splice(REQUESTED_FOLDERS_MAX);
+  }
+
+  return best.map((match) => filesToRead(match, isUnread));
+}

@@ -148,6 +148,7 @@ export class ScanLanes {
       const check = (): void => {
         if (!signal.aborted && files.some(this.#isUnread)) return;
         this.#waiters.delete(check);
+        signal.removeEventListener('abort', check);
         resolve();
       };
       this.#waiters.add(check);

@@ -2,7 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { QUERY_WORDS_MAX, REQUESTED_FILES_MAX, REQUESTED_FOLDERS_MAX } from '../../../lib/limits.ts';
 import { compareSortTexts } from '../../../lib/music/collation.ts';
-import { hasSpacing, spacingsOf } from '../../../lib/music/spacings.ts';
+import { spacingsOf } from '../../../lib/music/spacings.ts';
 import { isAnd, wordsOf } from '../../library/search/words.ts';
 import type { SeenFile } from '../folders/folder.ts';
 import { NAME_END, type WaitingFolder, type WaitingNames } from './waiting-names.ts';
@@ -22,8 +22,16 @@ interface FolderMatch {
   readonly files: readonly SeenFile[];
 }
 
-/** @returns a function that ranks a text of `WaitingNames`, with undefined for one that doesn't match */
-function rankingOf(query: string): ((text: string) => number | undefined) | undefined {
+interface Query {
+  /** For each word, a pattern of its beginning and its other spacings. */
+  readonly terms: readonly RegExp[];
+  /** Ranks a text of `WaitingNames` that has all terms. */
+  rankOf(text: string): number;
+}
+
+const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+
+function parseQuery(query: string): Query | undefined {
   const typed = wordsOf(query).words.slice(0, QUERY_WORDS_MAX);
   const said = typed.filter((word) => !isAnd(word));
   const words = said.length > 0 ? said : typed;
@@ -31,18 +39,19 @@ function rankingOf(query: string): ((text: string) => number | undefined) | unde
   if (/^[a-z\d]?$/.test(words.join(''))) return undefined;
 
   const spacings = spacingsOf(words);
-  const terms = words.map((word, i) => ({
-    beginning: ` ${word}`,
-    spacings: spacings.filter(({ first, last }) => first === i || last === i),
-  }));
-  const wholeName = `${NAME_END} ${typed.join(' ')}${NAME_END}`;
+  const terms = words.map((word, i) => {
+    const respaced = spacings
+      .filter(({ first, last }) => first === i || last === i)
+      .map((spacing) => spacing.words.join(' ') + (spacing.isUnfinished ? '' : ' '));
+    return new RegExp(` (?:${[word, ...respaced].map(escaped).join('|')})`);
+  });
 
-  return (text) => {
-    if (!terms.every((term) => text.includes(term.beginning) || term.spacings.some((one) => hasSpacing(text, one))))
-      return undefined;
+  const wholeName = `${NAME_END} ${typed.join(' ')}${NAME_END}`;
+  const rankOf = (text: string): number => {
     if (text.includes(wholeName)) return WHOLE_NAME;
-    return terms.every(({ beginning }) => text.includes(`${beginning} `)) ? WHOLE_WORDS : BEGINNINGS;
+    return words.every((word) => text.includes(` ${word} `)) ? WHOLE_WORDS : BEGINNINGS;
   };
+  return { terms, rankOf };
 }
 
 const byName = (a: SeenFile, b: SeenFile): number => compareSortTexts(a.path, b.path);
@@ -57,21 +66,25 @@ function filesToRead({ folder, files }: FolderMatch, isUnread: (file: SeenFile) 
 
 /** @returns the files to read from each of the best few folders, the best first */
 export async function findWaiting(
-  query: string,
+  words: string,
   names: WaitingNames,
   isUnread: (file: SeenFile) => boolean,
 ): Promise<SeenFile[][]> {
-  const rankOf = rankingOf(query);
-  if (!rankOf) return [];
+  const query = parseQuery(words);
+  if (!query) return [];
 
   const best: FolderMatch[] = [];
   let done = 0;
   for (const folder of names.folders) {
+    const inFolder = names.wordsOfFolder(folder);
+    const missing = query.terms.filter((term) => !term.test(inFolder));
+
     const byRank: SeenFile[][] = [[], [], []];
     for (const file of folder.files) {
       if (++done % FILES_PER_TURN === 0) await setImmediate();
-      const rank = isUnread(file) ? rankOf(names.wordsOfFolder(folder) + names.wordsOfFile(file)) : undefined;
-      if (rank !== undefined) byRank[rank]?.push(file);
+      const inFile = names.wordsOfFile(file);
+      if (missing.every((term) => term.test(inFile)) && isUnread(file))
+        byRank[query.rankOf(inFolder + inFile)]?.push(file);
     }
 
     const rank = byRank.findIndex(({ length }) => length > 0);

@@ -6,10 +6,10 @@ import { computer } from '../../fixtures/computer.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
-import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
+import { EIGHTH_COMMIT, programOfCommit, releasedMissing, startProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { fillForSlowScan, holdScan, SLOW_SCAN_SONGS, WAITING_ALBUMS } from '../../fixtures/slow-scan.ts';
-import { type Home, home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, type Home, home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 /** A computer that is in the middle of its first scan. */
 async function scanning(t: Test, folders?: Home) {
@@ -78,6 +78,27 @@ t.test('a rescan that finds a few files leaves the library complete', async (t) 
   t.ok((await api.get('status')).catalog.scanning);
 });
 
+t.test("an 0.8 computer's scan is listed without its progress", { skip: releasedMissing() }, async (t) => {
+  const { music, data } = await home(t);
+  await fill(music, { 'held.flac': song(1) });
+  const hook = new URL('../../fixtures/interrupted-scan.js', import.meta.url).href;
+  const env = { ...process.env, NODE_OPTIONS: `--import=${hook}`, HOLD_AT: 'held.flac' };
+  const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
+
+  const { api } = await computer(t, 'hall');
+  const old = await startProgram(
+    t,
+    programOfCommit(EIGHTH_COMMIT),
+    [music, '--data', data, '--name', 'shed', ...network],
+    env,
+  );
+  await eventually(async () => (await scansOn(api)).length, 1);
+
+  t.match(await scansOn(api), [{ name: 'shed', progress: null }]);
+  t.strictSame(await api.post('scans/first', { q: 'held' }), { ok: true });
+  await old.kill();
+});
+
 t.test('searches and a restart halfway change no id, like or playlist', { skip: releasedMissing() }, async (t) => {
   const keep = async (api: Listener) => {
     const { id } = (await api.get('search?q=sugarcane')).songs[0];
@@ -85,7 +106,7 @@ t.test('searches and a restart halfway change no id, like or playlist', { skip: 
     return (await api.act('playlists', { name: 'Fields', songs: [id] })).id;
   };
   const stateOf = async (api: Listener, playlist: string) => ({
-    songs: (await api.get('songs/ids?order=album')).ids,
+    songs: (await api.get('songs/ids?order=album')).songs,
     albums: (await api.get('albums')).albums.map(({ id, songs }: any) => [id, songs]),
     liked: (await api.get('stars/ids?profile=Anna')).songs,
     playlist: (await api.get(`playlists/${playlist}`)).items.map(({ songId }: any) => songId),

@@ -6,7 +6,6 @@ import type { SeenFile } from '../../../../storage/scanner/folders/folder.ts';
 import { ScanLanes, type ScanWait } from '../../../../storage/scanner/scan-lanes.ts';
 
 const SONG_BYTES = 40 * 2 ** 20;
-const NEVER = new AbortController().signal;
 
 const album = (folder: string, ...titles: string[]) => titles.map((title, i) => `${folder}/0${i + 1} ${title}.mp3`);
 const FILLER = album('Bo Lind/Filler', ...'abcdefghi');
@@ -42,7 +41,8 @@ function scanOf(paths: readonly string[], tags: Record<string, string[]> = {}) {
     }
     return read.slice(from);
   };
-  const search = (query: string, wait: ScanWait = 'nothing', signal = NEVER) => lanes.readFirst(query, wait, signal);
+  const search = (query: string, wait: ScanWait = 'nothing', signal = new AbortController().signal) =>
+    lanes.readFirst(query, wait, signal);
   return { lanes, step, search, readAhead };
 }
 

@@ -1,42 +1,29 @@
-// One music file from path to description: where its payload lies, its tags, and its hashes, in one pass over its bytes. A file
-// that is no audio is refused by its first kilobytes, however large it is.
+// One music file from path to description: where its payload lies, its tags, and its hashes, in one pass over its bytes.
 import { closeSync, constants, fstatSync, openSync, type Stats } from 'node:fs';
 import { basename, dirname, relative } from 'node:path';
-import { fileIdOf } from '../../lib/music/content.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { contentId } from '../../lib/ids.ts';
-import { DURATION_MS_MAX, REFUSED_PICTURES_MAX, STORED_SHEET_BYTES_MAX } from '../../lib/limits.ts';
+import { REFUSED_PICTURES_MAX, STORED_SHEET_BYTES_MAX } from '../../lib/limits.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { type ByteSource, FileSource } from './byte-source.ts';
-import { chaptersOf } from './chapters/chapters.ts';
 import { type CueTracks, findCueTracks } from './cue/cue-tracks.ts';
 import { sheetInFlacBlock, sheetInTags } from './cue/embedded.ts';
 import { SheetReader } from './cue/folder-sheets.ts';
+import { describeFile } from './describe-file.ts';
 import type { CodePage } from './tags/code-page.ts';
 import type { ArtistFile, GuestFiles } from './folders/artist-files.ts';
 import type { Problem } from './folders/folder.ts';
-import type { KnownFile } from './known-file.ts';
+import type { KnownFile, SidecarPaths } from './known-file.ts';
 import { readUpTo } from './tags/beside-music.ts';
 import { artistPicturesIn, coversIn, detailsOf } from './tags/details.ts';
 import { FolderFacts, FolderFactsCache } from './tags/folder-facts.ts';
-import { readId3v2 } from './tags/id3v2.ts';
-import { formatOf } from './formats/formats.ts';
 import { type Between, type FileHashes, hashFile } from './hash-file.ts';
 import { knownHashes, type OpenFile } from './known-hashes.ts';
 import { findLayout } from './formats/layout.ts';
-import { oggStreamAt } from './formats/layout-ogg.ts';
-import { leadingTags } from './formats/layout-tags.ts';
 import { blankFrameAt } from './formats/mpeg-frames.ts';
-import { video } from './formats/refusals.ts';
-import { refuseUnsupported } from './formats/unsupported.ts';
-import { nameNumbersOf } from './tags/name-numbers.ts';
-import { type ParsedTags, parseTags } from './tags/parse-tags.ts';
-import { DISC, PART } from './tags/path-words.ts';
+import { codecAndSuffixOf, parseAudio, type ParsedAudio, refuseUnlessSong, supportedLayout } from './parsed-audio.ts';
 import { silenceOf } from './tags/silence.ts';
-import { lyricsInTags } from './tags/tag-lyrics.ts';
-import { saySomething, tagsOf, TagTexts } from './tags/tags.ts';
-import { dolbyChannels } from './formats/layout-mp4.ts';
+import { tagsOf, TagTexts } from './tags/tags.ts';
 
 export interface ScannedFile extends Pick<KnownFile, 'blankFrame' | 'guestStamp' | 'refusedPictures' | 'sidecars'> {
   readonly description: FileDescription;
@@ -64,17 +51,6 @@ function unreadable(cause: unknown): unknown {
   return new PeerError('UNREADABLE', REASONS[code] ?? `cannot be read (${code})`, { cause });
 }
 
-/** Audiobooks carry their chapters' pictures as a video track; only other brands with one are films. */
-const isFilm = ({ format }: ParsedTags): boolean => format.hasVideo === true && !/^M4[AB]/.test(format.container ?? '');
-
-/** MP4 files of codecs that the parser does not know name them in their track alone. */
-const codecOf = ({ format }: ParsedTags): string => format.codec ?? format.trackInfo?.find(({ audio }) => audio !== undefined)?.codecName ?? '';
-
-/** A number that is no sane one is unknown, 0. */
-const sane = (value: number | undefined, max: number): number => (value !== undefined && value > 0 && value <= max ? Math.round(value) : 0);
-
-const BITRATE_MAX = 100_000_000;
-
 /** What is known of a file, or guides its reading, before it is opened. */
 export interface ScanOptions {
   /** The path below its music folder: where tags say nothing, these names do. */
@@ -96,117 +72,133 @@ export interface ScanOptions {
 
 type Hashes = Omit<FileHashes, 'manifest'> & { readonly manifest?: Uint8Array };
 
-async function scanOpenFile(descriptor: number, before: Stats, path: string, options: ScanOptions): Promise<ScannedFile> {
-  const { name = basename(path), surroundings = new FolderFactsCache(), known, between = () => {} } = options;
-  if (!before.isFile()) throw new PeerError('NOT_AUDIO', 'is not a regular file');
-  if (before.size === 0) throw new PeerError('BAD_FILE', 'is empty');
-  const source = new FileSource(descriptor, before.size);
-  refuseUnsupported(path, source);
-  const layout = findLayout(source);
-  if (layout === undefined) throw new PeerError('NOT_AUDIO', 'is not in a supported audio format');
+/** Reads the audio, unless its known hashes still hold. @throws PeerError FILE_CHANGED */
+function hashesOf(file: OpenFile, before: Stats, { known, isUntouched, between = () => {} }: ScanOptions): Hashes {
+  const unchanged = known && (isUntouched ? known : knownHashes(file, known, between));
+  const hashes = unchanged ?? hashFile(file.descriptor, { between, ...file });
 
-  const front = leadingTags(source);
-  const file: OpenFile = { descriptor, source, layout, stream: layout.container === 'ogg' ? oggStreamAt(source, front.end) : undefined };
-  const facts = await surroundings.of(path);
-  const id3v2 = readId3v2(source);
-  const decode = facts.decoderFor({ source, id3v2 }, options.tagEncoding);
-  const parsed = await parseTags(file, { start: front.end, id3v2, decode });
-  if (!layout.audio && !saySomething(parsed)) {
-    throw new PeerError('BAD_FILE', front.cut ? 'is truncated in the middle of its tags' : 'has tags but no audio');
-  }
-  if (isFilm(parsed)) throw video();
-
-  const unchanged = known && (options.isUntouched ? known : knownHashes(file, known, between));
-  const hashes: Hashes = unchanged ?? hashFile(descriptor, { between, ...file });
-  const after = fstatSync(descriptor);
+  const after = fstatSync(file.descriptor);
   if (after.size !== before.size || after.mtimeMs !== before.mtimeMs) throw new PeerError('FILE_CHANGED', 'changed while being read');
+  return hashes;
+}
 
-  const { start, end } = layout.payload;
-  const durationMs = sane(hashes.durationMs ?? (parsed.format.duration ?? 0) * 1000, DURATION_MS_MAX);
-  const { prefixHash, suffixHash, payload, song } = hashes;
-  const texts = new TagTexts(parsed, decode);
-  const { tags, guessed } = tagsOf(parsed, texts, { name, folder: facts });
-  const refused: Problem[] = [];
-  const { shown: cover, file: coverFile } = await facts.covers.coversOf(path, coversIn(parsed), refused);
-  const beside = { cover, lyricsFile: await facts.lyricsFor(path) };
-  const { codec, extensions: [suffix] } = formatOf(layout.container, file.stream?.codec ?? codecOf(parsed));
-  const blankFrame = layout.container === 'mp3' && blankFrameAt(source, start);
-  const nameNumbers = nameNumbersOf(basename(path), tags);
-  const scanned: ScannedFile = {
-    manifest: hashes.manifest ?? null,
-    sizeBytes: before.size,
-    mtimeMs: before.mtimeMs,
-    inode: before.ino,
-    ...(hashes.audioHash && { audioHash: hashes.audioHash }),
-    ...(blankFrame && { blankFrame }),
-    description: {
-      song,
-      file: fileIdOf({ prefixHash, payload, suffixHash }),
-      payload,
-      tags,
-      durationMs,
-      codec,
-      suffix,
-      bitrate: sane(durationMs > 0 ? ((end - start) * 8000) / durationMs : parsed.format.bitrate, BITRATE_MAX),
-      prefixBytes: start,
-      payloadBytes: end - start,
-      suffixBytes: before.size - end,
-      prefixHash,
-      suffixHash,
-      details: {
-        guessed,
-        ...detailsOf(parsed, { texts, silence: silenceOf(file, parsed), shown: tags, beside, hasLyrics: lyricsInTags(parsed, id3v2) !== undefined }),
-        ...(layout.container === 'mp4' && /^[ae]c-3$/.test(codec) && { channels: dolbyChannels(source) ?? 0 }),
-        ...(cover?.place === 'tags' && coverFile && { unusedCover: coverFile.id }),
-        addedMs: cameMs(before),
-        folder: albumFolderId(path, tags.disc),
-        formerAlbums: [],
-        formerArtists: [],
-        chapters: chaptersOf(file, parsed, texts.native, durationMs),
-        changedMs: Math.round(before.mtimeMs),
-        ...(nameNumbers.length > 0 && { nameNumbers }),
-      },
-    },
-  };
+/** A file whose audio and tags have been read. The later steps add what lies beside it. */
+interface DescribedFile {
+  readonly path: string;
+  readonly name: string;
+  readonly audio: ParsedAudio;
+  readonly description: FileDescription;
+}
 
+interface FoundCue {
+  readonly cue: CueTracks | undefined;
+  /** The sheet beside the file, if it has given the tracks and is small enough to store. */
+  readonly sheetPath: string | undefined;
+  readonly hasUnreadSheets: boolean;
+}
+
+/** Splits a file into tracks by a cue sheet beside it or inside it. */
+async function findCue({ path, audio, description }: DescribedFile, options: ScanOptions): Promise<FoundCue> {
+  const { source, layout } = audio.file;
   const sheets = await (options.sheets ?? new SheetReader()).read(dirname(path), options);
-  const flac = { at: front.end, samplesPerSecond: scanned.description.details.samplesPerSecond };
-  const cue = findCueTracks(path, scanned.description, {
+  const flac = { at: audio.front.end, samplesPerSecond: description.details.samplesPerSecond };
+  const cue = findCueTracks(path, description, {
     beside: sheets,
     embedded: [
-      () => sheetInTags(parsed),
+      () => sheetInTags(audio.parsed),
       () => (layout.container === 'flac' ? sheetInFlacBlock(source, flac) : undefined),
     ],
   });
-  const [first = scanned.description, ...rest] = cue?.tracks ?? [];
-  const { artistFiles = [], guestFiles } = options;
+
+  const sheet = cue?.tracks.length ? sheets.matches.get(basename(path))?.[0] : undefined;
+  const sheetBytes = sheet && (await readUpTo(sheet.path, STORED_SHEET_BYTES_MAX));
+  return {
+    cue: cue && { ...cue, ...(sheetBytes && { sheetBytes }) },
+    sheetPath: sheetBytes && sheet.path,
+    hasUnreadSheets: !sheets.isComplete,
+  };
+}
+
+interface FoundPortraits {
+  /** Adds the pictures to the description of the file or of one of its tracks. */
+  readonly addTo: (song: FileDescription) => FileDescription;
+  /** The artist's picture, if it is a file of its own. */
+  readonly picturePath: string | undefined;
+}
+
+/** Finds the pictures of the artist and of a guest. @param refused collects the pictures that can't be used */
+async function findPortraits(
+  { path, name, audio, description }: DescribedFile,
+  cue: CueTracks | undefined,
+  { artistFiles = [], guestFiles }: ScanOptions,
+  refused: Problem[],
+): Promise<FoundPortraits> {
+  const [first = description, ...rest] = cue?.tracks ?? [];
   const songs = [first, ...rest] as const;
-  const pictures = { path, name, songs, artistFiles, guestFiles, embedded: artistPicturesIn(parsed) };
-  const portrait = await facts.artistPictures.of(pictures, refused);
+  const pictures = { path, name, songs, artistFiles, guestFiles, embedded: artistPicturesIn(audio.parsed) };
+  const portrait = await audio.folder.artistPictures.of(pictures, refused);
+  const guestPicture = await audio.folder.artistPictures.ofGuest(pictures, refused);
+
   const artistPicture = portrait && { id: portrait.id, place: portrait.place };
-  const guestPicture = await facts.artistPictures.ofGuest(pictures, refused);
   const found = { artistPicture, ...(guestPicture && { guestPicture }) };
-  const pictured = (song: FileDescription): FileDescription =>
-    artistPicture || guestPicture ? { ...song, details: { ...song.details, ...found } } : song;
+  return {
+    addTo: (song) => (artistPicture || guestPicture ? { ...song, details: { ...song.details, ...found } } : song),
+    picturePath: portrait && portrait.place !== 'tags' ? portrait.path : undefined,
+  };
+}
+
+/** Keeps the sidecars that exist, with their paths relative to the song's folder. */
+function sidecarsOf(song: string, paths: SidecarPaths): SidecarPaths {
+  const existing = Object.entries(paths).flatMap(([kind, path]) => (path ? [[kind, relative(dirname(song), path)]] : []));
+  return Object.fromEntries(existing);
+}
+
+async function scanOpenFile(descriptor: number, stats: Stats, path: string, options: ScanOptions): Promise<ScannedFile> {
+  const { name = basename(path), surroundings = new FolderFactsCache(), tagEncoding, guestFiles } = options;
+  if (!stats.isFile()) throw new PeerError('NOT_AUDIO', 'is not a regular file');
+  if (stats.size === 0) throw new PeerError('BAD_FILE', 'is empty');
+
+  const source = new FileSource(descriptor, stats.size);
+  const layout = supportedLayout(path, source);
+  const folder = await surroundings.of(path);
+  const audio = await parseAudio(source, layout, { folder, tagEncoding });
+  refuseUnlessSong(audio);
+
+  const hashes = hashesOf({ descriptor, ...audio.file }, stats, options);
+  const blankFrame = layout.container === 'mp3' && blankFrameAt(source, layout.payload.start);
+
+  const refused: Problem[] = [];
+  const covers = await folder.covers.coversOf(path, coversIn(audio.parsed), refused);
+  const lyricsFile = await folder.lyricsFor(path);
+  const description = describeFile(audio, { path, name, stats, hashes, covers, lyricsFile });
+
+  const described = { path, name, audio, description };
+  const { cue, sheetPath, hasUnreadSheets } = await findCue(described, options);
+  const portraits = await findPortraits(described, cue, options, refused);
+
+  const sidecars = sidecarsOf(path, {
+    cover: covers.file?.path,
+    artistPicture: portraits.picturePath,
+    lyrics: lyricsFile === '' ? undefined : folder.lyricsPathOf(path),
+    sheet: sheetPath,
+  });
   const refusedPictures = refused
     .slice(0, REFUSED_PICTURES_MAX)
     .map((picture) => ({ ...picture, path: relative(dirname(path), picture.path) }));
-  const sheet = cue?.tracks.length ? sheets.matches.get(basename(path))?.[0] : undefined;
-  const sheetBytes = sheet && (await readUpTo(sheet.path, STORED_SHEET_BYTES_MAX));
-  const fromFolder = (sidecar: string | undefined): string | undefined => sidecar && relative(dirname(path), sidecar);
+
   return {
-    ...scanned,
-    sidecars: {
-      ...(coverFile && { cover: fromFolder(coverFile.path) }),
-      ...(portrait && portrait.place !== 'tags' && { artistPicture: fromFolder(portrait.path) }),
-      ...(beside.lyricsFile !== '' && { lyrics: fromFolder(facts.lyricsPathOf(path)) }),
-      ...(sheetBytes && { sheet: fromFolder(sheet.path) }),
-    },
-    description: pictured(scanned.description),
-    ...(cue && { cue: { ...cue, tracks: cue.tracks.map(pictured), ...(sheetBytes && { sheetBytes }) } }),
+    manifest: hashes.manifest ?? null,
+    sizeBytes: stats.size,
+    mtimeMs: stats.mtimeMs,
+    inode: stats.ino,
+    ...(hashes.audioHash && { audioHash: hashes.audioHash }),
+    ...(blankFrame && { blankFrame }),
+    description: portraits.addTo(description),
+    sidecars,
+    ...(cue && { cue: { ...cue, tracks: cue.tracks.map(portraits.addTo) } }),
     ...(guestFiles && { guestStamp: guestFiles.stamp }),
     ...(refused.length > 0 && { refusedPictures }),
-    ...(!sheets.isComplete && { hasUnreadSheets: true }),
+    ...(hasUnreadSheets && { hasUnreadSheets }),
   };
 }
 
@@ -218,29 +210,17 @@ export type NamingTags = Pick<FileDescription, 'tags' | 'suffix'> & {
 export async function readNamingTags(source: ByteSource, untitled: string): Promise<NamingTags | undefined> {
   const layout = findLayout(source);
   if (layout === undefined) return undefined;
-  const start = leadingTags(source).end;
-  const file = { source, layout, stream: layout.container === 'ogg' ? oggStreamAt(source, start) : undefined };
-  const [folder, id3v2] = [new FolderFacts('', []), readId3v2(source)];
-  const decode = folder.decoderFor({ source, id3v2 }, undefined);
-  const parsed = await parseTags(file, { start, id3v2, decode });
+
+  const folder = new FolderFacts('', []);
+  const audio = await parseAudio(source, layout, { folder });
+  const { file, parsed, decode } = audio;
+
   const texts = new TagTexts(parsed, decode);
   const { tags } = tagsOf(parsed, texts, { name: untitled, folder });
   const beside = { cover: null, lyricsFile: '' };
   const details = detailsOf(parsed, { texts, silence: silenceOf(file, parsed), shown: tags, beside, hasLyrics: false });
-  return { tags, details, suffix: formatOf(layout.container, file.stream?.codec ?? codecOf(parsed)).extensions[0] };
+  return { tags, details, suffix: codecAndSuffixOf(audio).suffix };
 }
-
-/** Equal for the discs of an album, each in a folder of its own. */
-function albumFolderId(path: string, disc: number): string {
-  const folder = dirname(path);
-  // A part that isn't read as that disc is an album of its own, or has several discs.
-  const part = PART.exec(basename(folder))?.[1];
-  const isDisc = part === undefined ? DISC.test(basename(folder)) : Number(part) === disc;
-  return contentId('folder', isDisc ? dirname(folder) : folder);
-}
-
-/** When a file came to this disk. Some file systems do not know, and say 0 or the time of the last change. */
-const cameMs = ({ birthtimeMs, mtimeMs }: Stats): number => Math.round(birthtimeMs > 0 ? birthtimeMs : mtimeMs);
 
 /**
  * @throws PeerError NOT_AUDIO or BAD_FILE: as long as the file does not change, it is no song; FILE_CHANGED, UNREADABLE

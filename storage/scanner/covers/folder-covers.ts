@@ -106,7 +106,7 @@ class Pictures {
   }
 }
 
-interface SongCovers {
+export interface SongCovers {
   readonly shown: Cover | null;
   /** The cover in the folder, even if the one in the tags is shown. */
   readonly file: { readonly id: string; readonly path: string } | null;

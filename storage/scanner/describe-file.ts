@@ -1,0 +1,98 @@
+// Turns what was read of a music file into the description that the house gets.
+import type { Stats } from 'node:fs';
+import { basename, dirname } from 'node:path';
+import { contentId } from '../../lib/ids.ts';
+import { DURATION_MS_MAX } from '../../lib/limits.ts';
+import { fileIdOf } from '../../lib/music/content.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
+import { chaptersOf } from './chapters/chapters.ts';
+import type { SongCovers } from './covers/folder-covers.ts';
+import { dolbyChannels } from './formats/layout-mp4.ts';
+import type { FileHashes } from './hash-file.ts';
+import { codecAndSuffixOf, type ParsedAudio } from './parsed-audio.ts';
+import { detailsOf } from './tags/details.ts';
+import { nameNumbersOf } from './tags/name-numbers.ts';
+import { DISC, PART } from './tags/path-words.ts';
+import { silenceOf } from './tags/silence.ts';
+import { lyricsInTags } from './tags/tag-lyrics.ts';
+import { tagsOf, TagTexts } from './tags/tags.ts';
+
+const BITRATE_MAX = 100_000_000;
+
+export interface FileFacts {
+  readonly path: string;
+  /** The path below its music folder. */
+  readonly name: string;
+  readonly stats: Stats;
+  readonly hashes: Omit<FileHashes, 'manifest'>;
+  readonly covers: SongCovers;
+  /** The id of the lyrics file beside the song; empty if there is none. */
+  readonly lyricsFile: string;
+}
+
+/** A number that is no sane one is unknown, 0. */
+const sane = (value: number | undefined, max: number): number =>
+  value !== undefined && value > 0 && value <= max ? Math.round(value) : 0;
+
+/** When a file came to this disk. Some file systems do not know, and say 0 or the time of the last change. */
+const cameMs = ({ birthtimeMs, mtimeMs }: Stats): number => Math.round(birthtimeMs > 0 ? birthtimeMs : mtimeMs);
+
+/** Equal for the discs of an album, each in a folder of its own. */
+function albumFolderId(path: string, disc: number): string {
+  const folder = dirname(path);
+  // A part that isn't read as that disc is an album of its own, or has several discs.
+  const part = PART.exec(basename(folder))?.[1];
+  const isDisc = part === undefined ? DISC.test(basename(folder)) : Number(part) === disc;
+  return contentId('folder', isDisc ? dirname(folder) : folder);
+}
+
+export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescription {
+  const { file, id3v2, parsed, folder, decode } = audio;
+  const { path, name, stats, hashes, covers, lyricsFile } = facts;
+
+  const { prefixHash, suffixHash, payload, song } = hashes;
+  const { start, end } = file.layout.payload;
+  const durationMs = sane(hashes.durationMs ?? (parsed.format.duration ?? 0) * 1000, DURATION_MS_MAX);
+  const { codec, suffix } = codecAndSuffixOf(audio);
+  const isDolby = file.layout.container === 'mp4' && /^[ae]c-3$/.test(codec);
+
+  const texts = new TagTexts(parsed, decode);
+  const { tags, guessed } = tagsOf(parsed, texts, { name, folder });
+  const nameNumbers = nameNumbersOf(basename(path), tags);
+  const tagDetails = detailsOf(parsed, {
+    texts,
+    silence: silenceOf(file, parsed),
+    shown: tags,
+    beside: { cover: covers.shown, lyricsFile },
+    hasLyrics: lyricsInTags(parsed, id3v2) !== undefined,
+  });
+
+  return {
+    song,
+    file: fileIdOf({ prefixHash, payload, suffixHash }),
+    payload,
+    tags,
+    durationMs,
+    codec,
+    suffix,
+    bitrate: sane(durationMs > 0 ? ((end - start) * 8000) / durationMs : parsed.format.bitrate, BITRATE_MAX),
+    prefixBytes: start,
+    payloadBytes: end - start,
+    suffixBytes: stats.size - end,
+    prefixHash,
+    suffixHash,
+    details: {
+      guessed,
+      ...tagDetails,
+      ...(isDolby && { channels: dolbyChannels(file.source) ?? 0 }),
+      ...(covers.shown?.place === 'tags' && covers.file && { unusedCover: covers.file.id }),
+      addedMs: cameMs(stats),
+      folder: albumFolderId(path, tags.disc),
+      formerAlbums: [],
+      formerArtists: [],
+      chapters: chaptersOf(file, parsed, texts.native, durationMs),
+      changedMs: Math.round(stats.mtimeMs),
+      ...(nameNumbers.length > 0 && { nameNumbers }),
+    },
+  };
+}

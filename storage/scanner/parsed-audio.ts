@@ -1,0 +1,70 @@
+// A file's structure and tags, read without its audio. A file that isn't music is refused by its first kilobytes,
+// however large it is.
+import { PeerError } from '../../lib/errors.ts';
+import type { ByteSource } from './byte-source.ts';
+import { formatOf } from './formats/formats.ts';
+import { oggStreamAt } from './formats/layout-ogg.ts';
+import { leadingTags } from './formats/layout-tags.ts';
+import { findLayout, type Layout } from './formats/layout.ts';
+import { video } from './formats/refusals.ts';
+import { refuseUnsupported } from './formats/unsupported.ts';
+import type { OpenFile } from './known-hashes.ts';
+import type { CodePage } from './tags/code-page.ts';
+import type { FolderFacts } from './tags/folder-facts.ts';
+import { type Id3v2, readId3v2 } from './tags/id3v2.ts';
+import { type ParsedTags, parseTags } from './tags/parse-tags.ts';
+import { saySomething } from './tags/tags.ts';
+
+export interface ParsedAudio {
+  readonly file: Omit<OpenFile, 'descriptor'>;
+  /** The tags in front of the container. */
+  readonly front: ReturnType<typeof leadingTags>;
+  readonly id3v2: Id3v2 | undefined;
+  readonly parsed: ParsedTags;
+  readonly folder: FolderFacts;
+  /** Decodes the text of tags that don't name their encoding. */
+  readonly decode: (bytes: Uint8Array) => string;
+}
+
+/** @throws PeerError NOT_AUDIO, BAD_FILE */
+export function supportedLayout(path: string, source: ByteSource): Layout {
+  refuseUnsupported(path, source);
+
+  const layout = findLayout(source);
+  if (layout === undefined) throw new PeerError('NOT_AUDIO', 'is not in a supported audio format');
+  return layout;
+}
+
+export async function parseAudio(
+  source: ByteSource,
+  layout: Layout,
+  { folder, tagEncoding }: { readonly folder: FolderFacts; readonly tagEncoding?: CodePage | undefined },
+): Promise<ParsedAudio> {
+  const front = leadingTags(source);
+  const file = { source, layout, stream: layout.container === 'ogg' ? oggStreamAt(source, front.end) : undefined };
+
+  const id3v2 = readId3v2(source);
+  const decode = folder.decoderFor({ source, id3v2 }, tagEncoding);
+  const parsed = await parseTags(file, { start: front.end, id3v2, decode });
+  return { file, front, id3v2, parsed, folder, decode };
+}
+
+/** Audiobooks carry their chapters' pictures as a video track; only other brands with one are films. */
+const isFilm = ({ format }: ParsedTags): boolean => format.hasVideo === true && !/^M4[AB]/.test(format.container ?? '');
+
+/** @throws PeerError NOT_AUDIO, BAD_FILE */
+export function refuseUnlessSong({ file, front, parsed }: ParsedAudio): void {
+  if (!file.layout.audio && !saySomething(parsed)) {
+    throw new PeerError('BAD_FILE', front.cut ? 'is truncated in the middle of its tags' : 'has tags but no audio');
+  }
+  if (isFilm(parsed)) throw video();
+}
+
+/** MP4 files of codecs that the parser does not know name them in their track alone. */
+const codecOf = ({ format }: ParsedTags): string =>
+  format.codec ?? format.trackInfo?.find(({ audio }) => audio !== undefined)?.codecName ?? '';
+
+export function codecAndSuffixOf({ file, parsed }: ParsedAudio): { readonly codec: string; readonly suffix: string } {
+  const { codec, extensions } = formatOf(file.layout.container, file.stream?.codec ?? codecOf(parsed));
+  return { codec, suffix: extensions[0] };
+}

@@ -48,7 +48,7 @@ export interface ConnectedDiskOptions extends CatchUpOptions {
   readonly log: Log;
   readonly known: KnownDisks;
   readonly shared: SharedBackups;
-  readonly machine: { readonly scanning: () => boolean };
+  readonly machine: { readonly isScanBusy: () => boolean };
   /** Called when its files have been checked, and after each catch-up. */
   readonly onProgress: (disk: ConnectedDisk) => void;
   readonly oldFormat: OldFormat;
@@ -258,7 +258,7 @@ export class ConnectedDisk {
     this.#suspects.clear();
     if (await this.backup.inspect(suspects, { isThorough: true })) this.#isAllChanged = true;
     // In the middle of a scan, a moved file looks like a second one.
-    if (machine.scanning()) return this.#task.request();
+    if (machine.isScanBusy()) return this.#task.request();
     if (this.#returning.size > 0) {
       const { backup } = this;
       const { placements } = await this.#options.source.compare([...this.#returning.values()], { backup, signal });

@@ -30,9 +30,9 @@ export interface CopiesMachine extends Pick<OfflineOptions, 'fullCopy' | 'offsit
   readonly background: Background;
   /** Reports when music starts or stops being read for somebody. */
   readonly guard: { onChange(listener: (playing: boolean) => void): () => void };
-  /** Whether the music folders are still being scanned. */
+  /** Whether files are still to be read, or could not be recorded yet. */
   readonly scanning: () => boolean;
-  /** Resolves when their first scan has ended, and its results are in the library. */
+  /** Resolves when the first pass over the music folders has ended, and what it could record is in the library. */
   readonly firstScan: Promise<void>;
   /** Whether a folder was missing at the last check. Undefined before the first check. */
   readonly folderMissing: () => boolean | undefined;

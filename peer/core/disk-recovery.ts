@@ -22,6 +22,8 @@ export interface DiskRecoveryOptions {
   /** Starts a new session, which reopens the database. */
   readonly restart: () => Promise<void>;
   readonly onChange: () => void;
+  /** Called when the database accepts writes again, also if something else has reopened it. */
+  readonly onWritable: () => void;
 }
 
 async function isWritable(folder: string): Promise<boolean> {
@@ -39,7 +41,8 @@ async function isWritable(folder: string): Promise<boolean> {
 }
 
 /** @returns a function that stops watching */
-export function recoverDisk({ data, database, clock, log, restart, onChange }: DiskRecoveryOptions): () => void {
+export function recoverDisk(options: DiskRecoveryOptions): () => void {
+  const { data, database, clock, log, restart, onChange, onWritable } = options;
   let reported: unknown;
   let isTrying = false;
   let lastTry: Millis = -Infinity;
@@ -56,7 +59,9 @@ export function recoverDisk({ data, database, clock, log, restart, onChange }: D
   return everySecond(() => {
     const failure = writeFailureOf(database);
     if (failure !== reported) onChange();
+    if (reported && !failure) onWritable();
     reported = failure;
+
     if (!failure || isTrying || clock.now() - lastTry < pauseMs) return;
     isTrying = true;
     attempt()

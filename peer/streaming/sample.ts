@@ -32,7 +32,7 @@ export class Sample {
 
   /** To be called when the music folders of this machine were read. */
   start(): void {
-    this.#stopLooking = everySecond(() => this.look());
+    this.#stopLooking ??= everySecond(() => this.look());
   }
 
   stop(): void {

@@ -114,6 +114,8 @@ export class KnownFiles {
   readonly #lost = new LRUCache<SongId, FileDescription>({ max: LOST_FILES_REMEMBERED_MAX });
   /** Recently deleted files by `identityOf`. A download that is finished and renamed in one go looks like a new file. */
   readonly #lostFiles = new LRUCache<string, Original>({ max: LOST_FILES_REMEMBERED_MAX });
+  /** Paths whose rollback couldn't read the store. The index lacks them, so a look would miss their deletion. */
+  readonly #notRolledBack = new Set<string>();
   readonly #changes: ChangeBatches;
 
   constructor(options: KnownFilesOptions) {
@@ -149,6 +151,18 @@ export class KnownFiles {
     for await (const file of this.#options.store.all()) {
       if (isOver()) return;
       this.#remember(file);
+    }
+  }
+
+  /** Completes the rollbacks that couldn't read the store, as happens while a database is being reopened. */
+  async finishRollbacks(): Promise<void> {
+    await this.settled;
+    const paths = [...this.#notRolledBack];
+    this.#notRolledBack.clear();
+
+    for (const path of paths) {
+      const known = await this.#storedRecord(path);
+      if (known !== undefined && this.index.get(path) === undefined) this.#remember(known);
     }
   }
 
@@ -328,9 +342,13 @@ export class KnownFiles {
     else this.problems.set(path, problem);
   }
 
+  #storedRecord(path: string): Promise<KnownFile | undefined> {
+    return this.#options.store.get(path).catch(() => void this.#notRolledBack.add(path));
+  }
+
   async #rollBack(paths: readonly string[], error: unknown): Promise<void> {
     for (const path of paths) {
-      const known = await this.#options.store.get(path).catch(() => undefined);
+      const known = await this.#storedRecord(path);
       this.index.delete(path);
       if (known !== undefined) this.#remember(known);
     }

@@ -42,6 +42,6 @@ export class Unrecorded {
     if (count === 0) return;
     this.#paths.clear();
     this.#toldAt = this.#clock.now();
-    this.#onTrouble(`cannot save ${count} changed music file${count === 1 ? '' : 's'} to the library, retrying about once a minute: ${this.#why}`);
+    this.#onTrouble(`cannot save ${count} changed music file${count === 1 ? '' : 's'} to the library, will try again: ${this.#why}`);
   }
 }

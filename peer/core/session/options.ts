@@ -45,6 +45,10 @@ export interface MachineMusic extends CopiesMachine {
   readonly guard: PlaybackGuard;
   readonly stats: ExchangeStats;
   readonly sent: SentBytes;
+  /** Whether a scan is at work. Unlike `scanning`, it is false while one waits for a full disk, so other work can go on. */
+  readonly isScanBusy: () => boolean;
+  /** Leaves the scan unfinished until the files that couldn't be recorded have been. */
+  readonly scanFailed: () => void;
   readonly layout: () => Promise<Layout>;
   readonly diskOf: DiskOf;
   readonly listDrives: ListDrives;

@@ -30,6 +30,7 @@ export function openOwnRegisters(
     hasCopyElsewhere: async (song) =>
       (await later().catalog.encoding(song))?.copiers.some((peer) => peer !== self) === true,
     isPart: async (song) => (await later().catalog.soFar()).entriesOf(song).some(isPart),
+    onFilesUnannounced: machine.scanFailed,
     onError: trouble('cannot write the catalog'),
   });
   shutdown.add(() => ownRegisters.settled());

@@ -116,7 +116,7 @@ function openParts(context: SessionContext): Session {
     hasFfmpeg: async () => (await streaming.transcoder.formats()).size > 0,
     otherWork: () => {
       if (isPlaying()) return 'music';
-      if (machine.scanning()) return 'scan';
+      if (machine.isScanBusy()) return 'scan';
       return suggestions.describedSoFar.working ? 'busy' : null;
     },
     onProgress: () => emit('scan'),

@@ -1,6 +1,7 @@
 // The music folders of this machine: reads and watches them, and tells the network which songs are here. It also holds
 // everything else of playing and sharing that outlives a change of networks.
 import type { Background } from '../../../lib/async/background.ts';
+import type { Tasks } from '../../../lib/async/tasks.ts';
 import { messageOf } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { SCAN_WAIT_MS } from '../../../lib/limits.ts';
@@ -35,6 +36,7 @@ import type { Session } from '../session/session.ts';
 import { ExchangeStats } from '../../sharing/exchange-stats.ts';
 import type { CacheLocation } from '../settings/cache-location.ts';
 import { DatesAdded } from './date-added.ts';
+import { ScanCompletion } from './scan-completion.ts';
 
 /** A rescan with no more files than a few albums is over before a notice would be of use. */
 const FEW_FILES = 50;
@@ -55,6 +57,7 @@ export interface OwnMusicOptions {
   readonly graceMs: Millis | undefined;
   readonly clock: Clock;
   readonly background: Background;
+  readonly tasks: Tasks;
   readonly log: Log;
   /** Waits for a session that still starts. */
   readonly session: () => Promise<Session>;
@@ -84,8 +87,8 @@ export class OwnMusic implements MachineMusic {
   readonly #scanner: Scanner;
   readonly #announcer: FileAnnouncer;
   readonly #checking = new Set<string>();
-  #scan: Promise<void> | undefined;
-  #scanned = false;
+  readonly #completion: ScanCompletion;
+  /** Whether the unfinished scan began without any songs. */
   #hadNoSongs = false;
   #endFirstScan = (): void => undefined;
   readonly firstScan = new Promise<void>((resolve) => (this.#endFirstScan = resolve));
@@ -151,7 +154,15 @@ export class OwnMusic implements MachineMusic {
         log('scan', { ...progress });
         onChange('scan');
       },
+      onUnfinished: this.scanFailed,
       onTrouble: (line) => log('trouble', { what: line }),
+    });
+    this.#completion = new ScanCompletion({
+      tasks: options.tasks,
+      pass: () => this.#readFolders(),
+      canSave: () => diskStateOf(database) === 'ok',
+      onChange: () => this.#completionChanged(),
+      onError: (error) => this.#cannotRead(error),
     });
     this.foldersInBackups = new FoldersInBackups({
       database,
@@ -176,13 +187,13 @@ export class OwnMusic implements MachineMusic {
     this.guard.onChange((playing) => this.#scanner.setYielding(playing));
   }
 
-  /** Begins to read the folders. Searches find what is known from the last start before that. */
+  /** Begins to read the folders, or resumes an unfinished scan. Searches find what is known from the last start before that. */
   start(): void {
-    this.#scan = this.#readFolders();
+    this.#completion.resume();
   }
 
   async stop(): Promise<void> {
-    await eachStep([() => this.#scanner.close(), () => this.#scan, () => this.sample.stop()]);
+    await eachStep([() => this.#scanner.close(), () => this.#completion.stop(), () => this.sample.stop()]);
   }
 
   /** Closes files that were open for listeners, after the last session has ended. */
@@ -200,7 +211,7 @@ export class OwnMusic implements MachineMusic {
     const disk = diskStateOf(this.#options.database);
 
     // Before any file is counted, only a computer without songs is known to have a scan ahead of it.
-    const isFirstScan = !this.#scanned && this.#hadNoSongs && this.#scanner.folders.length > 0;
+    const isFirstScan = this.#hadNoSongs && this.#scanner.folders.length > 0;
     const isLarge = scanning && filesTotal > FEW_FILES;
     return {
       hasWaitingFiles: scanning,
@@ -224,7 +235,7 @@ export class OwnMusic implements MachineMusic {
   }
 
   get hasChangesToScan(): boolean {
-    return this.scanning() || this.#scanner.hasPendingLooks;
+    return this.isScanBusy() || this.#scanner.hasPendingLooks;
   }
 
   scanSettled(): Promise<void> {
@@ -252,7 +263,7 @@ export class OwnMusic implements MachineMusic {
 
   /** Looks for changes in the music folders now. */
   rescan(): void {
-    if (this.#scanned) this.#scanner.rescan().catch((error: unknown) => this.#cannotRead(error));
+    if (this.#completion.hasPassed) this.#scanner.rescan().catch((error: unknown) => this.#cannotRead(error));
   }
 
   /** The music folders that cannot be read at the moment, by their real paths. */
@@ -286,14 +297,14 @@ export class OwnMusic implements MachineMusic {
     return this.#scanner.setFolders(folders);
   }
 
-  /** Logs the number of shared songs once every file that has been found is read. */
+  /** Logs the number of shared songs once every file that has been found is read. An unfinished scan logs it when it ends. */
   async reportScan(): Promise<void> {
     await this.firstScan;
     await this.#scanner.allRead();
     const session = await this.#options.session();
     await session.ownRegisters.settled();
     await session.catalog.settled();
-    this.#logScan(session);
+    if (this.#completion.isFinished) this.#logScan(session);
   }
 
   /** Players read ahead, so music may be playing although nothing is being read. */
@@ -310,7 +321,9 @@ export class OwnMusic implements MachineMusic {
   readonly fullCopy = (): boolean => this.#options.cacheLocation.fullCopy;
 
   readonly offsiteRate = (): number | undefined => this.#options.cacheLocation.offsiteRate;
-  readonly scanning = (): boolean => this.#scanner.progress.scanning || !this.#scanned;
+  readonly scanning = (): boolean => this.#scanner.progress.scanning || !this.#completion.isFinished;
+  readonly isScanBusy = (): boolean => this.#scanner.progress.scanning || !this.#completion.hasPassed;
+  readonly scanFailed = (): void => this.#completion.failed();
   readonly folderMissing = (): boolean | undefined => this.#scanner.isFolderMissing;
   readonly unreadableFolders = (): readonly string[] | undefined =>
     this.folderMissing() === undefined ? undefined : this.folderProblems.map(({ path }) => path);
@@ -322,28 +335,36 @@ export class OwnMusic implements MachineMusic {
   readonly stubs = (): ReadonlySet<string> => this.#scanner.stubs;
   readonly lookForFolders = (): Promise<boolean | undefined> => this.#scanner.lookAtRoots();
 
-  async #readFolders(): Promise<void> {
-    const { session, onChange } = this.#options;
-    try {
-      const { catalog } = await session();
-      await catalog.loaded;
-      this.#hadNoSongs = catalog.counts.ownSongs === 0;
-      const isWhole = await this.#scanner.start();
-      if (!isWhole) return; // this machine stops
-      let current: Session;
-      do {
-        current = await session();
-        await current.ownRegisters.reconcile();
-        await current.catalog.settled();
-      } while (current !== (await session()));
-      this.#scanned = true;
+  /** @returns false if this computer is stopping */
+  async #readFolders(): Promise<boolean> {
+    const { session } = this.#options;
+    const { catalog } = await session();
+    await catalog.loaded;
+    if (!this.#completion.hasPassed) this.#hadNoSongs = catalog.counts.ownSongs === 0;
+    if (!(await this.#scanner.start())) return false;
+
+    // The scanner doesn't report a file again that was stored but not announced.
+    let current: Session;
+    do {
+      current = await session();
+      await current.ownRegisters.reconcile();
+      await current.catalog.settled();
+    } while (current !== (await session()));
+    return true;
+  }
+
+  #completionChanged(): void {
+    const { latest, onChange } = this.#options;
+    const session = latest();
+    if (this.#completion.isFinished && session) {
+      this.#hadNoSongs = false;
       this.sample.start();
-      this.#logScan(current);
-      onChange('catalog');
-    } catch (error) {
-      this.#cannotRead(error);
+      this.#logScan(session);
     }
+
     this.#endFirstScan();
+    onChange('catalog');
+    onChange('scan');
   }
 
   #logScan({ catalog }: Session): void {

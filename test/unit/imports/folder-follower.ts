@@ -21,6 +21,7 @@ async function followedFolder(t: Test) {
   const music = {
     files: { below: () => known, paths: () => [known.map(({ path }) => path)], hasFilesIn: () => true },
     hasChangesToScan: false,
+    scanning: () => false,
     problems: [],
     folderProblems: [],
     roots: async () => [folder],

@@ -19,6 +19,7 @@ const MIX_ALBUMS_MIN = 5;
 export interface ScannedMusic {
   readonly files: FileStore;
   readonly hasChangesToScan: boolean;
+  readonly scanning: () => boolean;
   readonly problems: readonly Problem[];
   readonly folderProblems: readonly Problem[];
   roots(): Promise<readonly string[]>;
@@ -42,9 +43,11 @@ function songsIn({ description, cue }: KnownFile): SongId[] {
 }
 
 /** The scanner remembers the songs of the folders in `folderProblems`, but not those of other unreadable paths. */
-function mayLackSongs(folder: string, { hasChangesToScan, problems, folderProblems }: ScannedMusic): boolean {
+function mayLackSongs(folder: string, { hasChangesToScan, scanning, problems, folderProblems }: ScannedMusic): boolean {
+  if (hasChangesToScan || scanning()) return true;
+
   const unreadable = problems.filter(({ reason }) => reason.startsWith('cannot be read'));
-  return hasChangesToScan || unreadable.some((one) => isBelow(one.path, folder) && !folderProblems.includes(one));
+  return unreadable.some((one) => isBelow(one.path, folder) && !folderProblems.includes(one));
 }
 
 export async function scannedFolders(music: ScannedMusic): Promise<string[]> {

@@ -8,6 +8,7 @@ import { basename } from 'node:path';
 // Paths below bench/. A benchmark is selected by its file name.
 const all = [
   'years',
+  'requested-song',
   'own-library',
   'backup-disk',
   'copying/copying',

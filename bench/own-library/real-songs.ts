@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { integerBetween, seededRandom } from '../../lib/random.ts';
+import { integerBetween, type Random, seededRandom } from '../../lib/random.ts';
 import { id3v2 } from '../../test/fixtures/audio.ts';
 import { pathOf } from '../scale/music-folder.ts';
 import { songAt } from '../scale/songs.ts';
@@ -24,7 +24,7 @@ export interface Music {
 }
 
 /** Without the bit reservoir, no frame needs bytes of the frame before it, so frames can be played in any order. */
-function encodeFrames(): Buffer[] {
+export function encodeFrames(): Buffer[] {
   const noise = (seed: number): string => `anoisesrc=color=pink:r=${SAMPLE_RATE}:a=0.5:d=60:seed=${seed}`;
   const source = ['-filter_complex', `${noise(1)}[l];${noise(2)}[r];[l][r]amerge,tremolo=f=2:d=0.7`];
   const format = `-b:a ${BITS_PER_SECOND} -reservoir 0 -write_xing 0 -id3v2_version 0 -f mp3`.split(' ');
@@ -39,16 +39,20 @@ function encodeFrames(): Buffer[] {
   return frames;
 }
 
-function songFile(index: number, frames: readonly Buffer[]): Buffer {
-  const random = seededRandom(index + 1);
-  const excerpts = Array.from({ length: integerBetween(random, EXCERPTS_MIN, EXCERPTS_MAX) }, () => {
+/** The frames of so many excerpts, each about a second long. */
+export const randomExcerpts = (frames: readonly Buffer[], random: Random, count: number): Buffer[] =>
+  Array.from({ length: count }, () => {
     const first = integerBetween(random, 0, frames.length - EXCERPT_FRAMES);
     return frames.slice(first, first + EXCERPT_FRAMES);
-  });
+  }).flat();
+
+function songFile(index: number, frames: readonly Buffer[]): Buffer {
+  const random = seededRandom(index + 1);
+  const excerpts = randomExcerpts(frames, random, integerBetween(random, EXCERPTS_MIN, EXCERPTS_MAX));
   const { tags } = songAt(index);
   // The number keeps two songs with the same tags from being merged.
   const tag = id3v2({ ...tags, title: `${tags.title} ${index}`, genre: tags.genre.join() });
-  return Buffer.concat([tag, ...excerpts.flat()]);
+  return Buffer.concat([tag, ...excerpts]);
 }
 
 export function writeRealSongs(folder: string, count: number): Music {

@@ -64,7 +64,7 @@ t.test('a command can wait for a whole album', async (t) => {
   await api.post('scans/first', { q: 'salt roads', wholeAlbum: true });
 
   t.strictSame(await titlesIn(api, 'search?q=salt+roads'), WAITING_ALBUMS['Salt Roads']);
-  t.match(await api.get('party/search?q=nothing'), { songs: [], scans: [{ name: 'attic' }] });
+  t.match(await api.get('party/search?q=nothing'), { songs: { length: 0 }, scans: [{ name: 'attic' }] });
 });
 
 t.test('a rescan that finds a few files leaves the library complete', async (t) => {

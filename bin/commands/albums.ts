@@ -10,6 +10,7 @@ import { printable } from '../output/text.ts';
 import { findOne, isIdOf, list, type Listed, type Lists, search, SINGULAR, type Query } from '../resolve/albums.ts';
 import { emptyLibraryHint } from '../resolve/empty-library.ts';
 import { findComputer } from '../resolve/peer.ts';
+import { noteIfIncomplete } from '../resolve/scans.ts';
 
 export interface ListOptions extends DataOptions {
   readonly computer?: string;
@@ -47,6 +48,7 @@ export async function albums(words: readonly string[], options: AlbumsOptions): 
   const page = await client.api('GET /api/albums/:id', { params: { id: album.id } });
   const withSongs = { ...page.album, tracks: page.tracks };
   process.stdout.write(`${options.json ? JSON.stringify([withSongs]) : albumText(page, lookOf(process.stdout))}\n`);
+  await noteIfIncomplete(client);
 }
 
 async function computerId(client: Client, name: string | undefined): Promise<PeerId | undefined> {
@@ -107,4 +109,5 @@ async function show<Kind extends keyof Lists>(
     throw new PeerError('NOT_FOUND', message + (await emptyLibraryHint(client)));
   }
   if (!json) process.stdout.write(`${tableOf(found, lookOf(process.stdout))}\n`);
+  await noteIfIncomplete(client);
 }

@@ -5,6 +5,7 @@ import { onlineMachineCounts } from '../output/availability.ts';
 import { lookOf, songTable } from '../output/table.ts';
 import { wholeNumber } from '../options/whole-number.ts';
 import { emptyLibraryHint } from '../resolve/empty-library.ts';
+import { noteIfIncomplete, scanFirst } from '../resolve/scans.ts';
 
 export interface SearchOptions extends DataOptions {
   readonly limit?: string;
@@ -18,12 +19,18 @@ export async function search(words: readonly string[], { limit, json, ...options
   const most =
     limit === undefined ? (json ? Number.POSITIVE_INFINITY : LIMIT_FOR_PEOPLE) : wholeNumber('--limit', limit, 1);
   const client = await Client.any(dataFolder(options));
-  const { total, songs } = await client.search(words.join(' '), most);
+
+  const asked = words.join(' ');
+  await scanFirst(client, asked, { wholeAlbum: false });
+  const { total, songs } = await client.search(asked, most);
+
   if (json) {
     process.stdout.write(`${JSON.stringify(songs)}\n`);
-    return;
+    return noteIfIncomplete(client);
   }
+
   const machines = await onlineMachineCounts(client, songs);
   const hint = songs.length === 0 ? await emptyLibraryHint(client) : '';
   process.stdout.write(`${songTable(songs, { ...lookOf(process.stdout), total, machines })}${hint}\n`);
+  if (songs.length > 0) await noteIfIncomplete(client);
 }

@@ -6,6 +6,7 @@ import { plainName } from '../../lib/music/names.ts';
 import type { Client } from '../client.ts';
 import { printable } from '../output/text.ts';
 import { emptyLibraryHint } from './empty-library.ts';
+import { scanFirst } from './scans.ts';
 
 /** The item type of each list. */
 export interface Lists {
@@ -71,8 +72,19 @@ export async function list<Kind extends keyof Lists>(
   }
 }
 
-/** Like `list`, but forgives typos and a space more or less in the name of an album or artist. */
+/** Like `list`, for words that somebody typed. Matching files that are waiting for a scan are read first. */
 export async function search<Kind extends keyof Lists>(
+  client: Client,
+  kind: Kind,
+  query: Query<Kind>,
+  limit: number,
+): Promise<Listed<Lists[Kind]>> {
+  await scanFirst(client, query.q ?? '', { wholeAlbum: kind === 'albums' });
+  return listRespelled(client, kind, query, limit);
+}
+
+/** Like `list`, but forgives typos and a space more or less in the name of an album or artist. */
+async function listRespelled<Kind extends keyof Lists>(
   client: Client,
   kind: Kind,
   query: Query<Kind>,
@@ -108,11 +120,13 @@ export async function findOne<Kind extends keyof Lists>(
   if (isIdOf(kind, words)) return READERS[kind].byId(client, words);
   if (words.trim() === '') throw new PeerError('BAD_USAGE', `the ${one} name is empty`);
 
+  if (kind !== 'genres') await scanFirst(client, words, { wholeAlbum: true });
+
   const bestOf = async (find: typeof list) =>
     bestNameMatch((await find(client, kind, { ...query, q: words }, CANDIDATES)).items, words);
-  const { best, others } = await bestOf(purpose === 'read' ? search : list);
+  const { best, others } = await bestOf(purpose === 'read' ? listRespelled : list);
   if (best === undefined) {
-    const meant = purpose === 'change' ? (await bestOf(search)).best : undefined;
+    const meant = purpose === 'change' ? (await bestOf(listRespelled)).best : undefined;
     const hint = meant ? `; did you mean '${meant.name}'?` : await emptyLibraryHint(client);
     throw new PeerError('NOT_FOUND', printable(`no ${one} matches '${words}'${hint}`));
   }

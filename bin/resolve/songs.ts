@@ -9,6 +9,7 @@ import { printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
 import { program } from '../program.ts';
 import { emptyLibraryHint } from './empty-library.ts';
+import { scanFirst } from './scans.ts';
 
 /** A whole song id, or the start of one as tables show it. */
 const SONG_ID = /^[0-9a-f]{8,32}$/;
@@ -28,10 +29,13 @@ export async function chooseSongs(client: Client, words: readonly string[], { al
     const songs = await Promise.all(words.map((word) => songById(client, word)));
     const missing = words.filter((_, i) => songs[i] === undefined);
     if (missing.length === 0) return songs as SongJson[];
-    if (missing.length < words.length) throw new PeerError('NOT_FOUND', `song ID not found or ambiguous: ${missing.join(', ')}`);
+    if (missing.length < words.length) throw new PeerError('NOT_FOUND', `song ID not found or ambiguous: ${missing.join(', ')}${await emptyLibraryHint(client)}`);
   }
   const asked = words.join(' ');
-  const song = (await songById(client, asked)) ?? (all ? undefined : await songNamed(client, asked));
+  const byId = await songById(client, asked);
+  if (!byId) await scanFirst(client, asked, { wholeAlbum: all });
+
+  const song = byId ?? (all ? undefined : await songNamed(client, asked));
   const songs = song ? [song] : all ? (await client.search(asked, SONGS_MAX)).songs : [];
   if (songs.length > 0) return songs;
   const hint = (await emptyLibraryHint(client)) || `; to list all songs, run: ${program} search`;

@@ -1,0 +1,58 @@
+// Looking things up while a scan leaves the library incomplete.
+import type { ScanJson } from '../../lib/api/scans.ts';
+import { PeerError } from '../../lib/errors.ts';
+import type { Client } from '../client.ts';
+import { plural, printable, timeLeft } from '../output/text.ts';
+
+/** Has the files that match these words scanned next, and waits briefly for the first, because a command only looks once.
+ *  @param wholeAlbum whether to wait for the rest of that file's album too */
+export async function scanFirst(
+  client: Client,
+  words: string,
+  { wholeAlbum }: { readonly wholeAlbum: boolean },
+): Promise<void> {
+  if (words.trim() === '') return;
+
+  try {
+    await client.api('POST /api/scans/first', { body: { q: words, wholeAlbum } });
+  } catch (error) {
+    // Release 0.8 and earlier lack the route. Any other failure is reported by the lookup that follows.
+    if (!(error instanceof PeerError)) throw error;
+  }
+}
+
+async function readScans(client: Client): Promise<readonly ScanJson[]> {
+  try {
+    return (await client.api('GET /api/scans')).scans;
+  } catch (error) {
+    if (!(error instanceof PeerError && error.code === 'NOT_FOUND')) throw error;
+  }
+
+  // Release 0.8 and earlier only know about their own scan.
+  const { peer, catalog } = await client.status();
+  return catalog.scanning ? [{ computer: peer.id, name: peer.name, progress: null, disk: 'ok' }] : [];
+}
+
+const REASONS: Readonly<Record<ScanJson['disk'], (computer: string) => string>> = {
+  ok: (computer) => `${computer} is still scanning`,
+  full: (computer) => `the disk on ${computer} is full, so its scan is paused`,
+  failing: (computer) => `${computer} can't write to its disk, so its scan is paused`,
+};
+
+function describeScan({ name, progress, disk }: ScanJson): string {
+  const reason = REASONS[disk](printable(name));
+  if (progress === null) return reason;
+
+  const files = `${progress.done.toLocaleString('en')} of ${plural(progress.total, 'file')}`;
+  return `${reason} (${files}${disk === 'ok' ? timeLeft(progress) : ''})`;
+}
+
+/** Names the computers that are scanning, with their progress. Returns an empty string if the library is complete. */
+export const whyIncomplete = async (client: Client): Promise<string> =>
+  (await readScans(client)).map(describeScan).join('; ');
+
+/** Follows a list. It writes to stderr, where no script mistakes it for data. */
+export async function noteIfIncomplete(client: Client): Promise<void> {
+  const why = await whyIncomplete(client);
+  if (why) process.stderr.write(`The library is incomplete: ${why}.\n`);
+}

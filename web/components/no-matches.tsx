@@ -3,8 +3,13 @@ import { Icon } from './icon.tsx';
 import { EmptyState } from './empty-state.tsx';
 import { lists as words } from '../locales/later-texts.ts';
 
-export const NoMatches = ({ text }: { readonly text: string }) => (
-  <EmptyState title={words.noneWith(text)} text={words.noneWithMore}>
+interface NoMatchesProps {
+  readonly text: string;
+  readonly advice?: string;
+}
+
+export const NoMatches = ({ text, advice = words.noneWithMore }: NoMatchesProps) => (
+  <EmptyState title={words.noneWith(text)} text={advice}>
     <a class="button" href={`/search?q=${encodeURIComponent(text)}`}>
       <Icon name="search" />
       {words.searchAll(text)}

@@ -47,6 +47,7 @@ export const {
   recovery,
   replacement,
   restore,
+  scanNotice,
   scrobbling,
   search,
   settings,

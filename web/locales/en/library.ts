@@ -189,3 +189,16 @@ export const search = {
   recent: 'Recent searches',
   clearRecent: 'Clear searches',
 };
+
+export const scanNotice = {
+  incomplete: 'Your library is incomplete.',
+  reason: {
+    ok: (computer: string): string => `${computer} is still scanning its music.`,
+    full: (computer: string): string => `The disk on ${computer} is full. Free up some space to resume the scan.`,
+    failing: (computer: string): string => `${computer} can’t write to its disk, so its scan is paused.`,
+  },
+  files: (done: string, total: string): string => `${done} of ${total} files`,
+  timeLeft: (time: string): string => `about ${time} left`,
+  noProgress: 'Songs appear as they are scanned.',
+  noResultsYet: 'Some of your music hasn’t been scanned yet. Any matches will appear here automatically.',
+};

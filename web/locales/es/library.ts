@@ -176,3 +176,16 @@ export const search: Texts['search'] = {
   recent: 'Búsquedas recientes',
   clearRecent: 'Borrar búsquedas',
 };
+
+export const scanNotice: Texts['scanNotice'] = {
+  incomplete: 'Tu biblioteca está incompleta.',
+  reason: {
+    ok: (computer) => `${computer} aún está analizando su música.`,
+    full: (computer) => `El disco de ${computer} está lleno. Libera espacio para reanudar el análisis.`,
+    failing: (computer) => `${computer} no puede escribir en su disco, así que el análisis está en pausa.`,
+  },
+  files: (done, total) => `${done} de ${total} archivos`,
+  timeLeft: (time) => `${time} más, aprox.`,
+  noProgress: 'Las canciones aparecen según se analizan.',
+  noResultsYet: 'Parte de tu música aún no se ha analizado. Si hay coincidencias, aparecerán aquí automáticamente.',
+};

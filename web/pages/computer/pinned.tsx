@@ -12,6 +12,7 @@ import type { Collection } from '../../../lib/api/copies.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { FilterField } from '../../components/filter-field.tsx';
 import { home } from '../../locales/texts.ts';
+import { ScanNotice } from '../../widgets/library/scan-notice.tsx';
 
 function Finder({ onPin }: { readonly onPin: (collection: Collection) => void }): VNode {
   const [text, setText] = useState('');
@@ -33,6 +34,7 @@ function Finder({ onPin }: { readonly onPin: (collection: Collection) => void })
   return (
     <>
       <FilterField label={words.findToPin} value={text} onInput={setText} />
+      {q !== '' && <ScanNotice />}
       <ul>
         {found?.albums?.map(({ id, name, artist }) => row({ kind: 'album', id }, name, artist))}
         {found?.playlists?.map(({ id, name }) => row({ kind: 'playlist', id }, name, home.kinds.playlist))}

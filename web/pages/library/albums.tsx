@@ -9,6 +9,7 @@ import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
 import { sortOption, useListsDownloads } from '../../widgets/library/filters.ts';
 import { NoMatches } from '../../components/no-matches.tsx';
+import { noResultsAdvice } from '../../widgets/library/scan-notice.tsx';
 
 const ORDERS = ['newest', 'artist', 'name', 'year', 'played'] as const;
 
@@ -16,7 +17,7 @@ const withYear = ({ year, artist }: AlbumJson): string =>
   `${year || artistPage.noYear} · ${artist || common.unknownArtist}`;
 
 const NoAlbums = ({ q, only, order }: Choice) => {
-  if (q) return <NoMatches text={q} />;
+  if (q) return <NoMatches text={q} advice={noResultsAdvice(words.noneWithMore)} />;
   if (only === 'loved') return <EmptyList title={words.noLovedAlbums} text={words.noLovedMore} />;
   if (order === 'played') return <EmptyList title={words.nonePlayed} text={words.nonePlayedMore} />;
   return (

@@ -6,9 +6,10 @@ import { ArtistTile } from './artist-tile.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
+import { noResultsAdvice } from '../../widgets/library/scan-notice.tsx';
 
 const NoArtists = ({ q, only }: Choice) => {
-  if (q) return <NoMatches text={q} />;
+  if (q) return <NoMatches text={q} advice={noResultsAdvice(words.noneWithMore)} />;
   if (only === 'loved') return <EmptyList title={words.noLovedArtists} text={words.noLovedMore} />;
   return <EmptyList title={words.noArtists} text={words.noArtistsMore} />;
 };

@@ -1,7 +1,11 @@
 // The search field for requesting a song.
 import { useSignal } from '@preact/signals';
+import { useEffect, useRef } from 'preact/hooks';
+import type { ScanJson } from '../../../lib/api/scans.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { changes } from '../../api/live.ts';
 import { useQuery } from '../../api/use-query.ts';
+import { pollWhileVisible } from '../../api/visibility.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { artistOf, titleOf } from '../../components/names.ts';
@@ -9,11 +13,29 @@ import { SongNames } from '../../components/song-names.tsx';
 import { act } from './act.ts';
 import { addToParty } from '../../state/player/party.ts';
 import { partyPage as words } from '../../locales/later-texts.ts';
+import { ScanList } from '../../widgets/library/scan-notice.tsx';
+
+/** How often a search is repeated during a scan. */
+const SEARCH_AGAIN_MS = 1_000;
 
 export function AddSong() {
   const typed = useSignal('');
   const asked = typed.value.trim();
-  const { value: found } = useQuery('GET /api/party/search', asked === '' ? null : { query: { q: asked } }, []).value;
+  const input = asked === '' ? null : { query: { q: asked } };
+  const { value: found, error } = useQuery('GET /api/party/search', input, ['catalog', 'scan']).value;
+
+  // The notice stays while the next search is under way, so that it doesn't flicker with each letter.
+  const scans = useRef<readonly ScanJson[]>([]);
+  if (input === null || error !== undefined) scans.current = [];
+  else if (found !== undefined) scans.current = found.scans ?? [];
+
+  // Guests receive no live events, so nothing else tells them that their song has arrived.
+  const isScanning = scans.current.length > 0;
+  useEffect(
+    () => (isScanning ? pollWhileVisible(() => (changes.scan.value += 1), SEARCH_AGAIN_MS) : undefined),
+    [isScanning],
+  );
+
   const add = async (song: SongJson): Promise<void> => {
     await addToParty([song]);
     typed.value = '';
@@ -30,6 +52,7 @@ export function AddSong() {
           onInput={(event) => (typed.value = event.currentTarget.value)}
         />
       </label>
+      <ScanList scans={scans.current} />
       {found?.songs.length === 0 && <p class="soft">{words.noSong(asked)}</p>}
       <ul aria-label={words.found}>
         {found?.songs.map((song) => (

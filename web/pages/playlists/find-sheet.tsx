@@ -13,6 +13,7 @@ import { addSong, isDownloaded, removeItems } from '../../state/playlists/edit-p
 import '../../widgets/playlists/sheets.css';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { songMenu } from '../../locales/texts.ts';
+import { ScanNotice } from '../../widgets/library/scan-notice.tsx';
 
 const SHOWN = 30;
 
@@ -24,7 +25,6 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
   const { value: found } = useQuery(
     'GET /api/search',
     asked === '' ? null : { query: { q: asked, limit: SHOWN } },
-    [],
   ).value;
 
   const toggle = async (chosen: SongJson): Promise<void> => {
@@ -60,6 +60,7 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
           onInput={(event) => (typed.value = event.currentTarget.value)}
         />
       </label>
+      {asked !== '' && <ScanNotice />}
       {found?.songs.length === 0 && <p class="soft">{words.noSong(asked)}</p>}
       {asked === '' && <p class="soft">{words.findMore}</p>}
       <ul class="found-songs" aria-label={words.foundSongs}>

@@ -27,6 +27,7 @@ import { withQuery } from '../../components/navigate.ts';
 import { wishlist, search as words } from '../../locales/later-texts.ts';
 import { WishlistRow } from '../../widgets/wishlist/albums.tsx';
 import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
+import { noResultsAdvice } from '../../widgets/library/scan-notice.tsx';
 
 const WISHLIST_ROWS = 3;
 const SONGS = 8;
@@ -232,7 +233,7 @@ export function Search() {
       {query !== '' && isEmpty && !lists.isWaiting && !mayBeWanted && (
         <section role="status">
           <h2 dir="auto">{words.none(of)}</h2>
-          <p class="soft">{isFromDownloads.value ? common.onlyDownloads : words.noneMore}</p>
+          <p class="soft">{isFromDownloads.value ? common.onlyDownloads : noResultsAdvice(words.noneMore)}</p>
         </section>
       )}
       {query !== '' && found !== undefined && !isEmpty && <Results found={found} lists={lists} query={of} />}

@@ -51,6 +51,7 @@ import {
 import type { MenuItem } from '../../components/menu.tsx';
 import type { VNode } from 'preact';
 import { isNarrow } from '../../components/media-query.ts';
+import { noResultsAdvice } from '../../widgets/library/scan-notice.tsx';
 
 const ROW_PIXELS = 34;
 const PHONE_ROW_PIXELS = 56;
@@ -229,7 +230,7 @@ export function Songs() {
       {total === 0 && !list.isWaiting && (
         <section class="soft">
           <h2>{words.none}</h2>
-          <p>{hasMusic() ? words.noneMore : words.noMusicMore}</p>
+          <p>{noResultsAdvice(hasMusic() ? words.noneMore : words.noMusicMore)}</p>
         </section>
       )}
       {!isFiltered && <LetterRail top={top} onJump={jumpTo} />}

@@ -24,6 +24,12 @@ lazyModule(async () => {
   problemBanners.value = <ProblemBanners />;
 });
 
+const scanBanner = signal<VNode | null>(null);
+lazyModule(async () => {
+  const { ScanBanner } = await import('../library/scan-notice.tsx');
+  scanBanner.value = <ScanBanner />;
+});
+
 const takeOverOffer = signal<VNode | null>(null);
 lazyModule(async () => {
   const { TakeOverOffer } = await import('./take-over-offer.tsx');
@@ -62,6 +68,7 @@ export const Banners = (): VNode =>
       {problemBanners.value}
       <UnrestrictedBanner />
       <IndexingBanner />
+      {scanBanner.value}
       {takeOverOffer.value}
       <ErrorBoundary>{session.value?.machine && status.value?.mayReplace && <Replacement />}</ErrorBoundary>
     </>

@@ -16,6 +16,7 @@ import { playSongs } from '../../state/player/player.ts';
 import { type DescribedRow, distinctDetails } from './distinct-rows.ts';
 import { albumRow, songRow } from './version-rows.ts';
 import './versions-sheet.css';
+import { ScanNotice } from '../library/scan-notice.tsx';
 
 const RESULTS = 6;
 
@@ -110,6 +111,7 @@ function VersionsSheet({ id, name: title }: Subject): VNode {
       <section class="versions">
         <h3>{words.mergeWith}</h3>
         <FilterField label={words.mergeWith} value={q} onInput={setQuery} />
+        <ScanNotice />
         {others.map((other) => (
           <div key={other.id} class="line">
             <Names name={other.name} detail={other.detail} />

@@ -1,0 +1,69 @@
+// The scans that leave the library incomplete. Asking for them reaches every computer, so it only happens while a
+// notice could show the answer.
+import { computed, effect, signal, untracked } from '@preact/signals';
+import type { ScanJson } from '../../../lib/api/scans.ts';
+import { ApiError, askComputer } from '../../api/client.ts';
+import { isConnected } from '../../api/connection.ts';
+import { changes } from '../../api/live.ts';
+import { machines } from '../../api/machines.ts';
+import { oneAtATime } from '../../api/one-at-a-time.ts';
+import { hasAccess } from '../../api/session.ts';
+import { status } from '../../api/status.ts';
+import { isVisible } from '../../api/visibility.ts';
+
+/** The least time between two requests, and so also how often the progress is updated. */
+const PAUSE_MS = 3_000;
+const NOT_FOUND = 404;
+
+const followers = signal(0);
+const reported = signal<readonly ScanJson[]>([]);
+
+/** The addresses of computers that lack the route, as release 0.8 and earlier do. They aren't asked again. */
+const olderComputers = signal<readonly string[]>([]);
+const currentUrl = computed(() => machines.value[0]?.url ?? '');
+const isOlderComputer = computed(() => olderComputers.value.includes(currentUrl.value));
+
+const shouldAsk = computed(
+  () => followers.value > 0 && isVisible.value && isConnected.value && hasAccess.value && !isOlderComputer.value,
+);
+
+/** Only up to date while something follows it. Empty offline, where the pages show downloads instead of the library. */
+export const scans = computed((): readonly ScanJson[] => {
+  if (!isConnected.value) return [];
+  if (!isOlderComputer.value) return reported.value;
+
+  if (!status.value?.catalog.scanning) return [];
+  const { id, name } = status.value.peer;
+  return [{ computer: id, name, progress: null, disk: 'ok' }];
+});
+
+async function fetchScans(): Promise<void> {
+  try {
+    reported.value = (await askComputer('GET /api/scans')).scans;
+  } catch (error) {
+    const lacksRoute = error instanceof ApiError && error.status === NOT_FOUND;
+    if (lacksRoute) olderComputers.value = [...olderComputers.peek(), currentUrl.peek()];
+    else console.warn(error);
+  }
+}
+
+const refresh = oneAtATime(async () => {
+  if (!shouldAsk.peek()) return;
+
+  await fetchScans();
+  await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+
+  // No event announces another computer's progress, or the end of its scan.
+  if (reported.peek().length > 0) refresh();
+});
+
+effect(() => {
+  for (const topic of ['catalog', 'members', 'scan'] as const) void changes[topic].value;
+  if (followers.value > 0 && shouldAsk.value) untracked(refresh);
+});
+
+/** Keeps `scans` up to date. @returns a function that stops following */
+export function followScans(): () => void {
+  followers.value += 1;
+  return () => void (followers.value -= 1);
+}

@@ -397,6 +397,8 @@ export const REFUSED_PICTURES_MAX = 4;
 export const PICTURE_DECODING_BYTES_MAX = 120 * MiB;
 /** Time to decode one picture. The largest take a few seconds, and ten times as long on a busy core. */
 export const PICTURE_DECODING_MS = 60_000;
+/** Time for the picture process to read a cover. Other pictures wait meanwhile, so the peer takes over after that. */
+export const LOCAL_COVER_READ_MS = 2_000;
 /** Whole covers that are being read or shrunk: one is read while the other is decoded. */
 export const COVERS_AT_ONCE = 2;
 /** The largest thumbnail that is stored, or accepted from another computer. A JPEG of 2,000 pixels fits. */

@@ -5,20 +5,35 @@ import { PeerError } from '../../lib/errors.ts';
 import { HelperProcess } from '../../lib/system/helper-process.ts';
 import { PICTURE_DECODING_MS } from '../../lib/limits.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
-import type { ShrinkReply, ShrinkRequest } from './picture-process.ts';
+import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
+import type { LocalCover } from './picture-file.ts';
+import type { LocalShrinkReply, LocalShrinkRequest, ShrinkReply, ShrinkRequest } from './picture-process.ts';
 import { looksComplete } from '../../lib/pictures/picture-structure.ts';
 import { pictureTypeOf } from '../../lib/pictures/picture-type.ts';
+
+/** After a disk has stalled the process, the peer reads all covers itself for this long. */
+const AFTER_STALL_MS: Millis = 60_000;
+
+const tooLarge = ({ width, height }: { readonly width: number; readonly height: number }, side: number): PeerError =>
+  new PeerError(
+    'TOO_LARGE',
+    `this image is too large to process (${width} × ${height} pixels); resize it to ${side} pixels and try again`,
+  );
 
 const unreadable = (cause?: unknown): PeerError =>
   new PeerError('BAD_FILE', 'this image is damaged or incomplete; choose another file', { cause });
 
 export class PictureDecoder {
-  readonly #process: HelperProcess<ShrinkRequest, ShrinkReply>;
+  readonly #process: HelperProcess<LocalShrinkRequest | ShrinkRequest, LocalShrinkReply>;
+  readonly #clock: Pick<Clock, 'now'>;
   readonly #queue = new SerialQueue();
   #lacksDecoder = false;
+  #readsAgainAt: Millis = Number.NEGATIVE_INFINITY;
   #isClosed = false;
 
-  constructor(script = new URL('./picture-process.js', import.meta.url)) {
+  constructor(script = new URL('./picture-process.js', import.meta.url), clock: Pick<Clock, 'now'> = systemClock) {
+    this.#clock = clock;
+
     // At the lowest priority, a page would get no covers while a song is being transcoded on the only core.
     const priority = constants.priority.PRIORITY_BELOW_NORMAL;
     this.#process = new HelperProcess({ script, hangMs: PICTURE_DECODING_MS, priority });
@@ -57,14 +72,33 @@ export class PictureDecoder {
       case 'unreadable':
         throw unreadable();
       case 'too-large':
-        throw new PeerError(
-          'TOO_LARGE',
-          `this image is too large to process (${reply.width} × ${reply.height} pixels); resize it to ${side} pixels and try again`,
-        );
+        throw tooLarge(reply, side);
     }
   }
 
-  async #ask(request: ShrinkRequest): Promise<ShrinkReply> {
+  /** Like `shrink`, but the process reads the cover itself, and verifies its id.
+   *  @returns undefined if it didn't read the cover, which the caller then has to do
+   *  @throws PeerError BAD_FILE, TOO_LARGE, CLOSED */
+  shrinkLocal(cover: LocalCover, side: number, { jpeg = false } = {}): Promise<Uint8Array | undefined> {
+    return this.#queue.run(async () => {
+      if (this.#clock.now() < this.#readsAgainAt) return undefined;
+
+      const reply = await this.#ask({ cover, side, jpeg });
+      if (reply.kind === 'unreadable') throw unreadable();
+      if (reply.kind === 'too-large') throw tooLarge(reply, side);
+
+      if (reply.kind === 'stalled') {
+        this.#readsAgainAt = this.#clock.now() + AFTER_STALL_MS;
+        // The read is still blocking one of the threads that decode pictures.
+        await this.#process.close();
+      }
+      return reply.kind === 'shrunk' ? reply.picture : undefined;
+    });
+  }
+
+  #ask(request: ShrinkRequest): Promise<ShrinkReply>;
+  #ask(request: LocalShrinkRequest): Promise<LocalShrinkReply>;
+  async #ask(request: LocalShrinkRequest | ShrinkRequest): Promise<LocalShrinkReply> {
     if (this.#lacksDecoder) return { kind: 'no-decoder' };
     try {
       if (!this.#isClosed) {

@@ -1,6 +1,13 @@
 // The child process that decodes and shrinks pictures, with the optional package `sharp`.
-import { HTTP_PICTURE_PIXELS_MAX, PICTURE_DECODING_BYTES_MAX, PICTURE_SIDE_MAX } from '../../lib/limits.ts';
+import {
+  HTTP_PICTURE_PIXELS_MAX,
+  LOCAL_COVER_READ_MS,
+  PICTURE_DECODING_BYTES_MAX,
+  PICTURE_SIDE_MAX,
+} from '../../lib/limits.ts';
+import { pictureTypeOf } from '../../lib/pictures/picture-type.ts';
 import { collectYoungGarbage } from '../../lib/system/young-garbage.ts';
+import { type LocalCover, readLocalCover } from './picture-file.ts';
 import { decodingBytes, type PictureHeader } from './picture-memory.ts';
 
 const QUALITY = 82;
@@ -12,10 +19,19 @@ export interface ShrinkRequest {
   readonly jpeg: boolean;
 }
 
+export interface LocalShrinkRequest {
+  readonly cover: LocalCover;
+  readonly side: number;
+  readonly jpeg: boolean;
+}
+
 export type ShrinkReply =
   | { readonly kind: 'shrunk'; readonly picture: Uint8Array }
   | { readonly kind: 'too-large'; readonly width: number; readonly height: number }
   | { readonly kind: 'unchanged' | 'unreadable' | 'no-decoder' };
+
+/** `not-read`: the file has changed or gone, or is one for the peer to handle. `stalled`: its disk isn't responding. */
+export type LocalShrinkReply = ShrinkReply | { readonly kind: 'not-read' | 'stalled' };
 
 /** The part of `sharp` that is used here. Where the package is missing, its own types are missing too. */
 interface Picture {
@@ -73,11 +89,37 @@ async function shrink({ whole, side, verify, jpeg }: ShrinkRequest): Promise<Shr
   return isBetter ? { kind: 'shrunk', picture: small } : { kind: 'unchanged' };
 }
 
-const reply = (message: ShrinkReply): void => void process.send?.(message);
+/** The timer is cleared, because a pending one would keep the original in memory. */
+function readInTime(cover: LocalCover): Promise<Uint8Array | 'stalled' | undefined> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, LOCAL_COVER_READ_MS, 'stalled');
+    void readLocalCover(cover)
+      .then(resolve)
+      .finally(() => clearTimeout(timer));
+  });
+}
 
-process.on('message', (request: ShrinkRequest) => {
+async function shrinkLocal({ cover, side, jpeg }: LocalShrinkRequest): Promise<LocalShrinkReply> {
+  // Loading comes first, so that it doesn't count as a slow disk.
+  if ((await loading) === undefined) return { kind: 'no-decoder' };
+
+  const whole = await readInTime(cover);
+  if (whole === 'stalled') return { kind: 'stalled' };
+
+  const type = whole && pictureTypeOf(whole);
+  if (whole === undefined || type === undefined || type === 'image/bmp') return { kind: 'not-read' };
+
+  const result = await shrink({ whole, side, verify: false, jpeg });
+  // The peer doesn't have the original.
+  return result.kind === 'unchanged' ? { kind: 'shrunk', picture: whole } : result;
+}
+
+const reply = (message: LocalShrinkReply): void => void process.send?.(message);
+
+process.on('message', (request: LocalShrinkRequest | ShrinkRequest) => {
   collectYoungGarbage(); // frees the previous original
-  shrink(request).then(reply, () => reply({ kind: 'unreadable' }));
+  const shrinking = 'cover' in request ? shrinkLocal(request) : shrink(request);
+  shrinking.then(reply, () => reply({ kind: 'unreadable' }));
 });
 process.on('disconnect', () => process.exit());
 // Terminals and service managers send these signals to every process, but only the peer decides when the decoder ends.

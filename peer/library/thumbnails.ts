@@ -18,8 +18,8 @@ export interface ThumbnailsOptions {
   /** Part of each stored name, so that what one network's computers sent never shows in another network. */
   readonly network: string;
   readonly store: Pick<ThumbnailStore, 'keep' | 'names' | 'read'>;
-  readonly pictures: Pick<Pictures, 'holdersOf' | 'holds' | 'withCover'>;
-  readonly decoder: Pick<PictureDecoder, 'shrink'>;
+  readonly pictures: Pick<Pictures, 'holdersOf' | 'holds' | 'localCover' | 'withCover'>;
+  readonly decoder: Pick<PictureDecoder, 'shrink' | 'shrinkLocal'>;
   readonly onSent: (bytes: number) => void;
 }
 
@@ -97,22 +97,37 @@ export class Thumbnails {
   }
 
   #make(spec: ThumbnailSpec): Promise<Made | null> {
-    const { pictures, decoder, store } = this.#options;
+    const { store } = this.#options;
     const name = this.#nameOf(spec);
     return shared(this.#making, name, async () => {
       const stored = await store.read(name);
       if (stored) return { picture: stored, isThumbnail: true };
-      return pictures.withCover(spec.cover, async (whole) => {
-        // A browser may still be able to show a picture that the decoder cannot read.
-        const small = await decoder
-          .shrink(whole, spec.side, { jpeg: spec.jpeg })
-          .catch((error: unknown) => (codeOf(error) === 'TOO_LARGE' ? placeholder() : undefined));
-        if (small) await store.keep(name, small);
-        return { picture: small ?? whole, isThumbnail: small !== undefined };
-      });
+
+      const made = await this.#shrink(spec);
+      if (made?.isThumbnail) await store.keep(name, made.picture);
+      return made;
+    });
+  }
+
+  /** The decoder reads a local cover itself if it can. Otherwise the original is read here, from wherever it is. */
+  async #shrink({ cover, side, jpeg }: ThumbnailSpec): Promise<Made | null> {
+    const { pictures, decoder } = this.#options;
+
+    const local = await pictures.localCover(cover);
+    const first = local && (await decoder.shrinkLocal(local, side, { jpeg }).catch(afterFailure));
+    if (first) return { picture: first, isThumbnail: true };
+
+    return pictures.withCover(cover, async (whole) => {
+      // A picture that has just crashed or hung the decoder gets no second try.
+      const small = first === null ? null : await decoder.shrink(whole, side, { jpeg }).catch(afterFailure);
+      // A browser may still be able to show a picture that the decoder cannot read.
+      return small ? { picture: small, isThumbnail: true } : { picture: whole, isThumbnail: false };
     });
   }
 }
+
+/** @returns the placeholder for a picture with too many pixels, and null after any other failure of the decoder */
+const afterFailure = (error: unknown): Uint8Array | null => (codeOf(error) === 'TOO_LARGE' ? placeholder() : null);
 
 /** Joins the running job of that name, or starts it. */
 function shared<T>(running: Map<string, Promise<T>>, name: string, job: () => Promise<T>): Promise<T> {

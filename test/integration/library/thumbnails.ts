@@ -107,6 +107,7 @@ t.test('a computer without copies gets thumbnails from the holder, and keeps the
   let inMemory = 0;
   let most = 0;
   const { readOnce } = there.companions;
+  replace(t, there.pictures, 'localCover', async () => undefined);
   replace(t, there.companions, 'readOnce', (...args) => {
     most = Math.max(most, (inMemory += 1));
     return readOnce.apply(there.companions, args);

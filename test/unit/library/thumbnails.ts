@@ -6,6 +6,8 @@ import { PeerError } from '../../../lib/errors.ts';
 import { idToBytes, type PeerId, type SongId } from '../../../lib/ids.ts';
 import { PIECE_BYTES_MAX, THUMBNAIL_BYTES_MAX, THUMBNAIL_REQUESTS_AT_ONCE } from '../../../lib/limits.ts';
 import { pictureTypeOf } from '../../../lib/pictures/picture-type.ts';
+import type { LocalCover } from '../../../peer/library/picture-file.ts';
+import { placeholder } from '../../../peer/library/placeholder.ts';
 import { Thumbnails, type ThumbnailsOptions } from '../../../peer/library/thumbnails.ts';
 import type { ChunkLink } from '../../../peer/transport/paths.ts';
 import { ThumbnailStore } from '../../../storage/cache/thumbnail-store.ts';
@@ -22,6 +24,8 @@ const jpeg = (bytes: number): Buffer =>
 const WHOLE = jpeg(900);
 const SHRUNK_HERE = jpeg(10);
 
+const notRead = async (): Promise<undefined> => undefined;
+
 type Answer = ChunkLink['requestBytes'];
 
 function computer(
@@ -29,8 +33,13 @@ function computer(
   {
     holders = [],
     holds = true,
+    local,
     ...options
-  }: Partial<ThumbnailsOptions> & { readonly holders?: readonly Answer[]; readonly holds?: boolean } = {},
+  }: Partial<ThumbnailsOptions> & {
+    readonly holders?: readonly Answer[];
+    readonly holds?: boolean;
+    readonly local?: LocalCover;
+  } = {},
 ): { readonly thumbnails: Thumbnails; readonly counts: { originals: number }; readonly store: ThumbnailStore } {
   const counts = { originals: 0 };
   const store = new ThumbnailStore(temporaryFolder(t));
@@ -38,10 +47,11 @@ function computer(
   const thumbnails = new Thumbnails({
     network: 'home',
     store,
-    decoder: { shrink: async () => SHRUNK_HERE },
+    decoder: { shrink: async () => SHRUNK_HERE, shrinkLocal: notRead },
     pictures: {
       holds: async () => holds,
       holdersOf: async () => holders.map((requestBytes) => ({ song: SONG, link: { peer: asker.peer, requestBytes } })),
+      localCover: async () => local,
       withCover: (_, use) => ((counts.originals += 1), use(WHOLE)),
     },
     onSent: () => undefined,
@@ -56,11 +66,33 @@ const sending =
     bytes.subarray((params as number[])[4]).subarray(0, PIECE_BYTES_MAX);
 const olderRelease: Answer = () => Promise.reject(new PeerError('UNSUPPORTED', 'unknown method'));
 
+t.test('the original of a local cover is read only if the decoder makes nothing of its file', async (t) => {
+  const layout = { suffix: 'mp3', prefixBytes: 0, payloadBytes: 1, suffixBytes: 0 };
+  const local: LocalCover = { id: COVER, place: 'folder', songPath: 'song.mp3', layout };
+  const failing = (code: 'BAD_FILE' | 'TOO_LARGE') => () => Promise.reject(new PeerError(code, 'no thumbnail'));
+
+  for (const [shrinkLocal, picture, originals] of [
+    [async () => jpeg(5), jpeg(5), 0],
+    [notRead, SHRUNK_HERE, 1],
+    [failing('TOO_LARGE'), placeholder(), 0],
+    [failing('BAD_FILE'), WHOLE, 1],
+  ] as const) {
+    const { thumbnails, counts } = computer(t, { local, decoder: { shrink: async () => SHRUNK_HERE, shrinkLocal } });
+    t.strictSame(await thumbnails.get(COVER, 64), picture);
+    t.equal(counts.originals, originals);
+  }
+});
+
 t.test('while the original is out of reach, smaller sizes are made from a stored thumbnail', async (t) => {
   const { thumbnails, store } = computer(t);
   await thumbnails.get(COVER, 600);
-  const pictures = { holds: async () => false, holdersOf: async () => [], withCover: async () => null };
-  const decoder = { shrink: async (_: Uint8Array, side: number) => jpeg(side) };
+  const pictures = {
+    holds: async () => false,
+    holdersOf: async () => [],
+    localCover: notRead,
+    withCover: async () => null,
+  };
+  const decoder = { shrink: async (_: Uint8Array, side: number) => jpeg(side), shrinkLocal: notRead };
   const offline = computer(t, { store, pictures, decoder }).thumbnails;
   t.strictSame(await offline.get(COVER, 64), jpeg(64));
   t.equal(await offline.get(COVER, 1_000), null, 'browsers would keep a blurred picture forever');
@@ -83,7 +115,7 @@ t.test('a thumbnail is made once for each size, format and network', async (t) =
 
 t.test('a thumbnail of several pieces comes from the first holder that can make it, and is kept', async (t) => {
   const large = jpeg(2.5 * PIECE_BYTES_MAX);
-  const holder = computer(t, { decoder: { shrink: async () => large } });
+  const holder = computer(t, { decoder: { shrink: async () => large, shrinkLocal: notRead } });
   let requests = 0;
   const current: Answer = async (_, params) => ((requests += 1), (await holder.thumbnails.handle(params, asker)).bytes);
   const { thumbnails, counts } = computer(t, { holders: [olderRelease, current, current] });
@@ -129,7 +161,7 @@ function deferred(): { readonly promise: Promise<void>; readonly resolve: () => 
 t.test('a cover that cannot be decoded is sent whole to clients, but not kept or given to computers', async (t) => {
   const params = [idToBytes(COVER), idToBytes(SONG), 96, false, 0];
   for (const shrink of [async () => undefined, () => Promise.reject(new PeerError('BAD_FILE', 'damaged'))]) {
-    const { thumbnails, counts } = computer(t, { decoder: { shrink } });
+    const { thumbnails, counts } = computer(t, { decoder: { shrink, shrinkLocal: notRead } });
     t.equal(await thumbnails.get(COVER, 96), WHOLE);
     await t.rejects(thumbnails.handle(params, asker), { code: 'NOT_FOUND' });
     t.equal(counts.originals, 2);

@@ -4,6 +4,7 @@ import { setCommand } from '../../lib/system/command.ts';
 import { startLauncher } from '../../lib/launcher/spawn.ts';
 import type { Log } from '../../lib/log.ts';
 import { findMpv } from '../../lib/programs.ts';
+import { keepHeapSmall } from '../../lib/system/heap-size.ts';
 import { inhibitSleep } from '../../lib/system/stay-awake.ts';
 import type { PeerOptions } from '../../peer/core/options.ts';
 import { Peer } from '../../peer/peer.ts';
@@ -16,7 +17,6 @@ import { parseStart, type StartOptions } from '../options/start.ts';
 import { STILL_LEAVING } from '../output/leaving.ts';
 import { homepage, inFolder, program, useIncludedTools, version } from '../program.ts';
 import { startAtLogin } from '../service/start-at-login.ts';
-import { preferSize } from '../small-heap.ts';
 import { onAppPassword } from '../start/app-login.ts';
 import { isInAppMenu } from '../start/app-menu.ts';
 import { type Console, jsonConsole, peopleConsole } from '../start/console.ts';
@@ -76,7 +76,7 @@ export async function start(folders: readonly string[], options: StartOptions, s
     .then(saveCode)
     .finally(stopBackgroundCompilers)
     .then(() => scanned)
-    .then(preferSize, preferSize);
+    .then(keepHeapSmall, keepHeapSmall);
 
   for (;;) {
     onAppPassword(peer.core, console.apps.bind(console, peer));

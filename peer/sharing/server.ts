@@ -2,9 +2,10 @@
 // leaves, because a file may have changed a moment ago. A batch is only checked by its receiver.
 import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
-import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
+import { CHUNK_BYTES, PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
-import { countGarbage } from '../../lib/system/young-garbage.ts';
+import { countGarbage } from '../../lib/system/heap-size.ts';
+import { discardBuffer } from '../../lib/system/young-garbage.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import { firstToRead, diskSource, type Race } from '../../storage/files/first-to-read.ts';
 import type { LocalSongs } from '../../storage/local-files.ts';
@@ -91,7 +92,11 @@ export function chunkHandlers({
     bytes,
     sent: (failure) => {
       leave?.();
-      if (!failure) onSent(bytes.byteLength, music);
+      if (failure) return;
+
+      onSent(bytes.byteLength, music);
+      // A batch was read for this one reply.
+      if (music && bytes.byteLength > CHUNK_BYTES) discardBuffer(bytes);
     },
   });
 

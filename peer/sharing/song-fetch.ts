@@ -6,7 +6,7 @@ import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { MANIFEST_BYTES_MAX, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';
 import { chunkCount, HASH_BYTES, isChunk, payloadIdOf, splitChunks } from '../../lib/music/content.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
-import { countGarbage } from '../../lib/system/young-garbage.ts';
+import { countGarbage } from '../../lib/system/heap-size.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import { isDiskAway } from '../../storage/files/first-to-read.ts';

@@ -7,6 +7,7 @@ import {
 } from '../../lib/limits.ts';
 import { pictureTypeOf } from '../../lib/pictures/picture-type.ts';
 import { collectYoungGarbage } from '../../lib/system/young-garbage.ts';
+import { systemClock } from '../../lib/time.ts';
 import { type LocalCover, readLocalCover } from './picture-file.ts';
 import { decodingBytes, type PictureHeader } from './picture-memory.ts';
 
@@ -89,13 +90,11 @@ async function shrink({ whole, side, verify, jpeg }: ShrinkRequest): Promise<Shr
   return isBetter ? { kind: 'shrunk', picture: small } : { kind: 'unchanged' };
 }
 
-/** The timer is cleared, because a pending one would keep the original in memory. */
+/** The timer is cancelled, because a pending one would keep the original in memory. */
 function readInTime(cover: LocalCover): Promise<Uint8Array | 'stalled' | undefined> {
   return new Promise((resolve) => {
-    const timer = setTimeout(resolve, LOCAL_COVER_READ_MS, 'stalled');
-    void readLocalCover(cover)
-      .then(resolve)
-      .finally(() => clearTimeout(timer));
+    const cancel = systemClock.after(LOCAL_COVER_READ_MS, () => resolve('stalled'));
+    void readLocalCover(cover).then(resolve).finally(cancel);
   });
 }
 

@@ -93,6 +93,7 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
   const pictures = new Pictures({
     self,
     catalog,
+    index: machine.files,
     sources,
     linkTo,
     companions,

@@ -92,10 +92,12 @@ t.test('a computer without copies gets thumbnails from the holder, and keeps the
     );
 
   const originals = recordCalls(t, pictures, 'withCover');
+  const readByHolder = recordCalls(t, (await sharingOf(holder)).pictures, 'withCover');
   const small = await get(beside, '?size=96');
   t.match(await sharp(small).metadata(), { width: 96, height: 48 });
   t.match(await sharp(await get(inside, '?size=320')).metadata(), { width: 320, height: 160 });
   t.equal(originals.length, 0, 'no original was fetched');
+  t.equal(readByHolder.length, 0, "the holder's picture process read both covers itself");
   t.ok(beside.equals(await get(beside)), 'the original is still the original');
 
   const there = await sharingOf(holder);

@@ -30,7 +30,7 @@ async function readScans(client: Client): Promise<readonly ScanJson[]> {
 
   // Release 0.8 and earlier only know about their own scan.
   const { peer, catalog } = await client.status();
-  return catalog.scanning ? [{ computer: peer.id, name: peer.name, progress: null, disk: 'ok' }] : [];
+  return catalog.scanning ? [{ computer: peer.id, name: peer.name, online: true, progress: null, disk: 'ok' }] : [];
 }
 
 const REASONS: Readonly<Record<ScanJson['disk'], (computer: string) => string>> = {
@@ -39,7 +39,9 @@ const REASONS: Readonly<Record<ScanJson['disk'], (computer: string) => string>> 
   failing: (computer) => `${computer} can't write to its disk, so its scan is paused`,
 };
 
-function describeScan({ name, progress, disk }: ScanJson): string {
+function describeScan({ name, online, progress, disk }: ScanJson): string {
+  if (!online) return `${printable(name)} went offline before it had finished scanning`;
+
   const reason = REASONS[disk](printable(name));
   if (progress === null) return reason;
 

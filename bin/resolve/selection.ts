@@ -5,6 +5,7 @@ import { PeerError } from '../../lib/errors.ts';
 import type { Client } from '../client.ts';
 import { pageSource, searchSource, type Source } from '../player/queue-source.ts';
 import { findOne, isIdOf, type Purpose } from './albums.ts';
+import { noteIfIncomplete } from './scans.ts';
 import { chooseSongs, looksLikeSongId, SONGS_MAX } from './songs.ts';
 
 export interface SongRequest {
@@ -33,9 +34,11 @@ export async function selectSongs(
   if (words.length > 0)
     throw new PeerError('BAD_USAGE', "search terms and IDs can't be combined with --album or --artist");
   const person = artist === undefined ? undefined : await findOne(client, 'artists', artist, purpose);
-  if (album === undefined) return selectArtist(client, person as ArtistJson);
-  const { id } = await findOne(client, 'albums', album, purpose, person ? { artist: person.id } : {});
-  return selectAlbum(client, id);
+  const found = album === undefined ? undefined : await findOne(client, 'albums', album, purpose, person ? { artist: person.id } : {});
+
+  // A slow disk may not have given all of the songs yet.
+  await noteIfIncomplete(client);
+  return found ? selectAlbum(client, found.id) : selectArtist(client, person as ArtistJson);
 }
 
 async function selectByWords(

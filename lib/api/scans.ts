@@ -7,6 +7,7 @@ import { array, flag, type Infer, input, nullable, object, oneOf, string } from 
 export const ScanSchema = object({
   computer: id,
   name: text,
+  online: { ...flag, description: 'False if it was switched off during a large scan' },
   progress: {
     ...nullable(object({ done: count, total: count }, { secondsLeft: count })),
     description: 'Files read and files found; null while they are being counted, and on release 0.8 or earlier',
@@ -21,7 +22,7 @@ export type ScanJson = Infer<typeof ScanSchema>;
 export const scanRoutes = {
   'GET /api/scans': {
     summary:
-      'List the online computers whose music is not all in the library yet. Rescans of a few files are left out.',
+      'List the computers whose music is not all in the library yet. Rescans of a few files are left out.',
     audience: 'listener',
     response: object({ scans: array(ScanSchema) }),
   },

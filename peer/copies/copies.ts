@@ -553,11 +553,11 @@ export class Copies {
     return others.filter((peer, i) => rooms[i]?.missing === false && !this.#isSuspect(peer));
   }
 
-  /** Are the music folders of this machine still being read? A machine that is away reads nothing. @returns undefined where it does not say */
+  /** Are the music folders of this machine still being read? A machine that is away may have stopped halfway. @returns undefined where it does not say */
   async isScanning(peer: PeerId): Promise<boolean | undefined> {
     const { self, members: { isOnline, ask }, machine: { scanning } } = this.#options;
     if (peer === self) return scanning();
-    return isOnline(peer) ? (await roomOf(peer, { ask }))?.scanning : false;
+    return isOnline(peer) ? (await roomOf(peer, { ask }))?.scanning : ((await this.#options.unfinishedScans?.having()) ?? []).includes(peer);
   }
 
   /** @throws PeerError DISK_FULL, DATA_FOLDER_UNUSABLE, CLONE */

@@ -30,6 +30,7 @@ const REQUESTS = {
 export interface ScansSession {
   readonly members: Pick<Members, 'ask' | 'online'>;
   readonly catalog: Pick<Catalog, 'soFar' | 'onChange'>;
+  readonly unfinishedScans: { having(): Promise<readonly PeerId[]> };
   readonly copies: { isScanning(peer: PeerId): Promise<boolean | undefined> };
 }
 
@@ -58,14 +59,18 @@ export class HouseScans {
   async list(): Promise<ScanJson[]> {
     const { self, nameOf, session, music } = this.#options;
     const current = await session();
-    const others = [...current.members.online()].map(
-      async (peer) => [peer, await this.#states.of(peer, current)] as const,
-    );
+    const online = [...current.members.online()];
+    const others = online.map(async (peer) => [peer, await this.#states.of(peer, current)] as const);
 
     const states = [[self(), music.scanState] as const, ...(await Promise.all(others))];
-    return states.flatMap(([computer, { isIncomplete, progress, disk }]) =>
-      isIncomplete ? { computer, name: nameOf(computer), progress, disk } : [],
+    const running = states.flatMap(([computer, { isIncomplete, progress, disk }]) =>
+      isIncomplete ? { computer, name: nameOf(computer), online: true, progress, disk } : [],
     );
+
+    const interrupted = (await current.unfinishedScans.having())
+      .filter((computer) => !online.includes(computer))
+      .map((computer): ScanJson => ({ computer, name: nameOf(computer), online: false, progress: null, disk: 'ok' }));
+    return [...running, ...interrupted];
   }
 
   /** Moves what matches a search to the front of every scan. It is for pages, which search again when songs arrive. */

@@ -8,6 +8,7 @@
 // `verification-off`  its monthly check for damaged files is turned off
 // `loudness`          it has ffmpeg and measures songs
 // `lookup`            it can look up lyrics and covers; written once the house has turned that on
+// `scan-unfinished`   it has begun a large scan, and not finished it
 import type { PeerId } from '../../lib/ids.ts';
 import type { Feature } from '../../lib/protocol/features.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
@@ -16,7 +17,7 @@ import type { Replica } from './replica.ts';
 
 /** `verification-off` is a setting: the computer's monthly check for damaged files is turned off.
  *  `loudness` depends on ffmpeg: the computer measures songs. */
-type Announcement = Extract<Feature, 'privacy' | 'queues'> | 'verification-off' | 'loudness' | 'lookup';
+type Announcement = Extract<Feature, 'privacy' | 'queues'> | 'verification-off' | 'loudness' | 'lookup' | 'scan-unfinished';
 
 /** CBOR true. */
 const VALUE = Uint8Array.of(0xf5);

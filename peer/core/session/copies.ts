@@ -13,6 +13,7 @@ import { Places } from '../../copies/protection/places.ts';
 import { isOnlyComputer } from '../../copies/protection/report.ts';
 import { Trash } from '../../copies/trash/trash.ts';
 import { UnreadableFiles } from '../../copies/holders/unreadable-files.ts';
+import type { FeatureRegister } from '../../replication/feature-register.ts';
 import type { OwnRegisters } from '../../replication/own-registers.ts';
 import { withAudience } from '../../transport/requests/declared.ts';
 import { CachedCopies } from '../../verification/cached-copies.ts';
@@ -42,7 +43,7 @@ export interface CopyParts {
 
 type Dependencies = MemberParts &
   Views &
-  RoleParts & { readonly ownRegisters: OwnRegisters; readonly sharing: Sharing };
+  RoleParts & { readonly ownRegisters: OwnRegisters; readonly sharing: Sharing; readonly unfinishedScans: FeatureRegister };
 
 export function openCopies(context: SessionContext & Dependencies): CopyParts {
   const { machine, cache, replica, catalog, people, members, neighbours, emit, shutdown, trouble } = context;

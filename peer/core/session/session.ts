@@ -47,6 +47,8 @@ export interface Session extends MemberParts, Views, RoleParts, Sync, Diagnostic
   readonly sharing: Sharing;
   readonly streaming: Streaming;
   readonly verificationOff: FeatureRegister;
+  /** Tells of a computer that was switched off during a large scan. */
+  readonly unfinishedScans: FeatureRegister;
   /** For work that stops with this session. */
   readonly tasks: Tasks;
   /** Logs nothing once this session is stopping, when failures are expected. */
@@ -106,7 +108,8 @@ function openParts(context: SessionContext): Session {
   new Successions(base).start();
   const suggestions = new Suggestions({ ...base, files: machine.files, isPlaying, onProgress: () => emit('scan') });
   const sharing = openSharing({ ...base, ...lookupParts });
-  const copyParts = openCopies({ ...base, sharing });
+  const unfinishedScans = new FeatureRegister('scan-unfinished', base);
+  const copyParts = openCopies({ ...base, sharing, unfinishedScans });
   const streaming = new Streaming({ ...base, sharing, copies: copyParts.copies });
   const loudness = new LoudnessMeter({
     ...base,
@@ -152,6 +155,7 @@ function openParts(context: SessionContext): Session {
     sharing,
     streaming,
     verificationOff,
+    unfinishedScans,
     tasks,
     trouble,
     get settledTime() {

@@ -7,6 +7,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import { SCAN_WAIT_MS } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
+import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { eachStep } from '../../../lib/async/shutdown.ts';
 import type { Clock, Millis } from '../../../lib/time.ts';
 import type { NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
@@ -88,6 +89,8 @@ export class OwnMusic implements MachineMusic {
   readonly #announcer: FileAnnouncer;
   readonly #checking = new Set<string>();
   readonly #completion: ScanCompletion;
+  readonly #announcements = new SerialQueue();
+  #announced: { readonly session: Session; readonly isUnfinished: boolean } | undefined;
   /** Whether the unfinished scan began without any songs. */
   #hadNoSongs = false;
   #endFirstScan = (): void => undefined;
@@ -151,6 +154,7 @@ export class OwnMusic implements MachineMusic {
       onOtherFiles: () => onChange('scan'),
       onProgress: (progress) => {
         this.#announcer.setScanning(progress.scanning);
+        this.#announceScanState();
         log('scan', { ...progress });
         onChange('scan');
       },
@@ -353,6 +357,26 @@ export class OwnMusic implements MachineMusic {
     return true;
   }
 
+  /** Lets the others know that songs are missing, should this computer be switched off before a large scan ends. */
+  #announceScanState(): void {
+    const session = this.#options.latest();
+    const { scanning, filesTotal } = this.#scanner.progress;
+    const isUnfinished = scanning && filesTotal > FEW_FILES;
+    if (!session || (!isUnfinished && this.scanning())) return;
+    if (this.#announced?.session === session && this.#announced.isUnfinished === isUnfinished) return;
+
+    this.#announced = { session, isUnfinished };
+    const { ownRegisters, unfinishedScans } = session;
+    const announce = async (): Promise<void> => {
+      if (isUnfinished) return unfinishedScans.announce();
+      await ownRegisters.settled();
+      // The last songs may have failed to be saved.
+      if (this.scanning()) this.#announced = undefined;
+      else await unfinishedScans.withdraw();
+    };
+    this.#announcements.run(announce).catch(() => (this.#announced = undefined));
+  }
+
   #completionChanged(): void {
     const { latest, onChange } = this.#options;
     const session = latest();
@@ -363,6 +387,7 @@ export class OwnMusic implements MachineMusic {
     }
 
     this.#endFirstScan();
+    this.#announceScanState();
     onChange('catalog');
     onChange('scan');
   }

@@ -51,7 +51,7 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
     core.scans.request(words);
 
     // Guests may call no other route, so they get the scans here. A computer that is slow to answer is left out.
-    const scans = (await within(core.clock, SCANS_MS, core.scans.list())) ?? [];
+    const scans = (await within(core.clock, SCANS_MS, core.scans.list()))?.filter(({ online }) => online) ?? [];
     const { songs } = await core.songs.search(words, { limit: FOUND, offset: 0 });
     return { songs, ...(scans.length > 0 && { scans }) };
   },

@@ -67,6 +67,24 @@ t.test('a command can wait for a whole album', async (t) => {
   t.match(await api.get('party/search?q=nothing'), { songs: { length: 0 }, scans: [{ name: 'attic' }] });
 });
 
+t.test('a computer that is switched off during its scan still counts as unfinished', async (t) => {
+  const attic = await scanning(t);
+  const hall = await computer(t, 'hall');
+  await eventually(async () => (await songCountOn(hall.api)) > 0, true);
+  const isScanning = async () => (await hall.api.get(`safe?peer=${attic.peer.core.id}`)).vanishing.scanning;
+
+  await attic.peer.stop();
+  await eventually(async () => (await scansOn(hall.api))[0]?.online, false);
+  t.equal(await isScanning(), true);
+  t.match((await hall.run('search', 'espresso')).stdout, /attic went offline before it had finished scanning/);
+
+  const again = await computer(t, 'attic', attic);
+  await settled(again, hall);
+  await again.peer.stop();
+  await eventually(async () => (await hall.api.get('status')).offline.length, 1);
+  t.strictSame([await scansOn(hall.api), await isScanning()], [[], false]);
+});
+
 t.test('a rescan that finds a few files leaves the library complete', async (t) => {
   const folders = await home(t);
   await fill(folders.music, { 'Old/1.flac': song(1) });

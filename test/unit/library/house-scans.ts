@@ -29,6 +29,7 @@ function houseWith(...others: ('idle' | 'scanning' | 'silent')[]) {
     session: async () => ({
       members: { ask, online: () => kinds.keys() },
       catalog: { soFar: async () => library, onChange: () => () => undefined },
+      unfinishedScans: { having: async () => [] },
       copies: { isScanning: async () => false },
     }),
     music: { scanState: IDLE, scanFirst: async () => [] },

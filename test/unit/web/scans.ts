@@ -2,7 +2,7 @@
 import t, { type Test } from 'tap';
 import { errorResponse, pass, webPage } from '../../fixtures/web-page.ts';
 
-const NAS = { computer: 'a'.repeat(32), name: 'nas', progress: { done: 1, total: 900 }, disk: 'ok' };
+const NAS = { computer: 'a'.repeat(32), name: 'nas', online: true, progress: { done: 1, total: 900 }, disk: 'ok' };
 const DESK = { id: 'b'.repeat(32), name: 'desk' };
 const MINUTE_MS = 60_000;
 
@@ -86,7 +86,7 @@ t.test('an older computer is asked only once, and its status stands in', async (
   page.followScans();
   await requestsWhile(changeCatalog);
   t.equal(computer.requests, 1);
-  t.strictSame(page.scans.value, [{ computer: DESK.id, name: 'desk', progress: null, disk: 'ok' }]);
+  t.strictSame(page.scans.value, [{ computer: DESK.id, name: 'desk', online: true, progress: null, disk: 'ok' }]);
 
   computer.isScanning = false;
   await requestsWhile(changeCatalog);

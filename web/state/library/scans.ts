@@ -34,7 +34,7 @@ export const scans = computed((): readonly ScanJson[] => {
 
   if (!status.value?.catalog.scanning) return [];
   const { id, name } = status.value.peer;
-  return [{ computer: id, name, progress: null, disk: 'ok' }];
+  return [{ computer: id, name, online: true, progress: null, disk: 'ok' }];
 });
 
 async function fetchScans(): Promise<void> {
@@ -54,7 +54,7 @@ const refresh = oneAtATime(async () => {
   await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
 
   // No event announces another computer's progress, or the end of its scan.
-  if (reported.peek().length > 0) refresh();
+  if (reported.peek().some(({ online }) => online)) refresh();
 });
 
 effect(() => {

@@ -12,7 +12,8 @@ import { followScans, scans } from '../../state/library/scans.ts';
 import { isAt, isInLibrary } from '../layout/places.ts';
 import './scan-notice.css';
 
-function describeProgress({ progress, disk }: ScanJson): string {
+function describeProgress({ online, progress, disk }: ScanJson): string {
+  if (!online) return words.switchOn;
   if (progress === null) return words.noProgress;
 
   const files = words.files(number(progress.done), number(progress.total));
@@ -30,7 +31,7 @@ export function ScanList({ scans: shown }: { readonly scans: readonly ScanJson[]
         <div key={scan.computer}>
           <p role="status">
             {i === 0 && <strong>{words.incomplete} </strong>}
-            {words.reason[scan.disk](scan.name)}
+            {words.reason[scan.online ? scan.disk : 'offline'](scan.name)}
           </p>
           <p class="scan-progress soft small cut">{describeProgress(scan)}</p>
         </div>

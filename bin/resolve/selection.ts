@@ -34,7 +34,10 @@ export async function selectSongs(
   if (words.length > 0)
     throw new PeerError('BAD_USAGE', "search terms and IDs can't be combined with --album or --artist");
   const person = artist === undefined ? undefined : await findOne(client, 'artists', artist, purpose);
-  const found = album === undefined ? undefined : await findOne(client, 'albums', album, purpose, person ? { artist: person.id } : {});
+  const found =
+    album === undefined
+      ? undefined
+      : await findOne(client, 'albums', album, purpose, person ? { artist: person.id } : {});
 
   // A slow disk may not have given all of the songs yet.
   await noteIfIncomplete(client);

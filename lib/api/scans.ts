@@ -21,8 +21,7 @@ export type ScanJson = Infer<typeof ScanSchema>;
 
 export const scanRoutes = {
   'GET /api/scans': {
-    summary:
-      'List the computers whose music is not all in the library yet. Rescans of a few files are left out.',
+    summary: 'List the computers whose music is not all in the library yet. Rescans of a few files are left out.',
     audience: 'listener',
     response: object({ scans: array(ScanSchema) }),
   },

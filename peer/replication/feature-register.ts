@@ -17,7 +17,12 @@ import type { Replica } from './replica.ts';
 
 /** `verification-off` is a setting: the computer's monthly check for damaged files is turned off.
  *  `loudness` depends on ffmpeg: the computer measures songs. */
-type Announcement = Extract<Feature, 'privacy' | 'queues'> | 'verification-off' | 'loudness' | 'lookup' | 'scan-unfinished';
+type Announcement =
+  | Extract<Feature, 'privacy' | 'queues'>
+  | 'verification-off'
+  | 'loudness'
+  | 'lookup'
+  | 'scan-unfinished';
 
 /** CBOR true. */
 const VALUE = Uint8Array.of(0xf5);

@@ -43,7 +43,11 @@ export interface CopyParts {
 
 type Dependencies = MemberParts &
   Views &
-  RoleParts & { readonly ownRegisters: OwnRegisters; readonly sharing: Sharing; readonly unfinishedScans: FeatureRegister };
+  RoleParts & {
+    readonly ownRegisters: OwnRegisters;
+    readonly sharing: Sharing;
+    readonly unfinishedScans: FeatureRegister;
+  };
 
 export function openCopies(context: SessionContext & Dependencies): CopyParts {
   const { machine, cache, replica, catalog, people, members, neighbours, emit, shutdown, trouble } = context;

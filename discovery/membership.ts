@@ -113,6 +113,10 @@ export function step(state: Membership, input: Input): Effect[] {
   ];
 }
 
+/** Poor Wi-Fi raises suspicions all the time, and more of them in an active house. Only the verdict changes anything. */
+const isMereSuspicion = ({ from, to, reason }: Extract<Effect, { kind: 'changed' }>): boolean =>
+  to === 'suspect' || (from === 'suspect' && to === 'alive' && reason !== 'restarted');
+
 /** Whether an input, or what it has caused, keeps this computer active. Members on other LANs never do. */
 function reasonToWake(state: Membership, input: Input, effects: readonly Effect[]): WakeReason | undefined {
   if (input.kind === 'wake') return input.reason;
@@ -122,7 +126,7 @@ function reasonToWake(state: Membership, input: Input, effects: readonly Effect[
   for (const effect of effects) {
     if (effect.kind === 'moved') return 'member';
     if (effect.kind !== 'changed' || state.members.get(effect.peer)?.distant) continue;
-    return effect.to === 'suspect' ? 'suspect' : 'member';
+    if (!isMereSuspicion(effect)) return 'member';
   }
   return undefined;
 }

@@ -239,11 +239,12 @@ export class CoordinatingPeer implements SimPeer {
       case 'moved':
         return;
       case 'changed': {
-        const { peer, to, reason } = effect;
+        const { peer, from, to, reason } = effect;
         this.#env.log(() => `sees ${peer.slice(0, 8)} ${to} (${reason})`);
         if (to === 'alive') {
           this.#links.ensure(peer, this.#hosts.get(peer) as Host);
-          if (reason === 'restarted') this.#coordinate({ kind: 'gone', peer, why: 'died' });
+          // As in peer/coordination/duty-traffic.ts, the end of a process is reported only once.
+          if (reason === 'restarted' && (from === 'alive' || from === 'suspect')) this.#coordinate({ kind: 'gone', peer, why: 'died' });
           return this.#coordinate({ kind: 'alive', peer });
         }
         if (to === 'suspect') return;

@@ -36,6 +36,15 @@ const healthy = (random: Random): NetworkModel => ({
   lateMs: 300,
 });
 
+/** Adds what Wi-Fi and switches do to multicast alone: losing much of it, and forgetting who has joined its group. */
+const poorMulticast =
+  (network: Family['network']): Family['network'] =>
+  (random) => ({
+    ...network(random),
+    multicastLoss: pick(random, [0, 0, 0.2, 0.3]),
+    joins: pick(random, [null, null, null, { everyMs: 60_000, keptMs: integerBetween(random, 10_000, 30_000) }]),
+  });
+
 /** Reasons come about as often as the house goes to rest, so that some arrive just before or after it does. */
 function drawPaces(random: Random, peers: number): Paces {
   const activeForMs = integerBetween(random, 6_000, 10_000);
@@ -72,6 +81,11 @@ const threeWays: Troubles = (draw) => {
   return [side, second].filter((part) => part.length > 0).map((part) => ({ kind: 'partition', at, side: part, forMs }));
 };
 
+/** Late enough for the house to have gone to rest, and long enough for each side to find the other offline. */
+const splitAtRest: Troubles = (draw) => [
+  { kind: 'partition', at: integerBetween(draw.random, 12_000, 20_000), side: someHosts(draw), forMs: integerBetween(draw.random, 10_000, 60_000) },
+];
+
 const joined = (...troubles: Troubles[]): Troubles => (draw) => troubles.flatMap((trouble) => trouble(draw)).sort((a, b) => a.at - b.at);
 
 /** For longer than a machine takes for sleep, late timers of 300 ms included, and not so long that anybody finds it dead and closes its streams. */
@@ -99,12 +113,13 @@ export const COORDINATION_FAMILIES: { readonly [name: string]: Family } = {
   'elect-terms': family(mild, faults(4, 'insaneTerm', 'crash', 'partition', 'fullDisk')),
   'elect-firewalls': family(mild, firewalled),
   'elect-everything': family(lossy, faults(8, ...SOME)),
-  'pace-healthy': family(healthy, () => []),
+  'pace-healthy': family(poorMulticast(healthy), () => []),
   'pace-loss': family(losing, faults(3, 'lossBurst', 'crash', 'stop', 'late')),
-  'pace-sleep': family(mild, faults(5, 'pause', 'suspend', 'crash')),
+  'pace-sleep': family(poorMulticast(mild), faults(5, 'pause', 'suspend', 'crash')),
   'pace-partitions': family(losing, joined(threeWays, faults(3, 'partition', 'oneWay', 'crash'))),
   'pace-queues': family(queueing, faults(4, 'pause', 'crash', 'cutStreams', 'partition')),
   'pace-everything': family(lossy, faults(8, ...SOME)),
+  'pace-splits': family(poorMulticast(healthy), splitAtRest),
 };
 
 const NAMES = Object.keys(COORDINATION_FAMILIES);

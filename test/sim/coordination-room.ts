@@ -93,6 +93,8 @@ export class Room {
   tunnelled = 0;
   /** Decides whether the next datagram between sites is lost. */
   isLostInTunnel: () => boolean = () => false;
+  /** Decides whether a multicast is lost for its next receiver. */
+  isMulticastLost: () => boolean = () => false;
   readonly #seed: number;
   readonly #readyMs: Millis;
   readonly #observe: (event: RoomEvent) => void;
@@ -323,6 +325,7 @@ export class Room {
       if (machine === sender.machine || !this.#passes(name, machine.name)) continue;
       const isTunnelled = this.#areDistant(name, machine.name);
       if (isTunnelled && (to === null || this.isLostInTunnel())) continue;
+      if (to === null && this.isMulticastLost()) continue;
       if (isTunnelled) this.tunnelled += 1;
       if (this.#losses.has(`${letter.kind} ${name} ${machine.name}`)) lostTo.push(machine.name);
       else {

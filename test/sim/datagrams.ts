@@ -99,11 +99,13 @@ export class Datagrams {
   #carry(datagram: Datagram, to: Host, delayMs: Millis): void {
     const { from } = datagram;
     if (!this.#paths.isOpen(from, to)) return this.#lose(datagram, to, 'cut');
+    const isMulticast = datagram.via === 'multicast';
+    if (isMulticast && this.#isJoinForgotten(to)) return this.#lose(datagram, to, 'not joined');
     const random = this.#chanceOf(from, to);
     const { leastMs, mostMs, duplicates, late, lateMs } = this.#model;
     // one draw decides between loss, one and two, so that less of one of them shifts nothing else
     const fate = random();
-    const lossHere = this.#lossAt(to);
+    const lossHere = this.#lossAt(to, isMulticast);
     if (fate < lossHere) return this.#lose(datagram, to, 'lost');
     const copies = fate >= 1 - duplicates * (1 - lossHere) ? 2 : 1;
     for (let copy = 0; copy < copies; copy++) {
@@ -140,9 +142,18 @@ export class Datagrams {
     trace?.add(hostName(to), `${why} from ${hostName(datagram.from)}: ${show(datagram.content)}`);
   }
 
-  #lossAt(to: Host): number {
-    const { loss, bursts } = this.#model;
+  /** The hosts join at different times. */
+  #isJoinForgotten(host: Host): boolean {
+    const { joins } = this.#model;
+    if (joins === null) return false;
+    const { scheduler, hosts } = this.#options;
+    return (scheduler.now + (host * joins.keptMs) / (2 * hosts)) % joins.everyMs > joins.keptMs;
+  }
+
+  #lossAt(to: Host, isMulticast: boolean): number {
+    const { loss, multicastLoss, bursts } = this.#model;
     let kept = (1 - loss) * (1 - (this.#storms[to] as number));
+    if (isMulticast) kept *= 1 - multicastLoss;
     if (bursts !== null && this.#isBursting(to, bursts)) kept *= 1 - bursts.loss;
     return 1 - kept;
   }

@@ -9,6 +9,10 @@ export interface NetworkModel {
   readonly mostMs: Millis;
   /** Of datagrams, each for itself, 0 to 1. */
   readonly loss: number;
+  /** Of multicast, on top. Wi-Fi resends only unicast. */
+  readonly multicastLoss: number;
+  /** A switch that passes multicast to a host only for so long after each of its joins. */
+  readonly joins: { readonly everyMs: Millis; readonly keptMs: Millis } | null;
   /** Losses in bursts, at each receiver: some time apart, some time long, on average. */
   readonly bursts: { readonly everyMs: Millis; readonly ms: Millis; readonly loss: number } | null;
   /** Share of datagrams that arrive twice. */

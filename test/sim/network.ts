@@ -10,6 +10,8 @@ export const CALM: NetworkModel = {
   leastMs: 0.2,
   mostMs: 2,
   loss: 0,
+  multicastLoss: 0,
+  joins: null,
   bursts: null,
   duplicates: 0,
   late: 0,

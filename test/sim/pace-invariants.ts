@@ -1,4 +1,4 @@
-// What has to hold of a healthy house that changes pace: one without faults, on a network that loses little.
+// What has to hold of a healthy house that changes pace: one without faults, on a network that loses little unicast.
 import type { Millis } from '../../lib/time.ts';
 import type { CoordinatingPeer, CoordinationFact } from './coordinating-peer.ts';
 import type { Invariant, World } from './world.ts';
@@ -24,7 +24,6 @@ export const keepsEverybody = (): Check => ({
   },
 });
 
-/** A lost heartbeat can raise a suspicion, which is a reason too, so this is only checked where nothing is lost. */
 export function restsWhenIdle(): Check {
   let reasonAt = SETTLED_MS;
   return {
@@ -34,8 +33,8 @@ export function restsWhenIdle(): Check {
       return null;
     },
     stepped: (machine, world) => {
-      const { paces, network } = world.scenario;
-      if (!paces || !isHealthy(world) || network.loss > 0) return null;
+      const { paces } = world.scenario;
+      if (!paces || !isHealthy(world)) return null;
       const pace = machine.peer?.membership.pace.current;
       if (world.running.some(({ peer }) => !peer?.canRest)) {
         return pace === 'resting' ? `${machine.name} rests, although a member cannot` : null;

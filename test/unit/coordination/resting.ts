@@ -2,6 +2,7 @@
 import t from 'tap';
 import { ACTIVE_FOR_MS } from '../../../lib/pace.ts';
 import { ROLES } from '../../../lib/protocol/roles.ts';
+import { seededRandom } from '../../../lib/random.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { Room, type RoomEvent } from '../../sim/coordination-room.ts';
 
@@ -91,6 +92,34 @@ for (const name of NAMES) {
     }
   });
 }
+
+for (const count of [2, 3, 4, 5]) {
+  t.test(`${count} computers that lose 30% of their multicast rest again after each use`, async (t) => {
+    const { room, pass, paces } = resting({ names: ['a', 'b', 'c', 'd', 'e'].slice(0, count) });
+    const random = seededRandom(count);
+    room.isMulticastLost = () => random() < 0.3;
+
+    const samples: boolean[] = [];
+    for (let use = 0; use < 4; use++) {
+      room.wake('a');
+      pass(ACTIVE_FOR_MS);
+      for (let second = 0; second < 900; second++) {
+        pass(1_000);
+        samples.push(!paces().includes('active'));
+      }
+    }
+
+    const share = samples.filter(Boolean).length / samples.length;
+    t.ok(share >= 0.95, `they rest for ${(100 * share).toFixed(1)}% of their idle time`);
+  });
+}
+
+t.test('a computer that has really gone wakes the house', async (t) => {
+  const { room, pass, paces } = resting();
+  room.silence('a');
+  pass(20_000);
+  t.same(paces(), ['active']);
+});
 
 t.test('a coordinator that is killed at rest is replaced at once, and the others keep their roles', async (t) => {
   for (const offsetMs of OFFSETS_MS) {

@@ -1,9 +1,9 @@
-// Pulls cables while music plays on a network speaker, taking turns between a house of this build and one of 0.7.
+// Pulls cables while music plays on a network speaker, taking turns between a house of this build and one of 0.8.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import type { Millis } from '../../lib/time.ts';
 import { findChromium } from '../../test/fixtures/chromium.ts';
-import { releasedProgramWithWebApp, SEVENTH } from '../../test/fixtures/released.ts';
+import { EIGHTH_COMMIT, programWithWebApp } from '../../test/fixtures/released.ts';
 import { startAvahi } from '../../test/lab/avahi.ts';
 import { openBrowser } from '../../test/lab/browser.ts';
 import { NamePoll, type Opened } from '../../test/lab/by-name.ts';
@@ -146,13 +146,13 @@ function report(current: PlayingHouse, released: PlayingHouse): void {
     const ratio = quantile(now, 0.5) / quantile(before, 0.5);
     const isMissed = ratio > RATIO_MAX;
     const verdict = `${ratio.toFixed(2)} times; goal ${RATIO_MAX}${isMissed ? ' MISSED' : ''}`;
-    console.log(`${claim}, median ms: ${describe(now)} against ${describe(before)} in ${SEVENTH}; ${verdict}`);
+    console.log(`${claim}, median ms: ${describe(now)} against ${describe(before)} in 0.8; ${verdict}`);
     if (isMissed) process.exitCode = 1;
   }
 }
 
 export async function measurePlaying(durationMs: Millis): Promise<void> {
-  const program = releasedProgramWithWebApp(SEVENTH);
+  const program = programWithWebApp(EIGHTH_COMMIT);
   const endAt = Date.now() + durationMs;
   const houses = await Promise.all([
     PlayingHouse.open({ name: 'playing' }),

@@ -231,6 +231,12 @@ export const createMembership = ({ self, random, activeForMs }: MembershipOption
 
 export const isHere = (member: Member): boolean => member.state === 'alive' || member.state === 'suspect';
 
+/** Whether a member went offline while its multicast was arriving. It will then announce its own return. */
+export const mayBeAsleep = (member: Member): boolean =>
+  !isHere(member) &&
+  !member.distant &&
+  member.lastDirectAt - member.lastMulticastAt <= PACE_TIMES.resting.multicastSilenceMs;
+
 /** The period at which a member is expected to be heard at our own pace. Members on other LANs keep theirs. */
 export const expectedEveryMs = ({ pace }: Membership, { everyMs }: Member): Millis =>
   pace.current === 'resting' ? Math.max(everyMs, PACE_TIMES.resting.heartbeatMs) : everyMs;

@@ -15,7 +15,6 @@ export type WakeReason =
   | 'edit'
   | 'role-call'
   | 'election'
-  | 'suspect'
   | 'member'
   | 'start'
   | 'sleep'
@@ -47,6 +46,8 @@ export interface PaceTimes {
   readonly keepAliveMs: Millis;
   /** The shortest pause between comparisons of the house's clock. An active one grows to 10 s as the clocks settle. */
   readonly clockPauseMs: Millis;
+  /** The shortest pause between dials of a computer that may be asleep. A connection attempt can wake it. */
+  readonly sleeperPauseMs: Millis;
 }
 
 export const PACE_TIMES: Readonly<Record<Pace, PaceTimes>> = {
@@ -58,6 +59,7 @@ export const PACE_TIMES: Readonly<Record<Pace, PaceTimes>> = {
     serviceCheckMs: 1_000,
     keepAliveMs: 10_000,
     clockPauseMs: 1_000,
+    sleeperPauseMs: 0,
   },
   resting: {
     heartbeatMs: 4_000,
@@ -67,5 +69,6 @@ export const PACE_TIMES: Readonly<Record<Pace, PaceTimes>> = {
     serviceCheckMs: 30_000,
     keepAliveMs: 180_000,
     clockPauseMs: 300_000,
+    sleeperPauseMs: 3_600_000,
   },
 };

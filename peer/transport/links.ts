@@ -46,9 +46,14 @@ const CANDIDATES_AT_ONCE = 64;
 const nameOf = (peer: PeerId, purpose: Purpose): string => `${purpose}/${peer}`;
 
 function lanFirst(addresses: readonly Address[], read: ReadInterfaces | undefined): readonly Address[] {
-  if (addresses.length === 1) return addresses;
+  if (addresses.length <= 1) return addresses;
   const isOnLan = lanTest(read);
   return addresses.toSorted((a, b) => Number(isOnLan(b.host)) - Number(isOnLan(a.host)));
+}
+
+function beyondLan(addresses: readonly Address[], read: ReadInterfaces | undefined): readonly Address[] {
+  const isOnLan = lanTest(read);
+  return addresses.filter(({ host }) => !isOnLan(host));
 }
 
 interface Rest {
@@ -65,6 +70,8 @@ export interface LinksOptions {
   readonly advertised: readonly Address[];
   /** Members that live. */
   readonly living: () => Iterable<PeerId>;
+  /** How long a peer is left alone between dials on the LAN, where a dial can wake a sleeping computer. */
+  readonly lanPauseMs: (peer: PeerId) => Millis;
   /** Tests pass their own interfaces. */
   readonly readInterfaces?: ReadInterfaces;
 }
@@ -80,6 +87,8 @@ export class Links extends EventEmitter<LinksEvents> {
   readonly #options: LinksOptions;
   readonly #dialling = new Map<string, Promise<Connection>>();
   readonly #rests = new LRUCache<string, Rest>({ max: PEERS_REMEMBERED_MAX * 2 });
+  /** When each peer was last dialled at all its addresses. */
+  readonly #dialledAt = new LRUCache<PeerId, Millis>({ max: PEERS_REMEMBERED_MAX });
   readonly #refusals = new Refusals();
   /** Processes whose connections have all closed, while it is found out whether they live: once, however many there were. */
   readonly #reconnecting = new Map<BootId, { readonly peer: PeerId; readonly over: AbortController; readonly ended: () => void }>();
@@ -141,6 +150,11 @@ export class Links extends EventEmitter<LinksEvents> {
   /** This computer's addresses have changed, so what failed before may work now. */
   retryNow(): void {
     this.#rests.clear();
+    this.dialDue();
+  }
+
+  /** Dials everyone whose pause is over, without waiting for the next round. */
+  dialDue(): void {
     this.#maintainWithin(0);
   }
 
@@ -212,9 +226,18 @@ export class Links extends EventEmitter<LinksEvents> {
     // Music for a nearby member stays out of its tunnels, which may lead through the internet.
     const control = this.#options.streams.connectionTo(peer, 'control');
     const avoided = control?.distant === false ? control.hello.tunnels : undefined;
-    const addresses = this.#options.book.addressesOf(peer).filter(({ host }) => !avoided?.includes(host));
+    const { book, clock, lanPauseMs, readInterfaces } = this.#options;
+    const known = book.addressesOf(peer).filter(({ host }) => !avoided?.includes(host));
+
+    // A laptop that has left may be reachable over a VPN, and has no way to announce itself there.
+    const isLeftAlone = clock.now() - (this.#dialledAt.get(peer) ?? Number.NEGATIVE_INFINITY) < lanPauseMs(peer);
+    const addresses = isLeftAlone ? beyondLan(known, readInterfaces) : lanFirst(known, readInterfaces);
     if (addresses.length === 0) return;
-    this.#guarded(nameOf(peer, purpose), () => this.#dialAny(peer, lanFirst(addresses, this.#options.readInterfaces), purpose));
+
+    this.#guarded(nameOf(peer, purpose), () => {
+      if (!isLeftAlone) this.#dialledAt.set(peer, clock.now());
+      return this.#dialAny(peer, addresses, purpose);
+    });
   }
 
   #attemptTarget(target: Address): void {

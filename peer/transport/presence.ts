@@ -5,11 +5,11 @@ import type { Address } from '../../discovery/address.ts';
 import type { AddressBook } from '../../discovery/address-book.ts';
 import { distantBeat } from '../../discovery/beats.ts';
 import type { PeerGroup } from '../../discovery/group.ts';
-import { distantMembers } from '../../discovery/members.ts';
+import { distantMembers, mayBeAsleep } from '../../discovery/members.ts';
 import { activeForMs } from '../../discovery/pace.ts';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
-import type { Pace, PaceChange } from '../../lib/pace.ts';
+import { type Pace, type PaceChange, PACE_TIMES } from '../../lib/pace.ts';
 import { type Beat, heardName, type Message } from '../../lib/protocol/messages.ts';
 import type { Random } from '../../lib/random.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
@@ -134,6 +134,12 @@ export class Presence {
   hasGone(peer: PeerId): boolean {
     const member = this.#driver.state.members.get(peer);
     return member !== undefined && !isHere(member);
+  }
+
+  /** How long a peer is left alone between dials on the LAN. */
+  lanPauseMs(peer: PeerId): Millis {
+    const member = this.#driver.state.members.get(peer);
+    return member !== undefined && mayBeAsleep(member) ? PACE_TIMES[this.pace].sleeperPauseMs : 0;
   }
 
   bootOf(peer: PeerId): BootId | undefined {

@@ -208,10 +208,19 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
       onPace: ({ pace, reason }) => {
         options.log('pace', { pace, ...(reason && { reason }) });
         this.#streams.setPace(pace);
+        if (pace === 'active') this.links.dialDue();
         this.emit('pace', pace);
       },
     });
-    this.links = new Links({ self, streams: this.#streams, book: this.#book, clock, advertised: options.advertise, living: () => this.presence.living() });
+    this.links = new Links({
+      self,
+      streams: this.#streams,
+      book: this.#book,
+      clock,
+      advertised: options.advertise,
+      living: () => this.presence.living(),
+      lanPauseMs: (peer) => this.presence.lanPauseMs(peer),
+    });
     this.paths = new Paths({
       bulkTo: (peer) => this.links.forChunks(peer),
       controlTo: (peer) => this.#streams.connectionTo(peer, 'control'),

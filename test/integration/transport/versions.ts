@@ -140,7 +140,7 @@ t.test('links tell who refused our call, and who called us, for another version'
   const listening = await streams.listen({ host: '127.0.0.1', port: 0 });
   const target = { host: '127.0.0.1', port };
   const book = new AddressBook({ self: self.identity.peer, targets: [target] });
-  const links = new Links({ self: self.identity.peer, streams, book, clock: systemClock, advertised: [], living: () => [] });
+  const links = new Links({ self: self.identity.peer, streams, book, clock: systemClock, advertised: [], living: () => [], lanPauseMs: () => 0 });
   t.teardown(() => links.stop());
   const dialled = once(links, 'otherVersion');
   links.start();

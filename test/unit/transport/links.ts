@@ -42,7 +42,7 @@ class Room {
   constructor(t: Test, self = randomId<PeerId>()) {
     const streams = this.#streams as unknown as Streams;
     this.book = new AddressBook({ self });
-    this.links = new Links({ self, streams, book: this.book, clock: this.clock, advertised: [], living: () => [], readInterfaces: () => ({}) });
+    this.links = new Links({ self, streams, book: this.book, clock: this.clock, advertised: [], living: () => [], lanPauseMs: () => 0, readInterfaces: () => ({}) });
     t.teardown(() => this.links.stop());
   }
 
@@ -242,7 +242,7 @@ t.test('two that lose all their connections again and again are connected after 
       const streams = new Streams({ self: { identity, bootId: randomId<BootId>(), describe }, keys, handlers, report });
       port = await streams.listen({ host: '127.0.0.1', port: 0 });
       const book = new AddressBook({ self: identity.peer });
-      const links = new Links({ self: identity.peer, streams, book, clock: systemClock, advertised: [], living: () => [] });
+      const links = new Links({ self: identity.peer, streams, book, clock: systemClock, advertised: [], living: () => [], lanPauseMs: () => 0 });
       for (const [method, handler] of links.handlers()) handlers.set(method, handler);
       t.teardown(() => (links.stop(), streams.close()));
       return { identity, streams, links, port };

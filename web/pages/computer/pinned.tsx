@@ -12,7 +12,7 @@ import type { Collection } from '../../../lib/api/copies.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { FilterField } from '../../components/filter-field.tsx';
 import { home } from '../../locales/texts.ts';
-import { ScanNotice } from '../../widgets/library/scan-notice.tsx';
+import { ScanNotice } from '../../widgets/scans/scan-notice.tsx';
 
 function Finder({ onPin }: { readonly onPin: (collection: Collection) => void }): VNode {
   const [text, setText] = useState('');

@@ -9,7 +9,7 @@ import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
 import { sortOption, useListsDownloads } from '../../widgets/library/filters.ts';
 import { NoMatches } from '../../components/no-matches.tsx';
-import { noResultsAdvice } from '../../widgets/library/scan-notice.tsx';
+import { noResultsAdvice } from '../../widgets/scans/scan-notice.tsx';
 
 const ORDERS = ['newest', 'artist', 'name', 'year', 'played'] as const;
 

@@ -6,7 +6,7 @@ import { ArtistTile } from './artist-tile.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
-import { noResultsAdvice } from '../../widgets/library/scan-notice.tsx';
+import { noResultsAdvice } from '../../widgets/scans/scan-notice.tsx';
 
 const NoArtists = ({ q, only }: Choice) => {
   if (q) return <NoMatches text={q} advice={noResultsAdvice(words.noneWithMore)} />;

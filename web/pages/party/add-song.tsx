@@ -13,7 +13,7 @@ import { SongNames } from '../../components/song-names.tsx';
 import { act } from './act.ts';
 import { addToParty } from '../../state/player/party.ts';
 import { partyPage as words } from '../../locales/later-texts.ts';
-import { ScanList } from '../../widgets/library/scan-notice.tsx';
+import { ScanList } from '../../widgets/scans/scan-notice.tsx';
 
 /** How often a search is repeated during a scan. */
 const SEARCH_AGAIN_MS = 1_000;

@@ -13,7 +13,7 @@ import { addSong, isDownloaded, removeItems } from '../../state/playlists/edit-p
 import '../../widgets/playlists/sheets.css';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { songMenu } from '../../locales/texts.ts';
-import { ScanNotice } from '../../widgets/library/scan-notice.tsx';
+import { ScanNotice } from '../../widgets/scans/scan-notice.tsx';
 
 const SHOWN = 30;
 

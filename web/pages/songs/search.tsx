@@ -27,7 +27,7 @@ import { withQuery } from '../../components/navigate.ts';
 import { wishlist, search as words } from '../../locales/later-texts.ts';
 import { WishlistRow } from '../../widgets/wishlist/albums.tsx';
 import { useWishlist } from '../../widgets/wishlist/use-wishlist.ts';
-import { noResultsAdvice } from '../../widgets/library/scan-notice.tsx';
+import { noResultsAdvice } from '../../widgets/scans/scan-notice.tsx';
 
 const WISHLIST_ROWS = 3;
 const SONGS = 8;

@@ -51,7 +51,7 @@ import {
 import type { MenuItem } from '../../components/menu.tsx';
 import type { VNode } from 'preact';
 import { isNarrow } from '../../components/media-query.ts';
-import { noResultsAdvice } from '../../widgets/library/scan-notice.tsx';
+import { noResultsAdvice } from '../../widgets/scans/scan-notice.tsx';
 
 const ROW_PIXELS = 34;
 const PHONE_ROW_PIXELS = 56;

@@ -26,7 +26,7 @@ lazyModule(async () => {
 
 const scanBanner = signal<VNode | null>(null);
 lazyModule(async () => {
-  const { ScanBanner } = await import('../library/scan-notice.tsx');
+  const { ScanBanner } = await import('./scan-banner.tsx');
   scanBanner.value = <ScanBanner />;
 });
 

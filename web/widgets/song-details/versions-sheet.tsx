@@ -16,7 +16,7 @@ import { playSongs } from '../../state/player/player.ts';
 import { type DescribedRow, distinctDetails } from './distinct-rows.ts';
 import { albumRow, songRow } from './version-rows.ts';
 import './versions-sheet.css';
-import { ScanNotice } from '../library/scan-notice.tsx';
+import { ScanNotice } from '../scans/scan-notice.tsx';
 
 const RESULTS = 6;
 

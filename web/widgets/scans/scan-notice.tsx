@@ -1,15 +1,11 @@
 // The notice that the library is incomplete, because a computer is still scanning its music.
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { useLocation } from 'preact-iso';
 import type { ScanJson } from '../../../lib/api/scans.ts';
 import { roughDuration } from '../../../lib/text/rough-duration.ts';
-import { status } from '../../api/status.ts';
 import { number } from '../../locales/format.ts';
 import { scanNotice as words } from '../../locales/later-texts.ts';
-import { isFirstRun } from '../../state/first-run.ts';
 import { followScans, scans } from '../../state/library/scans.ts';
-import { isAt, isInLibrary } from '../layout/places.ts';
 import './scan-notice.css';
 
 function describeProgress({ online, progress, disk }: ScanJson): string {
@@ -44,18 +40,6 @@ export function ScanList({ scans: shown }: { readonly scans: readonly ScanJson[]
 export function ScanNotice({ except }: { readonly except?: string | undefined }): VNode {
   useEffect(followScans, []);
   return <ScanList scans={scans.value.filter(({ computer }) => computer !== except)} />;
-}
-
-const showsLibrary = (path: string): boolean =>
-  path === '/' || isInLibrary(path) || ['/search', '/genres', '/like'].some((place) => isAt(path, place));
-
-/** The notice above every page that lists or searches the library, or may fail to find something in it. */
-export function ScanBanner(): VNode | null {
-  const { path } = useLocation();
-  if (!showsLibrary(path)) return null;
-
-  const isWelcomePage = path === '/' && isFirstRun.value;
-  return <ScanNotice except={isWelcomePage ? status.value?.peer.id : undefined} />;
 }
 
 /** What to say under "No results", on a page that has the notice. During a scan, the words may well be right. */

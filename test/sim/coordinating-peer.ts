@@ -200,6 +200,11 @@ export class CoordinatingPeer implements SimPeer {
     if (member && host !== undefined) this.#links.knock(peer, member.bootId, host);
   }
 
+  /** Whether it counts this very process as online. */
+  knows(other: CoordinatingPeer): boolean {
+    return this.#isHere(other.self) && this.membership.members.get(other.self)?.bootId === other.boot;
+  }
+
   #isHere(peer: PeerId): boolean {
     const member = this.membership.members.get(peer);
     return member !== undefined && isHere(member);

@@ -68,7 +68,7 @@ const agrees = (): Check => ({
 
 /** While things go wrong elsewhere: whoever hears each other agrees, be they cut off from the rest. */
 function components(): Check {
-  const stability = new Stability<CoordinatingPeer>();
+  const stability = new Stability();
   return {
     name: 'those who hear each other have one coordinator within a bounded time',
     stepped: (_machine, world) => {
@@ -94,7 +94,7 @@ const refusesCalls = ({ scenario: { faults } }: Place): boolean =>
   faults.some(({ kind }) => kind === 'refuseStreams') && faults.some((fault) => fault.kind !== 'refuseStreams' && (fault.kind !== 'pause' || fault.forMs > NAP_MS[1]));
 
 /** Groups of machines that have all heard each other, and nobody else, for AGREED_MS. Full disks take part in no election. */
-function cliquesOf(world: Place, stability: Stability<CoordinatingPeer>): Machine<CoordinatingPeer>[][] {
+function cliquesOf(world: Place, stability: Stability): Machine<CoordinatingPeer>[][] {
   const { now } = world.scheduler;
   const { length } = world.machines;
   const since = now - AGREED_MS - (world.scenario.paces ? RESTING_MS : 0);
@@ -137,7 +137,7 @@ function terms(): Check {
 
 /** A coordinator that lives and is heard is never replaced. */
 function stays(): Check {
-  const stability = new Stability<CoordinatingPeer>();
+  const stability = new Stability();
   /** Of hosts, when they claimed. Two that claim in one moment have not heard of each other. */
   const claimedAt = new Map<Host, Millis>();
   return {
@@ -167,7 +167,7 @@ function stays(): Check {
 
 /** A takeover moves no role, and nothing else does while its holder lives and is heard. */
 function sticks(): Check {
-  const stability = new Stability<CoordinatingPeer>();
+  const stability = new Stability();
   const letGoAt = new Map<string, Millis>();
   const heardLittleAt = new Map<Host, Millis>();
   return {
@@ -203,7 +203,7 @@ function sticks(): Check {
 
 /** Where nobody knows whether the coordinator is dead, the highest that anybody hears claims. */
 function highest(): Check {
-  const stability = new Stability<CoordinatingPeer>();
+  const stability = new Stability();
   return {
     name: 'nobody claims to coordinate while somebody higher is heard by a third',
     stepped: (_machine, world) => {
@@ -235,7 +235,7 @@ const isHigher = (one: CoordinatingPeer, other: CoordinatingPeer): boolean => on
 
 /** Of what one coordinator granted in one term, nothing is held twice; and nobody holds what has run out. */
 function leases(): Check {
-  const stability = new Stability<CoordinatingPeer>();
+  const stability = new Stability();
   return {
     name: 'no lease is live on two peers, and none is held after its end',
     stepped: (machine, world) => {

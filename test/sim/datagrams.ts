@@ -100,7 +100,7 @@ export class Datagrams {
     const { from } = datagram;
     if (!this.#paths.isOpen(from, to)) return this.#lose(datagram, to, 'cut');
     const isMulticast = datagram.via === 'multicast';
-    if (isMulticast && this.#isJoinForgotten(to)) return this.#lose(datagram, to, 'not joined');
+    if (isMulticast && this.isJoinForgotten(to)) return this.#lose(datagram, to, 'not joined');
     const random = this.#chanceOf(from, to);
     const { leastMs, mostMs, duplicates, late, lateMs } = this.#model;
     // one draw decides between loss, one and two, so that less of one of them shifts nothing else
@@ -142,8 +142,8 @@ export class Datagrams {
     trace?.add(hostName(to), `${why} from ${hostName(datagram.from)}: ${show(datagram.content)}`);
   }
 
-  /** The hosts join at different times. */
-  #isJoinForgotten(host: Host): boolean {
+  /** Whether the switch withholds multicast from this host right now. The hosts join at different times. */
+  isJoinForgotten(host: Host): boolean {
     const { joins } = this.#model;
     if (joins === null) return false;
     const { scheduler, hosts } = this.#options;

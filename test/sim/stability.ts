@@ -1,23 +1,36 @@
 // Since when nothing has happened to a machine, and to the way between two: what a bound on time is counted from. It looks at the
 // world now and then, as a person at a dashboard would.
 import type { Millis } from '../../lib/time.ts';
-import type { Host, SimPeer } from './peer.ts';
+import type { CoordinatingPeer } from './coordinating-peer.ts';
+import type { Host } from './peer.ts';
 import type { World } from './world.ts';
+
+type Place = World<CoordinatingPeer>;
 
 const LOOK_EVERY_MS: Millis = 50;
 
-function stateOf<P extends SimPeer>({ machines, network }: World<P>, host: Host): string {
-  const { peer, isPaused, isStopping, pauses, boots } = machines[host] as World<P>['machines'][number];
+function stateOf({ machines, network }: Place, host: Host): string {
+  const { peer, isPaused, isStopping, pauses, boots } = machines[host] as Place['machines'][number];
   return `${peer !== null} ${isPaused} ${isStopping} ${pauses} ${boots} ${network.datagrams.isStormy(host)}`;
 }
 
-export class Stability<P extends SimPeer> {
+/** Two that don't know of each other can only meet by multicast. A real peer also dials the addresses that it remembers,
+ *  which test/integration/transport/sleeping-computer.ts covers. */
+function canMeet({ machines, network: { datagrams } }: Place, one: Host, other: Host): boolean {
+  if (!datagrams.isJoinForgotten(one) || !datagrams.isJoinForgotten(other)) return true;
+
+  const [first, second] = [machines[one]?.peer, machines[other]?.peer];
+  if (!first || !second) return true;
+  return first.knows(second) && second.knows(first);
+}
+
+export class Stability {
   readonly #machines: { state: string; since: Millis }[] = [];
   readonly #ways = new Map<number, { open: boolean; since: Millis }>();
   #lookedAt: Millis = Number.NEGATIVE_INFINITY;
 
   /** @returns whether it was time to look */
-  look(world: World<P>): boolean {
+  look(world: Place): boolean {
     const { now } = world.scheduler;
     if (now - this.#lookedAt < LOOK_EVERY_MS) return false;
     this.#lookedAt = now;
@@ -26,7 +39,7 @@ export class Stability<P extends SimPeer> {
       const known = this.#machines[host];
       if (known?.state !== state) this.#machines[host] = { state, since: now };
       for (let other = 0; other < host; other++) {
-        const open = world.network.paths.isOpen(host, other) && world.network.paths.isOpen(other, host);
+        const open = world.network.paths.isOpen(host, other) && world.network.paths.isOpen(other, host) && canMeet(world, host, other);
         const name = host * world.machines.length + other;
         if (this.#ways.get(name)?.open !== open) this.#ways.set(name, { open, since: now });
       }
@@ -35,7 +48,7 @@ export class Stability<P extends SimPeer> {
   }
 
   /** Since when this machine has run without a break; Infinity where it has just begun, or ended. */
-  machineSince(host: Host, world: World<P>): Millis {
+  machineSince(host: Host, world: Place): Millis {
     const known = this.#machines[host];
     return known?.state === stateOf(world, host) ? known.since : Number.POSITIVE_INFINITY;
   }

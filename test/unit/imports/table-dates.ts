@@ -44,12 +44,49 @@ await t.test('a time with only one meaning is read in every format', async (t) =
     '13.06.2025 20:55:00',
     '2025/06/13 20:55',
     '13-Jun-25 20:55',
+    '13 Jun 2025, 20:55',
+    '13. Juni 2025, 20:55 Uhr',
+    '13.06.2025 20:55 Uhr',
     'Jun 13, 2025 8:55 PM',
     '2025-06-13 20:55:00 UTC',
     '2025-06-13 8:55 GMT-12',
   ])
     for (const format of [...LISTS, ...HISTORIES])
       t.strictSame(await read(format, [date]), { times: ['2025-06-13T20:55'], dropped: 0 }, date);
+});
+
+await t.test('short Spanish, German and French months are read without seconds', async (t) => {
+  const months = { ene: 1, 'janv.': 1, Mrz: 3, Mär: 3, Mai: 5, mai: 5, ago: 8, août: 8, Okt: 10, dic: 12, 'déc.': 12 };
+  for (const [name, month] of Object.entries(months)) {
+    const times = [`2025-${String(month).padStart(2, '0')}-13T20:55`];
+    for (const format of [...LISTS, ...HISTORIES])
+      t.strictSame(await read(format, [`13 ${name} 2025 20:55`]), { times, dropped: 0 }, name);
+  }
+
+  const { times } = await read(HISTORY, ['13. Mai 2025 um 20:55 Uhr', '13 mai 2025 à 20:55']);
+  t.strictSame(times, ['2025-05-13T20:55', '2025-05-13T20:55']);
+});
+
+await t.test('a day that the calendar lacks is no date in any notation', async (t) => {
+  const impossible = [
+    '31 Feb 2025 20:55',
+    '31 Feb 2025, 20:55:00',
+    'Feb 31, 2025 8:55 PM',
+    '31.02.2025 20:55',
+    '2025-02-31',
+    '2025-02-31T20:55:00Z',
+    '2025-02-29 20:55',
+    '2025-04-31 20:55',
+    '20250231',
+  ];
+  for (const date of impossible) {
+    for (const format of LISTS) t.strictSame(await read(format, [date]), { times: [undefined], dropped: 1 }, date);
+    for (const format of HISTORIES)
+      await t.rejects(read(format, ['13 Jun 2025 20:55', date]), { code: 'BAD_FILE', message: /is unclear/ }, date);
+  }
+
+  const { times } = await read(HISTORY, ['29 Feb 2024 20:55', '2024-02-29T23:55-02:00']);
+  t.strictSame(times, ['2024-02-29T20:55', '2024-03-01T01:55'], 'a leap day is one');
 });
 
 await t.test('midnight and noon are read on a 12-hour clock', async (t) => {

@@ -3,7 +3,7 @@ import { PeerError } from '../../../../lib/errors.ts';
 import { tidy } from '../../../../lib/music/playlist-syntax.ts';
 import type { WallClock } from '../../../../lib/time.ts';
 import type { ImportedSong } from './records.ts';
-import { isNumericDate, toIso } from './written-dates.ts';
+import { isCalendarDay, isNumericDate, toIso } from './written-dates.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -37,19 +37,20 @@ const SMALL_NUMBER = /^[1-9]\d{0,7}(?:[.,]\d+)?$/;
 /** A spreadsheet may add an exponent, and with fewer decimals than these it has rounded away the minutes. */
 const UNIX_TIME = /^(?:\d+(?:[.,]\d+)?|\d[.,]\d{7,}e\+\d\d?)?$/i;
 const ISO_TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?)?$/;
-export const LAST_FM_TIME = /^\d\d? [a-z]{3} \d{4},? \d\d?:\d\d$/i;
+/** Digits such as 20250231 are meant as a date, even if there is no such day. */
+const COMPACT_DATE = /^(?:19|20)\d{6}$/;
 
-/** Dates in the forms that exports use need no conversion. */
-const dateText = (text: string): string => (ISO_TIME.test(text) || LAST_FM_TIME.test(text) ? text : toIso(text));
+/** Most exports use ISO 8601, which needs no conversion. */
+const dateText = (text: string): string => (ISO_TIME.test(text) ? text : toIso(text));
 
 /** Reads Unix time, or a date that can have only one meaning. A time without a zone is in UTC.
  *  @returns 0 if the time is left empty, and NaN if it can't be read */
 function parseTime(value: unknown): WallClock {
   const text = dateText(tidy(String(value ?? '')).normalize('NFKC'));
   const [, day, time = '00:00', zone = 'Z'] = ISO_TIME.exec(text) ?? [];
-  if (day !== undefined) return Date.parse(`${day}T${time}${zone}`);
-  if (LAST_FM_TIME.test(text)) return Date.parse(`${text} UTC`);
-  if (!UNIX_TIME.test(text) && !GROUPED.test(text)) return NaN;
+  if (day !== undefined) return isCalendarDay(day) ? Date.parse(`${day}T${time}${zone}`) : NaN;
+
+  if (COMPACT_DATE.test(text) || (!UNIX_TIME.test(text) && !GROUPED.test(text))) return NaN;
   const count = countField(value);
   return count < SECONDS_MAX ? count * 1_000 : count;
 }

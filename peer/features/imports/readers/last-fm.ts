@@ -1,7 +1,7 @@
 // Reads Last.fm and Libre.fm histories as the usual export tools save them, and the logs of portable players.
 import type { WallClock } from '../../../../lib/time.ts';
 import { type ImportRecord, leftOut, playRecord } from './records.ts';
-import { countField, fieldsOf, LAST_FM_TIME, playTimeField, songOf } from './fields.ts';
+import { countField, fieldsOf, playTimeField, songOf } from './fields.ts';
 import { isJsonWith, jsonItems } from './json.ts';
 import { headOf, type Reader } from './source.ts';
 import { columnOf, tableReader } from './table.ts';
@@ -17,6 +17,8 @@ async function* playsOf(rows: AsyncIterable<Scrobble>): AsyncGenerator<ImportRec
   for await (const row of rows) yield playOf(row);
 }
 
+/** The notation of Last.fm's own times, by which its exports are recognised. */
+const LAST_FM_TIME = /^\d\d? [a-z]{3} \d{4},? \d\d?:\d\d$/i;
 /** In seconds, in milliseconds, or like 3:35. A time of day without a date is no Last.fm time either. */
 const SONG_LENGTH = /^(?:[1-9]\d{1,6}(?:\.\d+)?|\d\d?(?::\d\d)+(?:\s?[ap]\.?m\.?)?)$/i;
 
@@ -40,7 +42,7 @@ export const lastFmCsv: Reader = tableReader({
 });
 
 /** A date and a time in any notation, so that one which can't be read is reported as such. */
-const DATE_AND_TIME = /^(?:\d{1,4}[ ./-]\w{1,9}|\w{3,9} \d\d?,)[ ./-]\d{1,4},?[ T]\d\d?:\d\d/;
+const DATE_AND_TIME = /^(?:\d{1,4}\.?[ ./-][\p{L}\d]{1,10}\.?|\w{3,9} \d\d?,)[ ./-]\d{1,4},?[ T]\d\d?:\d\d/u;
 
 export const lastFmPlainCsv: Reader = tableReader({
   format: 'Last.fm',

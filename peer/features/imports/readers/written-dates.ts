@@ -26,32 +26,39 @@ const NUMERIC_DATE = /^(?!\d\d-\d\d-\d\d\b)(\d\d?)[./-] ?(\d\d?)[./-] ?(\d{4}|\d
 const CLOCK =
   /^[ ,t]+(?<hour>\d\d?)[:.](?<minute>\d\d)(?:[:.](?<second>\d\d(?:\.\d+)?))? ?(?:(?<half>[ap])\.? ?m\.?)? ?(?<zone>.*)$/;
 const ZONE = /^(?:z|utc|gmt)? ?(?:(?<sign>[+-])(?<hours>\d\d?):?(?<minutes>\d\d)?)?$/;
-/** A weekday, the ending of "13th", and the small words of "13 de junio de 2025" and "at 8:55". */
-const FILLER = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? |(?<=\d)(?:st|nd|rd|th)\b| (?:de|of|at)(?= )/g;
+/** A weekday, the ending of "13th", and the small words of "13 de junio de 2025", "at 8:55" and "um 20:55 Uhr". */
+const FILLER = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? |(?<=\d)(?:st|nd|rd|th)\b| (?:de|of|at|um|à)(?= )| uhr\b/g;
 
 /** The languages whose headings are recognised too. */
 const MONTH_NAMES = ['en', 'es', 'de', 'fr'].flatMap((language) => {
   const { format } = new Intl.DateTimeFormat(language, { month: 'long', timeZone: 'UTC' });
   return Array.from({ length: 12 }, (_, i) => ({ name: format(Date.UTC(2000, i)).toLowerCase(), month: i + 1 }));
 });
+/** The only usual abbreviation that isn't the beginning of its month's name. */
+const GERMAN_MARCH = 'mrz';
 const ABBREVIATION_LETTERS_MIN = 3;
 /** Two-digit years from this one onwards are in the twentieth century. */
 const CENTURY_PIVOT = 70;
 
 const twoDigits = (value: number | string): string => String(value).padStart(2, '0');
 
-/** @returns NaN unless the text is a number, or the beginning of exactly one month's name */
+/** @returns NaN unless the text is a number, or the name or abbreviation of exactly one month */
 function monthOf(text: string): number {
   if (/^\d/.test(text) || text.length < ABBREVIATION_LETTERS_MIN) return Number(text);
+  if (text === GERMAN_MARCH) return 3;
+
   const [first, ...others] = MONTH_NAMES.filter(({ name }) => name.startsWith(text));
   return first && others.every(({ month }) => month === first.month) ? first.month : NaN;
 }
+
+/** Whether a day such as 2025-02-28 exists. `Date` alone would read 31 February as 3 March. */
+export const isCalendarDay = (iso: string): boolean => new Date(`${iso}T00:00Z`).getUTCDate() === Number(iso.slice(-2));
 
 /** @returns undefined if the calendar has no such day */
 function isoDay({ year = '', month = '', day = '' }: DateParts): string | undefined {
   const century = Number(year) < CENTURY_PIVOT ? '20' : '19';
   const iso = `${year.length === 2 ? century : ''}${year}-${twoDigits(monthOf(month))}-${twoDigits(day)}`;
-  return new Date(`${iso}T00:00Z`).getUTCDate() === Number(day) ? iso : undefined;
+  return isCalendarDay(iso) ? iso : undefined;
 }
 
 function isoClock(text: string): string | undefined {

@@ -5,6 +5,7 @@ import { toSubsonicDate } from './format/date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
 import { songsOf } from './lists.ts';
+import { unlessGone } from './queued.ts';
 import { toSubsonicSongs } from './to-subsonic.ts';
 
 /** Leaves out the bookmarks of songs that nobody has any more. */
@@ -35,7 +36,7 @@ export const bookmarks: Endpoints = {
   createBookmark: async ({ peer, who, parameters }) => {
     const song = songIdOf(parameters.text('id'));
     const place = { positionMs: parameters.whole('position'), comment: parameters.maybeText('comment') };
-    await peer.people((people) => people.bookmarks.save(who, song, place));
+    await unlessGone(() => peer.people((people) => people.bookmarks.save(who, song, place)));
     return {};
   },
   deleteBookmark: async ({ peer, who, parameters }) => {

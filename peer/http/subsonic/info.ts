@@ -1,9 +1,10 @@
 // Extra information about an artist or album. Other servers get it from the internet; ours comes from the library.
-// An unknown id gets an empty response, because some apps ask about everything that they list and stop at an error.
+// An unknown id isn't refused, because some apps ask about everything that they list and stop at an error.
 import type { ArtistJson } from '../../../lib/api/library.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { SUGGESTIONS_MAX } from '../../../lib/limits.ts';
 import { toArtistJson } from '../../library/album-json.ts';
+import { NO_COVER } from '../../library/placeholder.ts';
 import { artistImageBase, artistImageUrl } from './artist-images.ts';
 import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
@@ -40,18 +41,28 @@ async function similarArtists({ peer, who }: Call, id: string, count: number): P
   return artists.slice(0, count).map((artist) => toArtistJson(artist, all));
 }
 
+/** Navic requires all three addresses, so an artist without a picture gets one that shows a cover or the placeholder. */
+async function imageUrls(call: Call, artist: ArtistJson | undefined): Promise<Content> {
+  const base = await artistImageBase(call);
+  const url = artist === undefined ? base + NO_COVER : (artistImageUrl(base, artist) ?? base + artist.id);
+  return {
+    smallImageUrl: `${url}&size=${IMAGE_SIDES.small}`,
+    mediumImageUrl: `${url}&size=${IMAGE_SIDES.medium}`,
+    largeImageUrl: `${url}&size=${IMAGE_SIDES.large}`,
+  };
+}
+
 async function artistInfo(call: Call): Promise<Content> {
   const count = call.parameters.maybeWhole('count') ?? SIMILAR_ARTISTS;
   const id = await artistIdIn(call);
   const page = id === undefined ? null : await (await call.peer.session()).library.artist(id);
-  if (page === null) return { similarArtist: [] };
+  const images = await imageUrls(call, page?.artist);
+  if (page === null) return { ...images, similarArtist: [] };
+
   const similar = await similarArtists(call, page.artist.id, count);
-  const url = artistImageUrl(await artistImageBase(call), page.artist);
   return {
     musicBrainzId: page.artist.musicBrainzId,
-    smallImageUrl: url && `${url}&size=${IMAGE_SIDES.small}`,
-    mediumImageUrl: url && `${url}&size=${IMAGE_SIDES.medium}`,
-    largeImageUrl: url && `${url}&size=${IMAGE_SIDES.large}`,
+    ...images,
     similarArtist: await toSubsonicArtists(call, similar),
   };
 }

@@ -1,20 +1,35 @@
 // Calls by which a person stars and rates music.
+import type { SongId } from '../../../lib/ids.ts';
 import type { Thing } from '../../user-data/mark-records.ts';
 import type { Rating } from '../../user-data/rating.ts';
 import { withNames } from '../shared.ts';
 import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
 import { parseSubsonicId } from './ids.ts';
+import { unlessGone } from './queued.ts';
 
-/** Things that can be starred or rated. */
-const markable = ({ peer }: Call, ids: readonly string[]): Promise<readonly Thing[]> => {
-  const things = ids.map((shown): Thing => {
+/** Things that can be starred or rated. Those that have gone are skipped (see queued.ts), but can still lose a mark. */
+async function markable(
+  { peer }: Call,
+  ids: readonly string[],
+  { isRemoval }: { readonly isRemoval: boolean },
+): Promise<readonly Thing[]> {
+  // This waits for the catalog, because what hasn't been loaded yet must not pass for gone.
+  const library = await (await peer.session()).catalog.library();
+
+  const things: Thing[] = [];
+  for (const shown of ids) {
     const { kind, id } = parseSubsonicId(shown) ?? {};
-    if (id !== undefined && (kind === 'song' || kind === 'album' || kind === 'artist')) return { what: kind, id };
-    throw new Refusal('notFound', 'there is no such song, album or artist');
-  });
-  return withNames(peer, things);
-};
+    if (id === undefined || (kind !== 'song' && kind !== 'album' && kind !== 'artist')) continue;
+
+    const thing: Thing = { what: kind, id };
+    const isGoneSong = kind === 'song' && library.song(id as SongId) === undefined;
+    const named = isGoneSong ? undefined : await unlessGone(() => withNames(peer, [thing]));
+    if (named) things.push(...named);
+    else if (isRemoval) things.push(thing);
+  }
+  return things;
+}
 
 /** Some apps send albums and artists as `id` too. */
 const starring =
@@ -23,16 +38,21 @@ const starring =
     const { peer, who, parameters } = call;
     const ids = ['id', 'albumId', 'artistId'].flatMap((name) => parameters.texts(name));
     if (ids.length === 0) throw new Refusal('parameterMissing', 'the parameter id is missing');
-    const things = await markable(call, ids);
+
+    const things = await markable(call, ids, { isRemoval: !isStarred });
+    if (things.length === 0) return {};
     await peer.people(({ stars }) => (isStarred ? stars.star(who, things) : stars.unstar(who, things)));
     return {};
   };
 
 async function rate(call: Call): Promise<Content> {
   const { peer, who, parameters } = call;
-  const [thing] = (await markable(call, [parameters.text('id')])) as [Thing];
+  const id = parameters.text('id');
   const rating = parameters.whole('rating');
   if (rating > 5) throw new Refusal('other', 'the rating must be from 1 to 5, or 0 to remove it');
+
+  const [thing] = await markable(call, [id], { isRemoval: rating === 0 });
+  if (thing === undefined) return {};
   await peer.people(({ ratings }) => ratings.rate(who, thing, rating === 0 ? null : (rating as Rating)));
   return {};
 }

@@ -4,6 +4,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { pictureTypeOf } from '../../../lib/pictures/picture-type.ts';
+import { UNKNOWN_ARTIST } from '../../../storage/library/tag-path.ts';
 import type { StreamRequest } from '../../streaming/chosen-encodings.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import type { Content } from './response.ts';
@@ -99,8 +100,11 @@ async function sendCover(call: Call, shown: string): Promise<null> {
   return null;
 }
 
+/** Takes the id of an artist's picture, or of an artist. The id of a cover gets the placeholder. */
 async function sendArtistImage(call: Call): Promise<null> {
   const id = call.parameters.text('id');
+  if (parseSubsonicId(id)?.kind === 'artist') return sendCover(call, id);
+
   const library = await (await call.peer.session()).catalog.soFar();
   return sendCover(call, library.isArtistPicture(id) ? toSubsonicCoverId(id) : NO_COVER);
 }
@@ -154,7 +158,7 @@ async function structuredLyrics(call: Call): Promise<Content[]> {
     start: startMs === null ? undefined : Math.round(startMs),
     value: text,
   }));
-  const names = { displayArtist: song.artist || undefined, displayTitle: song.title };
+  const names = { displayArtist: song.artist || UNKNOWN_ARTIST, displayTitle: song.title };
   const enhanced = isEnhanced && { kind: 'main', cueLine: cueLinesOf(lyrics, song.durationMs) };
   return [{ lang: lyrics.language || 'und', synced: lyrics.synced, ...names, line, ...enhanced }];
 }

@@ -10,7 +10,7 @@ import { songData } from '../shared.ts';
 import { type Content, Refusal } from './response.ts';
 import { toSubsonicDate } from './format/date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
-import { songIdOf, toSubsonicSongId } from './ids.ts';
+import { parseSubsonicId, songIdOf, toSubsonicSongId } from './ids.ts';
 import { songsOf } from './lists.ts';
 import { toSubsonicSongs } from './to-subsonic.ts';
 import { viewerOf } from './viewer.ts';
@@ -45,24 +45,42 @@ async function recordCurrent(call: Call, song: SongId): Promise<void> {
 /** The boundary between the two units: 1973 in milliseconds, and the year 5138 in seconds. */
 const SECONDS_BELOW = 1e11;
 
-/** The specification asks for `time` in milliseconds. Older versions of Amperfy send seconds, some as `date`. */
-function timesOf({ parameters }: Call): readonly (WallClock | undefined)[] {
-  // `date` is not in the specification, so an unreadable one must not cost the play.
-  const times = parameters.has('time')
-    ? parameters.wholes('time')
-    : parameters.texts('date').map((text) => (/^[1-9]\d{8,12}(?:\.\d+)?$/.test(text) ? Number(text) : undefined));
-  return times.map((time) => time && Math.round(time >= UNDATED_BEFORE && time < SECONDS_BELOW ? time * 1_000 : time));
+const UNIX_TIME = /^\d{1,15}(?:\.\d+)?$/;
+const ISO_TIME = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/;
+/** The plus sign of a time zone arrives as a space if the app doesn't escape it. */
+const UNESCAPED_PLUS = /(?<=:\d\d(?:\.\d+)?) (?=\d\d:?\d\d$)/;
+
+/** The specification asks for milliseconds. Older versions of Amperfy send seconds, and Navic sends a date.
+ *  @returns undefined for a time that can't be read, which must not cost the play */
+function timeOf(text: string): WallClock | undefined {
+  let time = NaN;
+  if (ISO_TIME.test(text)) time = Date.parse(text.replace(UNESCAPED_PLUS, '+'));
+  else if (UNIX_TIME.test(text)) {
+    const count = Number(text);
+    time = Math.round(count >= UNDATED_BEFORE && count < SECONDS_BELOW ? count * 1_000 : count);
+  }
+  return time > 0 ? time : undefined;
 }
 
+/** Apps queue their plays, so none is refused because of its time or its song (see queued.ts). */
 async function scrobble(call: Call): Promise<Content> {
   const { parameters } = call;
-  const songs = parameters.texts('id').map(songIdOf);
-  const last = songs.at(-1);
-  if (last === undefined) throw new Refusal('parameterMissing', 'the parameter id is missing');
-  const times = timesOf(call);
-  if (!parameters.flag('submission', true)) setPlaying(call, last, { state: 'playing', positionMs: 0 });
-  else if (songs.length === 1 && times[0] === undefined) await recordCurrent(call, last);
-  else for (const [i, song] of songs.entries()) await record(call, song, times[i]);
+  const ids = parameters.texts('id');
+  if (ids.length === 0) throw new Refusal('parameterMissing', 'the parameter id is missing');
+  const isSubmission = parameters.flag('submission', true);
+
+  // Some versions of Amperfy call the time `date`.
+  const times = parameters.texts(parameters.has('time') ? 'time' : 'date').map(timeOf);
+  const heard = ids.flatMap((shown, i) => {
+    const thing = parseSubsonicId(shown);
+    return thing?.kind === 'song' ? [{ song: thing.id as SongId, at: times[i] }] : [];
+  });
+  const last = heard.at(-1);
+  if (last === undefined) return {};
+
+  if (!isSubmission) setPlaying(call, last.song, { state: 'playing', positionMs: 0 });
+  else if (ids.length === 1 && last.at === undefined) await recordCurrent(call, last.song);
+  else for (const { song, at } of heard) await record(call, song, at);
   return {};
 }
 

@@ -180,7 +180,7 @@ const words = (text: string): string[] => text.trim().split(/\s+/);
 /** Refused everywhere: things that we do not have, and stations without a valid address. */
 const NEVER = words(`
   addChatMessage changePassword createInternetRadioStation createPodcastChannel createShare
-  createUser deleteInternetRadioStation deletePlaylist deletePodcastChannel deletePodcastEpisode
+  createUser deleteInternetRadioStation deletePodcastChannel deletePodcastEpisode
   deleteShare deleteUser downloadPodcastEpisode getAvatar getCaptions getPodcastEpisode getVideoInfo hls.m3u8
   refreshPodcasts updateInternetRadioStation updateShare updateUser`);
 
@@ -188,7 +188,7 @@ const NEVER = words(`
 const ABOUT_MUSIC = words(`
   createBookmark deleteBookmark
   createPlaylist download findSonicPath getAlbum getArtist getLyricsBySongId getPlaylist getSong getSonicSimilarTracks
-  reportPlayback savePlayQueue savePlayQueueByIndex scrobble setRating star stream unstar updatePlaylist`);
+  reportPlayback savePlayQueue savePlayQueueByIndex stream updatePlaylist`);
 
 /** Refused where no machine is a loudspeaker. */
 const ABOUT_SPEAKERS = ['jukeboxControl'];

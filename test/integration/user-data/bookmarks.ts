@@ -62,7 +62,7 @@ t.test('an app creates, moves and deletes the bookmarks of its own user', async 
   t.match(await listed(), [{ position: 600, comment: 'Twist', username: 'Ben', entry }]);
   t.equal((await apps.Nora.ask('getSong', { id })).song.bookmarkPosition, undefined);
   t.same(await listed(apps.Nora), []);
-  for (const wrong of [{ id }, { id, position: -1 }, { id: `so-${MP3}`, position: 1 }])
+  for (const wrong of [{ id }, { id, position: -1 }])
     t.match(await apps.Ben.ask('createBookmark', wrong), { status: 'failed' }, JSON.stringify(wrong));
   for (const time of ['once', 'twice']) t.match(await apps.Ben.ask('deleteBookmark', { id }), { status: 'ok' }, time);
   t.same(await listed(), []);

@@ -1,5 +1,7 @@
 // A house where nobody listens rests, and is as quick as ever once something wakes it.
 import t from 'tap';
+import { mayBeAsleep } from '../../../discovery/members.ts';
+import type { PeerId } from '../../../lib/ids.ts';
 import { ACTIVE_FOR_MS } from '../../../lib/pace.ts';
 import { ROLES } from '../../../lib/protocol/roles.ts';
 import { seededRandom } from '../../../lib/random.ts';
@@ -119,6 +121,34 @@ t.test('a computer that has really gone wakes the house', async (t) => {
   room.silence('a');
   pass(20_000);
   t.same(paces(), ['active']);
+});
+
+t.test('only a computer whose multicast was arriving until it went offline may be asleep', async (t) => {
+  const asleepAfter = (prepare: (room: Room) => void): boolean[] => {
+    const { room, pass } = resting();
+    const isAsleep = () => mayBeAsleep(room.machine('b').process!.membership.members.get('a' as PeerId)!);
+    prepare(room);
+    pass(ACTIVE_FOR_MS);
+    const whileOnline = isAsleep();
+    room.silence('a');
+    pass(2 * ACTIVE_FOR_MS);
+    return [whileOnline, isAsleep()];
+  };
+
+  t.same(
+    asleepAfter(() => undefined),
+    [false, true],
+  );
+  t.same(
+    asleepAfter((room) => (room.isMulticastLost = () => true)),
+    [false, false],
+    'not if multicast had stopped',
+  );
+  t.same(
+    asleepAfter((room) => room.move('a', 'away')),
+    [false, false],
+    'not on another LAN',
+  );
 });
 
 t.test('a coordinator that is killed at rest is replaced at once, and the others keep their roles', async (t) => {

@@ -83,7 +83,7 @@ function songLines({ songs, total }: { readonly songs: readonly Song[]; readonly
   return total > shown.length ? [...shown, `  … and ${(total - shown.length).toLocaleString('en')} more`] : shown;
 }
 
-const BEFORE_IT_GOES = `Other computers may still delete their copies. Before you retire it, run this on it: ${program} leave`;
+const BEFORE_IT_GOES = `Other computers may still delete their copies. Before you remove it for good, run this on it: ${program} retire`;
 
 const unread = (whose: string): string => `The music folders on ${whose} are still being scanned, so some songs may not be counted yet.`;
 

@@ -36,7 +36,7 @@ t.test('safe tells of all songs, or of what would vanish with a machine, as many
   t.equal(lines.at(-1), '  … and 1,214 more');
   const vanishing = { total: 0, bytes: 0, songs: [], scanning: false };
   const nothing = safeText({ ...safe, vanishing }, 'nas');
-  t.match(nothing, /^Right now, no songs would be lost without nas\.\n[^\n]* Before you retire it, .*: \S.* leave$/, 'it is no promise, and tells who gives one');
+  t.match(nothing, /^Right now, no songs would be lost without nas\.\n[^\n]* Before you remove it for good, .*: \S.* retire$/, 'it is no promise, and tells who gives one');
   t.same([isSafe(safe), isSafe({ ...safe, scanning: true, vanishing }), isSafe({ ...safe, vanishing: { ...vanishing, total: 1 } })], [true, true, false]);
 });
 

@@ -22,7 +22,7 @@ import { DiskAway, ignoreUnlessAway } from '../../storage/disks/away.ts';
 import { diskProblem, reasonOf } from '../../storage/disks/disk-error.ts';
 import type { Disk } from '../../storage/disks/disk.ts';
 import { isDiskFull, roomIn } from '../../storage/disks/room.ts';
-import { skipIfSlow } from '../../storage/files/first-to-read.ts';
+import { isStalled, skipIfSlow } from '../../storage/files/first-to-read.ts';
 import { type HeldGate, holdGate } from '../../storage/gate/gates.ts';
 import { probe } from '../../storage/gate/presence.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -164,6 +164,21 @@ export class ConnectedDisk {
     } catch {
       return false;
     }
+  }
+
+  /** Reads the disk's id for somebody who is about to rely on it. A slow disk fails this check, but stays connected. */
+  async showsId(): Promise<boolean> {
+    if (isStalled(this.root)) return false;
+
+    const hasId = probe(this.root)
+      .then(() => readIdentity(this.root))
+      .then(
+        (identity) => identity?.id === this.id,
+        () => false,
+      );
+    const answer = await skipIfSlow(this.root, hasId);
+    if (answer === false) this.#options.onAway();
+    return answer === true;
   }
 
   /** Call this before writing. @throws DiskAway, or the reason why the disk can't be written to */

@@ -13,8 +13,10 @@ import type { Disk } from '../../storage/disks/disk.ts';
 import type { Pace } from '../../storage/files/read-hashes.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
+import type { DiskCheck } from '../copies/holders/roll-call.ts';
 import type { Places } from '../copies/protection/places.ts';
 import type { OwnRegisters } from '../replication/own-registers.ts';
+import type { Replica } from '../replication/replica.ts';
 import type { ConnectedDisk } from './connected-disk.ts';
 import { separationOf, type SeparationOptions } from './separation.ts';
 
@@ -22,7 +24,8 @@ export interface DiskCopiesOptions extends SeparationOptions {
   readonly store: Pick<OperationStore, 'registersOf'>;
   readonly catalog: Pick<Catalog, 'current'>;
   readonly cache: { readonly chunks: ChunkCache };
-  readonly ownRegisters: Pick<OwnRegisters, 'cached' | 'evicted' | 'settled'>;
+  readonly ownRegisters: Pick<OwnRegisters, 'cached' | 'evicted' | 'isSettled' | 'settled'>;
+  readonly replica: Pick<Replica, 'head'>;
   readonly places: Pick<Places, 'measured' | 'publish'>;
   readonly storedSongs: StoredSongs;
 }
@@ -36,6 +39,9 @@ export class DiskCopies {
   #complete: readonly ConnectedDisk[] = [];
   /** The computers with a music folder inside each disk, as of its last update. */
   readonly #sharers = new WeakMap<BackupReader, readonly PeerId[]>();
+  /** Whether the log may still have the copies of a disk that has gone. */
+  #isWithdrawing = false;
+  #withdrawnAt: DiskCheck['withdrawnAt'] = null;
 
   constructor(options: DiskCopiesOptions) {
     this.#options = options;
@@ -103,10 +109,21 @@ export class DiskCopies {
     this.#setComplete(this.#complete.filter((other) => other !== disk));
     storedSongs.backups.delete(disk.reader);
     for (const { payload } of disk.backup.index.songs) this.#announce(payload);
+    this.#isWithdrawing = true;
     await ownRegisters.settled();
+    this.#noteWithdrawal();
     this.#disks.delete(disk);
     this.#complete = this.#complete.filter((other) => other !== disk);
     await places.publish();
+  }
+
+  /** Answers a roll call. */
+  async check(): Promise<DiskCheck> {
+    const shown = await Promise.all([...this.#disks].map((disk) => disk.showsId()));
+
+    // A withdrawal that couldn't be written may have been made up for since.
+    this.#noteWithdrawal();
+    return { areThere: shown.every(Boolean) && !this.#isWithdrawing, withdrawnAt: this.#withdrawnAt };
   }
 
   /** Reads a song on every disk that has it. @throws DiskAway */
@@ -126,6 +143,13 @@ export class DiskCopies {
     this.#options.storedSongs.backups.add(disk.reader);
     disk.backup.index.onChange = (payload) => this.#announce(payload);
     void this.#options.places.publish();
+  }
+
+  #noteWithdrawal(): void {
+    const { ownRegisters, replica } = this.#options;
+    if (!this.#isWithdrawing || !ownRegisters.isSettled) return;
+    this.#isWithdrawing = false;
+    this.#withdrawnAt = replica.head;
   }
 
   #setComplete(disks: readonly ConnectedDisk[]): void {

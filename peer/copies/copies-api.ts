@@ -11,7 +11,7 @@ import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
 import type { Members } from '../members/members.ts';
 import type { DepartureCheck } from '../verification/departure-check.ts';
 import type { Copies, Doubts } from './copies.ts';
-import { silentAmong } from './holders/roll-call.ts';
+import type { RollCall } from './holders/roll-call.ts';
 import type { OtherStores } from './protection/other-stores.ts';
 import { offlineAmong, onlyUnsafeCounts, protectionReport, type ReportOptions, withDates, withOffline } from './protection/report.ts';
 import { isProtected, withoutMountsOf } from './protection/rule.ts';
@@ -25,9 +25,10 @@ export interface CopiesApiOptions extends ReportOptions {
   readonly clock: Pick<Clock, 'wall'>;
   readonly otherStores: OtherStores;
   readonly copies: Copies;
+  readonly rollCall: Pick<RollCall, 'ask'>;
   readonly departureCheck: DepartureCheck;
   readonly catalog: Pick<Catalog, 'settled' | 'current' | 'encoding' | 'holderCounts' | 'isForgotten' | 'leaves' | 'library' | 'recordings'>;
-  readonly members: Pick<Members, 'ask' | 'isOnline' | 'knows' | 'nameOf' | 'online'>;
+  readonly members: Pick<Members, 'isOnline' | 'knows' | 'nameOf' | 'online'>;
   /** Are the music folders of this machine still being read? Until then not all that it has is known. */
   readonly scanning: () => boolean;
   readonly onChange: () => void;
@@ -56,25 +57,25 @@ export class CopiesApi {
 
   /** @param peer to ask also which songs only this peer has. Throws NOT_FOUND. */
   async safe(peer?: PeerId): Promise<SafeJson> {
-    const { copies, members } = this.#options;
+    const { self, copies, members, rollCall } = this.#options;
     if (peer !== undefined && !members.knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
-    // The answer may be that a computer can be switched off, so the others have to show that they are running.
-    const others = peer === undefined ? [] : [...members.online()].filter((other) => other !== peer);
-    const [missing, silent] = await Promise.all([copies.foldersMissing(), silentAmong(others, members)]);
+    // The answer may be that a computer can be switched off, so the others have to show that they and their disks are there.
+    const others = peer === undefined ? [] : [self, ...members.online()].filter((other) => other !== peer);
+    const [missing, roll] = await Promise.all([copies.foldersMissing(), rollCall.ask(others)]);
     await this.#options.otherStores.count();
     const counted = { ...this.#toJson(await copies.countedNow()), shortfall: await this.shortfall(), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
     const unreadable = this.#unreadable;
     if (peer === undefined) return { ...counted, unreadable, elsewhere: this.#elsewhere, vanishing: null };
     // Older releases don't say which files are affected, so none of their originals is relied on.
     const unknown = missing.filter((other) => !unreadable.some(({ id, folders }) => id === other && folders > 0));
-    const doubts = { missing: new Set(unknown), silent };
+    const doubts = { ...roll, missing: new Set(unknown) };
     const { total, bytes, songs } = await copies.vanishingWith(peer, doubts);
     const loss = await this.#lossOf(peer, doubts);
     return { ...counted, unreadable, elsewhere: this.#elsewhere, vanishing: { total, bytes, songs: [...songs], ...loss, scanning: (await copies.isScanning(peer)) ?? null } };
   }
 
   /** Of the songs that would be unavailable without a computer, those that no offline computer has either. */
-  async #lossOf(peer: PeerId, doubts: Required<Doubts>): Promise<Pick<NonNullable<SafeJson['vanishing']>, 'alsoOn' | 'lost'>> {
+  async #lossOf(peer: PeerId, doubts: Doubts): Promise<Pick<NonNullable<SafeJson['vanishing']>, 'alsoOn' | 'lost'>> {
     const { copies, catalog, places, otherStores } = this.#options;
     const report = withOffline(doubts.silent, this.#options, this.#options.clock.wall());
     const vanishes = (holders: Holders): boolean => isStoredOn(holders, peer) && !copies.isAvailableWithout(peer, holders, doubts);

@@ -28,6 +28,7 @@ import { startEvicting } from './eviction/start-evicting.ts';
 import { withoutMountsOf } from './protection/rule.ts';
 import { Keeping } from './keeping.ts';
 import { isForeign, type Lan } from './holders/lans.ts';
+import { type Roll, withoutUnsureCopies } from './holders/roll-call.ts';
 import { GRACE_MS, Machines } from './machines.ts';
 import { MORE_ROOM_METHOD } from './messages.ts';
 import { Mending } from './mending.ts';
@@ -43,11 +44,9 @@ import { Space } from './space.ts';
 const CONFIRM_MS: Millis = 5_000;
 
 /** Online computers that can't be relied on. */
-export interface Doubts {
+export interface Doubts extends Roll {
   /** One of their music folders is missing, so only their copies count. */
   readonly missing?: ReadonlySet<PeerId>;
-  /** They didn't answer just now. */
-  readonly silent?: ReadonlySet<PeerId>;
 }
 
 export class Copies {
@@ -527,14 +526,15 @@ export class Copies {
   }
 
   /** Songs that no other machine holds whole that is here and stays. */
-  vanishingWith(peer: PeerId, doubts: Doubts = {}): Promise<Vanishing> {
+  vanishingWith(peer: PeerId, doubts: Doubts): Promise<Vanishing> {
     return this.survey.only(peer, (song) => this.isAvailableWithout(peer, song, doubts));
   }
 
-  isAvailableWithout(peer: PeerId, song: Holders, { missing, silent }: Doubts): boolean {
+  isAvailableWithout(peer: PeerId, song: Holders, doubts: Doubts): boolean {
+    const { missing, silent } = doubts;
     const has = (other: PeerId): boolean =>
-      other !== peer && this.machines.stays(other) && !silent?.has(other) && !(missing?.has(other) && song.owners.includes(other));
-    return playersOf(withoutMountsOf(peer, song, this.#options.places.present)).some(has);
+      other !== peer && this.machines.stays(other) && !silent.has(other) && !(missing?.has(other) && song.owners.includes(other));
+    return playersOf(withoutMountsOf(peer, withoutUnsureCopies(song, doubts), this.#options.places.present)).some(has);
   }
 
   /** Machines here, this one among them, that say that a music folder of theirs is missing. */

@@ -9,6 +9,7 @@ import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
 import type { Members } from '../members/members.ts';
 import type { Replica } from '../replication/replica.ts';
 import type { Keeper } from '../verification/departure-check.ts';
+import type { RollCall } from './holders/roll-call.ts';
 import { keptWithout, type View, withoutMountsOf } from './protection/rule.ts';
 import type { Machines } from './machines.ts';
 import { decodeRoom, type Room, ROOM_METHOD } from './messages.ts';
@@ -48,33 +49,36 @@ export interface DepartureOptions {
   readonly places: { readonly present: View };
   readonly survey: Pick<Survey, 'only' | 'count'>;
   readonly members: Pick<Members, 'ask' | 'online'>;
+  readonly rollCall: Pick<RollCall, 'ask'>;
   readonly replica: Pick<Replica, 'hashes' | 'isInSync' | 'localOnly'>;
   readonly answerMs?: Millis | undefined;
 }
 
 export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<Leaving, 'leaving'>> {
-  const { self, catalog, machines, survey, members, replica, answerMs } = options;
+  const { self, catalog, machines, survey, members, rollCall, replica, answerMs } = options;
   const others = [...members.online()].filter(machines.stays);
   const rooms = new Map<PeerId, Room>();
-  await Promise.all(
-    others.map(async (peer) => {
+  const [{ silent, unsure }] = await Promise.all([
+    rollCall.ask(others),
+    ...others.map(async (peer) => {
       const room = await roomOf(peer, { ask: members.ask, answerMs });
       if (room) rooms.set(peer, room);
     }),
-  );
+  ]);
   await catalog.settled();
-  const confirms = (peer: PeerId): boolean => {
+  const confirms = (peer: PeerId, { owners }: Holders): boolean => {
+    if (silent.has(peer) || (unsure.has(peer) && !owners.includes(peer))) return false;
     const log = rooms.get(peer)?.log;
     const here = replica.hashes.get(peer);
     return log !== undefined && here !== undefined && Buffer.compare(log, here) === 0;
   };
   const lasting = (holders: Holders): Holders => withoutMountsOf(self, holders, options.places.present);
   const keptOf = (holders: Holders): ReturnType<typeof keptWithout> =>
-    keptWithout(self, { ...lasting(holders), stays: machines.stays, confirms });
+    keptWithout(self, { ...lasting(holders), stays: machines.stays, confirms: (peer) => confirms(peer, lasting(holders)) });
   const keepersOf = (all: Holders): Keeper[] => {
     const holders = lasting(all);
     return playersOf(holders).flatMap((peer) => {
-      const isKeeper = (other: PeerId): boolean => other === peer && confirms(peer);
+      const isKeeper = (other: PeerId): boolean => other === peer && confirms(peer, holders);
       const kept = keptWithout(self, { ...holders, stays: machines.stays, confirms: isKeeper });
       return kept === 'yes' ? { peer, isOriginal: holders.owners.includes(peer) } : [];
     });

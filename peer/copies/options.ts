@@ -19,6 +19,7 @@ import type { OwnRegisters } from '../replication/own-registers.ts';
 import type { Sources } from '../sharing/sources.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { DepartureOptions } from './departure.ts';
+import type { RollCall } from './holders/roll-call.ts';
 import type { Favourites } from './planning/favourites.ts';
 import type { Places } from './protection/places.ts';
 import type { OfflineOptions } from './offline.ts';
@@ -66,6 +67,7 @@ export interface CopiesOptions {
   readonly unfinishedScans?: { having(): Promise<readonly PeerId[]> };
   readonly people: Pick<People, 'settled'>;
   readonly members: Members;
+  readonly rollCall: Pick<RollCall, 'ask'>;
   readonly places: Pick<Places, 'present' | 'recent'>;
   readonly roles: CopiesRoles;
   readonly ownRegisters: OwnRegisters;

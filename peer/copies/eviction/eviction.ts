@@ -1,5 +1,5 @@
-// Gathers the facts about a cached copy for verdict.ts, and has the other holders confirm that they are running before
-// the copy is deleted.
+// Gathers the facts about a cached copy for verdict.ts, and has the other holders answer a roll call before the copy
+// is deleted.
 import type { PayloadId, PeerId, SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
@@ -8,7 +8,7 @@ import type { Catalog } from '../../../storage/library/catalog.ts';
 import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
 import type { Members } from '../../members/members.ts';
 import { isForeign, type Lan } from '../holders/lans.ts';
-import { silentAmong } from '../holders/roll-call.ts';
+import { NO_DOUBTS, type Roll, type RollCall, withoutUnsureCopies } from '../holders/roll-call.ts';
 import type { Favourites } from '../planning/favourites.ts';
 import type { Trash } from '../trash/trash.ts';
 import { holdersAhead, type House, type Standing, standingAmong } from './standing.ts';
@@ -25,7 +25,8 @@ export interface CachedSong {
 
 export interface EvictionOptions {
   readonly house: House & { readonly wanted: () => number; readonly isExpected: (peer: PeerId) => boolean };
-  readonly members: Pick<Members, 'ask' | 'wake'>;
+  readonly members: Pick<Members, 'wake'>;
+  readonly rollCall: Pick<RollCall, 'ask'>;
   readonly catalog: Pick<Catalog, 'current'>;
   readonly cache: Pick<ChunkCache, 'complete' | 'delete' | 'filesOf'>;
   readonly keeping: { lookUp(payload: PayloadId): CachedSong };
@@ -40,11 +41,13 @@ export interface EvictionOptions {
 
 export class Eviction {
   readonly #options: EvictionOptions;
+  readonly #roll: Roll;
   readonly #standings = new Map<Holders, Standing>();
   #isStopped = false;
 
-  constructor(options: EvictionOptions) {
+  constructor(options: EvictionOptions, roll: Roll = NO_DOUBTS) {
     this.#options = options;
+    this.#roll = roll;
   }
 
   readonly judge: EvictionClassifier = (payload, incoming) =>
@@ -52,13 +55,14 @@ export class Eviction {
 
   /**
    * The way to every deletion that relies on other computers. It wakes the house and asks the victims' other holders,
-   * then repeats the attempt as if those that didn't answer were offline. That may choose other victims, whose holders
-   * are asked in turn.
+   * then repeats the attempt as if those that didn't answer were offline, and unsure copies were gone. That may choose
+   * other victims, whose holders are asked in turn.
    */
   readonly gate: EvictionGate = async (attempt) => {
-    const { house, members } = this.#options;
+    const { house, members, rollCall } = this.#options;
     const asked = new Set<PeerId>();
     const silent = new Set<PeerId>();
+    const unsure = new Set<PeerId>();
     for (;;) {
       const unasked = new Set<PeerId>();
       const allows: EvictionCheck['allows'] = (payloads) => {
@@ -66,19 +70,24 @@ export class Eviction {
           if (peer !== house.self && house.present.includes(peer) && !asked.has(peer)) unasked.add(peer);
         return unasked.size === 0;
       };
-      const result = await attempt({ judge: this.#judgeWithout(silent), allows });
+      const result = await attempt({ judge: this.#judgeAfter({ silent, unsure }), allows });
       if (unasked.size === 0) return result;
+
       members.wake('check');
-      for (const peer of await silentAmong(unasked, members)) silent.add(peer);
+      const roll = await rollCall.ask(unasked);
+      for (const peer of roll.silent) silent.add(peer);
+      for (const peer of roll.unsure) unsure.add(peer);
       for (const peer of unasked) asked.add(peer);
     }
   };
 
-  #judgeWithout(silent: ReadonlySet<PeerId>): EvictionClassifier {
-    if (silent.size === 0) return this.judge;
+  #judgeAfter(roll: Roll): EvictionClassifier {
+    const { silent, unsure } = roll;
+    if (silent.size + unsure.size === 0) return this.judge;
+
     const { house } = this.#options;
     const present = { ...house.present, includes: (peer: PeerId) => !silent.has(peer) && house.present.includes(peer) };
-    const { judge } = new Eviction({ ...this.#options, house: { ...house, present } });
+    const { judge } = new Eviction({ ...this.#options, house: { ...house, present } }, roll);
     return (payload, incoming) => (this.#isStopped ? 'last' : judge(payload, incoming));
   }
 
@@ -137,7 +146,10 @@ export class Eviction {
     // The cache judges all of its songs in one go, and they have few combinations of holders.
     if (this.#standings.size === 0) queueMicrotask(() => this.#standings.clear());
     let standing = this.#standings.get(holders);
-    if (!standing) this.#standings.set(holders, (standing = standingAmong(holders, this.#options.house)));
+    if (!standing) {
+      standing = standingAmong(withoutUnsureCopies(holders, this.#roll), this.#options.house);
+      this.#standings.set(holders, standing);
+    }
     return standing;
   }
 
@@ -157,7 +169,8 @@ export class Eviction {
     const entries = library.entriesOf(audio);
     const tracks = entries.filter((entry) => entry.is('cueTrack'));
     const hasOtherEncoding = (tracks.length > 0 ? tracks : entries).every(({ id }) => library.recordings.playable(id));
-    const isLast = !hasOtherEncoding && holdersAhead({ owners: [], copiers }, house, { isDeleted: true }) === 0;
+    const holders = withoutUnsureCopies({ owners: [], copiers }, this.#roll);
+    const isLast = !hasOtherEncoding && holdersAhead(holders, house, { isDeleted: true }) === 0;
     return { ageMs: trash.ageOf(payload) ?? 0, isLast, isLiked: favourites.isLikedOrListed(audio) };
   }
 

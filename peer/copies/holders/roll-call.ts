@@ -1,13 +1,107 @@
-// Finds out which computers are running right now. `isOnline` can't tell, because in a resting house a computer that
-// was unplugged looks online for another 16 seconds.
-import type { PeerId } from '../../../lib/ids.ts';
+// The one question that comes before relying on a computer: is it running, and are its backup disks there? The members
+// and the library can't tell, because a computer that was unplugged at rest looks online for another 16 seconds, and a
+// disk that was pulled keeps its copies for up to 15.
+import { codeOf } from '../../../lib/errors.ts';
+import type { EpochId, PeerId } from '../../../lib/ids.ts';
+import { headOf } from '../../../lib/protocol/vector.ts';
+import * as codec from '../../../lib/records/codecs.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Holders } from '../../../storage/library/song-view.ts';
 import type { Members } from '../../members/members.ts';
-import { ADDRESSES_METHOD } from '../../transport/links.ts';
+import type { Replica } from '../../replication/replica.ts';
+import { callsTo, type Methods, type RequestTable, serverOf } from '../../transport/requests/declared.ts';
 
-/** Sends each computer a cheap request that every release answers. This doesn't wake the house.
- *  @returns those that didn't answer, which takes about two seconds to find out */
-export async function silentAmong(peers: Iterable<PeerId>, members: Pick<Members, 'ask'>): Promise<Set<PeerId>> {
-  const silent = new Set<PeerId>();
-  await Promise.all([...peers].map((peer) => members.ask(peer, ADDRESSES_METHOD, []).catch(() => silent.add(peer))));
-  return silent;
+export interface DiskCheck {
+  /** Whether every backup disk whose copies the computer announces has just shown its id. */
+  readonly areThere: boolean;
+  /** The end of its log when it last withdrew a disk's copies. A computer that has less still counts them. */
+  readonly withdrawnAt: { readonly epoch: EpochId; readonly seq: number } | null;
+}
+
+const ROLL_CALL_REQUESTS = {
+  'roll-call': {
+    audience: 'connected',
+    since: 'next',
+    timeoutMs: 5_000,
+    params: codec.nothing,
+    value: codec.tuple<DiskCheck>({
+      areThere: codec.boolean,
+      withdrawnAt: codec.nullable(codec.tuple({ epoch: codec.hexHalfId<EpochId>(), seq: codec.count })),
+    }),
+  },
+} satisfies RequestTable;
+
+/** The result of a roll call. It holds for one decision, and is never kept. */
+export interface Roll {
+  /** The computers that didn't answer. */
+  readonly silent: ReadonlySet<PeerId>;
+  /** Those with a backup disk that is slow or gone. The library doesn't say which of their copies are on it. */
+  readonly unsure: ReadonlySet<PeerId>;
+}
+
+export const NO_DOUBTS: Roll = { silent: new Set(), unsure: new Set() };
+
+/** Leaves out the copies that may be on a disk that is slow or gone. Originals don't depend on backup disks. */
+export function withoutUnsureCopies(holders: Holders, { unsure }: Roll): Holders {
+  if (unsure.size === 0) return holders;
+
+  const isSure = (peer: PeerId): boolean => !unsure.has(peer);
+  const { copiers, outdated } = holders;
+  return { ...holders, copiers: copiers.filter(isSure), ...(outdated && { outdated: outdated.filter(isSure) }) };
+}
+
+export interface RollCallOptions {
+  readonly self: PeerId;
+  readonly members: Pick<Members, 'ask'>;
+  readonly replica: Pick<Replica, 'vector'>;
+  readonly catalog: Pick<Catalog, 'settled'>;
+  readonly checkDisks: () => Promise<DiskCheck>;
+}
+
+export class RollCall {
+  readonly #options: RollCallOptions;
+
+  constructor(options: RollCallOptions) {
+    this.#options = options;
+  }
+
+  handlers(): Methods {
+    return serverOf(ROLL_CALL_REQUESTS, { 'roll-call': () => this.#options.checkDisks() });
+  }
+
+  /**
+   * Asks these computers, which may include this one. Read the library afterwards, because it may change meanwhile.
+   * This doesn't wake the house, and takes about two seconds if a computer is silent.
+   */
+  async ask(peers: Iterable<PeerId>): Promise<Roll> {
+    const { replica, catalog } = this.#options;
+    const silent = new Set<PeerId>();
+    const unsure = new Set<PeerId>();
+
+    const askOne = async (peer: PeerId): Promise<void> => {
+      const check = await this.#checkOf(peer);
+      if (!check) return void silent.add(peer);
+
+      const { areThere, withdrawnAt } = check;
+      const isBehind = withdrawnAt !== null && headOf(replica.vector(peer), withdrawnAt.epoch) < withdrawnAt.seq;
+      if (!areThere || isBehind) unsure.add(peer);
+      else if (withdrawnAt) await catalog.settled();
+    };
+    await Promise.all([...peers].map(askOne));
+
+    return { silent, unsure };
+  }
+
+  /** @returns undefined if the computer doesn't answer */
+  async #checkOf(peer: PeerId): Promise<DiskCheck | undefined> {
+    const { self, members, checkDisks } = this.#options;
+    if (peer === self) return checkDisks();
+
+    try {
+      return await callsTo(peer, ROLL_CALL_REQUESTS, members)['roll-call'](null);
+    } catch (error) {
+      // Releases up to 0.8 refuse the request, which shows that they are running. Their disks count as announced.
+      return codeOf(error) === 'UNSUPPORTED' ? { areThere: true, withdrawnAt: null } : undefined;
+    }
+  }
 }

@@ -5,6 +5,7 @@ import { contentsOf } from '../../copies/fetching/collections.ts';
 import { CopiesApi } from '../../copies/copies-api.ts';
 import { Copies } from '../../copies/copies.ts';
 import { CopyWarnings } from '../../copies/copy-warnings.ts';
+import { RollCall } from '../../copies/holders/roll-call.ts';
 import { Favourites } from '../../copies/planning/favourites.ts';
 import { StoredNames } from '../../copies/names/stored-names.ts';
 import type { OtherStores } from '../../copies/protection/other-stores.ts';
@@ -29,6 +30,7 @@ import type { Views } from './views.ts';
 export interface CopyParts {
   readonly copies: Copies;
   readonly places: Places;
+  readonly rollCall: RollCall;
   readonly backupDisks: BackupDisks;
   readonly copiesApi: CopiesApi;
   readonly cachedCopies: CachedCopies;
@@ -98,8 +100,11 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
   });
   const storedNames = new StoredNames(context);
   neighbours.serve(storedNames.handlers());
+  const rollCall: RollCall = new RollCall({ ...context, checkDisks: () => backupDisks.copies.check() });
+  neighbours.serve(rollCall.handlers());
   const copies: Copies = new Copies({
     ...context,
+    rollCall,
     places,
     cache: chunks,
     pinStore: cache.pins,
@@ -152,6 +157,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     ...context,
     copies,
     places,
+    rollCall,
     otherStores,
     departureCheck,
     scanning: machine.scanning,
@@ -161,6 +167,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
   return {
     copies,
     places,
+    rollCall,
     backupDisks,
     copiesApi,
     cachedCopies,

@@ -3,12 +3,11 @@ import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { OfferedFile, UploadJson, UploadsJson } from '../../../lib/api/uploads.ts';
 import { storeOf } from '../../../lib/crypto/network-key.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { type FileId, hex, ID_BYTES, type PeerId, type SongId } from '../../../lib/ids.ts';
+import { type FileId, hex, ID_BYTES, type SongId } from '../../../lib/ids.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { CompanionFiles } from '../../../storage/files/companion-files.ts';
 import { isDiskFault, probe } from '../../../storage/gate/presence.ts';
 import type { Library } from '../../../storage/library/library.ts';
-import { silentAmong } from '../../copies/holders/roll-call.ts';
 import { type Outcome, stoppedBy } from '../../recovery/outcome.ts';
 import { isSharedIn } from '../../recovery/writable-folder.ts';
 import { verifyRemoteFile } from '../../verification/remote-file.ts';
@@ -215,22 +214,15 @@ export class LocalReceiver implements Receiver {
       this.#safeties.get(results) ?? new Safety({ clock, nameOf: core.nameOf, verify: (check) => this.verify(check) });
     if (state === 'done') this.#safeties.set(results, safety);
     const computers = new Set([core.id, ...members.online()].filter((peer) => !catalog.leaves(peer)));
-    const reportAmong = (peers: ReadonlySet<PeerId>): ReturnType<Safety['report']> =>
-      safety.report(results, {
-        catalog,
-        computers: peers,
-        present: session.places.present,
-        backsUp: session.backupDisks.roomBytes > 0 ? core.id : undefined,
-        keepsCopies: session.copies.wanted > 1,
-        verifiesCompanions: (peer) => peer === core.id || members.supports(peer, 'verification'),
-      });
-    let report = await reportAmong(computers);
-    if (report.mayDelete !== 'nothing') {
-      // A computer may have been unplugged since its files were verified.
-      const others = report.holders.flatMap((holder) => (holder.id === core.id ? [] : (holder.id as PeerId)));
-      const silent = await silentAmong(others, members);
-      if (silent.size > 0) report = await reportAmong(new Set([...computers].filter((peer) => !silent.has(peer))));
-    }
+    const report = await safety.report(results, {
+      catalog,
+      computers,
+      present: session.places.present,
+      rollCall: session.rollCall,
+      backsUp: session.backupDisks.roomBytes > 0 ? core.id : undefined,
+      keepsCopies: session.copies.wanted > 1,
+      verifiesCompanions: (peer) => peer === core.id || members.supports(peer, 'verification'),
+    });
     return {
       id,
       profile: (await core.person(record.person)).name,

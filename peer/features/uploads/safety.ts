@@ -5,6 +5,7 @@ import { companionsOf } from '../../../lib/music/sidecars.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Holders, SongFile } from '../../../storage/library/song-view.ts';
+import { NO_DOUBTS, type Roll, type RollCall } from '../../copies/holders/roll-call.ts';
 import { isProtected, type View } from '../../copies/protection/rule.ts';
 import type { RemoteFile } from '../../verification/remote-file.ts';
 import type { Result } from './records.ts';
@@ -30,6 +31,7 @@ export interface House {
   /** Online computers that are not leaving. */
   readonly computers: ReadonlySet<PeerId>;
   readonly present: View;
+  readonly rollCall: Pick<RollCall, 'ask'>;
   /** This computer, if it copies its own songs to a backup disk. */
   readonly backsUp: PeerId | undefined;
   /** With a target of one copy, cached songs may be evicted at any time. */
@@ -37,6 +39,8 @@ export interface House {
   /** Older releases can't be asked about covers and lyrics. */
   readonly verifiesCompanions: (peer: PeerId) => boolean;
 }
+
+type Report = Pick<UploadJson, 'results' | 'songs' | 'holders' | 'mayDelete' | 'isCopying'>;
 
 const keyOf = ({ peer, description, companion, isOriginal }: Check): string =>
   `${peer} ${companion ?? description.file} ${isOriginal}`;
@@ -58,10 +62,21 @@ export class Safety {
   }
 
   /** Reports what is verified so far, and starts verifying the rest. */
-  async report(
+  async report(results: readonly Result[], house: House): Promise<Report> {
+    const report = await this.#reportAfter(NO_DOUBTS, results, house);
+    if (report.mayDelete === 'nothing') return report;
+
+    // A computer or a disk may have been unplugged since its files were verified.
+    const roll = await house.rollCall.ask(report.holders.map(({ id }) => id as PeerId));
+    const computers = new Set([...house.computers].filter((peer) => !roll.silent.has(peer)));
+    return this.#reportAfter(roll, results, { ...house, computers });
+  }
+
+  async #reportAfter(
+    { unsure }: Roll,
     results: readonly Result[],
     { catalog, computers, present, backsUp, keepsCopies, verifiesCompanions }: House,
-  ): Promise<Pick<UploadJson, 'results' | 'songs' | 'holders' | 'mayDelete' | 'isCopying'>> {
+  ): Promise<Report> {
     const now = this.#options.clock.now();
     if (now - this.#askedAt > FRESH_MS) [this.#intact, this.#progressAt] = [new Set(), now];
     this.#askedAt = now;
@@ -90,7 +105,9 @@ export class Safety {
           ...(spare ? [{ peer, description: spare.description, isOriginal: false, companion }] : []),
         ];
       });
-      const passed = checks.filter((check) => this.#intact.has(keyOf(check)));
+      const passed = checks.filter(
+        (check) => this.#intact.has(keyOf(check)) && (check.isOriginal || !unsure.has(check.peer)),
+      );
       return { json, audio, checks, passed, isSafe: isProtected(holdersOf(passed), present) };
     });
     // A file that a computer has lost and fetched again has to be read again.

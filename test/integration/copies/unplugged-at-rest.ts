@@ -1,5 +1,8 @@
 // In a resting house, a computer that was unplugged still looks online. Nothing risky may rely on that.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { song } from '../../fixtures/backup-disks.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
 import { SONG_BYTES, writeSong } from '../../fixtures/damage.ts';
 import { fillCache, madeSong } from '../../fixtures/made-song.ts';
@@ -46,4 +49,14 @@ t.test('a copy goes once its other holder has answered, and only that wakes the 
     hall.events.findLast(({ event }) => event === 'pace'),
     { pace: 'active', reason: 'check' },
   );
+});
+
+t.test('music that is added to a resting house gets a copy', async (t) => {
+  const { attic, hall } = await restingHouse(t);
+  const sessions = await Promise.all([attic, hall].map(({ peer }) => peer.core.session()));
+  const hasLease = (): boolean => sessions.some(({ roles }) => roles.holds('music'));
+  await until('the lease for planning copies has run out', SOON_MS, hasLease, (isRunning) => !isRunning);
+
+  await writeFile(join(attic.music, 'new.flac'), song(1));
+  await t.resolves(protectedSongs(hall, 2));
 });

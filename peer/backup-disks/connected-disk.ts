@@ -312,8 +312,9 @@ export class ConnectedDisk {
     const { lacking, incomplete, error = unconverted.error } = await catchUp(differences, bench, this.#options);
     for (const [song, bytes] of lacking) this.#lacking.set(song, bytes);
     for (const song of incomplete) this.#incomplete.add(song);
+    // Once no song is waiting, no retry follows that could clear an earlier error.
     if (error) this.#report(error);
-    else if (isRetry) this.error = null;
+    else if (isRetry || this.#lacking.size === 0) this.error = null;
     // The index works as it is, so a lack of space for rewriting it does no harm.
     await this.backup.compact().catch(ignoreUnlessAway);
 

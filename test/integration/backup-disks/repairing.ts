@@ -8,6 +8,7 @@ import { holdGate } from '../../../storage/gate/gates.ts';
 import { caughtUp, fill, laptopWithDisk, musicOn, onDisk, song, withMusic } from '../../fixtures/backup-disks.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
+import { settled } from '../../fixtures/settled.ts';
 
 const hidden = (disk: string, name = ''): string => onDisk(disk, '.spotify-peer', name);
 
@@ -113,4 +114,48 @@ t.test('a disk that was read-only at the start catches up, although this compute
   clock.skip(61_000);
   t.match(await caughtUp(restarted), [{ state: 'complete', error: null, songs: 5 }]);
   t.strictSame(await musicOn(disk), await hashesIn(laptop.music));
+});
+
+t.test('a disk that was read-only at the start recovers by itself, even with nothing to write', async (t) => {
+  const { laptop, disk, clock, parts } = await laptopWithDisk(t);
+  await laptop.peer.stop();
+  const remount = failWrites(t, disk, 'EROFS');
+  const restarted = await computer(t, 'laptop', laptop, parts);
+  t.match(await caughtUp(restarted), [{ state: 'failing', error: 'the disk is read-only' }]);
+
+  remount();
+  await clock.skip(61_000);
+  await settled(restarted);
+  t.match((await restarted.api.get('status')).copies.protection.backupDisks, [{ state: 'complete', error: null }]);
+});
+
+t.test('a disk stops being called read-only when the song that it refused has been deleted', async (t) => {
+  const { laptop, disk, clock } = await laptopWithDisk(t);
+  const remount = failWrites(t, disk, 'EROFS');
+  await fill(laptop.music, { 'new.flac': song(5) });
+  t.match(await caughtUp(laptop), [{ state: 'failing', error: 'the disk is read-only' }]);
+  await rm(join(laptop.music, 'new.flac'));
+  await caughtUp(laptop);
+
+  remount();
+  await clock.skip(61_000);
+  await settled(laptop);
+  t.match((await laptop.api.get('status')).copies.protection.backupDisks, [{ state: 'complete', error: null }]);
+});
+
+t.test('a read-only disk from another computer recovers by itself, even with nothing to write', async (t) => {
+  const { laptop, disk, drawer } = await laptopWithDisk(t);
+  const clock = new SkippingClock();
+  const desk = await withMusic(t, 'desk', {}, { clock, listDrives: async () => [drawer] });
+  await caughtUp(desk, laptop);
+  const remount = failWrites(t, drawer, 'EROFS');
+  await rename(disk, drawer);
+  await caughtUp(laptop, desk);
+  t.match(await caughtUp(desk, laptop), [{ state: 'failing', error: 'the disk is read-only' }]);
+
+  remount();
+  await clock.skip(61_000);
+  await settled(desk, laptop);
+  for (const { api } of [desk, laptop])
+    t.match((await api.get('status')).copies.protection.backupDisks, [{ state: 'complete', error: null }]);
 });

@@ -1,7 +1,7 @@
 // Who holds which role, as everybody can hear it: each pulse says what its sender holds, and under which coordinator. This is whom
 // calls go to and what `status` shows, and it is what a new coordinator finds.
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
-import type { PeerId } from '../../lib/ids.ts';
+import type { BootId, PeerId } from '../../lib/ids.ts';
 import { compareTokens, type FencingToken, type Role } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 
@@ -21,6 +21,8 @@ export interface FormerHolder {
   readonly peer: PeerId;
   /** expired: it lives, and let go; be it that its coordinator had died, and renewed nothing. */
   readonly why: 'died' | 'left' | 'expired';
+  /** The process that was taken to have ended, if known. */
+  readonly bootId?: BootId | undefined;
 }
 
 export class Claims {
@@ -60,14 +62,21 @@ export class Claims {
 
   /** Its process has ended, so it holds nothing; of one that is only silent nobody can say so.
    *  @returns whether it held anything */
-  ended(peer: PeerId, why: 'died' | 'left'): boolean {
+  ended(peer: PeerId, why: 'died' | 'left', bootId?: BootId): boolean {
     let held = false;
     for (const [role, claimants] of this.#roles) {
       if (!claimants.delete(peer)) continue;
       held = true;
-      this.#former.set(role, { peer, why });
+      this.#former.set(role, { peer, why, bootId });
     }
     return held;
+  }
+
+  /** A firewall can make a running process look dead. Once it is heard again, it has only let its roles expire. */
+  revive(peer: PeerId, bootId: BootId): void {
+    for (const [role, former] of this.#former) {
+      if (former.why === 'died' && former.bootId === bootId) this.#former.set(role, { peer, why: 'expired' });
+    }
   }
 
   /** Who held the role last, when nobody does. */

@@ -327,6 +327,7 @@ export class Coordination {
     }
     if (isLate) return effects;
     if (before !== undefined && before.bootId !== bootId && this.#claims.ended(from, 'died')) effects.push({ kind: 'changed' });
+    if (before === undefined) this.#claims.revive(from, bootId);
     this.#pulses.set(from, { bootId, pulse, heardAt: now });
     const known = this.#offers.get(from);
     if (offer || known) this.#offers.set(from, { ...(offer ?? (known as Offerer)), ready: pulse.rank > 0 });
@@ -384,7 +385,7 @@ export class Coordination {
     const bootId = this.#pulses.get(peer)?.bootId;
     this.#pulses.delete(peer);
     this.#offers.delete(peer);
-    const held = why !== 'silent' && this.#claims.ended(peer, why);
+    const held = why !== 'silent' && this.#claims.ended(peer, why, bootId);
     const effects = this.#elect({ kind: 'gone', peer, why, now }, now);
     if (this.#grants) effects.push(...this.#grant(this.#grants.gone(peer, why, now), now));
     else if (why === 'died' && held && bootId !== undefined && this.coordinator !== null && this.#election.isOneOfFew) effects.push({ kind: 'send', to: this.coordinator, message: { kind: 'died', peer, boot: bootId } });

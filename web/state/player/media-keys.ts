@@ -1,5 +1,6 @@
 // Media keys and lock screen controls.
-import { effect } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
+import { provideAddress } from '../../api/browser-address.ts';
 import { urlOf } from '../../api/client.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { AudioFocus } from '../engine/audio-focus.ts';
@@ -21,6 +22,27 @@ function holdAudioFocus(): void {
   );
 }
 
+function showCurrentSong(mediaSession: MediaSession): void {
+  const cover = computed(() => current.value?.cover);
+  const coverAddress = signal<string | undefined>(undefined);
+
+  effect(() => {
+    if (cover.value == null) return void (coverAddress.value = undefined);
+    const path = urlOf('GET /api/covers/:id', { params: { id: cover.value }, query: { size: ARTWORK_PIXELS } });
+    return provideAddress(path, (address) => (coverAddress.value = address));
+  });
+
+  effect(() => {
+    const song = current.value;
+    if (song === undefined) return void (mediaSession.metadata = null);
+
+    const src = coverAddress.value;
+    const artwork = src === undefined ? [] : [{ src, sizes: `${ARTWORK_PIXELS}x${ARTWORK_PIXELS}` }];
+    const names = { title: titleOf(song), artist: artistOf(song), album: song.album };
+    mediaSession.metadata = new MediaMetadata({ ...names, artwork });
+  });
+}
+
 export function followMediaKeys(): void {
   const { mediaSession } = navigator;
   if (mediaSession === undefined) return;
@@ -35,18 +57,7 @@ export function followMediaKeys(): void {
     seekBy,
   };
   effect(() => setMediaActions(controls, isAudiobook(current.value), current.value?.isStation));
-  effect(() => {
-    const song = current.value;
-    if (song === undefined) return void (mediaSession.metadata = null);
-    const path =
-      song.cover == null
-        ? null
-        : urlOf('GET /api/covers/:id', { params: { id: song.cover }, query: { size: ARTWORK_PIXELS } });
-    const artwork =
-      path === null ? [] : [{ src: location.origin + path, sizes: `${ARTWORK_PIXELS}x${ARTWORK_PIXELS}` }];
-    const names = { title: titleOf(song), artist: artistOf(song), album: song.album };
-    mediaSession.metadata = new MediaMetadata({ ...names, artwork });
-  });
+  showCurrentSong(mediaSession);
   effect(() => {
     mediaSession.playbackState = current.value === undefined ? 'none' : isPlaying.value ? 'playing' : 'paused';
     const duration = (current.value?.durationMs ?? 0) / 1000;

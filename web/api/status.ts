@@ -2,10 +2,12 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { api } from './client.ts';
+import { withShownNames } from './computer-names.ts';
 import { changes } from './live.ts';
 import { oneAtATime } from './one-at-a-time.ts';
 import { hasAccess, refreshMachines, openSession } from './session.ts';
 
+/** Its computers have the names that the app shows, which may differ from their real ones. */
 export const status = signal<StatusJson | undefined>(undefined);
 
 export interface Computer {
@@ -44,7 +46,7 @@ export let statusAt = 0;
 export const refreshStatus = oneAtATime(async () => {
   const now = await api('GET /api/status');
   statusAt = Date.now();
-  status.value = now;
+  status.value = withShownNames(now);
 });
 const askMachines = oneAtATime(refreshMachines);
 

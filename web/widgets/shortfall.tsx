@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import type { ShortfallJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
+import { shownName } from '../api/computer-names.ts';
 import { size } from '../locales/format.ts';
 import { copies as words } from '../locales/later-texts.ts';
 import { ProtectedSongs } from './protection.tsx';
@@ -14,7 +15,7 @@ type Copies = NonNullable<StatusJson['copies']>;
 export const pendingCopies = ({ toDo, shortfall }: Copies): number => Math.max(0, toDo - (shortfall?.songs ?? 0));
 
 function remedy({ id, name, bytes, suggestedCacheBytes, isDiskTooSmall }: ShortfallJson['computers'][number]): string {
-  const computer = name || id.slice(0, 8);
+  const computer = shownName({ id, name });
   if (suggestedCacheBytes === null) return words.restartOlder(computer);
   return isDiskTooSmall
     ? words.largerDisk(computer, size(bytes))

@@ -1,5 +1,6 @@
 // Forgetting an offline computer, after showing what goes with it.
 import type { VNode } from 'preact';
+import { shownName } from '../../api/computer-names.ts';
 import { apiHere } from '../../api/client.ts';
 import { isAtOwnAddress } from '../../api/machines.ts';
 import { rooms } from '../../api/rooms.ts';
@@ -31,7 +32,7 @@ async function askToForget(peer: string, name: string): Promise<void> {
     act: () => apiHere('POST /api/forget', { body: { peer, successor } }).then(() => navigate('/house')),
     children: (
       <>
-        {resetsPasswords && <p>{successor ? replacement.resets(own.name, name) : words.resetsLost(name)}</p>}
+        {resetsPasswords && <p>{successor ? replacement.resets(shownName(own), name) : words.resetsLost(name)}</p>}
         <p>
           {words.copiesStay}{' '}
           <a href="/restore#computers" onClick={closeSheet}>
@@ -66,7 +67,7 @@ export function useAbsentComputers(): readonly Named[] | undefined {
     .value.value?.filter(
       ({ id, online, forgotten }) => !online && !forgotten && !rooms.value.some((room) => room.id === id),
     )
-    .map(({ id, name }) => ({ id, name: name || id.slice(0, 8) }));
+    .map(({ id, name }) => ({ id, name: shownName({ id, name }) }));
 }
 
 export function AbsentComputers(): VNode | null {

@@ -5,6 +5,7 @@ import { useLocation } from 'preact-iso';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { DevicesButton } from '../../widgets/devices/devices-button.tsx';
 import { EqualiserButton } from '../../widgets/player/equaliser-button.tsx';
+import { shownName } from '../../api/computer-names.ts';
 import { common, player as words, songMenu } from '../../locales/texts.ts';
 import { machines } from '../../api/machines.ts';
 import { computers, nameOf } from '../../api/status.ts';
@@ -47,12 +48,13 @@ function Safety({ song }: { readonly song: SongJson }) {
   if (!useIsDemo() || !isStreaming.value) return null;
   const [serving] = machines.value;
   const isOn = (id: string): boolean => computers.value.some((computer) => computer.id === id && computer.isOnline);
-  const others = song.providers.filter((id) => isOn(id) && nameOf(id) !== serving?.name).map(nameOf);
+  const others = song.providers.filter((id) => isOn(id) && id !== serving?.id).map(nameOf);
+  const servingName = serving ? shownName(serving) : '';
   return (
     <p class="line soft small">
       <span class="lit-window" />
       <span>
-        {others[0] === undefined ? words.onlyFrom(serving?.name ?? '') : words.alsoFrom(serving?.name ?? '', others[0])}
+        {others[0] === undefined ? words.onlyFrom(servingName) : words.alsoFrom(servingName, others[0])}
       </span>
     </p>
   );

@@ -1,6 +1,7 @@
 // The backup disks and lost computers whose music can be restored.
 import type { VNode } from 'preact';
 import type { ComputerJson } from '../../../lib/api/machines.ts';
+import { shownName } from '../../api/computer-names.ts';
 import { computerName } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
@@ -53,7 +54,7 @@ export function Disks({ from }: { readonly from: string | undefined }): VNode {
 }
 
 function computerRow({ id, name, files }: ComputerJson): VNode {
-  const shown = name || id.slice(0, 8);
+  const shown = shownName({ id, name });
   const restore = (): void => askWhereToRestore(shown, { machine: id });
   return <SourceRow key={id} name={shown} details={backups.files(files)} onRestore={restore} />;
 }

@@ -1,6 +1,7 @@
 // The list of hidden music, with buttons to unhide it.
 import type { HiddenJson } from '../../../lib/api/hidden.ts';
 import { entryFor } from '../../../lib/api/later-values.ts';
+import { shownName } from '../../api/computer-names.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
@@ -25,7 +26,7 @@ export function NeverPlayed() {
         {things.map(({ what, id, name }) => (
           <li key={id} class="setting">
             <span class="setting-text" dir="auto">
-              {name || (what === 'computer' ? id.slice(0, 8) : common.unknownTitle)}
+              {what === 'computer' ? shownName({ id, name }) : name || common.unknownTitle}
               <span class="soft small">{entryFor(words.hiddenKinds, what) ?? what}</span>
             </span>
             <Button onClick={() => void show(what, id)}>{words.playAgain}</Button>

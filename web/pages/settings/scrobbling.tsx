@@ -5,6 +5,7 @@ import { useEffect } from 'preact/hooks';
 import { SCROBBLE_SERVICES, SERVICE_TITLES, type ServiceName } from '../../../lib/api/scrobbling-names.ts';
 import type { ScrobblingJson } from '../../../lib/api/scrobbling.ts';
 import { entryFor } from '../../../lib/api/later-values.ts';
+import { shownName } from '../../api/computer-names.ts';
 import { api } from '../../api/client.ts';
 import { profile, session } from '../../api/session.ts';
 import { computerName } from '../../api/status.ts';
@@ -117,7 +118,7 @@ function Row(props: Props): VNode {
     <div class="setting wrap" role="group" aria-label={SERVICE_TITLES[service]}>
       <span class="setting-text">
         <b>{[SERVICE_TITLES[service], link?.user].filter(Boolean).join(' · ')}</b>
-        <span class="soft small">{link ? words.sends(link.computer.name, new URL(link.url).host) : words.off}</span>
+        <span class="soft small">{link ? words.sends(shownName(link.computer), new URL(link.url).host) : words.off}</span>
         {link && <span class="soft small">{words.counts(link.sent, link.waiting, link.skipped)}</span>}
         {link?.problem && <span class="small">{entryFor(words.problems, link.problem) ?? link.problem}</span>}
       </span>

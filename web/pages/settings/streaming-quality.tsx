@@ -1,6 +1,6 @@
 // The streaming quality setting of this browser.
 import type { VNode } from 'preact';
-import { machines } from '../../api/machines.ts';
+import { computerName } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Choice } from '../../components/forms/choice.tsx';
 import { BITRATES, QUALITIES, type Quality } from '../../state/engine/quality.ts';
@@ -22,7 +22,7 @@ export function StreamingQuality(): VNode {
       />
       {formats?.length === 0 && quality.value !== 'original' && (
         <p class="soft small" role="note">
-          {words.qualityNeedsFfmpeg(machines.value[0]?.name ?? '')}
+          {words.qualityNeedsFfmpeg(computerName())}
         </p>
       )}
     </>

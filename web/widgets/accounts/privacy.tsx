@@ -1,5 +1,6 @@
 // The switch for private listening, and the notices about the limits of anything private.
 import type { PrivacyJson } from '../../../lib/api/plays.ts';
+import { shownName } from '../../api/computer-names.ts';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -18,7 +19,7 @@ export const Warning = ({ text }: { readonly text: string }) => (
 );
 
 const namesOf = (computers: PrivacyJson['olderComputers']): string =>
-  computers.map(({ id, name }) => name || id.slice(0, 8)).join(', ');
+  computers.map(shownName).join(', ');
 
 /** Names the computers that still show private data to everyone. */
 export function ExposingComputers() {

@@ -1,5 +1,6 @@
 // The page survives the computer that served it, but a reload doesn't. This offers an address that works.
 import type { VNode } from 'preact';
+import { shownName } from '../../api/computer-names.ts';
 import { isConnected } from '../../api/connection.ts';
 import { isAtOwnAddress, machines, ownAddressState } from '../../api/machines.ts';
 import { showError } from '../../components/toast.tsx';
@@ -14,7 +15,7 @@ export function MovedBanner(): VNode | null {
     <div class="network-banner progress-banner" role="status">
       <strong>{words.title}</strong> {words.more}
       <button type="button" onClick={() => void moveTo(current.url).catch(showError)}>
-        {words.move(current.name)}
+        {words.move(shownName(current))}
       </button>
     </div>
   );

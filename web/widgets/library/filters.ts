@@ -1,6 +1,7 @@
 // The filters and options that several pages of the library have in their menu.
 import { useLocation } from 'preact-iso';
 import type { ComputerJson } from '../../../lib/api/machines.ts';
+import { shownName } from '../../api/computer-names.ts';
 import { isFromDownloads } from '../../api/offline.ts';
 import { isGuest } from '../../api/session.ts';
 import type { MenuItem } from '../../components/menu.tsx';
@@ -40,18 +41,16 @@ export const sortOption = (text: string, isChecked: boolean, act: () => void): M
   act,
 });
 
-const nameOf = ({ id, name }: ComputerJson): string => name || id.slice(0, 8);
-
 function computerFilter(computer: ComputerJson): MenuItem {
   const isChecked = computer.id === chosenComputer.value;
   const act = (): void => chooseComputer(isChecked ? '' : computer.id);
-  return { icon: 'computer', text: words.onlyFrom(nameOf(computer)), isChecked, act };
+  return { icon: 'computer', text: words.onlyFrom(shownName(computer)), isChecked, act };
 }
 
 const hideOption = (computer: ComputerJson): MenuItem => ({
   group: marks.hide.computer,
   icon: 'computer',
-  text: nameOf(computer),
+  text: shownName(computer),
   isChecked: hasHidden(computer.id),
   act: hideItem('computer', computer.id).act,
 });

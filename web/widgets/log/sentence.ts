@@ -1,5 +1,6 @@
 // Sentences about events, and the names that stand in them.
 import type { EventJson } from '../../../lib/api/log.ts';
+import { shownName } from '../../api/computer-names.ts';
 import { log as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { PARTY_PROFILE } from '../../../lib/typed-names.ts';
@@ -35,14 +36,17 @@ export const textIn = (event: EventJson | undefined, field: string): string | un
 const nameOr = (name: string | undefined, otherwise: string, href?: string): Part =>
   name === undefined || name === '' ? say(otherwise) : { name, href };
 
+const computerPart = (id: string | undefined, name: string | undefined): Part =>
+  nameOr(name && shownName({ id, name }), words.aComputer);
+
 export const isSame = (values: readonly unknown[]): boolean => new Set(values).size === 1;
 
 /** Name of the person who did it; undefined if the event does not say. */
 export const personOf = (event: EventJson): string | undefined => event.names?.['profile'] ?? textIn(event, 'profile');
 
 /** For events that tell where they happened, but not who it was. */
-export const somebodyAt = ({ name }: EventJson): Part =>
-  say(words.somebody, { machine: nameOr(name, words.aComputer) });
+export const somebodyAt = ({ origin, name }: EventJson): Part =>
+  say(words.somebody, { machine: computerPart(origin, name) });
 
 export function who(event: EventJson): Part {
   const name = personOf(event);
@@ -54,7 +58,8 @@ export const nameIn = (event: EventJson, field: string, otherwise: string): Part
   nameOr(textIn(event, field), otherwise);
 
 /** Machine whose id is in a field. */
-export const machineIn = (event: EventJson, field: string): Part => nameOr(event.names?.[field], words.aComputer);
+export const machineIn = (event: EventJson, field: string): Part =>
+  computerPart(textIn(event, field), event.names?.[field]);
 
 /** '<song>', '4 songs of <album>' or '12 songs'. */
 export function songsIn(group: Group): Part {

@@ -1,5 +1,6 @@
 // Names the other devices that are playing. The demo also names the computer that the song comes from.
 import { computed, effect, signal } from '@preact/signals';
+import { shownName } from '../../api/computer-names.ts';
 import { isConnected } from '../../api/connection.ts';
 import { isStored } from '../../api/offline.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -58,8 +59,8 @@ const Machine = () => (
   <a class={`source cut ${told.value === null ? '' : 'is-new'}`} href="/house">
     <span class="lit-window" />
     <span class="cut">
-      {told.value === null ? words.from : `${words.wentOff(told.value.from.name)}, ${words.nowFrom}`}{' '}
-      <b dir="auto">{machines.value[0]?.name}</b>
+      {told.value === null ? words.from : `${words.wentOff(shownName(told.value.from))}, ${words.nowFrom}`}{' '}
+      <b dir="auto">{machines.value[0] && shownName(machines.value[0])}</b>
     </span>
   </a>
 );
@@ -74,7 +75,7 @@ export const NewSource = ({ isDemo }: { readonly isDemo: boolean }) =>
     isDemo &&
     told.value && (
       <span class="new-source small cut slim">
-        {words.nowFrom} {told.value.to.name}: {words.wentOff(told.value.from.name)}
+        {words.nowFrom} {shownName(told.value.to)}: {words.wentOff(shownName(told.value.from))}
       </span>
     )
   );
@@ -82,6 +83,6 @@ export const NewSource = ({ isDemo }: { readonly isDemo: boolean }) =>
 /** Announces a failover to screen readers. */
 export const SourceAnnouncement = () => (
   <span class="unseen" role="status">
-    {told.value && `${words.wentOff(told.value.from.name)}, ${words.nowFrom} ${told.value.to.name}`}
+    {told.value && `${words.wentOff(shownName(told.value.from))}, ${words.nowFrom} ${shownName(told.value.to)}`}
   </span>
 );

@@ -1,6 +1,7 @@
 // The web app's text for each kind of problem.
 import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import type { Problem, ProblemKind } from '../../../lib/problems/kinds.ts';
+import { shownName } from '../../api/computer-names.ts';
 import { date, moment, size } from '../../locales/format.ts';
 import { attention as words, backupDisks, networkTrouble, restore, unreachable } from '../../locales/later-texts.ts';
 import { access } from '../../locales/texts.ts';
@@ -73,9 +74,9 @@ const TEXTS: { readonly [K in ProblemKind]: (problem: Problem<K>) => Sentences }
     networkTrouble.trouble(computer.name),
     networkTrouble.causes[finding.id as keyof typeof networkTrouble.causes],
   ],
-  unreachable: ({ computer, member: { name, viaName } }) => [
+  unreachable: ({ computer, member: { name, via, viaName } }) => [
     unreachable.cannotReach({ here: computer.name, name, tunnel: '' }),
-    unreachable.connected(name, viaName),
+    unreachable.connected(name, shownName({ id: via, name: viaName })),
   ],
   'sync-failing': ({ computer, other }) => [words.syncFailing(computer.name, other.name)],
   'other-version': ({ other }) => [words.otherVersion(other.name || other.address)],

@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { ScanJson } from '../../../lib/api/scans.ts';
+import { shownName } from '../../api/computer-names.ts';
 import { roughDuration } from '../../../lib/text/rough-duration.ts';
 import { number } from '../../locales/format.ts';
 import { scanNotice as words } from '../../locales/later-texts.ts';
@@ -27,7 +28,7 @@ export function ScanList({ scans: shown }: { readonly scans: readonly ScanJson[]
         <div key={scan.computer}>
           <p role="status">
             {i === 0 && <strong>{words.incomplete} </strong>}
-            {words.reason[scan.online ? scan.disk : 'offline'](scan.name)}
+            {words.reason[scan.online ? scan.disk : 'offline'](shownName({ id: scan.computer, name: scan.name }))}
           </p>
           <p class="scan-progress soft small cut">{describeProgress(scan)}</p>
         </div>

@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { ReplacementJson } from '../../../lib/api/replacement.ts';
 import { apiHere } from '../../api/client.ts';
+import { shownName } from '../../api/computer-names.ts';
 import { session } from '../../api/session.ts';
 import { computerName } from '../../api/status.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
@@ -87,8 +88,9 @@ export function Replacement(): VNode | null {
     poll();
     return pollWhileVisible(poll, POLL_MS);
   }, []);
-  const old = latest.value;
-  if (old === null) return null;
+  if (latest.value === null) return null;
+
+  const old = { ...latest.value, name: shownName({ id: latest.value.peer, name: latest.value.name }) };
   return (
     <div class="setting-note replacement">{old.state === 'asking' ? <Question {...old} /> : <Progress {...old} />}</div>
   );

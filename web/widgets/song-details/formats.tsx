@@ -1,6 +1,7 @@
 // The encodings of a song, and the computers that have each of them.
 import type { ComputerJson } from '../../../lib/api/machines.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { shownName } from '../../api/computer-names.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { showError } from '../../components/toast.tsx';
@@ -25,7 +26,7 @@ function Format({ song, computers }: { readonly song: SongJson; readonly compute
   const codec = song.sourceCodec ?? song.codec;
   const names = computers
     .filter(({ id }) => song.providers.includes(id))
-    .map(({ id, name, online }) => (online ? name || id.slice(0, 8) : words.offline(name || id.slice(0, 8))));
+    .map(({ id, name, online }) => (online ? shownName({ id, name }) : words.offline(shownName({ id, name }))));
   return (
     <li class="line">
       <div>

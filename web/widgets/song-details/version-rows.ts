@@ -2,6 +2,7 @@
 import type { AlbumJson } from '../../../lib/api/library.ts';
 import type { ComputerJson } from '../../../lib/api/machines.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { shownName } from '../../api/computer-names.ts';
 import { withVersion } from '../../components/names.ts';
 import { clock, date, size, timeOfDay } from '../../locales/format.ts';
 import { songDetails, albumPage as words } from '../../locales/later-texts.ts';
@@ -10,7 +11,7 @@ import type { DescribedRow } from './distinct-rows.ts';
 import { formatOf } from './formats.tsx';
 
 function storedOn(ids: readonly (string | null)[], computers: readonly ComputerJson[]): string {
-  const names = computers.filter(({ id }) => ids.includes(id)).map(({ id, name }) => name || id.slice(0, 8));
+  const names = computers.filter(({ id }) => ids.includes(id)).map(shownName);
   return names.length > 0 ? songDetails.storedOn(names.join(', ')) : '';
 }
 

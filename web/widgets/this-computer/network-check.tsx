@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Output } from '../../../lib/api/request.ts';
+import { shownName } from '../../api/computer-names.ts';
 import { apiHere } from '../../api/client.ts';
 import { computers } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
@@ -36,7 +37,7 @@ function NetworkCheck(): VNode {
         </div>
       ))}
       {result?.computers.map(({ id, name, answers }) => (
-        <p key={id}>{(answers ? words.responds : words.silent)(name || id.slice(0, 8))}</p>
+        <p key={id}>{(answers ? words.responds : words.silent)(shownName({ id, name }))}</p>
       ))}
       {result && <Button onClick={() => save(result.report)}>{words.saveReport}</Button>}
     </Sheet>

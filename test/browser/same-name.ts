@@ -1,0 +1,33 @@
+// Two computers that have the same name, as two Raspberry Pis do out of the box.
+import { settled } from '../fixtures/settled.ts';
+import { addAlbums, knowsSongs, machineWith, SALT, WINDOW } from './app-parts/house.ts';
+import { home, startPeerOf } from '../fixtures/whole-peer.ts';
+import { appTest } from './app-parts/app-test.ts';
+import { visit } from './app-parts/visitor.ts';
+
+appTest('only computers that share a name are shown with the start of their IDs', async (t, watch) => {
+  const first = await machineWith(t, [WINDOW], { name: 'raspberrypi' });
+  const where = await home(t);
+  await addAlbums(where, [{ ...SALT, songs: { 'Low Tide': 5 } }]);
+  const second = await startPeerOf(t, where, { name: 'raspberrypi' });
+  const attic = await startPeerOf(t, await home(t), { name: 'attic' });
+  await knowsSongs(first, 4);
+  await settled(first, second, attic);
+  const names = [first, second].map(({ core }) => `raspberrypi (${core.id.slice(0, 4)})`).sort();
+
+  const page = await watch.open();
+  await visit(page, `${first.httpUrl}/house`, 'Anna');
+  const windows = page.locator('.window-name');
+  await windows.nth(2).waitFor();
+  t.strictSame((await windows.allTextContents()).sort(), ['attic', ...names]);
+  await page.screenshot({ path: '/tmp/web-same1.png' }); await page.setViewportSize({ width: 360, height: 740 }); await page.waitForTimeout(400); await page.screenshot({ path: '/tmp/web-same2.png' }); // SHOT
+
+  await page.goto(`${first.httpUrl}/albums`);
+  await page.getByRole('button', { name: 'Sort and filter' }).click();
+  const filters = page.getByText(/^Only from /);
+  await filters.nth(1).waitFor();
+  t.strictSame(
+    (await filters.allTextContents()).sort(),
+    names.map((name) => `Only from ${name}`),
+  );
+});

@@ -4,6 +4,7 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { api } from './client.ts';
 import { withShownNames } from './computer-names.ts';
 import { changes } from './live.ts';
+import { sleepingComputers } from './machines.ts';
 import { oneAtATime } from './one-at-a-time.ts';
 import { hasAccess, refreshMachines, openSession } from './session.ts';
 
@@ -53,6 +54,13 @@ const askMachines = oneAtATime(refreshMachines);
 effect(() => {
   for (const kind of ['members', 'network', 'scan', 'catalog', 'cache'] as const) void changes[kind].value;
   if (hasAccess.value) refreshStatus();
+});
+
+effect(() => {
+  // The shared address passes to a computer that is awake, and a page that is logged out hears of no return.
+  const mustKeepChecking = status.value?.gatewayName === location.hostname || !hasAccess.value;
+  const offline = computers.value.filter(({ isOnline }) => !isOnline).map(({ id }) => id);
+  sleepingComputers.value = mustKeepChecking ? [] : offline;
 });
 
 /** Reloads the session, which shows the login page if the network was made private. */

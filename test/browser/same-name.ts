@@ -1,8 +1,8 @@
 // Two computers that have the same name, as two Raspberry Pis do out of the box.
 import { settled } from '../fixtures/settled.ts';
-import { addAlbums, knowsSongs, machineWith, SALT, WINDOW } from './app-parts/house.ts';
 import { home, startPeerOf } from '../fixtures/whole-peer.ts';
 import { appTest } from './app-parts/app-test.ts';
+import { addAlbums, knowsSongs, machineWith, SALT, WINDOW } from './app-parts/house.ts';
 import { visit } from './app-parts/visitor.ts';
 
 appTest('only computers that share a name are shown with the start of their IDs', async (t, watch) => {
@@ -20,7 +20,6 @@ appTest('only computers that share a name are shown with the start of their IDs'
   const windows = page.locator('.window-name');
   await windows.nth(2).waitFor();
   t.strictSame((await windows.allTextContents()).sort(), ['attic', ...names]);
-  await page.screenshot({ path: '/tmp/web-same1.png' }); await page.setViewportSize({ width: 360, height: 740 }); await page.waitForTimeout(400); await page.screenshot({ path: '/tmp/web-same2.png' }); // SHOT
 
   await page.goto(`${first.httpUrl}/albums`);
   await page.getByRole('button', { name: 'Sort and filter' }).click();

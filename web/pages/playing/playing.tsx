@@ -53,9 +53,7 @@ function Safety({ song }: { readonly song: SongJson }) {
   return (
     <p class="line soft small">
       <span class="lit-window" />
-      <span>
-        {others[0] === undefined ? words.onlyFrom(servingName) : words.alsoFrom(servingName, others[0])}
-      </span>
+      <span>{others[0] === undefined ? words.onlyFrom(servingName) : words.alsoFrom(servingName, others[0])}</span>
     </p>
   );
 }

@@ -118,7 +118,9 @@ function Row(props: Props): VNode {
     <div class="setting wrap" role="group" aria-label={SERVICE_TITLES[service]}>
       <span class="setting-text">
         <b>{[SERVICE_TITLES[service], link?.user].filter(Boolean).join(' · ')}</b>
-        <span class="soft small">{link ? words.sends(shownName(link.computer), new URL(link.url).host) : words.off}</span>
+        <span class="soft small">
+          {link ? words.sends(shownName(link.computer), new URL(link.url).host) : words.off}
+        </span>
         {link && <span class="soft small">{words.counts(link.sent, link.waiting, link.skipped)}</span>}
         {link?.problem && <span class="small">{entryFor(words.problems, link.problem) ?? link.problem}</span>}
       </span>

@@ -18,8 +18,7 @@ export const Warning = ({ text }: { readonly text: string }) => (
   </p>
 );
 
-const namesOf = (computers: PrivacyJson['olderComputers']): string =>
-  computers.map(shownName).join(', ');
+const namesOf = (computers: PrivacyJson['olderComputers']): string => computers.map(shownName).join(', ');
 
 /** Names the computers that still show private data to everyone. */
 export function ExposingComputers() {

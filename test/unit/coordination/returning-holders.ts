@@ -7,6 +7,7 @@ import type { Role } from '../../../lib/protocol/roles.ts';
 import { Claims } from '../../../peer/coordination/claims.ts';
 import type { Offerer } from '../../../peer/coordination/assignment.ts';
 import { type GrantEffect, Grants, type HeardPulse } from '../../../peer/coordination/grants.ts';
+import { SUBJECTS } from '../../sim/subjects.ts';
 
 const [SELF, ONE, TWO] = ['c', 'a', 'b'].map((letter) => letter.repeat(32)) as [PeerId, PeerId, PeerId];
 const bootOf = (letter: string): BootId => letter.repeat(32) as BootId;
@@ -68,4 +69,10 @@ t.test('whose lease ran out when its coordinator fell silent has its role again,
   const offers = new Map([ONE, TWO].map((peer): [PeerId, Offerer] => [peer, { roles: ['gateway'], load: peer === TWO ? 1 : 0, stability: 0, apps: true, ready: true }]));
   const grants = new Grants({ self: ONE, term: 2, claims, offers, pulses, now: 70_100 });
   t.match(grants.start(70_100).filter(({ kind }) => kind === 'granted'), [{ role: 'gateway', from: TWO, to: TWO, why: 'expired' }]);
+});
+
+t.test('a holder that a firewall made look dead gets its role back from a coordinator that has slept', async (t) => {
+  const { draw, play } = SUBJECTS.coordination;
+  const seed = 2_028_195;
+  t.equal(play(draw(seed, 'elect-firewalls'), { seed }).violation, null);
 });

@@ -82,6 +82,8 @@ function components(): Check {
   };
 }
 
+const losesAnything = ({ scenario: { network } }: Place): boolean => network.loss > 0 || network.multicastLoss > 0 || network.joins !== null;
+
 function isTooLossy({ scenario: { network, peers } }: Place): boolean {
   return network.loss > (peers < FEW ? LOSS_AMONG_FEW : LOSS) || network.bursts !== null;
 }
@@ -212,7 +214,7 @@ function highest(): Check {
     },
     told: (machine, told, world) => {
       const fact = told as CoordinationFact;
-      if (fact.kind !== 'news' || fact.news.kind !== 'coordinator' || world.phase !== 'eventful' || world.scenario.network.loss > 0 || world.scenario.network.lateMs > PUNCTUAL_MS || isTooLossy(world)) return null;
+      if (fact.kind !== 'news' || fact.news.kind !== 'coordinator' || world.phase !== 'eventful' || losesAnything(world) || world.scenario.network.lateMs > PUNCTUAL_MS || isTooLossy(world)) return null;
       if (fact.news.coordinator !== peerOf(machine).self || fact.news.reason !== 'silent') return null;
       const since = world.scheduler.now - UNDISTURBED_MS;
       const calm = world.running.filter((one) => one !== machine && stability.machineSince(one.host, world) <= since && !one.isStopping && !one.isPaused && !one.disk.hasFailed);

@@ -200,9 +200,10 @@ export class CoordinatingPeer implements SimPeer {
     if (member && host !== undefined) this.#links.knock(peer, member.bootId, host);
   }
 
-  /** Whether it counts this very process as online. */
-  knows(other: CoordinatingPeer): boolean {
-    return this.#isHere(other.self) && this.membership.members.get(other.self)?.bootId === other.boot;
+  /** Whether that very process has asked for unicast, because it doesn't hear this one's multicast. */
+  sendsUnicastTo(other: CoordinatingPeer): boolean {
+    const member = this.membership.members.get(other.self);
+    return member?.bootId === other.boot && isHere(member) && wantsUnicast(this.membership, member, this.#env.now());
   }
 
   #isHere(peer: PeerId): boolean {

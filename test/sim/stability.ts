@@ -14,14 +14,13 @@ function stateOf({ machines, network }: Place, host: Host): string {
   return `${peer !== null} ${isPaused} ${isStopping} ${pauses} ${boots} ${network.datagrams.isStormy(host)}`;
 }
 
-/** Two that don't know of each other can only meet by multicast. A real peer also dials the addresses that it remembers,
- *  which test/integration/transport/sleeping-computer.ts covers. */
-function canMeet({ machines, network: { datagrams } }: Place, one: Host, other: Host): boolean {
-  if (!datagrams.isJoinForgotten(one) || !datagrams.isJoinForgotten(other)) return true;
+/** While the switch has forgotten a host's join, that host only hears those that have begun to send to it by unicast. */
+function isHeard({ machines, network }: Place, from: Host, to: Host): boolean {
+  if (!network.paths.isOpen(from, to)) return false;
+  if (!network.datagrams.isJoinForgotten(to)) return true;
 
-  const [first, second] = [machines[one]?.peer, machines[other]?.peer];
-  if (!first || !second) return true;
-  return first.knows(second) && second.knows(first);
+  const [sender, receiver] = [machines[from]?.peer, machines[to]?.peer];
+  return !sender || !receiver || sender.sendsUnicastTo(receiver);
 }
 
 export class Stability {
@@ -39,7 +38,7 @@ export class Stability {
       const known = this.#machines[host];
       if (known?.state !== state) this.#machines[host] = { state, since: now };
       for (let other = 0; other < host; other++) {
-        const open = world.network.paths.isOpen(host, other) && world.network.paths.isOpen(other, host) && canMeet(world, host, other);
+        const open = isHeard(world, host, other) && isHeard(world, other, host);
         const name = host * world.machines.length + other;
         if (this.#ways.get(name)?.open !== open) this.#ways.set(name, { open, since: now });
       }

@@ -1,6 +1,6 @@
 // Turns an error into a sentence for the user.
 import { ApiError, isNotDownloaded } from '../api/client.ts';
-import { NoResponseError } from '../api/machines.ts';
+import { NoResponseError, OwnComputerOfflineError } from '../api/machines.ts';
 import { common } from '../locales/texts.ts';
 import { errorText } from '../locales/error-text.ts';
 
@@ -11,5 +11,6 @@ export function errorMessage(error: unknown): string {
   if (error instanceof ExplainedError) return error.message;
   if (isNotDownloaded(error)) return common.notDownloadedMore;
   if (error instanceof ApiError) return errorText(error);
+  if (error instanceof OwnComputerOfflineError) return common.ownComputerOffline;
   return error instanceof NoResponseError ? common.nobodyAnswered : common.wentWrong;
 }

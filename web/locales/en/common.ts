@@ -50,6 +50,7 @@ export const common = {
   tryAgain: 'Try again',
   wentWrong: 'Something went wrong. Try reloading the page.',
   didNotCome: 'Couldn’t load this page',
+  ownComputerOffline: 'Can’t reach the computer at this address. Check that it is on, and that you are at home.',
   nobodyAnswered: 'Can’t reach any of your computers. Check that this device is on your home Wi-Fi.',
   needsComputer: 'This needs one of your computers. Connect to your home Wi-Fi.',
   noneDownloaded: 'Nothing downloaded here',

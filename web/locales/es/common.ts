@@ -48,6 +48,8 @@ export const common: Texts['common'] = {
   tryAgain: 'Reintentar',
   wentWrong: 'Algo ha salido mal. Prueba a recargar la página.',
   didNotCome: 'No se ha podido cargar la página',
+  ownComputerOffline:
+    'No se puede conectar con el ordenador de esta dirección. Comprueba que está encendido y que estás en casa.',
   nobodyAnswered:
     'No se puede conectar con ningún ordenador. Comprueba que este dispositivo está conectado al wifi de casa.',
   needsComputer: 'Para esto hace falta uno de tus ordenadores. Conéctate al wifi de casa.',

@@ -1,5 +1,6 @@
 // A simulated peer without music: the real machines of membership, boot verification and coordination, and the little that is
 // around them on a real machine: datagrams (letters.ts), streams (links.ts), and a term on a disk.
+import { wantsUnicast } from '../../discovery/beats.ts';
 import { type Beat as MembershipBeat, createMembership, type Effect as MembershipEffect, isHere, type Input as MembershipInput, type Membership, step as stepMembership } from '../../discovery/membership.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import type { Pace } from '../../lib/pace.ts';

@@ -91,7 +91,8 @@ export interface CoordinationOptions {
 const SENDS: ReadonlySet<CoordinationEffect['kind']> = new Set(['persist', 'multicast', 'send', 'pulseTo', 'speak', 'quick', 'wake']);
 const sendsFirst = (effects: readonly CoordinationEffect[]): CoordinationEffect[] => [...effects.filter(({ kind }) => SENDS.has(kind)), ...effects.filter(({ kind }) => !SENDS.has(kind))];
 
-/** Coordination has work to do after these inputs, or if it has these effects. The others also occur at rest. */
+/** Coordination has work to do after these inputs, or if it has these effects. The others also occur at rest.
+ *  A doubt isn't among them, because lost multicast raises doubts, and a member that is really gone wakes the house. */
 const WAKING_INPUTS: Partial<Record<CoordinationInput['kind'], WakeReason>> = {
   message: 'election',
   failed: 'election',
@@ -103,7 +104,6 @@ const WAKING_INPUTS: Partial<Record<CoordinationInput['kind'], WakeReason>> = {
 const WAKING_EFFECTS: ReadonlySet<CoordinationEffect['kind']> = new Set([
   'multicast',
   'send',
-  'doubt',
   'hold',
   'drop',
   'persist',

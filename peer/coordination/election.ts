@@ -131,8 +131,8 @@ export class Election {
   constructor({ self, random, stored }: ElectionOptions) {
     this.self = self;
     this.#random = random;
-    // nothing could be claimed above the end of the range
-    this.#stored = stored.term < TERM_MAX ? stored : { term: 0, coordinator: null };
+    // Only damage leads this close to the end of the range, where the next few claims would run out of it.
+    this.#stored = stored.term < TERM_MAX - TERM_LEAP_MAX ? stored : { term: 0, coordinator: null };
     this.#greatest = this.#stored;
   }
 

@@ -6,6 +6,7 @@ import type { BootId, PeerId } from '../../../lib/ids.ts';
 import { seededRandom } from '../../../lib/random.ts';
 import { Coordination, type CoordinationEffect, type CoordinationNews } from '../../../peer/coordination/coordination.ts';
 import { NO_PULSE } from '../../sim/pulse.ts';
+import { SUBJECTS } from '../../sim/subjects.ts';
 
 const idOf = (letter: string): PeerId => letter.repeat(32) as PeerId;
 const INSANE_TERM = 2 ** 40;
@@ -136,4 +137,10 @@ t.test('a coordinator that restarted while this peer slept is not taken for dead
   told.pulse('b', 'c', 2, 30_005);
   told.peer.step({ kind: 'gone', peer: idOf('c'), why: 'died', now: 30_010 });
   t.same([told.peer.coordinator, told.peer.term], [idOf('c'), 2]);
+});
+
+t.test('a damaged term at the end of the range leaves room for later claims', async (t) => {
+  const { draw, play } = SUBJECTS.coordination;
+  const seed = 2_036_086;
+  t.equal(play(draw(seed, 'pace-everything'), { seed }).violation, null);
 });

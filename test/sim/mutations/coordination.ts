@@ -51,6 +51,7 @@ const MUTATIONS: readonly Hunt[] = [
   {
     name: 'regrant-at-once',
     seeds: 60,
+    family: 'elect-pauses',
     why: 'The role of a holder that is only silent is granted to another before its lease can have run out.',
     patches: [
       { file: GRANTS, find: 'freeAt: proven ? now : slot.heldUntil + CLOCKS_APART_MS', replace: 'freeAt: now' },
@@ -150,6 +151,7 @@ const MUTATIONS: readonly Hunt[] = [
   {
     name: 'takeover-adopts-nobody',
     seeds: 60,
+    family: 'elect-pauses',
     why: 'A new coordinator has the holders let go, and grants anew: a takeover moves the music.',
     patches: [{ file: GRANTS, find: 'if (!slot && follows && claim.number === 0 &&', replace: 'if (!slot && !follows && claim.number === 0 &&' }],
   },

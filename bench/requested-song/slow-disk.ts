@@ -9,7 +9,7 @@ import { readBytes } from '../scale/usage.ts';
 
 export interface SlowDisk {
   readonly path: string;
-  /** What the disk has delivered so far, including the kernel's read-ahead. */
+  /** The bytes that the disk has delivered so far, including the kernel's read-ahead. */
   deliveredBytes(): number;
   unmount(): Promise<void>;
 }

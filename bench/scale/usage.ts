@@ -41,7 +41,7 @@ export const cpuMs = (process: Measured): number =>
 
 export const privateMiB = (process: Measured): number => total(process, 'status', field('RssAnon')) / 1_024;
 
-/** What the process has read, whether from a disk or from the page cache. */
+/** The bytes that the process has read, whether from a disk or from the page cache. */
 export const readBytes = (process: Measured): number => total(process, 'io', field('rchar'));
 
 export const writtenBytes = (process: Measured): number => total(process, 'io', field('write_bytes'));

@@ -1,4 +1,4 @@
-// Where an album stands among those of its year.
+// The release day, which orders the albums of one year.
 
 export interface ReleaseDates {
   /** 'YYYY[-MM[-DD]]', like the other. */

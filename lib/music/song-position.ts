@@ -1,4 +1,4 @@
-// Where a song stands in its album, for clients that sort songs themselves. The computers decide that order.
+// A song's position in its album, for clients that sort songs themselves. The computers decide that order.
 import type { SongJson } from '../api/songs.ts';
 import { splitDisc } from './names.ts';
 

@@ -145,7 +145,7 @@ export class LibraryRestore implements RestoreSource {
     const target = this.#target(root);
     const open = (): Contents => readers.files.open({ file, start: 0, end: sizeOf(file), isUncached: true, signal });
 
-    // Where stored names are used, nothing was reserved for a song that turns out to have none.
+    // A restore that uses stored names has reserved no path for a song that turns out to have none.
     const isUnreserved = this.#options.destinationsOf !== undefined && !name;
     const found = task.exists ? task : await target.findEarlier(isUnreserved ? task.others : [], file);
     const place = found ?? (await target.put(name?.path ?? task.path, file, { open, changedMs }));

@@ -1,4 +1,4 @@
-// What the registers say about where an entry's files lie. Several computers may have one file, each in its own folder
+// The locations of an entry's files, from the registers. Several computers may have one file, each in its own folder
 // and under its own name, and releases up to 0.8 describe it without the numbers in that name.
 import type { FileDescription } from '../../lib/music/song.ts';
 import { hashOf } from './names.ts';

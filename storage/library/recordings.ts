@@ -202,7 +202,7 @@ export class Recordings {
     return { id: isUnambiguous ? song.id : song.stableId, madeFor: song.stableId };
   }
 
-  /** Where to store an edit so that it reaches all encodings of a track. */
+  /** The targets under which to store an edit, so that it reaches all encodings of a track. */
   correctionTargets(id: SongId): CorrectionTarget[] {
     const ids = this.hasLookAlikes(id) ? [id, ...this.versionsOf(id)] : [id];
     return ids.map((each) => this.correctionTarget(each));

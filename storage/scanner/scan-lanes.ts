@@ -23,7 +23,7 @@ const READ_AHEAD_FILES = 16;
 const READ_AHEAD_TURNS = 3;
 const EMPTY = { filesDone: 0, filesTotal: 0, bytesDone: 0, bytesTotal: 0 };
 
-/** What a search waits for: the best matching file, or its whole folder. */
+/** A search can wait for nothing, for the best matching file, or for its whole folder. */
 export const SCAN_WAITS = ['nothing', 'file', 'folder'] as const;
 export type ScanWait = (typeof SCAN_WAITS)[number];
 

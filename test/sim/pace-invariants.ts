@@ -1,4 +1,4 @@
-// What has to hold of a healthy house that changes pace: one without faults, on a network that loses little unicast.
+// The invariants of a healthy house that changes pace: one without faults, on a network that loses little unicast.
 import type { Millis } from '../../lib/time.ts';
 import type { CoordinatingPeer, CoordinationFact } from './coordinating-peer.ts';
 import type { Invariant, World } from './world.ts';

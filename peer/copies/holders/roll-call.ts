@@ -35,7 +35,7 @@ const ROLL_CALL_REQUESTS = {
 export interface Roll {
   /** The computers that didn't answer. */
   readonly silent: ReadonlySet<PeerId>;
-  /** Those with a backup disk that is slow or gone. The library doesn't say which of their copies are on it. */
+  /** Computers whose backup disk is slow or gone. The library doesn't say which of their copies are on it. */
   readonly unsure: ReadonlySet<PeerId>;
 }
 

@@ -15,7 +15,7 @@ import type { Call } from './endpoint.ts';
 export interface Archive {
   readonly name: string;
   readonly songs: readonly SongJson[];
-  /** What each file name starts with. Positions are also used if the track numbers don't give the order. */
+  /** Each file name's prefix. Positions are also used if the track numbers don't give the order. */
   readonly numbering: 'position' | 'track';
 }
 

@@ -1,4 +1,4 @@
-// Apps queue plays, likes, ratings, bookmarks and deletions while they are offline. Some retry a refused call for ever,
+// Apps queue plays, likes, ratings, bookmarks and deletions while they are offline. Some retry a refused call forever,
 // and send nothing that comes after it. So such a call succeeds even if its song, album or playlist has gone.
 import { PeerError } from '../../../lib/errors.ts';
 import { REFUSAL, Refusal } from './response.ts';

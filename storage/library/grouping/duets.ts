@@ -14,7 +14,7 @@ const BETWEEN_PARTNERS = /\s*[,;/]\s*|\s+(?:[&+×x]|and|with|vs\.?)\s+/gi;
 /** Bounds the work for a credit that lists a whole orchestra. */
 const PARTNERS_MAX = 8;
 
-/** Who may be the first artist in a name, the shortest first: "Earth", "Earth, Wind" and "Earth, Wind & Fire". */
+/** The possible first artists in a name, shortest first: "Earth", "Earth, Wind" and "Earth, Wind & Fire". */
 function leadsIn({ credit: { text }, namesAlbumArtist }: AlbumVote): string[] {
   const joints = namesAlbumArtist ? [] : [...text.matchAll(BETWEEN_PARTNERS)].slice(0, PARTNERS_MAX);
   return [...joints.map(({ index }) => text.slice(0, index)), text].filter((name) => name !== '');

@@ -79,7 +79,7 @@ export class Grouping {
     this.#credit(song, credit);
   }
 
-  /** Undoes the joins among the albums of one name and year, and makes them anew. @returns the number of entries */
+  /** Undoes the joins among the albums of one name and year, and makes them again. @returns the number of entries */
   #joinFolders(albumAndYear: number): number {
     for (const song of this.#table.having('joinedAlbum', albumAndYear))
       this.#setFolderCredit(song, song.cell(COLUMN.folderCredit));

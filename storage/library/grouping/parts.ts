@@ -27,7 +27,7 @@ export const areMergedByHand = (a: Row, b: Row): boolean =>
   areMergedSongs(a, b) ||
   (isInMergedAlbum(a) && isInMergedAlbum(b) && a.cell(COLUMN.fileAlbum) !== b.cell(COLUMN.fileAlbum));
 
-/** What tells one part from the others; empty if nothing does. */
+/** The name that tells one part from the others; empty if there is none. */
 export function partNameOf(song: Row): string {
   const numbers = numbersOf(song);
   return numbers.length === 0 ? '' : `${discOf(song)} ${numbers.join()}`;
@@ -76,7 +76,7 @@ function hasSecondRip(songs: readonly Row[]): boolean {
   const doTracksDiffer =
     tracks.length > 1 && isRare(mostEqualLengths(tracks)) && titles.every(({ length }) => isRare(length));
 
-  // Where the numbers start again for each part of a book, an equal length is a coincidence.
+  // If the numbers start again for each part of a book, an equal length is a coincidence.
   const repeated = places.filter(({ length }) => length > 1);
   const agreeing = repeated.filter(([first, ...others]) => others.some((other) => areSameTrack(first, other)));
 

@@ -4,7 +4,7 @@ import type { Library } from '../library.ts';
 import { type Findable, matching } from '../matching.ts';
 import { respeller } from './respell.ts';
 
-/** What has the words as typed, then what has them with a space more or less. Typos only count if nothing else does. */
+/** Finds exact matches, then those that differ by a space. Typos only count if nothing else matches. */
 export function findNamed<T extends Findable>(things: readonly T[], query: string, library: Library): readonly T[] {
   const find = (words: string): readonly T[] => matching(things, words, library.version);
 

@@ -32,7 +32,7 @@ function textIn(value: string | undefined, isPlaceholder: (text: string) => bool
 const isUnknownAlbum = (name: string): boolean =>
   UNKNOWN_ALBUM.has(keyBeforeBrackets(name)) || /^unknown title$/i.test(name);
 
-/** What rippers call the image of any CD. */
+/** The default names that rippers give to a CD image. */
 const NAMELESS_IMAGE = /^(?:(?:cd ?)?image|range|audio ?cd|unknown(?: title| album.*)?)$/i;
 
 /** The album's name where neither the sheet nor the tags have one. The title of a whole disc is that of its album. */

@@ -20,7 +20,7 @@ const DISC_NUMBER = /(?:[ .#_-]| - )?(\d{1,2})(?!\d)/.source;
 const PART_WORDS = 'part|teil|partie|parte|deel';
 /** The folder of one disc of an album: "CD1", "Disc.2", "CD 4 - Live", "Part 2", but not "Disco 80s". */
 export const DISC = new RegExp(`^(?:cd|dis[ck]|disque|disco(?! ?[5-9]\\d)|диск|${PART_WORDS})${DISC_NUMBER}`, 'i');
-/** Those disc folders whose name may also be that of a whole album. */
+/** Disc folders whose name may also be that of a whole album. */
 export const PART = new RegExp(`^(?:${PART_WORDS})${DISC_NUMBER}`, 'i');
 /** Matches the album "Dome, Part 2". */
 export const PART_IN_NAME = new RegExp(`(?<!\\p{L})(?:${PART_WORDS}|pt\\.?)${DISC_NUMBER}`, 'iu');

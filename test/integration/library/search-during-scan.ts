@@ -1,4 +1,4 @@
-// What somebody searches for during a first scan is scanned next, on whichever computer has it.
+// Music that somebody searches for during a first scan is scanned next, on whichever computer has it.
 import { cp } from 'node:fs/promises';
 import t, { type Test } from 'tap';
 import { fill, song } from '../../fixtures/backup-disks.ts';

@@ -1,4 +1,4 @@
-// What a roll call makes of its answers, and that no deletion which relies on another computer goes without one.
+// A roll call judges its answers, and comes before every deletion that relies on another computer.
 import t from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
 import { type PayloadId, type PeerId, randomEpochId, type SongId } from '../../../lib/ids.ts';

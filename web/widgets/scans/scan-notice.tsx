@@ -43,5 +43,5 @@ export function ScanNotice({ except }: { readonly except?: string | undefined })
   return <ScanList scans={scans.value.filter(({ computer }) => computer !== except)} />;
 }
 
-/** What to say under "No results", on a page that has the notice. During a scan, the words may well be right. */
+/** The advice under "No results", on a page that has the notice. During a scan, the words may well be right. */
 export const noResultsAdvice = (usual: string): string => (scans.value.length > 0 ? words.noResultsYet : usual);

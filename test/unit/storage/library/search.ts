@@ -102,7 +102,7 @@ class NaiveIndex {
     return strict.length >= 5 || terms.every(([word]) => typosAllowed(word) === 0) ? strict : this.#search(terms, true);
   }
 
-  /** Where another spacing of the query finds songs too, they only have to follow those that have it as typed. */
+  /** If another spacing of the query finds songs too, they only have to follow those that have it as typed. */
   allowsRespaced(query: string, found: readonly SongId[]): boolean {
     const texts = this.order().flatMap((song) => Object.values(NaiveIndex.fields(song)));
     const written = texts.flatMap(({ words, joined }) => [words.join(' '), ...joined.map(({ word }) => word)]);

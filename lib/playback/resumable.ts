@@ -4,9 +4,28 @@ import type { Millis } from '../time.ts';
 /** Longer than nearly every song, and shorter than most DJ sets and lectures. */
 export const LONG_MS: Millis = 20 * 60_000;
 
-/** Case, accents, spaces and hyphens are ignored, as in all genre names. */
-export const AUDIOBOOK_GENRES = [
+/** The genres that every release takes for an audiobook. */
+export const COMMON_AUDIOBOOK_GENRES = [
   ...['Audiobook', 'Audiobooks', 'Audio Theatre', 'Books & Spoken', 'Podcast', 'Podcasts', 'Spoken Word'],
   ...['Audiolibro', 'Audiolibros', 'Audiolibri', 'Audiolivro', 'Livre audio', 'Livres audio', 'Luisterboek'],
   ...['Hörbuch', 'Hörbücher', 'Hoerbuch', 'Hörspiel', 'Hörspiele', 'Hoerspiel'],
 ];
+
+/** The genres that releases up to 0.8 take for music. */
+const FURTHER_GENRES = [
+  ...['Speech', 'Spoken & Audio', 'Audio Drama', 'Audio Theater', 'Radio Drama', 'Radio Play'],
+  ...['Kinderhörbuch', 'Kinderhörspiel', 'Ljudbok', 'Ljudböcker', 'Аудиокнига', 'Аудиокниги'],
+];
+
+/** Case, accents, spaces and hyphens are ignored, as in all genre names. */
+const keyOf = (genre: string): string =>
+  genre
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/^the | and |[^\p{L}\p{N}]/gu, '');
+
+const KEYS: ReadonlySet<string> = new Set([...COMMON_AUDIOBOOK_GENRES, ...FURTHER_GENRES].map(keyOf));
+
+/** Whether a genre makes a recording an audiobook. It may have a subject, as "Audiobook - Fantasy" does. */
+export const isAudiobookGenre = (genre: string): boolean =>
+  [genre, ...genre.split(/[,;:/(]| [-–] /)].some((part) => KEYS.has(keyOf(part)));

@@ -3,7 +3,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { BookmarkJson } from '../../../lib/api/plays.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { AUDIOBOOK_GENRES, LONG_MS } from '../../../lib/playback/resumable.ts';
+import { isAudiobookGenre, LONG_MS } from '../../../lib/playback/resumable.ts';
 import { api, isNotFound } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { changes } from '../../api/live.ts';
@@ -48,11 +48,8 @@ export function bookmarkLocally(song: SongJson, resumeMs: number): void {
  *  bookmarks. */
 export const resumeSeconds = (song: SongJson): number => (bookmarks.value.get(song.id)?.resumeMs ?? 0) / 1000;
 
-const letters = (genre: string): string => genre.normalize('NFD').toLowerCase().replace(/\P{L}/gu, '');
-const GENRES = new Set(AUDIOBOOK_GENRES.map(letters));
-
 export const isAudiobook = (song: SongJson | undefined): boolean =>
-  bookmarks.value.get(song?.id ?? '')?.audiobook ?? song?.genre.some((genre) => GENRES.has(letters(genre))) ?? false;
+  bookmarks.value.get(song?.id ?? '')?.audiobook ?? song?.genre.some(isAudiobookGenre) ?? false;
 
 /** The chapter and position at which an audiobook resumes. Undefined for music, and for a book not yet begun. */
 export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds: number } | undefined {

@@ -10,6 +10,7 @@ import {
   SOUND_LATE_MS_MAX,
 } from '../limits.ts';
 import { ENTRY_ID_MAX, INSERT_PLACES } from '../music/queue-edits.ts';
+import { SPEED_MAX, SPEED_MIN } from '../playback/speed.ts';
 import { count, deviceId, id, OkSchema, personName, profile, songId, text, WrittenSchema } from './fields.ts';
 import { radioSeed, ReasonSchema } from './recommendations.ts';
 import type { Routes } from './route.ts';
@@ -97,10 +98,23 @@ const queueProperties = {
   song: { ...nullable(SongSchema), description: 'The current song; null if no known computer has it' },
 };
 
-const QueuesSchema = array(object(queueProperties));
+const optionalQueueProperties = {
+  speed: number({ description: 'The speed at which the position advances; 1 unless one device is playing a book' }),
+  renewedAtMs: {
+    ...nullable(number()),
+    description:
+      'Only for long recordings and books: when the position was last stored, on the shared clock. ' +
+      'Null until a device has sent `renewedBy`.',
+  },
+};
+
+const QueuesSchema = array(object(queueProperties, optionalQueueProperties));
 export type QueueJson = Infer<typeof QueuesSchema>[number];
 
-const QueueSchema = object({ ...queueProperties, songs: array(songId, { description: 'IDs of the songs' }) });
+const QueueSchema = object(
+  { ...queueProperties, songs: array(songId, { description: 'IDs of the songs' }) },
+  optionalQueueProperties,
+);
 export type WholeQueueJson = Infer<typeof QueueSchema>;
 
 const QueueSongsSchema = array(SongSchema);
@@ -135,6 +149,7 @@ const QueuePageSchema = object(
     version: { ...text, description: 'Changes whenever `entries` would' },
   },
   {
+    ...optionalQueueProperties,
     entries: array(EntrySchema, { description: 'Omitted if the request named this version' }),
     added: {
       ...object({ before: count, after: count }),
@@ -208,6 +223,19 @@ const QueueUpdateSchema = input(
       ...houseMs,
       description: 'Apply the change only if the song started at this time on the shared clock',
     },
+    renewedBy: {
+      ...deviceId,
+      description:
+        'Sent by a device that is playing a long recording or a book, and will store its position every minute. ' +
+        'If it stops doing so, the queue counts as paused at the last position. Other devices are ignored.',
+    },
+    speed: number({
+      minimum: SPEED_MIN,
+      maximum: SPEED_MAX,
+      description:
+        'Applies to a book, while the only device is one that has sent `renewedBy` and is no network speaker. ' +
+        'Music or new `songs` reset it to 1.',
+    }),
     playing: flag,
     devices: { ...devices, description: 'Devices to play on from now on. They are removed from other queues.' },
     repeat: choice(REPEATS),

@@ -67,7 +67,10 @@ export const integer = <T extends number = number>(
   ...keywords,
 });
 
-export const number = (keywords: Keywords<'minimum'> = {}): Schema<number> => ({ type: 'number', ...keywords });
+export const number = (keywords: Keywords<'maximum' | 'minimum'> = {}): Schema<number> => ({
+  type: 'number',
+  ...keywords,
+});
 
 export const flag: Schema<boolean> = { type: 'boolean' };
 

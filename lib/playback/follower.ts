@@ -2,19 +2,33 @@
 // time on the shared clock, and carry out the result on their own player.
 import type { QueueJson } from '../api/playback.ts';
 import type { Millis } from '../time.ts';
+import { NORMAL_SPEED } from './speed.ts';
 
 /** A position in a song, and the time at which it is heard. */
 export type Anchor = Pick<QueueJson, 'placeAtMs' | 'positionMs'>;
 /** Gives a queue's position at any time. */
-export type Timeline = Anchor & Pick<QueueJson, 'entry' | 'playing'>;
+export type Timeline = Anchor & Pick<QueueJson, 'entry' | 'playing' | 'speed'>;
 
 /** The time that each device has to report a new song, before the next device in the queue's list does. */
 const TURN_MS: Millis = 2_000;
 const OFFSET_REPORT_INTERVAL_MS: Millis = 2_000;
 
+/** The interval at which a device stores its position in a long recording, and so the most that is heard twice. */
+export const RENEWAL_MS: Millis = 60_000;
+/** The last device of a large group must get its turn before the queue counts as lost. */
+const RENEWAL_DELAY_MS_MAX: Millis = 10_000;
+
+/** The position that playback has reached at `now`, in the recording's own time. */
+export const positionMsAt = (from: Anchor & Pick<Timeline, 'speed'>, now: Millis): Millis =>
+  from.positionMs + (now - from.placeAtMs) * (from.speed ?? NORMAL_SPEED);
+
+/** The time at which the song would have begun, had it always played like this. It identifies a timeline. */
+export const beganAtMs = (from: Anchor & Pick<Timeline, 'speed'>): Millis =>
+  from.placeAtMs - from.positionMs / (from.speed ?? NORMAL_SPEED);
+
 /** Negative while devices are preparing to start in sync. */
-export const secondsAt = ({ positionMs, placeAtMs, playing }: Timeline, now: Millis): number =>
-  (positionMs + (playing ? now - placeAtMs : 0)) / 1_000;
+export const secondsAt = (timeline: Timeline, now: Millis): number =>
+  (timeline.playing ? positionMsAt(timeline, now) : timeline.positionMs) / 1_000;
 
 /** The position at which `entry` should be playing. Undefined if the queue is paused or at another entry, as it is
  *  between a device moving on to the next song and the report of that. */
@@ -31,7 +45,7 @@ export function anchorAt(seconds: number, heardAt: Millis): Anchor {
  *  skipped since `timeline`. */
 export const correctionOf = (timeline: Timeline, actual: Anchor): Anchor & { readonly ifBeganAtMs: Millis } => ({
   ...actual,
-  ifBeganAtMs: timeline.placeAtMs - timeline.positionMs,
+  ifBeganAtMs: beganAtMs(timeline),
 });
 
 /** The primary device reports to the queue for all of its devices. */
@@ -42,6 +56,19 @@ export const isPrimary = (devices: readonly string[], device: string): boolean =
 export function reportDelayMs(devices: readonly string[], device: string): Millis | undefined {
   const turn = devices.indexOf(device);
   return turn < 0 ? undefined : turn * TURN_MS;
+}
+
+/** Whether a device has to store the position now, with a correction that names it in `renewedBy`. The devices of a
+ *  group take turns, and must store the queue's own position, so that none of them has to move. */
+export function isRenewalDue(
+  { playing, devices, renewedAtMs }: Pick<QueueJson, 'devices' | 'playing' | 'renewedAtMs'>,
+  device: string,
+  now: Millis,
+): boolean {
+  const delayMs = reportDelayMs(devices, device);
+  if (!playing || renewedAtMs === undefined || delayMs === undefined) return false;
+
+  return renewedAtMs === null || now - renewedAtMs >= RENEWAL_MS + Math.min(delayMs, RENEWAL_DELAY_MS_MAX);
 }
 
 export interface PlayerState {

@@ -2,12 +2,14 @@
 // peer that its first device is connected to, so there is one writer, and speakers need no open page.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
+import { positionMsAt } from '../../lib/playback/follower.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
-import type { QueuePosition } from './position.ts';
+import type { QueueState } from '../user-data/queues/queue.ts';
+import { type QueuePosition, speedOf } from './position.ts';
 import { isAtEnd, isResumable } from './resume.ts';
 
 /** The most that a listener has to hear again after a power cut. */
@@ -23,7 +25,7 @@ export interface WatchedQueue {
   readonly profile: Profile;
   readonly device: DeviceId;
   readonly devices: readonly DeviceId[];
-  readonly queue: { readonly songs: readonly SongId[] };
+  readonly queue: Pick<QueueState, 'sounding'> & { readonly songs: readonly SongId[] };
   readonly place: QueuePosition;
   readonly now: Millis;
 }
@@ -47,6 +49,7 @@ interface Progress {
   readonly isChapter: boolean;
   readonly positionMs: Millis;
   readonly playing: boolean;
+  readonly speed: number;
   readonly at: Millis;
   /** Whether this peer is the one that writes. */
   readonly isOurs: boolean;
@@ -124,6 +127,7 @@ export class AutoBookmarks {
         isChapter: isAudiobook(song),
         positionMs: place.positionMs,
         playing: place.playing,
+        speed: speedOf(queue),
         at: now,
         isOurs: connected.some((one) => one.id === devices[0]),
       });
@@ -150,7 +154,7 @@ export class AutoBookmarks {
 }
 
 const advanced = (progress: Progress, now: Millis): Progress =>
-  progress.playing ? { ...progress, positionMs: progress.positionMs + now - progress.at } : progress;
+  progress.playing ? { ...progress, positionMs: positionMsAt({ ...progress, placeAtMs: progress.at }, now) } : progress;
 
 /** What to write, if anything, when a queue has gone from one state to the next. */
 function updateOf(

@@ -3,8 +3,11 @@
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import { nextPlayable } from '../../lib/music/queue-edits.ts';
 import type { Millis } from '../../lib/time.ts';
+import { positionMsAt, RENEWAL_MS } from '../../lib/playback/follower.ts';
+import { NORMAL_SPEED } from '../../lib/playback/speed.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
 import type { OwnedQueue, Queue, QueueState } from '../user-data/queues/queue.ts';
+import { isNetworkSpeakerId } from './open-devices.ts';
 
 /** Length of a song: 0 if its tags don't say, and undefined if the library doesn't have it. */
 export type LengthOf = (song: SongId) => Millis | undefined;
@@ -26,18 +29,31 @@ const LOST_MS: Millis = 30_000;
 /** A station has no next song to report, so a computer that sees its device resets the position at this interval. */
 export const STATION_RENEWAL_MS: Millis = 5 * 60_000;
 
+/** The chosen speed needs a device that knows of it, which only those that renew the position do. Several rooms
+ *  couldn't stay in sync at another speed, and network speakers can't change theirs. */
+export function speedOf({ sounding }: Pick<QueueState, 'sounding'>): number {
+  const { devices = [], isRenewed, speed = NORMAL_SPEED } = sounding ?? {};
+  return isRenewed && devices.length === 1 && !devices.some(isNetworkSpeakerId) ? speed : NORMAL_SPEED;
+}
+
+/** The time on the shared clock after which a queue that isn't renewed again counts as paused. */
+export const renewalDeadline = ({ playing, sounding }: QueueState): Millis =>
+  playing && sounding?.isRenewed ? sounding.placeAt + RENEWAL_MS + LOST_MS : Infinity;
+
 /**
- * Devices report each new song. So a queue is either within the last reported song, or its devices have vanished and it
- * is paused at the last reported position. Devices that start together agree on a start time in the future, and the
- * position is negative until then.
+ * Devices report each new song, and renew the position in a long recording. So a queue is either close to the last
+ * report, or its devices have vanished and it is paused at the last reported position. Devices that start together
+ * agree on a start time in the future, and the position is negative until then.
  * @param now the time on the shared clock
  */
 export function positionAt(queue: Queue, now: Millis, lengthOf: LengthOf): QueuePosition {
   const { songs, index, positionMs, playing, at, sounding } = queue;
-  const passed = positionMs + now - (sounding?.placeAt ?? at);
+  const passed = positionMsAt({ positionMs, placeAtMs: sounding?.placeAt ?? at, speed: speedOf(queue) }, now);
   const song = songs[index];
   const length = isStationId(song) ? STATION_RENEWAL_MS + LOST_MS : (song && lengthOf(song)) || Infinity;
-  if (!playing || passed > length + LOST_MS) return { index, positionMs, playing: false };
+
+  const isLost = passed > length + LOST_MS || now > renewalDeadline(queue);
+  if (!playing || isLost) return { index, positionMs, playing: false };
   return { index, positionMs: Math.min(passed, length), playing };
 }
 

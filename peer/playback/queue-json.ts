@@ -6,6 +6,7 @@ import type { SongLookup } from '../library/song-lookup.ts';
 import { visibleReason } from '../recommendations/words.ts';
 import { NO_SOURCE, type QueueEntry, type Source } from '../user-data/queues/queue.ts';
 import type { Viewer } from '../user-data/viewer.ts';
+import { speedOf } from './position.ts';
 import type { HouseQueue } from './remote.ts';
 import { countAdded } from '../../lib/music/queue-edits.ts';
 
@@ -18,10 +19,12 @@ const STEP = 50;
 const LIMIT_DEFAULT = 250;
 
 export async function toQueuesJson(library: Songs, queues: readonly HouseQueue[]): Promise<QueueJson[]> {
-  const json = queues.map(async ({ person, device, devices, queue, place, now }): Promise<QueueJson> => {
+  const json = queues.map(async ({ person, device, devices, queue, place, now, isResumable }): Promise<QueueJson> => {
     const { entries, sounding, sleep } = queue;
     const current = entries[place.index];
     const [song = null] = current ? await library.songs.getPlayable([current.song]) : [];
+    const speed = speedOf(queue);
+
     return {
       person,
       id: device,
@@ -31,8 +34,10 @@ export async function toQueuesJson(library: Songs, queues: readonly HouseQueue[]
       entry: current?.id ?? null,
       length: entries.length,
       positionMs: Math.round(place.positionMs),
-      placeAtMs: now + Math.round(place.positionMs) - place.positionMs,
+      placeAtMs: now + (Math.round(place.positionMs) - place.positionMs) / speed,
       playing: place.playing,
+      speed,
+      ...(isResumable && { renewedAtMs: sounding?.isRenewed ? sounding.placeAt : null }),
       repeat: sounding?.repeat ?? 'off',
       sleep: sleep ? { atMs: sleep.kind === 'at' ? sleep.at : null } : null,
       savedAtMs: queue.at,

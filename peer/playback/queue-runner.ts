@@ -13,7 +13,7 @@ import { queueKey } from '../user-data/queues/queues.ts';
 import type { People } from '../user-data/user-data.ts';
 import { isEndless } from './edit-queue.ts';
 import { type Extension, type MoreSongs, needsMore } from './more-songs.ts';
-import { STATION_RENEWAL_MS } from './position.ts';
+import { renewalDeadline, STATION_RENEWAL_MS } from './position.ts';
 import type { HouseQueue, Remote } from './remote.ts';
 
 export interface QueueRunnerOptions {
@@ -25,6 +25,8 @@ export interface QueueRunnerOptions {
   /** This computer's place among the online ones, in an order that all agree on. */
   readonly rank: () => Promise<number>;
   readonly clock: Clock;
+  /** Called when a queue has missed its renewal. It then counts as paused, although nothing was written. */
+  readonly onLost: () => void;
   readonly onError: (error: unknown) => void;
 }
 
@@ -49,6 +51,7 @@ export class QueueRunner {
   /** When it is this computer's turn, for each task that is due. */
   #turns = new Map<string, Millis>();
   #cancelAlarm: (() => void) | undefined;
+  #cancelDeadline: (() => void) | undefined;
   readonly #runs = new SerialQueue();
   #isWaiting = false;
   #isStopped = false;
@@ -67,6 +70,7 @@ export class QueueRunner {
   stop(): void {
     this.#isStopped = true;
     this.#cancelAlarm?.();
+    this.#cancelDeadline?.();
   }
 
   /** Resolves when the work that is due on this computer is done. */
@@ -83,7 +87,11 @@ export class QueueRunner {
     this.#isWaiting = false;
     this.#cancelAlarm?.();
     if (await people(({ queues }) => queues.isEmpty)) return;
-    const tasks = (await Promise.all((await remote.queues()).map((queue) => this.#tasksOf(queue)))).flat();
+
+    const all = await remote.queues();
+    this.#watchRenewals(all);
+
+    const tasks = (await Promise.all(all.map((queue) => this.#tasksOf(queue)))).flat();
     const turns = new Map<string, Millis>();
     let wakeAt = Infinity;
     for (const { name, queue, inMs, run } of tasks) {
@@ -102,6 +110,15 @@ export class QueueRunner {
     this.#turns = turns;
     if (wakeAt < Infinity && !this.#isStopped)
       this.#cancelAlarm = clock.after(wakeAt - clock.now(), () => this.check());
+  }
+
+  #watchRenewals(all: readonly HouseQueue[]): void {
+    const { clock, onLost } = this.#options;
+    this.#cancelDeadline?.();
+
+    const playing = all.filter(({ place }) => place.playing);
+    const inMs = Math.min(...playing.map(({ queue, now }) => renewalDeadline(queue) - now));
+    if (inMs < Infinity && !this.#isStopped) this.#cancelDeadline = clock.after(Math.ceil(inMs) + 1, onLost);
   }
 
   async #delayFor({ devices }: HouseQueue): Promise<Millis> {

@@ -5,6 +5,8 @@ import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import type { Millis } from '../../lib/time.ts';
+import { beganAtMs } from '../../lib/playback/follower.ts';
+import { NORMAL_SPEED } from '../../lib/playback/speed.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
 import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
 import {
@@ -14,16 +16,25 @@ import {
   type QueueChange,
   type QueueState,
   type Sleep,
+  type Sounding,
 } from '../user-data/queues/queue.ts';
 import { type Contents, editedContents, withFeedback } from './edit-queue.ts';
-import { devicesOf, indexAfter, type LengthOf, type QueuePosition, positionAt, queuesByDevice } from './position.ts';
+import {
+  devicesOf,
+  indexAfter,
+  type LengthOf,
+  type QueuePosition,
+  positionAt,
+  queuesByDevice,
+  speedOf,
+} from './position.ts';
 
 /** Times that differ by less are the same. */
 const SAME_MS: Millis = 1;
 /** The fields of an update that count as pressing a button. The others only edit the list. */
 const PRESSES = [
   ...(['songs', 'entry', 'index', 'ended', 'positionMs', 'placeAtMs'] as const),
-  ...(['playing', 'devices', 'repeat', 'sleep'] as const),
+  ...(['playing', 'devices', 'repeat', 'sleep', 'speed'] as const),
 ];
 
 const EMPTY: Queue = {
@@ -45,6 +56,8 @@ export interface UpdateContext {
   readonly nameOf: (profile: Profile) => string;
   /** Where the queue's owner left a long recording; 0 for other songs. */
   readonly resumeAt: (song: SongId) => Millis;
+  readonly isResumable: (song: SongId) => boolean;
+  readonly isBook: (song: SongId) => boolean;
   /** The first songs of a radio or library shuffle that the update starts. */
   readonly first?: Contents | undefined;
 }
@@ -94,6 +107,22 @@ function afterSkip(contents: Contents, before: Queue, place: QueuePosition, leng
   return { ...contents, source: { ...contents.source, radio: withFeedback(radio, { skip: left.song }) } };
 }
 
+/** The mark lasts as long as the devices that set it, and the speed as long as the book. */
+function renewalAndSpeed(
+  update: QueueUpdate,
+  before: Sounding | undefined,
+  { song, devices }: { readonly song: SongId | undefined; readonly devices: readonly DeviceId[] },
+  { isResumable, isBook }: UpdateContext,
+): Pick<Sounding, 'isRenewed' | 'speed'> {
+  if (song === undefined || !isResumable(song)) return {};
+
+  const staysRenewed = before?.isRenewed === true && before.devices.join() === devices.join();
+  const isRenewed = staysRenewed || devices.some((device) => device === update.renewedBy);
+
+  const speed = update.speed ?? (update.songs ? undefined : before?.speed) ?? NORMAL_SPEED;
+  return { isRenewed, speed: isBook(song) ? speed : NORMAL_SPEED };
+}
+
 function updated(
   update: QueueUpdate,
   own: OwnedQueue | undefined,
@@ -115,6 +144,7 @@ function updated(
   const song = contents.entries[contents.index]?.song;
   const startMs = song === undefined ? 0 : moment.resumeAt(song);
   const { sounding } = before;
+  const devices = update.devices ?? (own ? devicesOf(own) : [device]);
   if (update.sleep?.afterSong && isStationId(song))
     throw new PeerError('BAD_USAGE', 'a station never ends; set the sleep timer in minutes');
   return {
@@ -126,11 +156,12 @@ function updated(
     sleep: sleepAfter(update, { ...before, playing: place.playing }, currentOf(contents), now),
     app: before.app,
     sounding: {
-      devices: update.devices ?? (own ? devicesOf(own) : [device]),
+      devices,
       chosen: update.devices ? lamport + 1 : (sounding?.chosen ?? lamport + 1),
       placeAt: update.placeAtMs ?? now,
       repeat: update.repeat ?? sounding?.repeat ?? 'off',
       pressed: update.ifBeganAtMs === undefined ? lamport + 1 : (sounding?.pressed ?? 1),
+      ...renewalAndSpeed(update, sounding, { song, devices }, moment),
     },
   };
 }
@@ -146,9 +177,12 @@ export function changesFor(
   const own = all.find((one) => one.profile === owner.who.profile && one.device === owner.device);
   const before = own?.queue ?? EMPTY;
   const { playing, positionMs } = positionAt(before, now, lengthOf);
+
   const { ifBeganAtMs, ended } = asked;
-  if (ifBeganAtMs !== undefined && !(playing && Math.abs(now - positionMs - ifBeganAtMs) < SAME_MS)) return [];
+  const began = beganAtMs({ positionMs, placeAtMs: now, speed: speedOf(before) });
+  if (ifBeganAtMs !== undefined && !(playing && Math.abs(began - ifBeganAtMs) < SAME_MS)) return [];
   if (ended !== undefined && ended !== currentOf(before)) return [];
+
   const update = ended === undefined ? asked : afterEnd(before, owner, lengthOf);
   const changed = { ...owner, queue: updated(update, own, owner.device, moment), moved: update.move?.entry };
   if (update.devices === undefined) return [changed];
@@ -181,6 +215,7 @@ export function withoutDevices(
         placeAt: now,
         repeat: queue.sounding?.repeat ?? 'off',
         pressed: queue.sounding?.pressed ?? 1,
+        speed: queue.sounding?.speed ?? NORMAL_SPEED,
       },
     },
   };

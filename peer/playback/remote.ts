@@ -5,6 +5,7 @@ import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
+import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Device } from '../user-data/device.ts';
@@ -20,7 +21,7 @@ import { onlineDevices } from './online-devices.ts';
 import type { OpenDevice } from './open-devices.ts';
 import { indexAfter, type LengthOf, type QueuePosition, positionAt, queuesByDevice } from './position.ts';
 import { changesFor, type Owner, withoutDevices } from './remote-control.ts';
-import { resumePosition } from './resume.ts';
+import { isResumable, resumePosition } from './resume.ts';
 
 export interface RemoteOptions {
   /** Waits until everything that was written so far is shown. */
@@ -51,6 +52,8 @@ export interface HouseQueue extends QueueOwner {
   readonly now: Millis;
   /** Index of the song that will play next by itself. */
   readonly next: number | undefined;
+  /** Whether the current song is a long recording or a book. */
+  readonly isResumable: boolean;
   /** Devices that follow this queue, and no other one. */
   readonly devices: readonly DeviceId[];
 }
@@ -70,6 +73,11 @@ function indexToPreload(queue: Queue, lengthOf: LengthOf): number | undefined {
   return [queue.index, next ?? -1].some((index) => isStationId(queue.songs[index])) ? undefined : next;
 }
 
+function resumes(library: Library, id: SongId | undefined): boolean {
+  const song = id && library.song(id);
+  return song !== undefined && isResumable(song);
+}
+
 export class Remote {
   readonly #options: RemoteOptions;
 
@@ -85,6 +93,7 @@ export class Remote {
 
   /** Queues of the house, the latest first. */
   async queues(): Promise<readonly HouseQueue[]> {
+    const library = await this.#options.library();
     const lengthOf = await this.#lengths();
     const now = this.#options.now();
     return this.#options.people((people) => {
@@ -101,6 +110,7 @@ export class Remote {
         place: positionAt(queue, now, lengthOf),
         now,
         next: indexToPreload(queue, lengthOf),
+        isResumable: resumes(library, queue.songs[queue.index]),
         devices: inOrder(devices.get(queue) ?? [], queue),
       }));
       return shown.sort((a, b) => b.queue.at - a.queue.at);
@@ -125,6 +135,8 @@ export class Remote {
             lengthOf,
             nameOf: people.profiles.nameOf,
             resumeAt,
+            isResumable: (song: SongId) => resumes(library, song),
+            isBook: (song: SongId) => isAudiobook(library.song(song)),
             first,
           };
           return changesFor(update, owner, queuesOf(people), moment).map((change) => withBegun(change, people.queues));
@@ -193,6 +205,18 @@ export class Remote {
         withoutDevices(followed, new Set([device]), { now, lengthOf, nameOf: profiles.nameOf }),
       ]);
     });
+  }
+
+  /** Pauses a queue at its last stored position, unless it has changed since `seen`. This counts as no press, because
+   *  someone may have moved the queue on through a computer that this one hasn't heard from yet. */
+  async pauseWhereLastHeard({ profile, person, device, queue: seen }: HouseQueue): Promise<void> {
+    await this.#options.people(({ queues }) =>
+      queues.change(() => {
+        const queue = queues.of(profile).get(device);
+        if (queue === undefined || queue.sounding?.placeAt !== seen.sounding?.placeAt) return [];
+        return [{ who: { profile, name: person }, device, queue: { ...queue, playing: false } }];
+      }),
+    );
   }
 
   /** Devices that are on, in the order of their names. Hidden network speakers are left out. */

@@ -31,7 +31,10 @@ export interface Place {
 export interface Mixer {
   /** Linear gain from 0 to 1. */
   volume: number;
+  /** A slight change that keeps rooms in sync. The pitch follows it. */
   speed: number;
+  /** The speed that the listener chose. The pitch stays the same. */
+  tempo: number;
 }
 
 /** Commands return at once. Their results arrive as events. */

@@ -27,10 +27,17 @@ export type OutputLoader = () => Promise<{ start(host: SpeakerHost): RunningOutp
 
 /** Loads the outputs in the background. One that fails is only a warning, because the peer can still share its music. */
 export function startOutputs(loaders: readonly OutputLoader[], host: SpeakerHost): RunningOutput {
+  const stopWatching = host.queues.watchForAbsence();
   const outputs = loaders.map((load) =>
     load()
       .then(({ start }) => start(host))
       .catch((error: unknown) => void host.log('trouble', { what: 'speaker', why: messageOf(error) })),
   );
-  return { close: async () => void (await Promise.all(outputs.map(async (output) => (await output)?.close()))) };
+
+  return {
+    async close() {
+      stopWatching();
+      await Promise.all(outputs.map(async (output) => (await output)?.close()));
+    },
+  };
 }

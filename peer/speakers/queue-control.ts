@@ -1,16 +1,20 @@
 // The access that a speaker has to the queues. A web app does the same through the HTTP API.
 import type { ApiEventKind } from '../../lib/api/events.ts';
 import type { QueueJson, QueuePageJson, QueueUpdate } from '../../lib/api/playback.ts';
+import { everySecond } from '../../lib/clocks/every-second.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import { LEVELLING_NEARBY_SONGS } from '../../lib/limits.ts';
 import type { Listened } from '../../lib/music/play-time.ts';
-import type { Millis } from '../../lib/time.ts';
+import { type Millis, systemClock } from '../../lib/time.ts';
 import type { Core } from '../core/core.ts';
-import { isNetworkSpeakerId } from '../playback/open-devices.ts';
+import { isNetworkSpeakerId, speakerIdOf } from '../playback/open-devices.ts';
 import { queuePageJson } from '../playback/queue-json.ts';
 import { Viewer } from '../user-data/viewer.ts';
+import { Absence } from './absence.ts';
 
 export interface QueueControl {
+  /** Call this before any speaker starts (see absence.ts). @returns a function that stops watching */
+  watchForAbsence(): () => void;
   /** Calls `listener` whenever a queue, a song or a device may have changed. @returns a function that unsubscribes */
   onChange(listener: () => void): () => void;
   /** Lists a speaker of this computer as a device. @returns a function that removes it */
@@ -29,12 +33,24 @@ const THROTTLE_MS: Millis = 500;
 const THROTTLE_PLAYING_MS: Millis = 30;
 
 export function createQueueControl(core: Core): QueueControl {
+  const absence = new Absence({
+    remote: core.remote,
+    speaker: speakerIdOf(core.id),
+    clock: systemClock,
+    onReturn: () => core.emit('playing'),
+  });
+
   return {
+    watchForAbsence() {
+      absence.check();
+      return everySecond(() => absence.check());
+    },
     onChange: (listener) => onThrottledEvent(core, listener),
     connect: (id) => core.house.devices.open({ id, type: 'speaker', person: '', isHere: true }),
     async playingOn(device) {
       const queue = (await core.remote.queues()).find(({ devices }) => devices.includes(device));
-      if (!queue?.place.playing) return undefined;
+      if (!queue?.place.playing || (await absence.isOutdated(queue))) return undefined;
+
       const viewer = await core.people((people) => new Viewer(people, { kind: 'unrestricted' }));
       const offset = Math.max(0, queue.place.index - LEVELLING_NEARBY_SONGS);
       const limit = isNetworkSpeakerId(device) ? 0 : 2 * (LEVELLING_NEARBY_SONGS + 1);

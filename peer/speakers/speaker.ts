@@ -10,6 +10,7 @@ import { gainOf } from '../../lib/music/loudness.ts';
 import type { EntryId } from '../../lib/music/queue-edits.ts';
 import { outlastsShutdown } from '../../lib/playback/alarm-queue.ts';
 import * as follower from '../../lib/playback/follower.ts';
+import { NORMAL_SPEED } from '../../lib/playback/speed.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
 import { Listening, TICK_MS } from '../../lib/music/play-time.ts';
@@ -97,8 +98,7 @@ export class Speaker<Track> {
 
   /** Follows the queues until `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    const isSilent = (): boolean => this.#isPaused || this.#output?.isLoading === true;
-    const ticks = setInterval(() => isSilent() || this.#playing?.listening.tick(), TICK_MS);
+    const ticks = setInterval(() => this.#tick(), TICK_MS);
     const { isShared } = this.#options;
     const syncTimer = isShared ? undefined : setInterval(() => void this.#keepInSync(), SYNC_INTERVAL_MS);
     let reported: string | undefined;
@@ -121,6 +121,39 @@ export class Speaker<Track> {
     await this.#work.settled();
     if (!isShared && !outlastsShutdown(this.#playing?.queue.id)) await this.#pauseIfAlone();
     await this.#output?.close();
+  }
+
+  #tick(): void {
+    if (this.#isPaused || this.#output?.isLoading) return;
+
+    this.#playing?.listening.tick();
+    if (this.#isRenewalDue()) this.#enqueue(() => this.#renew());
+  }
+
+  #isRenewalDue(): boolean {
+    const { device, now } = this.#options;
+    const playing = this.#playing;
+    // The queue has to catch up first with a song that has begun by itself.
+    if (!playing || playing.queue.entry !== playing.entry || this.#isPaused || this.#output?.isLoading) return false;
+
+    return follower.isRenewalDue(playing.queue, device, now());
+  }
+
+  /** Stores the position in a long recording, so that a power cut leaves the queue there. */
+  async #renew(): Promise<void> {
+    const { queues, device, now } = this.#options;
+    const queue = this.#playing?.queue;
+    // After a sleep, the queue must not be taken up again.
+    if (!queue || !this.#isRenewalDue() || !(await queues.playingOn(device))) return;
+
+    // An output that has just started may still report its former position, and a group follows the queue's.
+    const followsQueue = queue.renewedAtMs === null || queue.devices.length > 1;
+    const place = followsQueue ? undefined : await this.#output?.place();
+    if (!followsQueue && !place) return;
+
+    const time = now();
+    const anchor = place ? this.#anchorOf(place) : follower.anchorAt(follower.secondsAt(queue, time), time);
+    await this.#report({ ...follower.correctionOf(queue, anchor), renewedBy: device });
   }
 
   /** Lists this speaker as a device and follows changes, until `signal` aborts or the output cannot be reopened. */
@@ -173,8 +206,13 @@ export class Speaker<Track> {
     if (!output) return this.#listing?.abort();
     const [queue, known] = await Promise.all([queues.playingOn(device), queues.settingsOf(device)]);
     if (!queue?.song || queue.entry === null) return this.#pause();
-    if (output.mixer) output.mixer.volume = (known.volume ?? 100) / 100;
+
+    if (output.mixer) {
+      output.mixer.volume = (known.volume ?? 100) / 100;
+      output.mixer.tempo = queue.speed ?? NORMAL_SPEED;
+    }
     this.#latencyMs = known.lateMs;
+
     // The entry gets a new id when an app or an older computer saves the whole queue again.
     const before = this.#playing;
     const hasSong =
@@ -190,7 +228,10 @@ export class Speaker<Track> {
     this.#isPaused = false;
     if (hasSong && this.#playing) this.#playing = { ...this.#playing, queue, entry: queue.entry };
     else this.#begin(queue, queue.entry, levelled);
+
+    if (queue.renewedAtMs !== undefined) this.#playing?.listening.playsAt(queue.speed ?? NORMAL_SPEED);
     await this.#prepareNext();
+    await this.#renew();
   }
 
   async #measure(output: Output<Track>, playing: Playing): Promise<Partial<follower.PlayerState>> {
@@ -336,7 +377,9 @@ export class Speaker<Track> {
     // mpv reports its former position until it has carried out a seek. Passing that on would undo the seek.
     const played = place.seconds - this.#aim.seconds;
     const tolerance = this.#output?.toleranceSeconds ?? 0;
-    if (played < -tolerance || played > (place.atMs - this.#aim.atMs) / 1_000 + tolerance) return;
+    const playable = ((place.atMs - this.#aim.atMs) / 1_000) * (queue.speed ?? NORMAL_SPEED);
+    if (played < -tolerance || played > playable + tolerance) return;
+
     const late = this.#secondsOf(queue) - place.seconds - (systemClock.now() - place.atMs) / 1_000;
     if (Math.abs(late) > DRIFT_SECONDS_MAX) await this.#report(follower.correctionOf(queue, this.#anchorOf(place)));
   }

@@ -70,6 +70,7 @@ export class Mpv implements Output<Track>, SoundSource {
   #border: NodeJS.Timeout | undefined;
   #isPaused = false;
   #speed = 1;
+  #tempo = 1;
   #gain: number | undefined;
 
   private constructor(started: MpvProcess, onEvent: (event: OutputEvent) => void) {
@@ -176,6 +177,16 @@ export class Mpv implements Output<Track>, SoundSource {
     this.#set('speed', speed);
   }
 
+  /** mpv reads the pitch option when the speed changes, and inserts or removes its filter then. */
+  set tempo(tempo: number) {
+    if (tempo === this.#tempo) return;
+    this.#tempo = tempo;
+    this.#speed = 1;
+
+    this.#set('audio-pitch-correction', tempo !== 1);
+    this.#set('speed', tempo);
+  }
+
   /** Place in the heard track. Undefined while mpv loads or seeks, and for a moment between two tracks. A track that
    *  waits for its first sound may tell a place that is 0.1 s too early. */
   async place(): Promise<Place | undefined> {
@@ -241,7 +252,8 @@ export class Mpv implements Output<Track>, SoundSource {
       if (typeof seconds !== 'number' || !entry || entry !== this.#read || this.#isPaused) return;
       if (entry === this.#heard) this.#onEvent({ kind: 'playing' });
       else if (entry === this.#next) {
-        if (seconds < -SOON_SECONDS) this.#border = setTimeout(() => this.#tellSound(), -1_000 * seconds);
+        if (seconds < -SOON_SECONDS)
+          this.#border = setTimeout(() => this.#tellSound(), (-1_000 * seconds) / this.#tempo);
         else this.#goOn();
       }
     });

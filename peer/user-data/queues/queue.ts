@@ -27,6 +27,10 @@ export interface Sounding {
   readonly repeat: Repeat;
   /** When someone last pressed a button. Corrections of the position and edits of the list leave it as it is. */
   readonly pressed: Lamport;
+  /** Whether these devices store the position every minute. An older computer that rewrites the queue drops this. */
+  readonly isRenewed?: boolean;
+  /** The speed that the listener chose for a book, which an older computer drops too. See `speedOf`. */
+  readonly speed?: number;
 }
 
 /** Playback stops at a time on the shared clock, or at the end of an entry. */

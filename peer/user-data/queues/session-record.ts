@@ -5,6 +5,7 @@ import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { QUEUE_DEVICES_MAX, QUEUE_SONGS_MAX, QUEUE_WINDOW_SONGS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { EntryId } from '../../../lib/music/queue-edits.ts';
+import { NORMAL_SPEED, SPEED_MAX, SPEED_MIN } from '../../../lib/playback/speed.ts';
 import { compareStamps } from '../../../lib/protocol/operation.ts';
 import * as codec from '../../../lib/records/codecs.ts';
 import { valueOf } from '../../../lib/records/values.ts';
@@ -58,6 +59,15 @@ const repeatField: codec.Codec<Repeat> = {
   decode: (wire) => REPEATS[codec.check.count(wire)] ?? 'off',
 };
 
+/** A newer version may know other speeds. */
+const speedField: codec.Codec<number> = {
+  encode: (speed) => speed,
+  decode: (wire) => Math.min(SPEED_MAX, Math.max(SPEED_MIN, codec.number.decode(wire))),
+};
+
+/** Releases up to 0.8 drop this when they rewrite the record. */
+const LONG_RECORDING = codec.tuple({ isRenewed: codec.boolean, speed: speedField });
+
 const SOUNDING = codec.tuple({
   /** Repeats the record's wall time. */
   writtenAt: codec.count,
@@ -66,15 +76,28 @@ const SOUNDING = codec.tuple({
   placeAt: codec.number,
   repeat: repeatField,
   pressed: codec.withDefault<Lamport | undefined>(codec.lamport, undefined),
+  longRecording: codec.lenient(LONG_RECORDING),
 });
+
+/** Empty fields at the end are left out. */
+function trimmed(elements: readonly unknown[]): unknown[] {
+  return elements.slice(0, elements.findLastIndex((element) => element !== null) + 1);
+}
+
+function encodeSounding(sounding: Sounding, writtenAt: WallClock): unknown[] {
+  const { devices, isRenewed = false, speed = NORMAL_SPEED } = sounding;
+  const longRecording = isRenewed || speed !== NORMAL_SPEED ? { isRenewed, speed } : undefined;
+  return trimmed(SOUNDING.encode({ ...sounding, devices: [...devices], writtenAt, longRecording }));
+}
 
 const SOUNDING_TIME = codec.tuple({ writtenAt: codec.unchecked }, { least: 5 });
 
 /** An earlier version keeps the elements that it doesn't know, so they only count in a record of their own time. */
 function soundingAt(at: WallClock, wire: unknown): Sounding | undefined {
   if (wire === undefined || SOUNDING_TIME.decode(wire).writtenAt !== at) return undefined;
-  const { devices, chosen, placeAt, repeat, pressed = chosen } = SOUNDING.decode(wire);
-  return { devices, chosen, placeAt, repeat, pressed };
+
+  const { devices, chosen, placeAt, repeat, pressed = chosen, longRecording } = SOUNDING.decode(wire);
+  return { devices, chosen, placeAt, repeat, pressed, ...longRecording };
 }
 
 const CURSOR = codec.tuple({
@@ -163,15 +186,12 @@ export const SESSION = valueOf<SessionRecord>({
       ...record,
       songs: [...songs],
       app,
-      sounding: sounding && SOUNDING.encode({ ...sounding, devices: [...sounding.devices], writtenAt: at }),
+      sounding: sounding && encodeSounding(sounding, at),
       hints,
       cursor,
       timer: timerOf(record),
     });
-    // Empty fields at the end are left out.
-    const elements = [...known, ...rest];
-    while (elements.at(-1) === null) elements.pop();
-    return elements;
+    return trimmed([...known, ...rest]);
   },
   decode(wire) {
     const { sounding, timer, ...known } = KNOWN_FIELDS.decode(wire);

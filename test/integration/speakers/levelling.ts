@@ -40,7 +40,7 @@ t.test('a measurement changes the gain of the next song, but not of the one that
   // An output without a position is still loading, so a seek makes the speaker load the song again.
   const output: Output<number> = {
     toleranceSeconds: 20,
-    mixer: { volume: 1, speed: 1 },
+    mixer: { volume: 1, speed: 1, tempo: 1 },
     play: (gainDb) => void calls.push(`play ${gainDb}`),
     next: (gainDb) => void calls.push(`next ${gainDb}`),
     pause() {},

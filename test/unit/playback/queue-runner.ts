@@ -32,6 +32,7 @@ function running(t: Test, { hasSpeaker = true, library = 1_000, self = 'a' } = {
         return () => (alarm = undefined);
       },
     },
+    onLost: () => undefined,
     onError: (error) => t.error(error),
   });
   const wait = async (ms = 0): Promise<void> => {

@@ -2,7 +2,7 @@
 import { common } from './common.ts';
 import { plural } from './intl.ts';
 
-type Field = 'album' | 'artist' | 'cover' | 'title' | 'track' | 'year';
+type Field = 'album' | 'artist' | 'cover' | 'genre' | 'title' | 'track' | 'year';
 
 export const lists = {
   order: 'Sort by',
@@ -103,12 +103,14 @@ export const correctPage = {
     album: 'Album',
     artist: 'Artist',
     cover: 'Cover',
+    genre: 'Genre',
     title: 'Title',
     track: 'Track',
     year: 'Year',
   } as Readonly<Record<Field, string>>,
   fieldOf: (field: 'title' | 'track', song: string): string =>
     field === 'title' ? `Title of “${song}”` : `Track number of “${song}”`,
+  isBook: 'This is an audiobook or podcast',
   different: 'Multiple values',
   numberOnly: 'Enter a number with up to four digits',
   was: 'Previously:',

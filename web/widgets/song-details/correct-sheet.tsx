@@ -4,6 +4,7 @@ import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { TrackJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { base64Of, ApiError } from '../../api/client.ts';
 import { errorMessage } from '../../components/error-message.ts';
@@ -25,21 +26,26 @@ import {
 } from '../../state/library/corrections.ts';
 import { CoverField } from './cover-field.tsx';
 
-type Field = Exclude<keyof Tags, 'cover' | 'genre'>;
+type Field = Exclude<keyof Tags, 'cover'>;
 /** Texts that somebody typed, by field. */
 type Typed = Readonly<Partial<Record<Field, string>>>;
 
 const NUMBERS: readonly Field[] = ['track', 'year'];
-const FOR_ONE: readonly Field[] = ['title', 'artist', 'album', 'track', 'year'];
-const FOR_SEVERAL: readonly Field[] = ['album', 'artist', 'year'];
+const FOR_ONE: readonly Field[] = ['title', 'artist', 'album', 'track', 'year', 'genre'];
+const FOR_SEVERAL: readonly Field[] = ['album', 'artist', 'year', 'genre'];
 
-const shown = (song: SongJson, field: Field): string => String(song[field] || '');
+const shown = (song: SongJson, field: Field): string =>
+  field === 'genre' ? song.genre.join(', ') : String(song[field] || '');
 
 /** The value that all songs share; undefined if they differ. */
 function sharedBy(songs: readonly SongJson[], field: Field): string | undefined {
   const values = new Set(songs.map((song) => shown(song, field)));
   return values.size === 1 ? [...values][0] : undefined;
 }
+
+/** The genre that is left when somebody says that a book is music. */
+const musicGenreOf = (songs: readonly SongJson[]): string =>
+  songs.flatMap(({ genre }) => genre).find((name) => !isAudiobookGenre(name)) ?? '';
 
 /** Typed texts as tags, without those that are as before. */
 const changesOf = (typed: Typed, before: (field: Field) => string | undefined): Tags =>
@@ -97,7 +103,20 @@ function CorrectForm({ songs, earlier }: FormProps) {
   const form = useRef<HTMLFormElement>(null);
   if (first === undefined) return null;
   const ids = idsOf(songs);
-  const shared = changesOf(typed.value, (field) => sharedBy(songs, field));
+
+  const { genre } = typed.value;
+  const wasBook = songs.every((song) => song.genre.some(isAudiobookGenre));
+  const isBook = genre === undefined ? wasBook : isAudiobookGenre(genre);
+  const setBook = (checked: boolean): void => {
+    const { genre: _, ...others } = typed.value;
+    typed.value = checked === wasBook ? others : { ...others, genre: checked ? 'Audiobook' : musicGenreOf(songs) };
+  };
+
+  const shared = {
+    ...changesOf(typed.value, (field) => sharedBy(songs, field)),
+    // An empty field for songs with different genres otherwise means that they keep them.
+    ...(isBook !== wasBook && { genre: genre?.trim() ?? '' }),
+  };
   const own = songs
     .map((song) => ({ song, tags: changesOf(typedOf.value[song.id] ?? {}, (field) => shown(song, field)) }))
     .filter(({ tags }) => Object.keys(tags).length > 0);
@@ -164,6 +183,10 @@ function CorrectForm({ songs, earlier }: FormProps) {
             </div>
           );
         })}
+        <label class="line correct-book">
+          <input type="checkbox" checked={isBook} onChange={() => setBook(!isBook)} />
+          {words.isBook}
+        </label>
         {songs.length > 1 && (
           <details onInvalidCapture={({ currentTarget }) => (currentTarget.open = true)}>
             <summary>{words.titles(songs.length)}</summary>

@@ -1,0 +1,37 @@
+// Edit info says whether an album is a book or music.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { m4a } from '../../fixtures/audio.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { appTest } from './app-test.ts';
+import { visit } from './visitor.ts';
+
+appTest('Edit info turns a book into music and back, and Undo reverts that', async (t, watch) => {
+  const page = await watch.open();
+  const where = await home(t);
+  // Their genres differ, and neither is one of music, so the field is empty both before and after the edit.
+  for (const [i, genre] of ['Speech', 'Hörbuch'].entries()) {
+    const tags = { title: `Part ${i + 1}`, track: i + 1, artist: 'Ida Wren', album: 'Tide', genre };
+    await writeFile(join(where.music, `${i}.m4b`), m4a({ frequency: 300 + i, tags }));
+  }
+  const peer = await startPeerOf(t, where);
+  const genres = async (): Promise<string[]> => (await songsOf(peer)).map(({ genre }) => genre.join()).sort();
+  await eventually(genres, ['Hörbuch', 'Speech,Audiobook']);
+  await visit(page, `${peer.httpUrl}/albums/${(await songsOf(peer))[0]?.albumId}`, 'Anna');
+
+  const saveAs = async (isBook: boolean): Promise<void> => {
+    await page.locator('.song', { hasText: 'Part 1' }).press('e');
+    await page.getByRole('radio', { name: /Whole album/ }).check();
+    await page.getByRole('checkbox', { name: 'This is an audiobook or podcast', checked: !isBook }).click();
+    await page.getByRole('button', { name: 'Save 2 songs' }).click();
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+  };
+
+  await saveAs(false);
+  t.same(...(await eventually(genres, ['', ''])));
+  await saveAs(true);
+  t.same(...(await eventually(genres, ['Audiobook', 'Audiobook'])));
+  await page.getByRole('button', { name: 'Undo' }).last().click();
+  t.same(...(await eventually(genres, ['', ''])));
+});

@@ -1,6 +1,7 @@
 // Chooses which of several descriptions of the same audio is shown: the one with the most complete tags. The order is
 // total, so that every machine chooses the same one.
 import type { FileDescription } from '../../lib/music/song.ts';
+import { isAudiobookGenre } from '../../lib/playback/resumable.ts';
 
 /** Counts the filled fields that matter to users. Genre and year are too often junk to count. */
 const filledIn = ({ tags: { title, artist, album, track } }: FileDescription): number =>
@@ -12,11 +13,12 @@ function guessedIn({ details: { guessed } }: FileDescription, filled: number): n
   return fields > 0 ? fields : filled === 1 ? 1 : 0;
 }
 
-/** Releases up to 0.8 don't read "Part 2" as a disc. The time of a copy must not decide which reading of a file is
- *  shown, or an album would be made of both. */
+/** Releases up to 0.8 don't read "Part 2" as a disc, and only one copy of a book may lie in an Audiobooks folder. The
+ *  time of a copy must not decide which reading of a file is shown, or an album would be made of both. */
 function compareReadings(a: FileDescription, b: FileDescription): number {
   const hasDiscFromPath = ({ details }: FileDescription): number => Number(details.guessed.includes('disc'));
-  return a.file === b.file ? hasDiscFromPath(b) - hasDiscFromPath(a) : 0;
+  const isBook = ({ tags }: FileDescription): number => Number(tags.genre.some(isAudiobookGenre));
+  return a.file === b.file ? hasDiscFromPath(b) - hasDiscFromPath(a) || isBook(b) - isBook(a) : 0;
 }
 
 /** @returns a negative number if `a` is more complete: by tagged fields, then guessed fields, then the latest edit */

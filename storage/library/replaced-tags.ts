@@ -3,6 +3,7 @@
 import { contentId } from '../../lib/ids.ts';
 import { broaderGenres } from '../../lib/music/broader-genres.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
+import { ADDED_GENRES } from './audiobooks.ts';
 
 const TAGS = ['title', 'artist', 'album', 'track', 'year', 'genre'] as const;
 type Tag = (typeof TAGS)[number];
@@ -28,6 +29,15 @@ function withFormerGenres(file: FileDescription): FileDescription {
   return { ...file, tags: { ...file.tags, genre } };
 }
 
+/** The file with and without each genre that the scanner adds to a book. That genre comes and goes with an upgrade or a
+ *  move to another folder, and neither is a change of the tag. */
+function withAnyAddedGenre(file: FileDescription): FileDescription[] {
+  const { genre: all } = file.tags;
+  const tagged = ADDED_GENRES.some((added) => added === all.at(-1)) ? all.slice(0, -1) : all;
+  const lists = [all, tagged, ...ADDED_GENRES.map((added) => [...tagged, added])];
+  return lists.map((genre) => ({ ...file, tags: { ...file.tags, genre } }));
+}
+
 export const areFingerprints = (value: unknown): value is readonly string[] =>
   Array.isArray(value) &&
   value.length <= FINGERPRINTS_MAX &&
@@ -51,6 +61,6 @@ export function hasLapsed(
   const tagged = files.filter(
     (file) => textOf(file, field) !== '' && replaced.some((one) => one.startsWith(encodingOf(file))),
   );
-  const readings = field === 'genre' ? [...tagged, ...tagged.map(withFormerGenres)] : tagged;
+  const readings = field === 'genre' ? [...tagged, ...tagged.map(withFormerGenres)].flatMap(withAnyAddedGenre) : tagged;
   return tagged.length > 0 && !readings.some((file) => replaced.includes(fingerprintOf(file, field)));
 }

@@ -1,5 +1,5 @@
 // Has the workers read batches of files, and records what each result means for the known files.
-import { dirname, relative } from 'node:path';
+import { basename, dirname, relative } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { displayPath, pathOnDisk } from '../../lib/system/path-bytes.ts';
 import { stat } from '../gate/fs.ts';
@@ -154,6 +154,7 @@ export class BatchReader {
     return {
       path,
       name,
+      rootName: displayPath(basename(this.#rootOf(path) ?? '')),
       tagEncoding: this.#options.tagEncoding,
       known,
       isUntouched,

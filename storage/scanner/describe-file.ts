@@ -23,6 +23,8 @@ export interface FileFacts {
   readonly path: string;
   /** The path below its music folder. */
   readonly name: string;
+  /** The name of the music folder itself. */
+  readonly rootName?: string | undefined;
   readonly stats: Stats;
   readonly hashes: Omit<FileHashes, 'manifest'>;
   readonly covers: SongCovers;
@@ -48,7 +50,7 @@ function albumFolderId(path: string, disc: number): string {
 
 export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescription {
   const { file, id3v2, parsed, folder, decode } = audio;
-  const { path, name, stats, hashes, covers, lyricsFile } = facts;
+  const { path, name, rootName, stats, hashes, covers, lyricsFile } = facts;
 
   const { prefixHash, suffixHash, payload, song } = hashes;
   const { start, end } = file.layout.payload;
@@ -57,7 +59,7 @@ export function describeFile(audio: ParsedAudio, facts: FileFacts): FileDescript
   const isDolby = file.layout.container === 'mp4' && /^[ae]c-3$/.test(codec);
 
   const texts = new TagTexts(parsed, decode);
-  const { tags, guessed } = tagsOf(parsed, texts, { name, folder });
+  const { tags, guessed } = tagsOf(parsed, texts, { name, rootName, folder });
   const nameNumbers = nameNumbersOf(basename(path), tags);
   const tagDetails = detailsOf(parsed, {
     texts,

@@ -55,6 +55,8 @@ function unreadable(cause: unknown): unknown {
 export interface ScanOptions {
   /** The path below its music folder: where tags say nothing, these names do. */
   readonly name?: string;
+  /** The name of the music folder itself. */
+  readonly rootName?: string | undefined;
   readonly surroundings?: FolderFactsCache;
   /** Of tags that do not say theirs, where it cannot be told. */
   readonly tagEncoding?: CodePage | undefined;
@@ -154,7 +156,7 @@ function sidecarsOf(song: string, paths: SidecarPaths): SidecarPaths {
 }
 
 async function scanOpenFile(descriptor: number, stats: Stats, path: string, options: ScanOptions): Promise<ScannedFile> {
-  const { name = basename(path), surroundings = new FolderFactsCache(), tagEncoding, guestFiles } = options;
+  const { name = basename(path), rootName, surroundings = new FolderFactsCache(), tagEncoding, guestFiles } = options;
   if (!stats.isFile()) throw new PeerError('NOT_AUDIO', 'is not a regular file');
   if (stats.size === 0) throw new PeerError('BAD_FILE', 'is empty');
 
@@ -170,7 +172,7 @@ async function scanOpenFile(descriptor: number, stats: Stats, path: string, opti
   const refused: Problem[] = [];
   const covers = await folder.covers.coversOf(path, coversIn(audio.parsed), refused);
   const lyricsFile = await folder.lyricsFor(path);
-  const description = describeFile(audio, { path, name, stats, hashes, covers, lyricsFile });
+  const description = describeFile(audio, { path, name, rootName, stats, hashes, covers, lyricsFile });
 
   const described = { path, name, audio, description };
   const { cue, sheetPath, hasUnreadSheets } = await findCue(described, options);

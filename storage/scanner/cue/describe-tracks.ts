@@ -12,6 +12,8 @@ import { namesInCredit } from '../tags/credits.ts';
 import { isTrackNumber } from '../tags/guess-tags.ts';
 import { isUnknownArtist, keyBeforeBrackets, UNKNOWN_ALBUM } from '../tags/path-words.ts';
 import { loudness } from '../tags/tag-gains.ts';
+import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
+import { withAudiobookGenre } from '../tags/audiobook-signs.ts';
 import { genresOf } from '../tags/tags.ts';
 import { isNumberedCd } from '../tags/unknown-cd.ts';
 import type { CueFields, CueFile, CueSheet, CueTrack } from './sheet.ts';
@@ -76,7 +78,7 @@ function tagsOf(track: CueTrack, whole: FileDescription, fileName: string): { ta
     track: stated.track,
     disc: stated.disc || file.disc || numberIn(DISC_IN_NAME.exec(fileName)?.[1], 99),
     year: stated.year || file.year,
-    genre: genre.length > 0 ? genre : file.genre,
+    genre: genre.length > 0 ? withAudiobookGenre(genre, file.genre.findLast(isAudiobookGenre)) : file.genre,
   };
   return { tags, guessed: GUESSABLE.filter((field) => tags[field] !== stated[field]) };
 }

@@ -113,6 +113,9 @@ const VERSION = /^(?!v?\d+\.[\d.]+$).{1,60}$/u;
 export const trackVersionOf = (tags: NativeTags): string =>
   tags.parse(NAMES.trackVersion, (text) => VERSION.exec(text)?.[0]) ?? '';
 
+export const releaseTypesOf = (tags: NativeTags): string[] =>
+  distinct(tags.find(NAMES.releaseType).texts.flatMap((text) => text.split(/[;,/]/)));
+
 export function extendedTagsOf(tags: NativeTags): Omit<ExtendedTags, 'artistSorts' | 'albumArtistSorts' | 'chapters'> {
   const list = (names: TagNames, separator = /;/): string[] =>
     distinct(tags.find(names).texts.flatMap((text) => text.split(separator)));
@@ -129,7 +132,7 @@ export function extendedTagsOf(tags: NativeTags): Omit<ExtendedTags, 'artistSort
     trackVersion: trackVersionOf(tags),
     releaseDate,
     originalReleaseDate,
-    releaseTypes: list(NAMES.releaseType, /[;,/]/),
+    releaseTypes: releaseTypesOf(tags),
     recordLabels: list(NAMES.label),
     bpm: tags.parse(NAMES.bpm, parseBpm) ?? 0,
     explicit: tags.parse(NAMES.explicit, parseExplicit) ?? '',

@@ -4,7 +4,7 @@ import { GENRE_CHARACTERS_MAX, TAG_VALUES_MAX } from '../../../lib/limits.ts';
 import type { Guessable } from '../../../lib/music/file-details.ts';
 import { isSame } from '../../../lib/music/fold.ts';
 import type { Tags } from '../../../lib/music/song.ts';
-import { isAudiobookGenre } from '../../library/audiobooks.ts';
+import { genreOfSigns, withAudiobookGenre } from './audiobook-signs.ts';
 import { cleanText } from './clean-text.ts';
 import { type Guess, guessTags, isTrackNumber } from './guess-tags.ts';
 import { distinct, NativeTags, SLASHED, WITHOUT_ENCODING } from './native-tags.ts';
@@ -14,7 +14,7 @@ import { datesOf } from './tag-dates.ts';
 import { type FileNames, hasDefaultDisc, partOf, positionInPath, positionInTags } from './track-numbers.ts';
 import { unknownCdOf } from './unknown-cd.ts';
 import { titleWithVersion } from '../../library/names.ts';
-import { trackVersionOf } from './extended-details.ts';
+import { releaseTypesOf, trackVersionOf } from './extended-details.ts';
 
 /** Reads a text again that was taken for Latin-1. */
 export type DecodeLatin1 = (bytes: Uint8Array) => string;
@@ -121,16 +121,6 @@ export function genresOf(values: readonly unknown[]): string[] {
   return distinct(genres.map((genre) => cleanText(genre.trim(), GENRE_CHARACTERS_MAX)));
 }
 
-/** The value of the MP4 media kind, `stik`. */
-const AUDIOBOOK_KIND = 2;
-
-/** Other computers see neither a file's name nor its media kind, so an audiobook is marked with a genre. */
-function genresOfFile({ common }: ParsedTags, { name }: FileNames): string[] {
-  const genres = genresOf(common.genre ?? []);
-  const isAudiobook = /\.m4b$/i.test(name) || Number(common.stik) === AUDIOBOOK_KIND;
-  return isAudiobook && !genres.some(isAudiobookGenre) ? distinct([...genres, 'Audiobook']) : genres;
-}
-
 export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): TagsShown {
   const { common } = parsed;
   const { track, disc } = positionInTags(parsed, texts.native, names.name);
@@ -157,8 +147,16 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
     disc: (hasDefaultDisc(parsed, texts.native) && part) || said.disc || guess.disc || part,
     year: said.year || guess.year,
   };
+  const sign = genreOfSigns({
+    name: names.name,
+    rootName: names.rootName,
+    taggedNames: [said.artist, said.albumArtist, said.album],
+    releaseTypes: releaseTypesOf(texts.native),
+    mediaKind: Number(common.stik),
+  });
+  const genre = withAudiobookGenre(genresOf(common.genre ?? []), sign);
   return {
-    tags: { ...shown, title: cleanText(titleWithVersion(shown.title, trackVersionOf(texts.native))), genre: genresOfFile(parsed, names) },
+    tags: { ...shown, title: cleanText(titleWithVersion(shown.title, trackVersionOf(texts.native))), genre },
     guessed: (Object.keys(said) as Guessable[]).filter((field) => shown[field] !== said[field]),
   };
 }

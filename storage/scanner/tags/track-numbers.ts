@@ -16,6 +16,8 @@ export interface Position {
 export interface FileNames {
   /** The path below the music folder. */
   readonly name: string;
+  /** The name of the music folder itself. */
+  readonly rootName?: string | undefined;
   /** Asked only when a tag is missing. */
   readonly folder: { readonly songNames: FolderNames };
 }

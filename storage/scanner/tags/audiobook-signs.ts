@@ -1,0 +1,74 @@
+// The signs that a file is an audiobook or a podcast. Other computers see neither its path nor its media kind, and
+// older releases know fewer genres, so the scanner marks such a file with a genre that all of them recognise.
+import { TAG_VALUES_MAX } from '../../../lib/limits.ts';
+import { keyOf } from '../../../lib/music/fold.ts';
+import { plainName } from '../../../lib/music/names.ts';
+import { COMMON_AUDIOBOOK_GENRES, isAudiobookGenre } from '../../../lib/playback/resumable.ts';
+import { hasBackupName } from '../../disks/backup-root.ts';
+import type { AddedGenre } from '../../library/audiobooks.ts';
+import { keyBeforeBrackets } from './path-words.ts';
+
+export interface AudiobookSigns {
+  /** The file's path below its music folder. */
+  readonly name: string;
+  /** The name of the music folder itself. */
+  readonly rootName: string | undefined;
+  /** The artist, album artist and album in the file's tags. */
+  readonly taggedNames: readonly string[];
+  readonly releaseTypes: readonly string[];
+  /** The MP4 media kind, `stik`. */
+  readonly mediaKind: number;
+}
+
+const AUDIOBOOK_MEDIA_KIND = 2;
+const RELEASE_TYPES: ReadonlySet<string> = new Set(['audiobook', 'audio drama'].map(keyOf));
+const COMMON_GENRES: ReadonlySet<string> = new Set(COMMON_AUDIOBOOK_GENRES.map(plainName));
+
+/** Genres such as Speech, Spoken Word and Radio Play are missing, because they also name artists and albums. */
+const AUDIOBOOK_FOLDERS = [
+  ...['Audiobook', 'Audiobooks', 'Audio Dramas', 'Radio Dramas', 'Radio Plays'],
+  ...['Audiolibro', 'Audiolibros', 'Audiolibri', 'Audiolivro', 'Audiolivros', 'Livre audio', 'Livres audio'],
+  ...['Hörbuch', 'Hörbücher', 'Hoerbuch', 'Hoerbuecher', 'Hörspiel', 'Hörspiele', 'Hoerspiel', 'Hoerspiele'],
+  ...['Kinderhörbücher', 'Kinderhörspiele', 'Luisterboek', 'Luisterboeken', 'Ljudbok', 'Ljudböcker'],
+  ...['Аудиокнига', 'Аудиокниги'],
+];
+
+const GENRES_BY_FOLDER: ReadonlyMap<string, AddedGenre> = new Map([
+  ...AUDIOBOOK_FOLDERS.map((name) => [keyOf(name), 'Audiobook'] as const),
+  ...['Podcast', 'Podcasts', 'Подкасты'].map((name) => [keyOf(name), 'Podcast'] as const),
+]);
+
+/** The nearest folder decides. One that is named after the file's own artist or album is no sign. */
+function genreOfFolders({ name, rootName = '', taggedNames }: AudiobookSigns): AddedGenre | undefined {
+  const folders = [rootName, ...name.split(/[\\/]/).slice(0, -1)];
+
+  for (const folder of folders.reverse()) {
+    // The disk or folder that holds a backup says nothing about the files in the backup.
+    if (hasBackupName(folder)) return undefined;
+
+    const key = keyBeforeBrackets(folder);
+    const genre = GENRES_BY_FOLDER.get(key.replace(/^my/, ''));
+    if (genre && !taggedNames.some((tagged) => keyBeforeBrackets(tagged) === key)) return genre;
+  }
+  return undefined;
+}
+
+/** The genre that a file's path, release type or media kind calls for, if any. */
+export function genreOfSigns(signs: AudiobookSigns): AddedGenre | undefined {
+  const { name, releaseTypes, mediaKind } = signs;
+  const isAudiobook =
+    /\.m4b$/i.test(name) ||
+    mediaKind === AUDIOBOOK_MEDIA_KIND ||
+    releaseTypes.some((type) => RELEASE_TYPES.has(keyOf(type)));
+  return isAudiobook ? 'Audiobook' : genreOfFolders(signs);
+}
+
+/** Adds Audiobook or Podcast to the genres of a book, unless every release recognises one of them already.
+ *  @param sign a genre that says that it is a book, whatever its own genres are */
+export function withAudiobookGenre(genres: readonly string[], sign: string | undefined): readonly string[] {
+  const reason = sign ?? genres.find(isAudiobookGenre);
+  if (reason === undefined || genres.some((genre) => COMMON_GENRES.has(plainName(genre)))) return genres;
+
+  const added: AddedGenre = /podcast/i.test(reason) ? 'Podcast' : 'Audiobook';
+  return [...genres.slice(0, TAG_VALUES_MAX - 1), added];
+}

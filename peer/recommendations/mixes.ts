@@ -71,7 +71,8 @@ export function tasteOf(profile: Profile, { plays, stars }: Pick<People, 'plays'
     .filter(([other]) => other !== profile)
     .map(([other, theirs]) => ({ other, songs: played.filter((song) => theirs.has(song)) }))
     .sort((a, b) => b.songs.length - a.songs.length);
-  return { times, likes: new Map(stars.of(profile).map(({ song, at }) => [song, at])), closest };
+  const liked = stars.of(profile).filter(({ song }) => plays.isMusic(song));
+  return { times, likes: new Map(liked.map(({ song, at }) => [song, at])), closest };
 }
 
 /** Other work gets its turn between two mixes: in a large library each takes some 50 ms. */

@@ -3,6 +3,9 @@
 // They are not shown once their person has cleared the history (history.ts).
 //
 // Queries add up what is stored under all ids of a recording, and list it under the id that stands for the recording.
+//
+// A book isn't music: its plays are in the history and in play counts, but scrobbles, charts and recommendations read
+// `shared` or one of the `music…` queries, which leave them out.
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { groupBy } from '../../lib/collections/group-by.ts';
@@ -17,6 +20,7 @@ import { hides, including, type StampedPlay } from './clearing.ts';
 import { defineKind, defineRegister } from './base/kind.ts';
 import { clearingOf, DEFAULT_HISTORY, HISTORY, type History, HISTORY_KEY, mergeHistory } from './history.ts';
 import { UNDATED_BEFORE } from './imports/combine-plays.ts';
+import { keptMusicIn, musicIn } from './play-music.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from './base/merge.ts';
 import { unchanged } from './base/move.ts';
 import { checkProfile, type NamedProfile, type Profile, profilePart } from './base/profile.ts';
@@ -259,15 +263,35 @@ class Plays {
     return this.#heard().play.get(profile) ?? new Map();
   }
 
+  /** False for a part of an audiobook or a podcast. */
+  isMusic(song: SongId): boolean {
+    return this.#writer.musicTest(song);
+  }
+
+  /** `timesByRecording` without books. */
+  musicByRecording(profile: Profile): TimesOfSongs {
+    return keptMusicIn(this.#timesBy(profile), this.#writer.musicTest);
+  }
+
+  /** `timesByStoredId` without books. */
+  musicByStoredId(profile: Profile): TimesOfSongs {
+    return musicIn(this.timesByStoredId(profile), this.#writer.musicTest);
+  }
+
+  /** How often everyone except private listeners played each song, without books. */
+  musicTotals(): ReadonlyMap<SongId, number> {
+    return totalsOf(this.#public().map((person) => this.musicByRecording(person)));
+  }
+
   skipsOf(profile: Profile): ReadonlyMap<SongId, Count> {
     return new Map(Array.from(this.#timesBy(profile, 'skip'), ([song, times]) => [song, countOf(times)]));
   }
 
-  /** When each person played each song, leaving out private listeners and those who opted out of recommendations.
+  /** When each person played each song, without books, private listeners and those who opted out of recommendations.
    *  @param own a person to include even if their listening is private, because the result is only for them */
   shared(own?: Profile): ReadonlyMap<Profile, TimesOfSongs> {
     const sharing = this.#public(own).filter((profile) => this.historyOf(profile).counts);
-    return new Map(sharing.map((profile) => [profile, this.#timesBy(profile)]));
+    return new Map(sharing.map((profile) => [profile, this.musicByRecording(profile)]));
   }
 
   #public(own?: Profile): readonly Profile[] {

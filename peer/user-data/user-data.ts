@@ -37,6 +37,7 @@ export interface PeopleOptions extends Pick<
   | 'albumOrArtist'
   | 'currentComputer'
   | 'forgottenComputers'
+  | 'musicTest'
   | 'filesOf'
   | 'matchNames'
   | 'catalogSettled'

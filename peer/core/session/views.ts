@@ -93,6 +93,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     currentComputer: (id) => catalog.currentComputer(id) ?? id,
     forgottenComputers: () => catalog.forgotten,
     recordings: () => catalog.recordings,
+    musicTest: () => catalog.musicTest,
     filesOf: (song) => catalog.uncorrected(song),
     matchNames: (names) => matchNames(names, { files: machine.files, catalog }),
     catalogSettled: () => catalog.settled(),

@@ -2,6 +2,7 @@
 import type { SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
+import { musicTestOf } from '../../../storage/library/music-test.ts';
 import { UNKNOWN_ARTIST } from '../../../storage/library/tag-path.ts';
 import { toSongJson } from '../../library/song-json.ts';
 
@@ -23,11 +24,11 @@ export interface Track {
 const mainArtistOf = (credit: string, [first]: readonly string[]): string =>
   first && (credit === '' || credit.startsWith(first)) ? first : credit;
 
-/** @returns undefined if the song is unknown, or lacks a title or an artist */
+/** @returns undefined if the song is unknown, is not music, or lacks a title or an artist */
 export function trackOf(id: SongId, library: Library): Track | undefined {
   // A song in the trash has only an entry.
   const song = library.song(id) ?? library.entry(id);
-  if (!song) return undefined;
+  if (!song || !musicTestOf(library)(id)) return undefined;
   const { title, artist, album, albumArtist } = song.tags;
   if (!title || !artist || artist === UNKNOWN_ARTIST) return undefined;
   const json = toSongJson(id, { library, isOnline: () => true, withHolders: false });

@@ -26,7 +26,7 @@ export async function rankedSongs(core: Core, artist: string, listener: Profile 
   const { library, catalog } = await core.session();
   const { songs = [] } = (await library.songsOfArtist(artist, { offset: 0, limit: Infinity })) ?? {};
   const histories = await core.people(({ plays }) => {
-    const own = listener ? [[listener, plays.timesByRecording(listener)] as const] : [];
+    const own = listener ? [[listener, plays.musicByRecording(listener)] as const] : [];
     return [...new Map([...plays.shared(), ...own]).values()];
   });
   const hidden = listener && (await songsHiddenBy(core, listener));

@@ -89,7 +89,7 @@ export const playHandlers: Handlers<typeof playRoutes> = {
     const { catalog, members } = await call.core.session();
     const library = await catalog.library();
     return songData(call.core, ({ plays }) => {
-      const played = { byRecording: plays.timesByRecording(who), byStoredId: plays.timesByStoredId(who) };
+      const played = { byRecording: plays.musicByRecording(who), byStoredId: plays.musicByStoredId(who) };
       return mostPlayedIn({ from, to }, played, { library, isOnline: members.isOnline, limit });
     });
   },

@@ -1,6 +1,7 @@
 // Calls that open one artist, album, song or folder, and the lists of all artists and genres.
 import type { ArtistJson, ArtistPageJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
+import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { artistIdOf as artistIdNamed } from '../../../storage/library/names.ts';
 import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
@@ -101,7 +102,8 @@ async function topSongs(call: Call): Promise<readonly SongJson[]> {
   const { peer, parameters, who } = call;
   const count = parameters.maybeWhole('count') ?? TOP_SONGS;
   const id = parameters.maybeText('id') ?? artistIdNamed(parameters.maybeText('artist') ?? '');
-  return (await rankedSongs(peer, id, who.profile)).slice(0, count).map(({ song }) => song);
+  const ranked = (await rankedSongs(peer, id, who.profile)).map(({ song }) => song);
+  return ranked.filter(({ genre }) => !genre.some(isAudiobookGenre)).slice(0, count);
 }
 
 export const browsing: Endpoints = {

@@ -9,6 +9,7 @@ import type { FileDescription } from '../../../lib/music/song.ts';
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { comparable } from '../../../lib/typed-names.ts';
+import type { MusicTest } from '../../../storage/library/music-test.ts';
 import type { DeletionTime } from '../../../storage/stores/seen-deletions.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
@@ -60,6 +61,8 @@ export interface WriterOptions {
   /** Finds the songs of playlist entries that were stored by name. Default: finds none. */
   readonly matchNames?: (names: Iterable<[SongId, PlaylistEntry]>) => NameMatches;
   readonly recordings: () => SongRelations;
+  /** Default: every song is music. */
+  readonly musicTest?: () => MusicTest;
   /** Resolves when `recordings` includes every file that is known so far. Default: at once. */
   readonly catalogSettled?: () => Promise<void>;
   /** Whether songs are arriving in bulk, so that `catalogSettled` would take long. Default: false. */
@@ -81,6 +84,7 @@ export interface WriterOptions {
 }
 
 const NO_COMPUTERS: readonly PeerId[] = [];
+const ALL_MUSIC: MusicTest = () => true;
 
 export class Writer {
   readonly #options: WriterOptions;
@@ -155,6 +159,10 @@ export class Writer {
   /** For queries, whose callers wait for the catalog. */
   get recordings(): SongRelations {
     return this.#options.recordings();
+  }
+
+  get musicTest(): MusicTest {
+    return this.#options.musicTest?.() ?? ALL_MUSIC;
   }
 
   get isCatalogIndexing(): boolean {

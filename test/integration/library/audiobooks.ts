@@ -3,8 +3,10 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
+import { tasteOf } from '../../../peer/recommendations/mixes.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { isAudiobookGenre } from '../../../storage/library/audiobooks.ts';
+import { asMachine } from '../../fixtures/closed-house.ts';
 import { flac, m4a } from '../../fixtures/audio.ts';
 import { audiobookPeer, CHAPTERS, SONGS } from '../../fixtures/audiobook.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
@@ -107,6 +109,43 @@ t.test('mixes have no chapters, and none is about an author', async (t) => {
     const mix = await suggestions.mix(ANNA.profile, id);
     t.equal(mixOf(mix?.suggestions.map(({ song }) => song) ?? [])[0], 0);
   }
+});
+
+t.test("a book's plays stay in the history, but out of charts and taste until it is called music", async (t) => {
+  const ask = async (path: string, body?: object) => (await asMachine(peer, `/api/${path}`, body)).json;
+  const titles = (entries: readonly any[]): string[] => entries.map(({ song }) => song.title).sort();
+  const albums = async (type: string): Promise<string[]> =>
+    (await app.ask('getAlbumList2', { type })).albumList2.album.map(({ name }: any) => name).sort();
+  const ben = profileNamed('Ben');
+  const both = ['Chapter 9', 'DJ set'];
+  for (const title of both)
+    await peer.core.people(({ plays }) => plays.played(ben, idOf(title), { listenedMs: 300_000 }));
+  await ask('stars', { profile: 'Ben', starred: true, songs: [idOf('Chapter 9')] });
+
+  const charts = async () => {
+    const own = await ask('history/top?profile=Ben');
+    const { times, likes } = await peer.core.people((people) => tasteOf(ben.profile, people));
+    return {
+      own: titles(own.songs),
+      ownAlbums: own.albums.length,
+      house: titles((await suggestions.charts({ from: 0, to: Infinity, limit: 9 })).songs),
+      frequent: await albums('frequent'),
+      authorsTop: (await app.ask('getTopSongs', { artist: 'Ida Wren' })).topSongs.song?.length ?? 0,
+      taste: [times.size, likes.size],
+    };
+  };
+  const asBook = { own: ['DJ set'], ownAlbums: 1, house: ['DJ set'], frequent: ['Live'], authorsTop: 0, taste: [1, 0] };
+  t.strictSame(await charts(), asBook);
+  t.strictSame(titles((await ask('history/recent?profile=Ben')).songs), both);
+  t.strictSame(titles((await ask('plays?profile=Ben')).plays), both);
+
+  const edit = { profile: 'Ben', songs: [idOf('Chapter 9')] };
+  await ask('corrections', { ...edit, genre: 'Folk' });
+  const frequent = ['Live', 'The Long Tide'];
+  t.strictSame(await charts(), { own: both, ownAlbums: 2, house: both, frequent, authorsTop: 1, taste: [2, 1] });
+
+  await ask('corrections/undo', edit);
+  t.strictSame(await charts(), asBook);
 });
 
 t.test('a party is filled with music, even after a chapter', async (t) => {

@@ -3,6 +3,7 @@ import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
+import { trackOf } from '../../../peer/features/scrobbling/track.ts';
 import { PROFILE_KEY } from '../../../peer/user-data/base/profile.ts';
 import { linesOf } from '../../fixtures/backups.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
@@ -230,4 +231,17 @@ t.test('changing a queue that has synced before its profile creates no namesake'
   ).replica.write([{ key: PROFILE_KEY.of({ profile: owner.who.profile }), value: null }]);
   await peer.core.remote.release(owner.device);
   t.strictSame(await names(), []);
+});
+
+t.test("a book's plays are neither sent nor announced, and don't count as waiting", async (t) => {
+  const { peer, idOf, ask, connect, play, titles, shows } = await setUp(t);
+  await ask('corrections', { profile, songs: [idOf('Two')], genre: 'Speech' });
+  await connect();
+
+  for (const title of ['Two', 'One']) await play(title);
+  await shows([1, 0, 0, null], { skipMs: 2_000 });
+  t.strictSame(titles(), ['One']);
+
+  const library = await (await peer.core.session()).catalog.library();
+  t.equal(trackOf(idOf('Two'), library), undefined, '"now playing" has nothing to send');
 });

@@ -54,6 +54,7 @@ function peopleOf({ plays = new Map(), loved = new Map(), alone = [] }: Listened
   return {
     plays: {
       shared: () => shared,
+      isMusic: () => true,
       historyOf: (profile: Profile) => ({ counts: !alone.includes(profile) }),
       countOf: (profile: Profile, song: SongId) => {
         const times = plays.get(profile)?.get(song);

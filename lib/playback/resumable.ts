@@ -11,6 +11,10 @@ export const COMMON_AUDIOBOOK_GENRES = [
   ...['Hörbuch', 'Hörbücher', 'Hoerbuch', 'Hörspiel', 'Hörspiele', 'Hoerspiel'],
 ];
 
+/** The genres with which the scanner marks a book. */
+export const ADDED_GENRES = ['Audiobook', 'Podcast'] as const;
+export type AddedGenre = (typeof ADDED_GENRES)[number];
+
 /** The genres that releases up to 0.8 take for music. */
 const FURTHER_GENRES = [
   ...['Speech', 'Spoken & Audio', 'Audio Drama', 'Audio Theater', 'Radio Drama', 'Radio Play'],

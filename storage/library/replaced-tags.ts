@@ -3,7 +3,7 @@
 import { contentId } from '../../lib/ids.ts';
 import { broaderGenres } from '../../lib/music/broader-genres.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { ADDED_GENRES } from './audiobooks.ts';
+import { ADDED_GENRES } from '../../lib/playback/resumable.ts';
 
 const TAGS = ['title', 'artist', 'album', 'track', 'year', 'genre'] as const;
 type Tag = (typeof TAGS)[number];

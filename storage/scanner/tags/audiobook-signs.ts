@@ -3,9 +3,8 @@
 import { TAG_VALUES_MAX } from '../../../lib/limits.ts';
 import { keyOf } from '../../../lib/music/fold.ts';
 import { plainName } from '../../../lib/music/names.ts';
-import { COMMON_AUDIOBOOK_GENRES, isAudiobookGenre } from '../../../lib/playback/resumable.ts';
+import { type AddedGenre, COMMON_AUDIOBOOK_GENRES, isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 import { hasBackupName } from '../../disks/backup-root.ts';
-import type { AddedGenre } from '../../library/audiobooks.ts';
 import { keyBeforeBrackets } from './path-words.ts';
 
 export interface AudiobookSigns {

@@ -5,6 +5,7 @@ import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
 import type { MixJson } from '../../lib/api/recommendations.ts';
 import type { Output } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
+import type { Chapter } from '../../lib/music/extended-tags.ts';
 import { reopening } from './reopening.ts';
 
 /** An album, a playlist, a mix or Liked Songs. */
@@ -49,6 +50,8 @@ interface Kinds {
   readonly covers: Blob;
   /** Empty while the lyrics have yet to be looked up. */
   readonly lyrics: Blob;
+  /** Empty for a recording that has none. */
+  readonly chapters: readonly Chapter[];
   readonly liked: readonly string[];
   readonly remembered: Remembered;
   readonly wishlist: Output<'GET /api/wishlist'>;

@@ -12,6 +12,7 @@ import { isConnectionLost, isQuotaError } from '../../storage/reopening.ts';
 import { BITRATES } from '../engine/quality.ts';
 import { current, isPlaying } from '../player/now.ts';
 import { isStreamHungry, songsAhead } from './ahead.ts';
+import { storeMissingChapters } from './chapters.ts';
 import { picturesOf, storeSong, type Wanted } from './fetch-song.ts';
 import { currentList, rememberListener } from './lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
@@ -208,6 +209,7 @@ export class Downloader {
       if (now.href !== list.href) await store.delete('list', [list.href]);
     }
     await this.#listsChanged();
+    await storeMissingChapters(this.lists.peek()?.flatMap(({ songs }) => songs) ?? [], store);
   });
 
   readonly #confirm = oneAtATime(async () => {
@@ -290,7 +292,7 @@ export class Downloader {
 
   async #deleteUnwanted(): Promise<void> {
     const { store } = this.owner;
-    for (const kind of ['audio', 'lyrics', 'covers'] as const) {
+    for (const kind of ['audio', 'lyrics', 'chapters', 'covers'] as const) {
       const ids = await store.ids(kind);
       const songs = [current.peek(), ...Array.from(this.#wanted().values(), ({ song }) => song)];
       const kept = new Set(songs.flatMap((song) => (song ? [song.id, ...picturesOf(song)] : [])));

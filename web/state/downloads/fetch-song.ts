@@ -1,4 +1,4 @@
-// Stores one song in a format that this browser can play, with its pictures and lyrics.
+// Stores one song in a format that this browser can play, with its pictures, lyrics and chapters.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { ApiError, fetchFromComputer, readApiError, urlOf } from '../../api/client.ts';
 import { lyricsRequest } from '../../api/lyrics.ts';
@@ -6,6 +6,7 @@ import type { DownloadStore, StoredAudio } from '../../storage/downloads.ts';
 import { fetchAudio } from '../engine/conversion.ts';
 import { BITRATES } from '../engine/quality.ts';
 import { isUnsupported } from '../engine/versions.ts';
+import { storeChapters } from './chapters.ts';
 
 /** A lost connection gives no error. */
 const SILENCE_MS = 10_000;
@@ -78,6 +79,7 @@ async function storeExtras(song: SongJson, store: DownloadStore, signal: AbortSi
     const blob = response && (await contentOf(response));
     if (blob && !signal.aborted) await store.set(kind, key, blob);
   };
+  await storeChapters(song, store);
   await keep('lyrics', song.id, urlOf('GET /api/songs/:id/lyrics', lyricsRequest(song.id, { mayLookUp: false })));
   for (const id of picturesOf(song))
     await keep('covers', id, urlOf('GET /api/covers/:id', { params: { id }, query: { size: 320 } }));

@@ -31,7 +31,11 @@ async function respond(path: string, { store, outbox }: Owner, library: StoredLi
     const [remembered, liked] = await Promise.all([store.get('remembered', ''), store.get('liked', '')]);
     return listenerOf(remembered, liked, outbox.all());
   });
-  return new Response(JSON.stringify(answer ?? NOT_DOWNLOADED), { status: answer ? 200 : 503 });
+  if (!answer) return new Response(JSON.stringify(NOT_DOWNLOADED), { status: 503 });
+
+  const [, songId] = /^\/api\/songs\/(\w+)$/.exec(path) ?? [];
+  const chapters = songId ? await store.get('chapters', songId) : undefined;
+  return new Response(JSON.stringify(chapters?.length ? { ...answer, chapters } : answer));
 }
 
 export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): void {

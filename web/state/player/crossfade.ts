@@ -1,9 +1,8 @@
 // This browser's crossfade setting, and the songs that it applies to.
 import { signal } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { LONG_MS } from '../../../lib/playback/resumable.ts';
 import { store, stored } from '../../api/stored.ts';
-import { isAudiobook } from './bookmarks.ts';
+import { resumes } from './books.ts';
 import { currentOf, type Queue } from './queue.ts';
 import { playsInGroup } from './shared-queue.ts';
 
@@ -22,7 +21,7 @@ export function setCrossfade(seconds: number): void {
 }
 
 /** A recording with a bookmark has to play to its end to count as finished. */
-const canFade = (song: SongJson): boolean => !isAudiobook(song) && song.durationMs < LONG_MS;
+const canFade = (song: SongJson): boolean => !resumes(song);
 
 /** The seconds by which the next song overlaps the current one. Rooms in sync rely on songs not overlapping. */
 export function crossfadeInto(next: SongJson | undefined, queue: Queue): number {

@@ -24,6 +24,10 @@ const DRAWINGS = {
   pause: '<path fill="currentColor" d="M6 5h4v14H6zM14 5h4v14h-4z"/>',
   next: '<path fill="currentColor" d="M5 5.5v13L15.5 12z"/><path d="M18.5 6v12"/>',
   prev: '<path fill="currentColor" d="M19 5.5v13L8.5 12z"/><path d="M5.5 6v12"/>',
+  back15:
+    '<path d="M4.2 8A9 9 0 1 1 3 12.5M3.5 3.5v5h5"/><path stroke-width="1.3" d="m8 10.5 1.3-1v6M15.5 9.5h-3v2.7h1.5a1.6 1.6 0 0 1 0 3.3h-1.5"/>',
+  forward30:
+    '<path d="M19.8 8A9 9 0 1 0 21 12.5M20.5 3.5v5h-5"/><path stroke-width="1.3" d="M7.8 9.5h1.2a1.5 1.5 0 0 1 0 3 1.5 1.5 0 0 1 0 3H7.8M13 11a1.6 1.6 0 0 1 3.2 0v3a1.6 1.6 0 0 1-3.2 0z"/>',
   shuffle: '<path d="M3 7h4l9 10h5M3 17h4l2.5-2.8M13.5 9.8 16 7h5M18.5 4.5 21 7l-2.5 2.5M18.5 14.5 21 17l-2.5 2.5"/>',
   repeat: '<path d="M4 11V7h15M16.5 4.5 19 7l-2.5 2.5M20 13v4H5M7.5 14.5 5 17l2.5 2.5"/>',
   queue: '<path d="M4 6h16M4 11h16M4 16h8"/><path fill="currentColor" d="M16 14v6l5-3z"/>',

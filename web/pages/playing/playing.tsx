@@ -26,6 +26,7 @@ import { isStreaming, useIsDemo } from '../../widgets/player/source.tsx';
 import './playing.css';
 import './phone.css';
 import { Controls, SKIP_SWIPES } from '../../widgets/player/player-controls.tsx';
+import { chapterName } from '../../state/player/chapters.ts';
 import { current, queue } from '../../state/player/now.ts';
 import { QueueList } from '../../widgets/player/queue-list.tsx';
 import { SeekBar } from '../../widgets/player/seek-bar.tsx';
@@ -82,6 +83,11 @@ const Title = ({ song }: { readonly song: SongJson }): VNode => (
           </span>
         )}
       </div>
+      {chapterName.value && (
+        <p class="playing-chapter cut" dir="auto">
+          {chapterName.value}
+        </p>
+      )}
       {playsHere.value
         ? !song.isStation && <Safety song={song} />
         : elsewhere.value && <p class="soft small cut">{words.playingWhere(elsewhere.value)}</p>}

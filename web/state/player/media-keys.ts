@@ -5,8 +5,9 @@ import { urlOf } from '../../api/client.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { AudioFocus } from '../engine/audio-focus.ts';
 import { current, isPlaying, jumps, position } from './now.ts';
-import { next, previous, seek, seekBy, toggle } from './player.ts';
+import { seek, toggle } from './player.ts';
 import { playsHere } from './shared-queue.ts';
+import { skipBack, skipForward, stepBy } from './skip.ts';
 import { isAndroid } from '../../api/platform.ts';
 import { setMediaActions } from '../engine/media-actions.ts';
 import { isAudiobook } from './bookmarks.ts';
@@ -51,10 +52,10 @@ export function followMediaKeys(): void {
   const controls = {
     play: () => isPlaying.value || toggle(),
     pause: () => isPlaying.value && toggle(),
-    next,
-    previous,
+    next: skipForward,
+    previous: skipBack,
     seek,
-    seekBy,
+    seekBy: stepBy,
   };
   effect(() => setMediaActions(controls, isAudiobook(current.value), current.value?.isStation));
   showCurrentSong(mediaSession);

@@ -1,5 +1,6 @@
 // Switches shuffle and repeat, for the player's buttons and the keyboard.
 import { songsToShuffle } from '../../../lib/playback/hidden-in-shuffle.ts';
+import { isBook } from './chapters.ts';
 import { removeAutoplayed, removeEntries } from './edit-queue.ts';
 import { isLeftOutOfShuffle } from './hidden-songs.ts';
 import { current, queue, repeat } from './now.ts';
@@ -25,13 +26,15 @@ function removeLeftOut(): void {
 export function toggleShuffle(): void {
   if (!canShuffle()) return;
   const isShuffled = !queue.value.source.isShuffled;
+  // A book has no Shuffle button that would show a stray key press.
+  if (isShuffled && isBook.peek()) return;
   if (isShuffled) removeLeftOut();
   setShuffled(isShuffled);
 }
 
 export function cycleRepeat(): void {
   if (current.value === undefined) return;
-  setRepeat(NEXT_REPEAT[repeat.value]);
+  setRepeat(isBook.peek() ? 'off' : NEXT_REPEAT[repeat.value]);
   // The listener wants to hear their own list again, without what autoplay has lined up after it.
   if (repeat.value === 'all') removeAutoplayed();
 }

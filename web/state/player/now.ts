@@ -145,16 +145,12 @@ function reload(how: BeginOptions): void {
   quietly(() => begin(engine.position, { ...how, isRunning: true, paused: !isPlaying.peek() }));
 }
 
-function placeNow(): PlayerPosition | undefined {
+/** The exact position. The engine has none until a song is loaded. */
+export const secondsNow = (): number => (state.peek() === 'idle' ? position.peek() : engine.position);
+
+export function placeNow(): PlayerPosition | undefined {
   const entry = queues.currentOf(queue.peek());
-  // The engine has no position until a song is loaded.
-  return (
-    entry && {
-      entry,
-      seconds: state.peek() === 'idle' ? position.peek() : engine.position,
-      isPlaying: isPlaying.peek(),
-    }
-  );
+  return entry && { entry, seconds: secondsNow(), isPlaying: isPlaying.peek() };
 }
 
 export function remember(): void {

@@ -11,7 +11,7 @@ import { isAbandoned } from './abandoned.ts';
 import { canPlay, hasDownloads, isSkipped, sayNotDownloaded } from './playable.ts';
 import { withAllowed } from './explicit.ts';
 import { isLeftOutOfShuffle } from './hidden-songs.ts';
-import { resumeSeconds } from './bookmarks.ts';
+import { isAudiobook, resumeSeconds } from './bookmarks.ts';
 import {
   begin,
   current,
@@ -19,11 +19,13 @@ import {
   heard,
   isPlaying,
   keep,
+  placeNow,
   position,
   queue,
   queueSync,
   quietly,
   repeat,
+  secondsNow,
   sleep,
   standAt,
   state,
@@ -32,6 +34,7 @@ import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
 import { isMine, shown, activeDevices } from './shared-queue.ts';
 import { unlessInUse } from './takeover.ts';
+import { noteJump, type PlaceInQueue } from './undo-jump.ts';
 import { snapshotOf } from '../../../lib/playback/homecoming.ts';
 
 /** Music that is already playing may wait for a computer, but a song that needs one doesn't start without it. */
@@ -41,12 +44,47 @@ function jumpTo(index: number | undefined): void {
   const target = queue.value.entries[index ?? -1];
   if (index === undefined || target === undefined) return;
   if (isRefused(target.song)) return sayNotDownloaded();
+
+  const left = placeNow();
+  const seconds = resumeSeconds(target.song);
+  const opensBook = isAudiobook(target.song) && !isAudiobook(current.peek());
   const keepAdded =
     nextInQueue(queue.value).length > 0 && index !== queues.indexAfter(queue.value, 'off', { isSkipped });
+
   queue.value = queues.withUpdate(queue.value, { index, keepAdded });
   heard.begin(current.value, true);
-  begin(current.value && resumeSeconds(current.value));
+  begin(seconds);
   keep({ isJump: true }, keepAdded ? { entry: target.id, song: target.song.id, keepAdded } : undefined);
+  if (opensBook && repeat.peek() === 'one') setRepeat('off');
+  noteJump(left, { entry: target, seconds }, goTo);
+}
+
+/** Goes to a place without starting or pausing playback. */
+function goTo({ entry, seconds }: PlaceInQueue): void {
+  const { entries, index: from } = queue.peek();
+  const isSameSong = current.peek()?.id === entry.song.id;
+  // The entries have new ids if the list was started again since the place was noted.
+  const index = isSameSong ? from : entries.findIndex(({ song }) => song.id === entry.song.id);
+  // The page only holds a part of a long queue.
+  if (index < 0)
+    return void queueSync.update({ entry: entry.id, song: entry.song.id, positionMs: Math.round(seconds * 1000) });
+
+  if (isSameSong) {
+    engine.seek(seconds);
+    standAt(seconds);
+  } else {
+    queue.value = { ...queue.peek(), index };
+    heard.begin(current.peek(), false);
+    quietly(() => begin(seconds, { paused: !isPlaying.peek() }));
+  }
+  keep({ isJump: true });
+}
+
+/** Goes to a place that the listener chose, and offers Undo if it is far away. */
+export function jumpToPlace(place: PlaceInQueue): void {
+  const left = placeNow();
+  goTo(place);
+  noteJump(left, place, goTo);
 }
 
 /** Music that somebody begins sounds where the player says so. If nothing is on there, that is here. */
@@ -63,7 +101,7 @@ export interface Start {
   /** Index of the first song to play. Default: the first one, or any one if the list is shuffled. */
   readonly at?: number | undefined;
   readonly source?: SourceUpdate | undefined;
-  /** Default: as the last list. */
+  /** Default: as the last list, except that a book plays in order. */
   readonly isShuffled?: boolean;
   /** The starting position in that song. Default: the listener's bookmark. */
   readonly seconds?: number;
@@ -96,7 +134,8 @@ function withoutLeftOut(songs: readonly SongJson[], start: Start): [readonly Son
 /** Plays a list from one of its songs on. */
 export function playSongs(list: readonly SongJson[], requested: Start = {}): void {
   if (list.length === 0) return;
-  const [songs, start] = withoutLeftOut(list, requested);
+  const isInOrder = requested.isShuffled === undefined && isAudiobook(list[requested.at ?? 0]);
+  const [songs, start] = withoutLeftOut(list, isInOrder ? { ...requested, isShuffled: false } : requested);
   const choice = (choices += 1);
   withAllowed(songs, start.at, (allowed, at) => {
     if (choice === choices) playAllowed(allowed, { ...start, at }, choice);
@@ -107,7 +146,11 @@ function playAllowed(songs: readonly SongJson[], start: Start, choice: number): 
   const requested = start.at === undefined ? songs : songs.slice(start.at, start.at + 1);
   if (!requested.some(canPlay)) return sayNotDownloaded();
   unlessInUse({ devices: queueSync.ownDevices(), requested }, () => {
+    const left = placeNow();
     const firstEntry = startList(songs, start);
+    const entry = queues.currentOf(queue.peek());
+    if (entry) noteJump(left, { entry, seconds: position.peek() }, goTo);
+
     start.rest?.().then((rest) => {
       if (choice !== choices || rest.length === 0) return;
       void queueSync.update({
@@ -129,6 +172,9 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
   const before = isMine(shown.peek()) ? queue.peek() : queues.EMPTY;
   const { isShuffled = before.source.isShuffled, source } = start;
   const { at: index = firstIndex(songs, start.isShuffled) } = start;
+  // Repeat was meant for the music before the book.
+  if (isAudiobook(songs[index])) repeat.value = 'off';
+
   const firstEntry = newEntryId();
   const ids = songs.map(({ id }) => id);
   const update = { songs: ids, firstEntry, index, keepAdded: true, shuffle: isShuffled, repeat: repeat.peek() };
@@ -210,23 +256,19 @@ export function toggle(): void {
 export const next = (): void => jumpTo(queues.indexAfter(queue.value, repeat.value, { isAsked: true, isSkipped }));
 
 /** Seconds after which "back" means the start of this song. */
-const RESTART_SECONDS = 3;
+export const RESTART_SECONDS = 3;
 
 export function previous(): void {
   const { entries, index } = queue.value;
   const earlier = entries.slice(0, index).findLastIndex(({ song }) => !isSkipped(song));
-  if (engine.position > RESTART_SECONDS || earlier < 0) seek(0);
+  if (secondsNow() > RESTART_SECONDS || earlier < 0) seek(0);
   else jumpTo(earlier);
 }
 
 export function seek(seconds: number): void {
-  const wanted = Math.min(Math.max(0, seconds), (current.value?.durationMs ?? 0) / 1000);
-  engine.seek(wanted);
-  standAt(wanted);
-  keep({ isJump: true });
+  const entry = queues.currentOf(queue.peek());
+  if (entry) jumpToPlace({ entry, seconds: Math.min(Math.max(0, seconds), entry.song.durationMs / 1000) });
 }
-
-export const seekBy = (seconds: number): void => seek(engine.position + seconds);
 
 /** Plays an entry of the queue. */
 export function jump(id: EntryId): void {

@@ -11,7 +11,7 @@ import { pressPlay } from '../../state/player/any-music.ts';
 import { setVolume, volumeDevice, volumeOf } from '../../state/player/devices.ts';
 import { cycleRepeat, toggleShuffle } from '../../state/player/modes.ts';
 import { current } from '../../state/player/now.ts';
-import { next, previous, seekBy } from '../../state/player/player.ts';
+import { skipBack, skipForward, stepBy } from '../../state/player/skip.ts';
 import './keys.css';
 import { common, frame as words, player } from '../../locales/texts.ts';
 import { currentAddress } from '../../storage/address.ts';
@@ -79,10 +79,10 @@ const onCurrent = (act: (song: SongJson) => unknown) => (): void =>
 
 const ACTIONS: Readonly<Record<string, () => void>> = {
   ' ': pressPlay,
-  ArrowLeft: () => seekBy(-STEP_SECONDS),
-  ArrowRight: () => seekBy(STEP_SECONDS),
-  'Shift ArrowLeft': previous,
-  'Shift ArrowRight': next,
+  ArrowLeft: () => stepBy(-STEP_SECONDS),
+  ArrowRight: () => stepBy(STEP_SECONDS),
+  'Shift ArrowLeft': skipBack,
+  'Shift ArrowRight': skipForward,
   '-': () => changeVolume(-VOLUME_STEP),
   '+': () => changeVolume(VOLUME_STEP),
   '=': () => changeVolume(VOLUME_STEP),

@@ -16,6 +16,7 @@ import { openMenu } from '../../components/menu.tsx';
 import { AlbumLink, ArtistLinks } from '../song-list/links.tsx';
 import { titleOf } from '../../components/names.ts';
 import { hasMusic } from '../../state/player/any-music.ts';
+import { chapterName } from '../../state/player/chapters.ts';
 import './player-bar.css';
 import { Controls, SKIP_SWIPES } from './player-controls.tsx';
 import { current } from '../../state/player/now.ts';
@@ -47,7 +48,7 @@ const Playing = ({ song, isDemo }: { readonly song: SongJson; readonly isDemo: b
         <AlbumLink song={song} text={titleOf(song)} />
       </strong>
       <span class="soft small cut" dir="auto">
-        <ArtistLinks song={song} />
+        {chapterName.value ?? <ArtistLinks song={song} />}
       </span>
       <NewSource isDemo={isDemo} />
     </div>

@@ -1,6 +1,7 @@
 // The seek bar, which shows the played and buffered parts of the song.
 import { computed, useSignal } from '@preact/signals';
 import { clock } from '../../locales/format.ts';
+import { isBook } from '../../state/player/chapters.ts';
 import { buffered, current, position } from '../../state/player/now.ts';
 import { seek } from '../../state/player/player.ts';
 import './seek-bar.css';
@@ -36,7 +37,13 @@ export function SeekBar() {
           }}
         />
       </div>
-      <span class="number soft small">{current.value && clock(seconds)}</span>
+      {isBook.value ? (
+        <span class="number soft small time-left" title={words.timeLeft}>
+          −{clock(seconds - at)}
+        </span>
+      ) : (
+        <span class="number soft small">{current.value && clock(seconds)}</span>
+      )}
     </div>
   );
 }

@@ -32,7 +32,12 @@ function compileProperty(name: string, schema: Schema, texts: boolean): Check {
       return (number as number) >= minimum && (number as number) <= maximum ? number : fail(`between ${minimum} and ${maximum}`);
     };
   }
-  if (type === 'number') return (value) => (Number.isFinite(value) ? value : fail('a number'));
+  if (type === 'number') {
+    return (value) => {
+      if (typeof value !== 'number' || !Number.isFinite(value)) return fail('a number');
+      return value >= minimum && value <= maximum ? value : fail(`between ${minimum} and ${maximum}`);
+    };
+  }
   assert.equal(type, 'string');
   const expression = pattern === undefined ? undefined : new RegExp(pattern, 'u');
   return (value) => {

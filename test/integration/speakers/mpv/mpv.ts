@@ -66,6 +66,37 @@ async function openMpv(t: Test, path = program, platform = process.platform) {
   return { mpv, kinds, hear: (kind: OutputEvent['kind']) => once(told, kind) as Promise<[OutputEvent]> };
 }
 
+t.test('another tempo changes how long a recording takes, but not its pitch', { skip }, async (t) => {
+  const { track } = await serveSongs(t);
+  const folder = await temporaryFolder(t);
+
+  /** Has mpv write the 30 seconds of a 440 Hz tone to a file, instead of a sound card. */
+  async function record(...tempos: number[]) {
+    const file = join(folder, tempos.join('-'));
+    const told = new EventEmitter();
+    const mpv = await Mpv.open({
+      program,
+      arguments: ['--ao=pcm', '--ao-pcm-waveheader=no', `--ao-pcm-file=${file}`, '--audio-format=s16'],
+      onEvent: ({ kind }) => told.emit(kind),
+    });
+    for (const tempo of tempos) mpv.mixer.tempo = tempo;
+    mpv.play(track('long', -3), { atSeconds: 0, paused: false });
+    await once(told, 'ended');
+    await mpv.close();
+
+    const bytes = await readFile(file);
+    const left = Array.from({ length: bytes.length / 4 }, (_, i) => bytes.readInt16LE(4 * i));
+    const seconds = left.length / 48_000;
+    const cycles = left.filter((sample, i) => sample >= 0 && (left[i - 1] ?? 0) < 0).length;
+    return { seconds: Math.round(seconds), hertz: Math.round(cycles / seconds / 10) * 10 };
+  }
+
+  const { hertz } = await record(1);
+  t.same(await record(2), { seconds: 15, hertz });
+  t.same(await record(0.75), { seconds: 40, hertz });
+  t.same(await record(1.5, 1), { seconds: 30, hertz });
+});
+
 t.test('it reports whether it is playing or muted, and raising the volume unmutes it', { skip }, async (t) => {
   const { track } = await serveSongs(t);
   const told = new EventEmitter();

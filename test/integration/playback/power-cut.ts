@@ -1,0 +1,124 @@
+// A book on a computer's speaker, with a real mpv: its speed, its renewals, a power cut, sleep and an older computer.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import t from 'tap';
+import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
+import { RENEWAL_MS } from '../../../lib/playback/follower.ts';
+import type { Output } from '../../../peer/speakers/output.ts';
+import { Speaker } from '../../../peer/speakers/speaker.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { m4a } from '../../fixtures/audio.ts';
+import { SkippingClock } from '../../fixtures/clocks.ts';
+import { Computer, mpvMissing } from '../../fixtures/computers.ts';
+import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
+import { EIGHTH_COMMIT, programOfCommit, releasedMissing } from '../../fixtures/released.ts';
+import { home, networkOf, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+
+const BOOK = { songSeconds: [200], genre: 'Audiobook' };
+/** Longer than the gap that counts as sleep. */
+const SLEEP_MS = 11_000;
+
+t.jobs = TESTS_AT_ONCE;
+
+t.test('after a power cut or sleep, a book stays paused where it was last heard', { skip: mpvMissing }, async (t) => {
+  let kitchen = await Computer.start(t, { network: networkOf(t), name: 'kitchen', isSpeaker: true, ...BOOK });
+  const songs = await kitchen.songs();
+  await kitchen.update({ songs, positionMs: 21_000, playing: true, devices: [await kitchen.speaker()] });
+  const heard = await kitchen.queueWhen('it has played', (one) => one.renewedAtMs != null && one.positionMs > 24_000);
+
+  await kitchen.process.kill();
+  kitchen = await kitchen.restart();
+  const afterCut = await kitchen.queueWhen('it is paused', ({ playing }) => !playing, 30_000);
+  t.ok(afterCut.positionMs >= 21_000 && afterCut.positionMs <= heard.positionMs, `at ${afterCut.positionMs} ms`);
+
+  await kitchen.speaker();
+  const mpv = await kitchen.observeMpv();
+  t.same(mpv.songs, [], 'the speaker has not started');
+  await kitchen.update({ playing: true });
+  await until('it plays when asked', SOON_MS, () => mpv.isPlaying, Boolean);
+
+  process.kill(kitchen.process.pid, 'SIGSTOP');
+  await sleep(SLEEP_MS);
+  process.kill(kitchen.process.pid, 'SIGCONT');
+  const afterSleep = await kitchen.queueWhen('it is paused again', ({ playing }) => !playing, 30_000);
+  t.ok(afterSleep.positionMs < afterCut.positionMs + SLEEP_MS, `at ${afterSleep.positionMs} ms`);
+  await until('mpv is silent', SOON_MS, () => !mpv.isPlaying, Boolean);
+});
+
+t.test('the speed lapses when release 0.8 changes the queue', { skip: mpvMissing || releasedMissing() }, async (t) => {
+  const shared = { network: networkOf(t), isSpeaker: true, ...BOOK };
+  const kitchen = await Computer.start(t, { ...shared, name: 'kitchen' });
+  const speaker = await kitchen.speaker();
+  const mpv = await kitchen.observeMpv();
+  const attic = await Computer.start(t, { ...shared, name: 'attic', program: programOfCommit(EIGHTH_COMMIT) });
+
+  await kitchen.update({ songs: await kitchen.songs(), playing: true, devices: [speaker], speed: 1.5 });
+  await until('mpv plays faster', SOON_MS, () => mpv.isPlaying && mpv.speed === 1.5, Boolean);
+  await t.rejects(kitchen.update({ speed: 3 }), /400.*speed/);
+
+  await attic.queueWhen('the older computer shows the queue', ({ playing }) => playing);
+  await attic.update({ positionMs: 100_000 });
+  await until('mpv plays at normal speed', SOON_MS, () => mpv.speed === 1, Boolean);
+  const marked = await kitchen.queueWhen('it is marked again', (one) => one.renewedAtMs != null);
+  t.ok(marked.playing && marked.positionMs >= 99_000);
+
+  const read = () => kitchen.get<{ id: string }[]>('/api/devices');
+  const { value: devices } = await until('both speakers are online', SOON_MS, read, ({ length }) => length === 2);
+  const older = devices.filter(({ id }) => id !== speaker).map(({ id }) => id);
+  const olderMpv = await attic.observeMpv();
+  await kitchen.update({ devices: older, speed: 1.5 });
+  await until('the older speaker plays', SOON_MS, () => olderMpv.isPlaying, Boolean);
+  t.has(await kitchen.queueWhen('it has moved', Boolean), { playing: true, speed: 1, renewedAtMs: null });
+});
+
+t.test('every minute, a speaker stores the position that its output has reached', async (t) => {
+  const folders = await home(t);
+  await writeFile(join(folders.music, 'book.m4b'), m4a({ seconds: 600, tags: tags('Book') }));
+  const clock = new SkippingClock();
+  const peer = await startPeerOf(t, folders, { clock });
+  const { value: songs } = await until(
+    'the book is known',
+    SOON_MS,
+    () => songsOf(peer),
+    ({ length }) => length > 0,
+  );
+
+  let seconds = 0;
+  const output: Output<null> = {
+    toleranceSeconds: 100,
+    play() {},
+    next() {},
+    pause() {},
+    resume() {},
+    seek() {},
+    place: async () => ({ seconds, atMs: performance.now() }),
+    async close() {},
+  };
+  const { remote, house } = peer.core;
+  const device = contentId<DeviceId>('kitchen');
+  const end = new AbortController();
+  const ended = new Speaker({
+    queues: peer.speakerHost.queues,
+    device,
+    source: { open: async () => output, trackOf: async () => null },
+    now: () => house.time.now(),
+    onTrouble: (why) => t.fail(why),
+  }).run(end.signal);
+  t.teardown(() => end.abort());
+
+  const stored = async () => (await remote.queues())[0]!.queue;
+  const start = { songs: [songs[0]!.id as SongId], playing: true, devices: [device] };
+  await remote.change({ who: profileNamed('Anna'), device }, start);
+  await until('the queue is marked', SOON_MS, stored, ({ sounding }) => sounding?.isRenewed === true);
+
+  // The output has stalled for a while.
+  seconds = 42;
+  await clock.skip(RENEWAL_MS);
+  const { value: renewed } = await until('it is renewed', SOON_MS, stored, ({ positionMs }) => positionMs > 30_000);
+  t.has(renewed, { positionMs: 42_000, playing: true });
+
+  end.abort();
+  await ended;
+});

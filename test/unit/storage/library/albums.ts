@@ -276,7 +276,7 @@ t.test('discs that only the names of albums tell apart play one after the other'
   const library = libraryOf(songs);
   const songOf = (id: SongId) => songs.find((each) => each.id === id);
   const catalog = { soFar: async () => library, songs: async (ids: readonly SongId[]) => ids.map(songOf) };
-  const people = { plays: { times: () => new Map() } };
+  const people = { plays: { musicTotals: () => new Map() } };
   const api = new LibraryApi({
     catalog: { ...catalog, currentComputer: (peer) => peer },
     people,

@@ -35,7 +35,7 @@ while (added < SONGS) addSongs(1_000);
 const orders = new SongOrders(library.index);
 const session = {
   catalog: { soFar: async () => library, orders: async () => orders, currentComputer: (peer: PeerId) => peer },
-  people: { settled: async () => undefined, plays: { musicTotalsOf: () => 0 } },
+  people: { settled: async () => undefined, plays: { timesOf: () => 0 } },
   isOnline: () => true,
 } as unknown as SongListOptions;
 const api = new LibraryApi(session);

@@ -272,6 +272,8 @@ export const VERSION_CHARACTERS_MAX = 60;
 export const PLAYLIST_COMMENT_CHARACTERS_MAX = 2_000;
 /** Music apps send the comment as a parameter, so it can be as long as any other. */
 export const BOOKMARK_COMMENT_CHARACTERS_MAX = QUERY_CHARACTERS_MAX;
+/** Places in one request, which are written as one batch: a place and a finish for each part of a very long book. */
+export const PLACES_MAX = 4_000;
 /** Each is a register on every peer and a line of a table; a month of music without a pause. */
 export const PLAYLIST_ITEMS_MAX = 10_000;
 /** Rules of a smart playlist: VALUE_BYTES_MAX has room for its name beside them, and for what newer versions add. */

@@ -1,5 +1,5 @@
 // Plays, skips, bookmarks and listening history.
-import { HISTORY_ITEMS_MAX } from '../limits.ts';
+import { HISTORY_ITEMS_MAX, PLACES_MAX } from '../limits.ts';
 import { count, id, networkTag, paging, profile, songId, text, time, WrittenSchema } from './fields.ts';
 import { AlbumSchema, ArtistSchema } from './library.ts';
 import type { Routes } from './route.ts';
@@ -77,8 +77,10 @@ const TopSchema = object({
 });
 export type TopJson = Infer<typeof TopSchema>;
 
+const songIds = array(id, { description: 'IDs of the recording, in all its encodings and on all its albums' });
+
 const BookmarkSchema = object({
-  songIds: array(id, { description: 'IDs of the recording, in all its encodings and on all its albums' }),
+  songIds,
   positionMs: count,
   resumeMs: { ...count, description: 'Where playback should start; 0 unless it is a long recording or an audiobook' },
   audiobook: flag,
@@ -86,6 +88,24 @@ const BookmarkSchema = object({
   changedAtMs: time,
 });
 export type BookmarkJson = Infer<typeof BookmarkSchema>;
+
+const FinishedSchema = object({ songIds, finishedAtMs: time });
+export type FinishedJson = Infer<typeof FinishedSchema>;
+
+const PlaceSchema = input(
+  { song: songId, positionMs: count },
+  {
+    isFinished: {
+      ...flag,
+      description: 'Marks the recording as finished or unfinished, and removes its bookmark, whatever the position',
+    },
+    at: {
+      ...time,
+      description:
+        "When it was heard. It is then ignored unless that is after the profile's latest place or finish in the same book. Default: now.",
+    },
+  },
+);
 
 const HeardBodySchema = input(
   { profile, song: songId, listenedMs: count },
@@ -122,7 +142,20 @@ export const playRoutes = {
     summary: 'List the positions at which a profile stopped listening, most recent first',
     audience: 'listener',
     query: input({ profile }),
-    response: object({ bookmarks: array(BookmarkSchema) }),
+    response: object(
+      { bookmarks: array(BookmarkSchema) },
+      { finished: array(FinishedSchema, { description: 'The recordings that it has finished, most recent first' }) },
+    ),
+  },
+  'POST /api/bookmarks': {
+    summary: 'Save positions in audiobooks and long recordings, or mark them as finished. Other songs are ignored.',
+    audience: 'listener',
+    body: input(
+      { profile, places: array(PlaceSchema, { maxItems: PLACES_MAX }) },
+      { sentAt: { ...time, description: "The client's current time, which corrects `at` if its clock is wrong" }, networkTag },
+    ),
+    bodyBytesMax: 160 * PLACES_MAX,
+    response: WrittenSchema,
   },
   'GET /api/history': {
     summary: "Show whether a profile's listening history may be used for recommendations",

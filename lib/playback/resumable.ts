@@ -3,6 +3,8 @@ import type { Millis } from '../time.ts';
 
 /** Longer than nearly every song, and shorter than most DJ sets and lectures. */
 export const LONG_MS: Millis = 20 * 60_000;
+/** Positions before this don't replace a bookmark, so that starting a recording by mistake loses nothing. */
+export const START_MS: Millis = 10_000;
 
 /** The genres that every release takes for an audiobook. */
 export const COMMON_AUDIOBOOK_GENRES = [

@@ -30,7 +30,7 @@ interface BackedUp<Count extends string> {
 }
 
 export type KindDeclaration<Register extends string = string, Count extends string = string> = Audience & {
-  /** The first parts of its register keys. */
+  /** The first parts of its register keys. Two kinds may share one if they differ only in their backup's counts. */
   readonly registers: readonly Register[];
   /** The event of `/api/events` that reports a change. `userData` also makes the kind's name a topic for pages. */
   readonly event: 'userData' | 'playing' | 'none';
@@ -188,6 +188,17 @@ export const USER_DATA_KINDS = {
     followsAlbumRenames: false,
     songLists: 'keep',
     backup: { counts: { bookmarks: ['bookmark'] }, causesOffer: [], outdatesDisks: false },
+  }),
+  finished: declareKind({
+    registers: ['bookmark'],
+    privacy: 'listening',
+    staysWithPrivatePlaylists: false,
+    event: 'userData',
+    logged: [],
+    keepsNetworksApart: false,
+    followsAlbumRenames: false,
+    songLists: 'keep',
+    backup: { counts: { finished: ['finished recording'] }, causesOffer: [], outdatesDisks: false },
   }),
   alarms: declareKind({
     registers: ['alarm'],

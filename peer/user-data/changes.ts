@@ -1,8 +1,7 @@
 // Collects which user data has changed, and whose, so that pages fetch only that.
 import type { UserDataChange } from '../../lib/api/events.ts';
-import { kindOf } from '../../lib/protocol/kinds.ts';
 import { PROFILE_TOPICS, USER_DATA_TOPICS } from '../../lib/user-data/kinds.ts';
-import { REGISTERS } from './kinds.ts';
+import { NESTED_REGISTERS, registerOf } from './kinds.ts';
 import { parseProfilePart } from './base/profile.ts';
 import { startedPathOf } from './queues/started.ts';
 
@@ -27,9 +26,9 @@ export class Changes {
     if (playlist) return this.add({ kind: 'hidden', profile: parseProfilePart(person), playlist });
     // A bulk edit has thousands of keys in a row that begin alike.
     if (this.#lastPrefix !== undefined && key.startsWith(this.#lastPrefix)) return;
-    const [first, second = ''] = key.split('/', 2);
-    this.#lastPrefix = `${first}/${second}/`;
-    const name = REGISTERS.get(kindOf(key))?.kind;
+    const [first = '', second = ''] = key.split('/', 2);
+    this.#lastPrefix = NESTED_REGISTERS.has(first) ? undefined : `${first}/${second}/`;
+    const name = registerOf(key)?.kind;
     const kind = USER_DATA_TOPICS.find((topic) => topic === name);
     if (kind === undefined) return;
     if (PROFILE_TOPICS.some((topic) => topic === kind)) this.add({ kind, profile: parseProfilePart(second) });

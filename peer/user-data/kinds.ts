@@ -1,4 +1,5 @@
 // The implementation of each kind that lib/user-data/kinds.ts declares.
+import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { KindName, KindWith, RegisterOf } from '../../lib/user-data/kinds.ts';
 import { accounts } from './accounts/account-registers.ts';
 import { alarmBackup, alarms } from './alarms/alarm.ts';
@@ -7,6 +8,7 @@ import { bookmarkBackup, bookmarks } from './bookmark.ts';
 import { correctionBackup } from './correction-backup.ts';
 import { corrections } from './correction.ts';
 import { devices } from './device.ts';
+import { finished, finishedBackup } from './finished.ts';
 import { hidden } from './hidden.ts';
 import { importBackup, undeletedPlayBackup } from './import-backup.ts';
 import { pastImports } from './imports/past-imports.ts';
@@ -49,6 +51,7 @@ export const KINDS = {
   corrections,
   plays,
   bookmarks,
+  finished,
   alarms,
   links,
   imports: pastImports,
@@ -82,6 +85,7 @@ export const BACKUPS = {
   corrections: correctionBackup,
   plays: undeletedPlayBackup,
   bookmarks: bookmarkBackup,
+  finished: finishedBackup,
   alarms: alarmBackup,
   wishlist: wishlistBackup,
   lookup: lookupBackup,
@@ -94,9 +98,20 @@ export interface RegisterEntry {
   readonly register: Register<unknown>;
 }
 
-/** Registers of all kinds, by the first part of their keys. */
-export const REGISTERS: ReadonlyMap<string, RegisterEntry> = new Map(
-  (Object.entries(KINDS) as [KindName, Kind<unknown, unknown>][]).flatMap(([kind, { registers }]) =>
-    Object.entries(registers).map(([first, register]) => [first, { kind, register }] as const),
-  ),
+const entries = (Object.entries(KINDS) as [KindName, Kind<unknown, unknown>][]).flatMap(([kind, { registers }]) =>
+  Object.entries(registers).map(([first, register]) => [first, { kind, register }] as const),
 );
+
+/** Registers of all kinds, by the first part of their keys. If two kinds share that part, this has the earlier one. */
+export const REGISTERS: ReadonlyMap<string, RegisterEntry> = new Map(entries.toReversed());
+
+/** The registers that lie below an earlier kind's, so that older releases apply that kind's rules to them. */
+export const NESTED_REGISTERS: ReadonlyMap<string, RegisterEntry> = new Map(
+  entries.filter(([first, entry]) => REGISTERS.get(first) !== entry),
+);
+
+export function registerOf(key: string): RegisterEntry | undefined {
+  const first = kindOf(key);
+  const nested = NESTED_REGISTERS.get(first);
+  return nested?.register.parts(key) ? nested : REGISTERS.get(first);
+}

@@ -15,7 +15,7 @@ import type { RegisterChange } from '../replication/transaction.ts';
 import { firstAccountName } from './accounts/account-names.ts';
 import { Directory } from './base/directory.ts';
 import { Changes } from './changes.ts';
-import { type Actions, KINDS, REGISTERS } from './kinds.ts';
+import { type Actions, KINDS, NESTED_REGISTERS, registerOf } from './kinds.ts';
 import type { Kind } from './base/kind.ts';
 import type { Winners } from './base/merge.ts';
 import { type SongRelations, UNRELATED } from './base/song-relations.ts';
@@ -152,7 +152,7 @@ class PeopleIndex {
   refresh(changed: readonly Operation[], changes: readonly RegisterChange[] = []): void {
     let isStale = false;
     for (const [i, operation] of changed.entries()) {
-      const place = REGISTERS.get(kindOf(operation.key));
+      const place = registerOf(operation.key);
       const unit = place && unitOf(operation.key);
       if (place === undefined || unit === undefined) continue;
       const isNew = changes[i] !== undefined && changes[i].before === undefined;
@@ -214,7 +214,7 @@ class PeopleIndex {
       for (const [i, operation] of some.entries()) {
         const { key } = operation;
         const [only, other] = held.slice(i * writers.length, (i + 1) * writers.length).filter(Boolean);
-        const register = REGISTERS.get(kindOf(key))?.register;
+        const register = registerOf(key)?.register;
         const parts = only && !other && compareStamps(only, operation) === 0 && register?.parts(key);
         if (!parts || !register?.add?.(this.shown[name], parts, operation))
           this.#staleOf(name).set(unitOf(key) as string, operation);
@@ -283,7 +283,7 @@ class PeopleIndex {
       const data = kind.summary.unpack(summary.bytes);
       for (const origin of summary.origins) this.#writers.get(name)?.add(origin);
       for await (const keys of summary.since) {
-        for (const key of keys) if (REGISTERS.get(kindOf(key))?.kind === name) stale.set(unitOf(key) ?? '', undefined);
+        for (const key of keys) if (registerOf(key)?.kind === name) stale.set(unitOf(key) ?? '', undefined);
         if (stale.size > MANY_STALE) return false;
       }
       if (needsFullRead(stale)) return false;
@@ -328,7 +328,7 @@ class PeopleIndex {
 
   #put(data: unknown, winners: Winners): void {
     const [first] = winners;
-    const register = first && REGISTERS.get(kindOf(first.key))?.register;
+    const register = first && registerOf(first.key)?.register;
     const parts = register?.parts(first?.key ?? '');
     if (parts) register?.put(data, parts, winners);
     this.version += 1;
@@ -347,13 +347,14 @@ class PeopleIndex {
   /** Reads the registers of a key range, unit by unit. The rows of a unit are adjacent. */
   async *#units(name: KindName, prefix: string): AsyncGenerator<Winners> {
     const writers = this.#writers.get(name);
+    const isShared = NESTED_REGISTERS.has(kindOf(prefix));
     let unit: string | undefined;
     let winners: Operation[] = [];
     let rows = 0;
     for await (const operations of this.#options.store.registers(prefix)) {
       for (const operation of operations) {
         const next = unitOf(operation.key);
-        if (next === undefined) continue;
+        if (next === undefined || (isShared && registerOf(operation.key)?.kind !== name)) continue;
         if (next !== unit) {
           if (winners.length > 0) yield winners;
           unit = next;
@@ -374,12 +375,12 @@ class PeopleIndex {
 }
 
 const needsFullRead = (stale: Stale): boolean =>
-  stale.size > MANY_STALE || [...stale.keys()].some((unit) => REGISTERS.get(kindOf(unit))?.register.affectsAll);
+  stale.size > MANY_STALE || [...stale.keys()].some((unit) => registerOf(unit)?.register.affectsAll);
 
 /** The prefix that the rows of a key's unit share. For a unit of one key that is the key with a NUL, since the origin
  *  comes next. Undefined for keys that are not shown. */
 function unitOf(key: string): string | undefined {
-  const register = REGISTERS.get(kindOf(key))?.register;
+  const register = registerOf(key)?.register;
   const parts = register?.parts(key);
   return parts && (register?.unit?.(parts) ?? `${key}\0`);
 }

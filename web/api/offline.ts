@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { SongJson } from '../../lib/api/songs.ts';
 import type { StoredAudio } from '../storage/downloads.ts';
-import type { Report } from '../storage/outbox.ts';
+import type { Place, Report } from '../storage/outbox.ts';
 
 export const offline: {
   /** The songs that this browser has, by id. */
@@ -11,6 +11,8 @@ export const offline: {
   ready?: Promise<void> | undefined;
   /** Sends a play or a like now or later. @returns false if it has to be sent in the ordinary way */
   report?: (report: Report) => Promise<boolean>;
+  /** The places that were heard away from home. `send` resolves with whether a computer has judged them all. */
+  places?: { add(place: Place): void; send(): Promise<boolean> };
   /** Records a like in the stored library. */
   setLiked?: (ids: readonly string[], isLiked: boolean) => void;
   /** Applies the likes and unlikes that no computer has confirmed yet. */

@@ -1,5 +1,5 @@
-// Plays, likes and playlist changes that no computer has confirmed yet. Each has its own key in `localStorage`, which
-// is written at once, so neither a second tab nor closing the page loses one.
+// Plays, likes, places and playlist changes that no computer has confirmed yet. Each has its own key in `localStorage`,
+// which is written at once, so neither a second tab nor closing the page loses one.
 import type { Visibility } from '../../lib/api/playlists.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 
@@ -52,18 +52,36 @@ type Change =
 /** A report from before a rebuild is marked as taken over, and waits until its song or playlist is restored. */
 export type Report = Change & { readonly isTakenOver?: boolean };
 
+/** A position in a book or another long recording, or a mark that it is finished or unfinished. */
+export interface Place {
+  readonly song: string;
+  readonly positionMs: number;
+  readonly isFinished?: boolean;
+  readonly at: number;
+}
+
+/** The oldest first. */
+const storedUnder = <T extends { readonly at: number }>(prefixes: readonly string[]): T[] =>
+  Object.keys(localStorage)
+    .filter((key) => prefixes.some((one) => key.startsWith(one)))
+    .flatMap((key) => (JSON.parse(localStorage.getItem(key) ?? 'null') as T | null) ?? [])
+    .sort((a, b) => a.at - b.at);
+
 export class Outbox {
   readonly #prefix: string;
   /** Releases 0.4 and 0.5 take everything under the other prefix for a play or a like. */
   readonly #additionPrefix: string;
   /** Release 0.6 would drop creations, removals, and additions to a playlist that doesn't exist yet. */
   readonly #playlistPrefix: string;
+  /** Release 0.8 would take a place for a play. */
+  readonly #placePrefix: string;
 
   /** @param store the name of the person's `DownloadStore` */
   constructor(store: string) {
     this.#prefix = `unsent/${store}/`;
     this.#additionPrefix = `unsent-additions/${store}/`;
     this.#playlistPrefix = `unsent-playlists/${store}/`;
+    this.#placePrefix = `unsent-places/${store}/`;
   }
 
   /** @throws if the browser's storage is full */
@@ -81,10 +99,22 @@ export class Outbox {
 
   /** The oldest first. */
   all(): Report[] {
-    return Object.keys(localStorage)
-      .filter((key) => [this.#prefix, this.#additionPrefix, this.#playlistPrefix].some((one) => key.startsWith(one)))
-      .flatMap((key) => (JSON.parse(localStorage.getItem(key) ?? 'null') as Report | null) ?? [])
-      .sort((a, b) => a.at - b.at);
+    return storedUnder([this.#prefix, this.#additionPrefix, this.#playlistPrefix]);
+  }
+
+  /** Replaces the recording's earlier position or mark. @throws if the browser's storage is full */
+  addPlace(place: Place): void {
+    localStorage.setItem(this.#keyOfPlace(place), JSON.stringify(place));
+  }
+
+  /** Removes a place, unless a later one has replaced it. */
+  removePlace(place: Place): void {
+    const key = this.#keyOfPlace(place);
+    if (stored(key) === JSON.stringify(place)) localStorage.removeItem(key);
+  }
+
+  places(): Place[] {
+    return storedUnder([this.#placePrefix]);
   }
 
   playlistChanges(): PlaylistChange[] {
@@ -115,6 +145,16 @@ export class Outbox {
       }
       other.remove(original);
     }
+
+    for (const place of other.places()) {
+      this.addPlace(place);
+      other.removePlace(place);
+    }
+  }
+
+  /** A mark has its own key, because a false start that follows it doesn't undo it. */
+  #keyOfPlace({ song, isFinished }: Place): string {
+    return `${this.#placePrefix}${song}/${isFinished === undefined ? 'position' : 'mark'}`;
   }
 
   #keyOf(report: Report): string {

@@ -2,6 +2,7 @@
 import type { playRoutes } from '../../../lib/api/plays.ts';
 import { isAudiobook } from '../../../storage/library/audiobooks.ts';
 import { mostPlayedIn, recentlyPlayed } from '../../library/listening-history.ts';
+import { savePlaces } from '../../playback/progress.ts';
 import { resumePosition } from '../../playback/resume.ts';
 import { allIdsOf } from '../../user-data/base/song-relations.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
@@ -52,7 +53,23 @@ export const playHandlers: Handlers<typeof playRoutes> = {
         comment,
         changedAtMs: changedAt,
       })),
+      finished: people.finished.of(who).map(({ song, finishedAt }) => ({
+        songIds: allIdsOf(song, library.recordings),
+        finishedAtMs: finishedAt,
+      })),
     }));
+  },
+
+  'POST /api/bookmarks': async ({ body, who, core }) => {
+    await checkNetworkTag(core, body.networkTag);
+    const library = await (await core.session()).catalog.library();
+
+    // A time in the future means that the client's clock was put back. Its latest place then counts as heard just now.
+    const clientNow = Math.max(body.sentAt ?? Date.now(), ...body.places.map(({ at }) => at ?? 0));
+    const places = body.places.map(({ at, ...place }) =>
+      at === undefined ? place : { ...place, ageMs: clientNow - at, isLate: true },
+    );
+    return written(core.people((people) => savePlaces(who, places, { people, library })));
   },
 
   'GET /api/history': async (call) => {

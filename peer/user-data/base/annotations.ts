@@ -4,6 +4,7 @@ import type { Lamport } from '../../../lib/lamport.ts';
 import type { KeyFormat } from '../../../lib/records/keys.ts';
 import type { ValueFormat } from '../../../lib/records/values.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import type { Change } from '../../replication/transaction.ts';
 import { defineRegister, type Kind, type UsesStoredIds } from './kind.ts';
 import { newest, setWithin } from './merge.ts';
 import { unchanged } from './move.ts';
@@ -59,20 +60,33 @@ class Annotations<Id extends string, Fields extends object> {
   /** Replaces a person's annotation of a thing, under whichever ids it is stored.
    *  @param change gets the current fields once the catalog has settled, and returns null to remove the annotation */
   write(who: NamedProfile, id: Id, change: (before: Fields | undefined) => Fields | null): Promise<Acknowledgement> {
-    const { register, keyOf, value, writer, ids } = this.#options;
-    const { profile } = who;
-    return writer.inTurn(`${register} ${profile}`, async () => {
-      const newId = await ids.toStore(id);
-      const stored = this.#stored(profile, id);
-      const fields = change(stored[0]?.fields);
-      const replaced = stored.filter((annotation) => annotation.id !== newId);
-      // Removals go first. Otherwise two computers that each move an annotation to another id could erase both.
-      return writer.write([
-        ...(fields === null ? [] : writer.introduce(who)),
-        ...replaced.map((annotation) => ({ key: keyOf(profile, annotation.id), value: null })),
-        { key: keyOf(profile, newId), value: fields && value.encode(fields) },
-      ]);
+    return this.update(who, () => this.changesFor(who.profile, id, change));
+  }
+
+  /** Writes the changes that `plan` returns as one batch, after the person's earlier writes are shown. */
+  update(who: NamedProfile, plan: () => Promise<readonly Change[]>): Promise<Acknowledgement> {
+    const { register, writer } = this.#options;
+    return writer.inTurn(`${register} ${who.profile}`, async () => {
+      await writer.settledRecordings();
+      const changes = await plan();
+      const addsAny = changes.some(({ value }) => value !== null);
+      return writer.write([...(addsAny ? writer.introduce(who) : []), ...changes]);
     });
+  }
+
+  /** The changes that `write` would make, for use in `update`. */
+  async changesFor(profile: Profile, id: Id, change: (before: Fields | undefined) => Fields | null): Promise<Change[]> {
+    const { keyOf, value, ids } = this.#options;
+    const newId = await ids.toStore(id);
+    const stored = this.#stored(profile, id);
+    const fields = change(stored[0]?.fields);
+    const replaced = stored.filter((annotation) => annotation.id !== newId);
+
+    // Removals go first. Otherwise two computers that each move an annotation to another id could erase both.
+    return [
+      ...replaced.map((annotation) => ({ key: keyOf(profile, annotation.id), value: null })),
+      { key: keyOf(profile, newId), value: fields && value.encode(fields) },
+    ];
   }
 
   /** The annotations under all ids of a thing, starting with the one that counts. */

@@ -206,6 +206,7 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/plays', { body: { profile: 'Typo', song, listenedMs: 1_000 } });
   await api('POST /api/profiles/remove', { body: { name: 'Typo' } });
   await api('POST /api/skips', { body: { profile, song: other, listenedMs: 10 } });
+  await api('POST /api/bookmarks', { body: { profile, places: [{ song: other, positionMs: 10 }] } });
   await api('GET /api/bookmarks', { query: { profile } });
   await api('GET /api/history/recent', { query: { profile } });
   await api('GET /api/history/top', { query: { profile } });

@@ -263,6 +263,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/plays': ['guest', by({ song, listenedMs: 1_000 })],
   'POST /api/skips': ['guest', by({ song, listenedMs: 1 })],
   'GET /api/bookmarks': ['guest', own],
+  'POST /api/bookmarks': ['guest', by({ places: [{ song, positionMs: 500 }] })],
   'GET /api/history': ['guest', own],
   'GET /api/history/recent': ['guest', own],
   'GET /api/history/top': ['guest', own],

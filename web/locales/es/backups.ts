@@ -46,6 +46,7 @@ export const backups: Texts['backups'] = {
     stations: 'Emisoras de radio',
     alarms: 'Alarmas',
     bookmarks: 'Marcadores',
+    finished: 'Grabaciones terminadas',
     edits: 'Ediciones',
     settings: 'Ajustes de privacidad',
   },

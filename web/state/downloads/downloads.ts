@@ -88,5 +88,6 @@ offline.forgetAfter = async (logout) => {
   owner.value = undefined;
   uninstallPlayer();
   for (const report of who?.outbox.all() ?? []) who?.outbox.remove(report);
+  for (const place of who?.outbox.places() ?? []) who?.outbox.removePlace(place);
   await who?.store.clear().catch(console.warn);
 };

@@ -9,6 +9,7 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { profile, session } from '../../api/session.ts';
 import { type PlaylistChange, type Report, savedId, saveId } from '../../storage/outbox.ts';
 import { isAtHome, type Owner, owner } from './owner.ts';
+import './places.ts';
 import { restoredId } from './restored-playlists.ts';
 
 const RETRY_MS = 30_000;

@@ -1,48 +1,90 @@
-// This person's positions in long recordings and audiobooks. The peers save them, and so does this browser for
-// the time away from home.
+// This person's positions in long recordings and audiobooks, and which of them are finished. The peers save them. Away
+// from home this browser does, and sends them later.
 import { computed, effect, signal } from '@preact/signals';
-import type { BookmarkJson } from '../../../lib/api/plays.ts';
+import type { BookmarkJson, FinishedJson } from '../../../lib/api/plays.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { isAudiobookGenre, LONG_MS } from '../../../lib/playback/resumable.ts';
+import { isAudiobookGenre, LONG_MS, START_MS } from '../../../lib/playback/resumable.ts';
 import { api, isNotFound } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
 import { changes } from '../../api/live.ts';
+import { offline } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, permanentName, profile, session } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
 
 const STORED = 'bookmarks';
 
-interface Bookmark extends Pick<BookmarkJson, 'audiobook' | 'changedAtMs' | 'resumeMs' | 'songIds'> {
-  /** True if it was made away from home. It applies until the peers have a newer one. */
+interface Entry {
+  readonly songIds: readonly string[];
+  /** True if it was made away from home. It applies until a computer has judged it, or has a newer one. */
   readonly isLocal?: boolean;
 }
 
+type Bookmark = Entry & Pick<BookmarkJson, 'audiobook' | 'changedAtMs' | 'resumeMs'>;
+type Finished = Entry & Pick<FinishedJson, 'finishedAtMs'>;
+
+interface Saved {
+  readonly listener: string;
+  readonly all: readonly Bookmark[];
+  /** Release 0.8 didn't store these. */
+  readonly finished?: readonly Finished[];
+}
+
 const listener = computed(() => `${session.value?.networkTags?.[0]}/${permanentName.value}`);
-const saved = signal(storedJson<{ readonly listener: string; readonly all: readonly Bookmark[] }>(STORED));
-const own = computed(() => (saved.value?.listener === listener.value ? saved.value.all : []));
+const saved = signal(storedJson<Saved>(STORED));
+/** Both lists have the latest first. */
+const own = computed(() => ({ all: [], finished: [], ...(saved.value?.listener === listener.value && saved.value) }));
 
-const byId = (all: readonly Bookmark[]): ReadonlyMap<string, Bookmark> =>
-  new Map(all.flatMap((bookmark) => bookmark.songIds.map((id) => [id, bookmark] as const)));
+const byId = <T extends Entry>(all: readonly T[]): ReadonlyMap<string, T> =>
+  new Map(all.flatMap((entry) => entry.songIds.map((id) => [id, entry] as const)));
 
-/** The latest first, under every id of each recording. */
-const bookmarks = computed(() => byId(own.value));
+const bookmarks = computed(() => byId(own.value.all));
+const finishes = computed(() => byId(own.value.finished));
 
-/** Saves the local bookmarks, and the others unless a local one replaces them. */
-function save(local: readonly Bookmark[], others: readonly Bookmark[]): void {
-  const replaced = byId(local);
-  const all = [...local, ...others.filter(({ songIds }) => !songIds.some((id) => replaced.has(id)))];
-  if (local.length > 0) all.sort((a, b) => b.changedAtMs - a.changedAtMs);
-  saved.value = { listener: listener.peek(), all };
+const timeOf = (entry: Bookmark | Finished | undefined): number =>
+  entry === undefined ? 0 : 'finishedAtMs' in entry ? entry.finishedAtMs : entry.changedAtMs;
+
+const without = <T extends Entry>(all: readonly T[], ids: Pick<ReadonlySet<string>, 'has'>): T[] =>
+  all.filter(({ songIds }) => !songIds.some((id) => ids.has(id)));
+
+function save(all: readonly Bookmark[], finished: readonly Finished[]): void {
+  saved.value = { listener: listener.peek(), all, finished };
   store(STORED, JSON.stringify(saved.peek()));
 }
 
-/** Notes the position in a long recording or an audiobook while no peer can. */
-export function bookmarkLocally(song: SongJson, resumeMs: number): void {
+/** The time for a local entry, which must be the latest even if this device's clock is behind. */
+const nextTime = (): number => Math.max(Date.now(), timeOf(own.peek().all[0]) + 1, timeOf(own.peek().finished[0]) + 1);
+
+export const isResumable = (song: SongJson): boolean => isAudiobook(song) || song.durationMs >= LONG_MS;
+
+/** Notes the position in a long recording or an audiobook while no peer can, by the rules that a peer follows. */
+export function bookmarkLocally(song: SongJson, positionMs: number): void {
   const audiobook = isAudiobook(song);
-  if (audiobook || song.durationMs >= LONG_MS)
-    save([{ songIds: [song.id], resumeMs, audiobook, changedAtMs: Date.now(), isLocal: true }], own.peek());
+  const hasBegun = positionMs >= START_MS;
+  if (!isResumable(song) || !(hasBegun || audiobook)) return;
+
+  const { all, finished } = own.peek();
+  const ids = new Set([song.id]);
+  const resumeMs = hasBegun ? positionMs : (bookmarks.peek().get(song.id)?.resumeMs ?? 0);
+  const bookmark = { songIds: [song.id], resumeMs, audiobook, changedAtMs: nextTime(), isLocal: true };
+  save([bookmark, ...without(all, ids)], hasBegun ? without(finished, ids) : finished);
+  offline.places?.add({ song: song.id, positionMs: resumeMs, at: Date.now() });
 }
+
+/** Marks recordings as finished or unfinished. Either way they lose their bookmarks. */
+export async function setFinished(songs: readonly SongJson[], isFinished: boolean): Promise<void> {
+  const places = songs.filter(isResumable).map(({ id }) => ({ song: id, positionMs: 0, isFinished }));
+  if (isConnected.peek()) return void (await api('POST /api/bookmarks', { body: { profile: profile.peek(), places } }));
+
+  const { all, finished } = own.peek();
+  const ids = new Set(places.map(({ song }) => song));
+  const added = isFinished ? [...ids].map((id) => ({ songIds: [id], finishedAtMs: nextTime(), isLocal: true })) : [];
+  save(without(all, ids), [...added.reverse(), ...without(finished, ids)]);
+  for (const place of places) offline.places?.add({ ...place, at: Date.now() });
+}
+
+/** Whether this person has heard a recording to its end. An effect that calls this follows the changes. */
+export const isFinished = (song: SongJson): boolean => finishes.value.has(song.id);
 
 /** A song's starting position for this person; 0 for ordinary songs. An effect that calls this follows the
  *  bookmarks. */
@@ -51,35 +93,56 @@ export const resumeSeconds = (song: SongJson): number => (bookmarks.value.get(so
 export const isAudiobook = (song: SongJson | undefined): boolean =>
   bookmarks.value.get(song?.id ?? '')?.audiobook ?? song?.genre.some(isAudiobookGenre) ?? false;
 
-/** The chapter and position at which an audiobook resumes. Undefined for music, and for a book not yet begun. */
+/** The part and position at which an audiobook continues: where the person stopped, or in the next unfinished part.
+ *  Undefined for music, and for a book that isn't begun or is finished. An effect that calls this follows the changes. */
 export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds: number } | undefined {
-  const ids = songs.map(({ id }) => id);
-  for (const [id, { audiobook, resumeMs }] of bookmarks.peek())
-    if (audiobook && ids.includes(id)) return { at: ids.indexOf(id), seconds: resumeMs / 1000 };
-  return undefined;
+  const parts = new Map(songs.flatMap((song, i) => (isAudiobook(song) ? [[song.id, i] as const] : [])));
+  const indexOf = (entry: Entry | undefined): number => parts.get(entry?.songIds.find((id) => parts.has(id)) ?? '') ?? -1;
+  const bookmark = own.value.all.find((entry) => indexOf(entry) >= 0);
+  const finish = own.value.finished.find((entry) => indexOf(entry) >= 0);
+
+  let at = indexOf(bookmark);
+  if (timeOf(finish) > timeOf(bookmark)) {
+    const last = indexOf(finish);
+    const unfinished = songs.flatMap((song, i) => (isFinished(song) ? [] : i));
+    at = unfinished.find((i) => i > last) ?? unfinished[0] ?? -1;
+  }
+
+  const song = songs[at];
+  return song && { at, seconds: resumeSeconds(song) };
 }
 
-const read = oneAtATime(async () => {
+/** Sends the places that were heard away from home, and then reads what the peers have. */
+export async function syncBookmarks(): Promise<void> {
   if (!isConnected.peek()) return;
+  const areJudged = await offline.places?.send();
   try {
-    const { bookmarks: all } = await api('GET /api/bookmarks', { query: { profile: profile.peek() } });
-    const known = byId(all);
-    const isNewer = ({ isLocal, songIds: [id = ''], changedAtMs }: Bookmark): boolean =>
-      isLocal === true && changedAtMs > (known.get(id)?.changedAtMs ?? 0);
-    save(own.peek().filter(isNewer), all);
+    const { bookmarks: all, finished } = await api('GET /api/bookmarks', { query: { profile: profile.peek() } });
+    const known = byId([...(finished ?? []), ...all]);
+    const isWaiting = (entry: Bookmark | Finished): boolean =>
+      !areJudged && entry.isLocal === true && timeOf(entry) > timeOf(known.get(entry.songIds[0] ?? ''));
+
+    const local = own.peek().all.filter(isWaiting);
+    const localFinished = own.peek().finished.filter(isWaiting);
+    const merged = [...local, ...without(all, byId([...local, ...localFinished]))];
+    if (local.length > 0) merged.sort((a, b) => b.changedAtMs - a.changedAtMs);
+    // Release 0.8 doesn't say what is finished, so the last known list stays.
+    save(merged, finished ? [...localFinished, ...without(finished, byId(localFinished))] : own.peek().finished);
   } catch (error) {
     // Releases before 0.3 have no bookmarks.
     if (!isNotFound(error as Error)) throw error;
   }
-});
+}
+
+const read = oneAtATime(syncBookmarks);
 
 effect(() => {
-  void [changes.ownBookmarks.value, profile.value, listener.value];
+  void [changes.ownBookmarks.value, changes.ownFinished.value, profile.value, listener.value];
   if (hasAccess.value) read();
 });
 
 // A bookmarked recording may have got a better file, or another genre.
 effect(() => {
   void changes.catalog.value;
-  if (bookmarks.peek().size > 0 && hasAccess.peek()) read();
+  if (bookmarks.peek().size + finishes.peek().size > 0 && hasAccess.peek()) read();
 });

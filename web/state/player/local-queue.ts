@@ -96,7 +96,7 @@ function savePosition(): void {
   const song = current.peek();
   if (song === undefined || isConnected.peek()) return;
   const positionMs = Math.max(0, Math.round(engine.position * 1000));
-  bookmarkLocally(song, positionMs < song.durationMs - 2 * SAVE_MS ? positionMs : 0);
+  bookmarkLocally(song, positionMs);
   unsent.value ??= 'place';
   remember();
 }

@@ -1,0 +1,39 @@
+// Sends the places that were heard away from home. They travel apart from the other reports, because a computer judges
+// them together, and because they must not hold anything up while only release 0.8 or earlier responds.
+import { effect } from '@preact/signals';
+import { PLACES_MAX } from '../../../lib/limits.ts';
+import { api } from '../../api/client.ts';
+import { isConnected } from '../../api/connection.ts';
+import { changes, reconnections } from '../../api/live.ts';
+import { offline } from '../../api/offline.ts';
+import { profile } from '../../api/session.ts';
+import { isAtHome, owner } from './owner.ts';
+
+const RETRY_MS = 30_000;
+
+async function send(): Promise<void> {
+  const who = owner.peek();
+  if (!who?.outbox.places().length || !isConnected.peek() || !(await isAtHome(who))) return;
+
+  const places = who.outbox.places().slice(0, PLACES_MAX);
+  const body = { profile: profile.peek(), networkTag: who.networkTag, places, sentAt: Date.now() };
+  await api('POST /api/bookmarks', { body });
+  for (const place of places) who.outbox.removePlace(place);
+
+  // The computer announces no change if it has newer places, which this page must then adopt.
+  changes.ownBookmarks.value += 1;
+}
+
+let sending = Promise.resolve();
+const sendInTurn = (): Promise<void> => (sending = sending.then(send).catch(console.warn));
+
+offline.places = {
+  add: (place) => owner.peek()?.outbox.addPlace(place),
+  send: () => sendInTurn().then(() => owner.peek()?.outbox.places().length === 0),
+};
+
+effect(() => {
+  void [owner.value, reconnections.value];
+  void sendInTurn();
+});
+setInterval(sendInTurn, RETRY_MS);

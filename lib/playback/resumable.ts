@@ -5,6 +5,20 @@ import type { Millis } from '../time.ts';
 export const LONG_MS: Millis = 20 * 60_000;
 /** Positions before this don't replace a bookmark, so that starting a recording by mistake loses nothing. */
 export const START_MS: Millis = 10_000;
+/** Players report the end of a recording a little early or late. */
+const END_MS: Millis = 1_000;
+const CREDITS = { ms: 30_000, share: 0.05 } as const;
+
+/** The duration is 0 if it is unknown. */
+export const isAtEnd = (positionMs: Millis, durationMs: Millis): boolean =>
+  durationMs > 0 && positionMs >= durationMs - END_MS;
+
+/** Moving on during the closing credits counts as finishing. */
+export const isInCredits = (positionMs: Millis, durationMs: Millis): boolean =>
+  durationMs > 0 && durationMs - positionMs <= Math.min(CREDITS.ms, durationMs * CREDITS.share);
+
+/** A podcast's episodes each have their own place, whereas the parts of a book share one. */
+export const isPodcastGenre = (genre: string): boolean => /\bpodcasts?\b/i.test(genre);
 
 /** The genres that every release takes for an audiobook. */
 export const COMMON_AUDIOBOOK_GENRES = [

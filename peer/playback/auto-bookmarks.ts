@@ -3,6 +3,7 @@
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { positionMsAt } from '../../lib/playback/follower.ts';
+import { isAtEnd, isInCredits, START_MS } from '../../lib/playback/resumable.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -10,16 +11,17 @@ import { PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { QueueState } from '../user-data/queues/queue.ts';
 import { type QueuePosition, speedOf } from './position.ts';
-import { isAtEnd, isResumable } from './resume.ts';
+import { savePlaces } from './progress.ts';
+import { isResumable } from './resume.ts';
 
 /** The most that a listener has to hear again after a power cut. */
 export const SAVE_EVERY_MS: Millis = 60_000;
 /** After a longer gap between two checks, this computer was asleep, and nobody heard what happened in between. */
 const GAP_MS_MAX: Millis = 2 * SAVE_EVERY_MS;
-/** Positions before this don't replace a bookmark, so that starting a recording by mistake loses nothing. */
-const START_MS: Millis = 10_000;
-/** Moving on during the closing credits counts as finishing. */
-const CREDITS = { ms: 30_000, share: 0.05 } as const;
+/** A paused position that is older than this comes from a device that was away. */
+const LATE_MS: Millis = 10_000;
+/** A player that is put on a bookmark stands this close to it. */
+const SAME_PLACE_MS: Millis = 1_000;
 
 export interface WatchedQueue {
   readonly profile: Profile;
@@ -51,11 +53,17 @@ interface Progress {
   readonly playing: boolean;
   readonly speed: number;
   readonly at: Millis;
+  /** The last time at which the listener is known to have been there. A silent device may have left the house. */
+  readonly confirmedAt: Millis;
   /** Whether this peer is the one that writes. */
   readonly isOurs: boolean;
 }
 
-type Update = Progress & { readonly isFinished?: boolean };
+interface Update extends Progress {
+  readonly isFinished?: true;
+  /** True if the queue was moved while it stayed paused. */
+  readonly isUnheard?: true;
+}
 
 export class AutoBookmarks {
   readonly #options: AutoBookmarksOptions;
@@ -107,7 +115,7 @@ export class AutoBookmarks {
     );
     return [
       ...[...before].flatMap(([key, one]) => updateOf(one, current.get(key), { now, isSaveDue }) ?? []),
-      ...started.map(([, one]) => one),
+      ...started.map(([, one]) => ({ ...one, confirmedAt: now })),
     ];
   }
 
@@ -120,6 +128,8 @@ export class AutoBookmarks {
       const id = queue.songs[place.index];
       const song = id && library.song(id);
       if (!song || !isResumable(song) || profile === PARTY.profile) continue;
+
+      const { isRenewed, placeAt = now } = queue.sounding ?? {};
       found.set(`${profile}/${device}`, {
         profile,
         song: id,
@@ -129,6 +139,7 @@ export class AutoBookmarks {
         playing: place.playing,
         speed: speedOf(queue),
         at: now,
+        confirmedAt: isRenewed || !place.playing ? placeAt : now,
         isOurs: connected.some((one) => one.id === devices[0]),
       });
     }
@@ -149,7 +160,24 @@ export class AutoBookmarks {
 
   /** Failures are ignored: `status` already reports a full disk, and playback must go on. */
   async #write(updates: readonly Update[]): Promise<void> {
-    await Promise.allSettled(updates.map((update) => this.#options.people((people) => apply(update, people))));
+    const now = this.#options.now();
+    const profiles = new Set(updates.map(({ profile }) => profile));
+    await Promise.allSettled([...profiles].map((profile) => this.#writeFor(profile, updates, now)));
+  }
+
+  async #writeFor(profile: Profile, updates: readonly Update[], now: Millis): Promise<void> {
+    const library = await this.#options.library();
+    await this.#options.people(async (people) => {
+      const places = updates
+        .filter((update) => update.profile === profile && !isOnBookmark(update, people))
+        .map(({ song, positionMs, isFinished, isUnheard, confirmedAt }) => {
+          const ageMs = Math.max(0, now - confirmedAt);
+          return { song, positionMs, isFinished, ageMs, isLate: isUnheard && ageMs > LATE_MS };
+        });
+
+      const who = { profile, name: people.profiles.nameOf(profile) };
+      if (places.length > 0) await savePlaces(who, places, { people, library });
+    });
   }
 }
 
@@ -162,27 +190,19 @@ function updateOf(
   after: Progress | undefined,
   { now, isSaveDue }: { readonly now: Millis; readonly isSaveDue: boolean },
 ): Update | undefined {
-  const expected = advanced(before, now);
+  const expected = { ...advanced(before, now), confirmedAt: now };
   const { durationMs } = before;
-  const isInCredits =
-    durationMs > 0 && durationMs - expected.positionMs <= Math.min(CREDITS.ms, durationMs * CREDITS.share);
-  if (after?.song !== before.song) {
-    // A paused queue was saved when it paused, and the person may have listened further on another device since.
-    return before.playing ? { ...expected, isFinished: isInCredits } : undefined;
-  }
+  const finish = isInCredits(expected.positionMs, durationMs) ? ({ ...expected, isFinished: true } as const) : undefined;
+
+  // A paused queue was saved when it paused, and the person may have listened further on another device since.
+  if (after?.song !== before.song) return before.playing ? (finish ?? expected) : undefined;
   // A queue that ends or repeats goes back to the start.
-  if (before.playing && isInCredits && after.positionMs < Math.min(START_MS, durationMs / 2))
-    return { ...after, isFinished: true };
+  if (before.playing && finish && after.positionMs < Math.min(START_MS, durationMs / 2)) return finish;
   if (after.playing) return isSaveDue || !after.isOurs || isAtEnd(after.positionMs, durationMs) ? after : undefined;
-  return before.playing || after.positionMs !== before.positionMs ? after : undefined;
+  if (before.playing) return after;
+  return after.positionMs === before.positionMs ? undefined : { ...after, isUnheard: true };
 }
 
-async function apply(update: Update, { bookmarks, profiles }: People): Promise<void> {
-  const { profile, song, positionMs, durationMs, isChapter, isFinished } = update;
-  const who = { profile, name: profiles.nameOf(profile) };
-  const saved = bookmarks.positionOf(profile, song);
-  if (isFinished || isAtEnd(positionMs, durationMs)) {
-    if (saved !== undefined) await bookmarks.remove(who, song);
-  } else if (positionMs >= START_MS) await bookmarks.save(who, song, { positionMs: Math.round(positionMs) });
-  else if (isChapter) await bookmarks.save(who, song, { positionMs: saved ?? 0 });
-}
+/** A phone that returns home puts its paused queue on the bookmark, which must not make that the latest place. */
+const isOnBookmark = ({ profile, song, positionMs, isUnheard }: Update, { bookmarks }: People): boolean =>
+  isUnheard === true && Math.abs(positionMs - (bookmarks.positionOf(profile, song) ?? 0)) < SAME_PLACE_MS;

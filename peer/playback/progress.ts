@@ -1,7 +1,7 @@
 // Stores how far a person has got in books and other long recordings. Players, music apps and phones that return home
 // all report here, so that bookmarks and what is finished always agree.
 import type { SongId } from '../../lib/ids.ts';
-import { START_MS } from '../../lib/playback/resumable.ts';
+import { isAtEnd, isPodcastGenre, START_MS } from '../../lib/playback/resumable.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Album, LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
@@ -11,11 +11,10 @@ import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
 import type { NamedProfile, Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
-import { isAtEnd, isResumable } from './resume.ts';
+import { isResumable } from './resume.ts';
 
 /** A stored time that is further ahead comes from a wrong clock, and would refuse late places until it is reached. */
 const AHEAD_MS_MAX: Millis = 60 * 60_000;
-const PODCAST = /^podcasts?\b/i;
 
 export interface Place {
   readonly song: SongId;
@@ -44,10 +43,10 @@ export function savePlaces(who: NamedProfile, places: readonly Place[], stores: 
   });
 }
 
-/** The album whose parts share one place. A podcast's episodes are independent of each other, and so is long music. */
+/** The album whose parts share one place. Episodes of a podcast and long pieces of music stand alone. */
 function bookOf(song: LibrarySong): Album | undefined {
   const album = song.album?.of;
-  const isEpisode = song.genres.some(({ text }) => PODCAST.test(text));
+  const isEpisode = song.genres.some(({ text }) => isPodcastGenre(text));
   return isAudiobook(song) && !isEpisode && !album?.isOthers ? album : undefined;
 }
 

@@ -1,6 +1,6 @@
 // Decides which recordings resume where a person stopped, and at which position.
 import type { SongId } from '../../lib/ids.ts';
-import { LONG_MS } from '../../lib/playback/resumable.ts';
+import { isAtEnd, LONG_MS } from '../../lib/playback/resumable.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
@@ -8,14 +8,7 @@ import type { Library } from '../../storage/library/library.ts';
 import { PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 
-/** Players report the end of a recording a little early or late. */
-const END_MS: Millis = 1_000;
-
 export const isResumable = (song: LibrarySong): boolean => song.durationMs >= LONG_MS || isAudiobook(song);
-
-/** The duration is 0 if it is unknown. */
-export const isAtEnd = (positionMs: Millis, durationMs: Millis): boolean =>
-  durationMs > 0 && positionMs >= durationMs - END_MS;
 
 /** The position at which a song starts for a person. Ordinary songs start at 0, even if an app has bookmarked them. */
 export function resumePosition(

@@ -1,4 +1,6 @@
 // Calls by which apps save and read a person's position in a recording.
+import { isAtEnd, isInCredits } from '../../../lib/playback/resumable.ts';
+import { savePlaces } from '../../playback/progress.ts';
 import { songData } from '../shared.ts';
 import type { Content } from './response.ts';
 import { toSubsonicDate } from './format/date.ts';
@@ -31,19 +33,34 @@ async function getBookmarks(call: Call): Promise<Content> {
   return { bookmarks: { bookmark } };
 }
 
-export const bookmarks: Endpoints = {
-  getBookmarks,
-  createBookmark: async ({ peer, who, parameters }) => {
-    const song = songIdOf(parameters.text('id'));
-    const place = { positionMs: parameters.whole('position'), comment: parameters.maybeText('comment') };
-    await unlessGone(() => peer.people((people) => people.bookmarks.save(who, song, place)));
-    return {};
-  },
-  deleteBookmark: async ({ peer, who, parameters }) => {
-    const song = songIdOf(parameters.text('id'));
-    // Some apps send this after every song, which must not leave a tombstone for each.
-    const positionMs = await songData(peer, (people) => people.bookmarks.positionOf(who.profile, song));
-    if (positionMs !== undefined) await peer.people((people) => people.bookmarks.remove(who, song));
-    return {};
-  },
-};
+/** Apps bookmark any song at any position. A bookmark also finishes a long recording, or starts a finished one again. */
+async function createBookmark({ peer, who, parameters }: Call): Promise<Content> {
+  const song = songIdOf(parameters.text('id'));
+  const positionMs = parameters.whole('position');
+  const comment = parameters.maybeText('comment');
+  await unlessGone(() => peer.people((people) => people.bookmarks.save(who, song, { positionMs, comment })));
+
+  const library = await (await peer.session()).catalog.library();
+  await peer.people(async (people) => {
+    const wasFinished = people.finished.timeOf(who.profile, song) !== undefined;
+    if (wasFinished || isAtEnd(positionMs, library.song(song)?.durationMs ?? 0))
+      await savePlaces(who, [{ song, positionMs }], { people, library });
+  });
+  return {};
+}
+
+/** Apps delete a bookmark both at the end and on request, so only one in the closing credits counts as finishing. */
+async function deleteBookmark({ peer, who, parameters }: Call): Promise<Content> {
+  const song = songIdOf(parameters.text('id'));
+  // Some apps send this after every song, which must not leave a tombstone for each.
+  const positionMs = await songData(peer, (people) => people.bookmarks.positionOf(who.profile, song));
+  if (positionMs === undefined) return {};
+
+  await peer.people((people) => people.bookmarks.remove(who, song));
+  const library = await (await peer.session()).catalog.library();
+  if (isInCredits(positionMs, library.song(song)?.durationMs ?? 0))
+    await peer.people((people) => savePlaces(who, [{ song, positionMs, isFinished: true }], { people, library }));
+  return {};
+}
+
+export const bookmarks: Endpoints = { getBookmarks, createBookmark, deleteBookmark };

@@ -14,6 +14,8 @@ import { preloadModules } from '../../components/lazy-module.ts';
 import { showToast } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
 import { freeQueueId, isUsedElsewhere, snapshotOf } from '../../../lib/playback/homecoming.ts';
+import { isPodcastGenre } from '../../../lib/playback/resumable.ts';
+import { isResumable, resumeChapter, resumeSeconds, syncBookmarks } from './bookmarks.ts';
 import { withoutLocalAutoplay } from './local-autoplay.ts';
 import { applyLocally, runLocalQueue } from './local-queue.ts';
 import * as now from './now.ts';
@@ -33,6 +35,17 @@ let missed: Update[] | undefined = [];
 /** Whether the listener chose what plays. Otherwise this page rejoins the devices that it was playing with. */
 let hasChosen = false;
 
+function isInResumable(): boolean {
+  const song = current.peek();
+  return song !== undefined && isResumable(song);
+}
+
+/** A peer would take a replayed position in a book for one that is being heard now, and bookmark it. */
+const forReplay = (update: Update): Update =>
+  isInResumable() && update.positionMs !== undefined
+    ? { ...update, playing: false, positionMs: undefined, placeAtMs: undefined }
+    : update;
+
 /** The devices are left out, since someone may be using them by the time this page reconnects. */
 function record({ devices: _devices, ...update }: Update): void {
   if (update.playing) becomePlayerTab();
@@ -47,7 +60,7 @@ function record({ devices: _devices, ...update }: Update): void {
   const isState = Object.keys(update).every((field) => ['sleep', 'repeat', 'ended'].includes(field));
   if (!isState && missed) {
     if (isPlace(update) && isPlace(missed.at(-1) ?? {})) missed.pop();
-    if (missed.push(update) > REPLAYED_UPDATES_MAX) missed = undefined;
+    if (missed.push(forReplay(update)) > REPLAYED_UPDATES_MAX) missed = undefined;
   }
   unsent.value = missed?.every(isPlace) ? 'place' : 'list';
   now.remember();
@@ -99,10 +112,35 @@ function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer:
   return queueSync.update({ repeat: repeat.peek(), sleep: timer });
 }
 
+/** Moves a paused book to the place that the peers have, because the person may have listened at home since.
+ *  @returns whether it has moved */
+function moveToLatestPlace(): boolean {
+  const song = current.peek();
+  if (song === undefined || isPlaying.peek() || !isResumable(song)) return false;
+
+  const list = queue.peek();
+  const parts = list.entries.filter((entry) => entry.song.albumId === song.albumId);
+  const latest = song.genre.some(isPodcastGenre) ? undefined : resumeChapter(parts.map((entry) => entry.song));
+  const part = latest && parts[latest.at];
+  const index = part ? list.entries.indexOf(part) : list.index;
+  const seconds = resumeSeconds(part?.song ?? song);
+  if (index === list.index && Math.abs(seconds - now.position.peek()) < 1) return false;
+
+  now.quietly(() => {
+    queue.value = { ...list, index };
+    now.heard.begin(current.peek(), false);
+    now.begin(seconds, { paused: true });
+  });
+  return true;
+}
+
 const comeHome = oneAtATime(async () => {
   if (!queueSync.isDetached) return;
   // After a restart, the list is only complete once the downloads have been read.
   if (unsent.peek()) await (offline.ready ?? preloadModules().then(() => offline.ready));
+  // The places go first, or the queue's position would make them look outdated.
+  if (isInResumable()) await syncBookmarks().catch(console.warn);
+
   const sentAt = performance.now();
   const all = await api('GET /api/queues');
   if (!isConnected.peek()) return;
@@ -112,7 +150,12 @@ const comeHome = oneAtATime(async () => {
   const home = all.find((one) => isSame(one, shown.peek()));
   const isStillThere = home?.playing === true && home.devices.includes(device);
   const rejoins = isStillThere && (unsent.peek() === undefined || (!hasChosen && isUsedElsewhere(home, device)));
-  const hasNews = isPlayerTab.peek() && !rejoins && (isPlaying.peek() || unsent.peek() !== undefined);
+  const isAsLeft = home?.song?.id === current.peek()?.id && !isUsedElsewhere(home, device);
+
+  const maySend = isPlayerTab.peek() && !rejoins;
+  const hasChanged = isPlaying.peek() || unsent.peek() !== undefined;
+  const hasMoved = maySend && (hasChanged || isAsLeft) && moveToLatestPlace();
+  const hasNews = maySend && (hasChanged || hasMoved);
   const sent = hasNews ? sendHome(all, home, timer) : queueSync.attach();
   [missed, hasChosen] = [[], false];
   await sent;

@@ -74,6 +74,7 @@ export function bookmarkLocally(song: SongJson, positionMs: number): void {
 /** Marks recordings as finished or unfinished. Either way they lose their bookmarks. */
 export async function setFinished(songs: readonly SongJson[], isFinished: boolean): Promise<void> {
   const places = songs.filter(isResumable).map(({ id }) => ({ song: id, positionMs: 0, isFinished }));
+  if (places.length === 0) return;
   if (isConnected.peek()) return void (await api('POST /api/bookmarks', { body: { profile: profile.peek(), places } }));
 
   const { all, finished } = own.peek();

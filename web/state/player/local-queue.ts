@@ -1,10 +1,13 @@
 // Does a peer's work on the queue while no peer is reachable. The player's commands make all other edits themselves.
 import { computed, effect, untracked } from '@preact/signals';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { newEntryId } from '../../../lib/music/queue-edits.ts';
+import { isAtEnd, isInCredits, START_MS } from '../../../lib/playback/resumable.ts';
+import { SPEED_MAX } from '../../../lib/playback/speed.ts';
 import { isConnected } from '../../api/connection.ts';
 import { downloaded } from '../../api/offline.ts';
 import { networkNow } from '../../api/time.ts';
-import { bookmarkLocally, resumeSeconds } from './bookmarks.ts';
+import { bookmarkLocally, resumeSeconds, setFinished } from './bookmarks.ts';
 import { isTurnedOff } from './explicit.ts';
 import { autoplayDownloads, isRunningOut } from './local-autoplay.ts';
 import {
@@ -12,7 +15,9 @@ import {
   engine,
   heard,
   isPlaying,
+  jumps,
   keep,
+  position,
   queue,
   queueSync,
   remember,
@@ -35,8 +40,12 @@ const SLEEP_CHECK_MS = 500;
 /** A phone may close the page without notice, so the position is saved this often. */
 const SAVE_MS = 3_000;
 
+/** The position that was last saved, unless the player has jumped since. */
+let lastHeard: { readonly song: SongJson; readonly positionMs: number } | undefined;
+
 /** @returns true if the order is now a random one, which a peer could not repeat */
-export function applyLocally({ insert, shuffle, songs, sleep: timer, ended }: Update): boolean {
+export function applyLocally({ insert, shuffle, songs, sleep: timer, ended, playing, positionMs }: Update): boolean {
+  if (playing === false && positionMs !== undefined) notePause(positionMs);
   if (timer?.afterMs !== undefined) sleep.value = { atMs: Math.round(networkNow() + timer.afterMs) };
   else if (timer && !timer.afterSong) sleep.value = null;
   if (ended !== undefined && !isPlaying.peek()) stopAfterSong();
@@ -96,12 +105,34 @@ function savePosition(): void {
   const song = current.peek();
   if (song === undefined || isConnected.peek()) return;
   const positionMs = Math.max(0, Math.round(engine.position * 1000));
-  bookmarkLocally(song, positionMs);
   unsent.value ??= 'place';
   remember();
+  if (!isPlaying.peek()) return;
+
+  lastHeard = { song, positionMs };
+  if (!isAtEnd(positionMs, song.durationMs)) bookmarkLocally(song, positionMs);
+}
+
+/** Notes where the listener has paused, or has moved to during a pause. */
+function notePause(positionMs: number): void {
+  const song = current.peek();
+  if (song === undefined || positionMs < START_MS || isAtEnd(positionMs, song.durationMs)) return;
+  if (positionMs !== Math.round(resumeSeconds(song) * 1000)) bookmarkLocally(song, positionMs);
+}
+
+/** A recording is finished if the player leaves it near its end, for another one or for its own start. */
+function noteFinish(): void {
+  if (lastHeard === undefined) return;
+  const { song, positionMs } = lastHeard;
+  lastHeard = undefined;
+
+  const hasLeft = current.peek()?.id !== song.id || position.peek() === 0;
+  if (hasLeft && !isConnected.peek() && isInCredits(positionMs + SPEED_MAX * SAVE_MS, song.durationMs))
+    setFinished([song], true).catch(console.warn);
 }
 
 export function runLocalQueue(): void {
+  jumps.subscribe(noteFinish);
   effect(() => {
     if (isConnected.value || !isPlaying.value) return undefined;
     const timer = setInterval(savePosition, SAVE_MS);

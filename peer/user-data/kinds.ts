@@ -103,7 +103,9 @@ const entries = (Object.entries(KINDS) as [KindName, Kind<unknown, unknown>][]).
 );
 
 /** Registers of all kinds, by the first part of their keys. If two kinds share that part, this has the earlier one. */
-export const REGISTERS: ReadonlyMap<string, RegisterEntry> = new Map(entries.toReversed());
+export const REGISTERS: ReadonlyMap<string, RegisterEntry> = new Map(
+  entries.filter(([first], i) => entries.findIndex(([other]) => other === first) === i),
+);
 
 /** The registers that lie below an earlier kind's, so that older releases apply that kind's rules to them. */
 export const NESTED_REGISTERS: ReadonlyMap<string, RegisterEntry> = new Map(

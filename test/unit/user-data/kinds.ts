@@ -11,6 +11,7 @@ import {
   USER_DATA_TOPICS,
   registersWhere,
   RESTORE_COUNTS,
+  declarationOf,
   USER_DATA_KINDS,
 } from '../../../lib/user-data/kinds.ts';
 import { BACKUPS, type BackupTable, KINDS, type KindTable } from '../../../peer/user-data/kinds.ts';
@@ -34,7 +35,12 @@ t.test('each kind implements exactly the registers that it declares', async (t) 
     Object.entries(KINDS).map(([name, { registers }]) => [name, Object.keys(registers)]),
     Object.entries(USER_DATA_KINDS).map(([name, { registers }]) => [name, registers]),
   );
-  t.equal(new Set(USER_KINDS).size, Object.values(USER_DATA_KINDS).flatMap(({ registers }) => [...registers]).length);
+});
+
+t.test('kinds that share a register have the same rules, because the first part of a key selects them', async (t) => {
+  const rulesOf = ({ backup, ...rules }: KindDeclaration) => ({ ...rules, backup: { ...backup, counts: {} } });
+  for (const kind of Object.values<KindDeclaration>(USER_DATA_KINDS))
+    for (const register of kind.registers) t.strictSame(rulesOf(declarationOf(register) ?? kind), rulesOf(kind));
 });
 
 t.test('the released registers keep their order, and their rules for logging and merging networks', async (t) => {

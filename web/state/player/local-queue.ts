@@ -2,7 +2,7 @@
 import { computed, effect, untracked } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { newEntryId } from '../../../lib/music/queue-edits.ts';
-import { isAtEnd, isInCredits, START_MS } from '../../../lib/playback/resumable.ts';
+import { isAtEnd, isInCredits } from '../../../lib/playback/resumable.ts';
 import { SPEED_MAX } from '../../../lib/playback/speed.ts';
 import { isConnected } from '../../api/connection.ts';
 import { downloaded } from '../../api/offline.ts';
@@ -116,7 +116,7 @@ function savePosition(): void {
 /** Notes where the listener has paused, or has moved to during a pause. */
 function notePause(positionMs: number): void {
   const song = current.peek();
-  if (song === undefined || positionMs < START_MS || isAtEnd(positionMs, song.durationMs)) return;
+  if (song === undefined || isAtEnd(positionMs, song.durationMs)) return;
   if (positionMs !== Math.round(resumeSeconds(song) * 1000)) bookmarkLocally(song, positionMs);
 }
 

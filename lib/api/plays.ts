@@ -152,7 +152,10 @@ export const playRoutes = {
     audience: 'listener',
     body: input(
       { profile, places: array(PlaceSchema, { maxItems: PLACES_MAX }) },
-      { sentAt: { ...time, description: "The client's current time, which corrects `at` if its clock is wrong" }, networkTag },
+      {
+        sentAt: { ...time, description: "The client's current time, which corrects `at` if its clock is wrong" },
+        networkTag,
+      },
     ),
     bodyBytesMax: 160 * PLACES_MAX,
     response: WrittenSchema,

@@ -192,7 +192,9 @@ function updateOf(
 ): Update | undefined {
   const expected = { ...advanced(before, now), confirmedAt: now };
   const { durationMs } = before;
-  const finish = isInCredits(expected.positionMs, durationMs) ? ({ ...expected, isFinished: true } as const) : undefined;
+  const finish = isInCredits(expected.positionMs, durationMs)
+    ? ({ ...expected, isFinished: true } as const)
+    : undefined;
 
   // A paused queue was saved when it paused, and the person may have listened further on another device since.
   if (after?.song !== before.song) return before.playing ? (finish ?? expected) : undefined;

@@ -115,7 +115,10 @@ class Progress {
 
     const { bookmarks, finished } = this.#stores.people;
     const latest = (typeof subject === 'string' ? [subject] : this.#partsOf(subject))
-      .flatMap((part) => [bookmarks.get(this.#profile, part)?.changedAt ?? 0, finished.timeOf(this.#profile, part) ?? 0])
+      .flatMap((part) => [
+        bookmarks.get(this.#profile, part)?.changedAt ?? 0,
+        finished.timeOf(this.#profile, part) ?? 0,
+      ])
       .filter((time) => time <= this.#now + AHEAD_MS_MAX)
       .reduce((a, b) => Math.max(a, b), 0);
     this.#latestTimes.set(subject, latest);

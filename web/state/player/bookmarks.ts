@@ -98,7 +98,8 @@ export const isAudiobook = (song: SongJson | undefined): boolean =>
  *  Undefined for music, and for a book that isn't begun or is finished. An effect that calls this follows the changes. */
 export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds: number } | undefined {
   const parts = new Map(songs.flatMap((song, i) => (isAudiobook(song) ? [[song.id, i] as const] : [])));
-  const indexOf = (entry: Entry | undefined): number => parts.get(entry?.songIds.find((id) => parts.has(id)) ?? '') ?? -1;
+  const indexOf = (entry: Entry | undefined): number =>
+    parts.get(entry?.songIds.find((id) => parts.has(id)) ?? '') ?? -1;
   const bookmark = own.value.all.find((entry) => indexOf(entry) >= 0);
   const finish = own.value.finished.find((entry) => indexOf(entry) >= 0);
 

@@ -9,8 +9,10 @@ import { Scanner } from '../../../storage/scanner/scanner.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { MemoryFileStore } from '../../fixtures/file-store.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually, Listener } from '../../fixtures/listener.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
+import { releasedComputer } from '../../fixtures/released-computer.ts';
+import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const part = (track: number): Buffer =>
@@ -51,6 +53,28 @@ t.test('an upgrade marks the books in a shared folder called Audiobooks, and has
   t.strictSame(genres, [['Saga', 'Audiobook'], ['Saga']], "a folder above the shared one doesn't count");
   t.strictSame(new Set(manifests), new Set([null]));
   t.strictSame(ids(), idsBefore);
+});
+
+t.test('a library of release 0.8 gains its books, and keeps its marks', { skip: releasedMissing() }, async (t) => {
+  const old = await releasedComputer(t, EIGHTH_COMMIT, { 'Audiobooks/1.flac': part(1), 'Audiobooks/2.flac': part(2) });
+  const songsIn = async (api: Listener): Promise<any[]> =>
+    (await api.get('search?q=')).songs.toSorted((a: any, b: any) => a.track - b.track);
+  const genresIn = async (api: Listener): Promise<string[]> => (await songsIn(api)).map(({ genre }) => genre.join());
+  await eventually(() => genresIn(old.api), ['Saga', 'Saga']);
+
+  const [first, second] = await songsIn(old.api);
+  await old.api.act('stars', { songs: [first.id], starred: true });
+  await old.api.act('corrections', { songs: [second.id], genre: 'Folk' });
+  await old.kill();
+
+  const api = new Listener((await startPeerOf(t, old)).httpUrl, old);
+  await eventually(() => genresIn(api), ['Saga,Audiobook', 'Folk']);
+  t.match(await songsIn(api), [{ id: first.id, albumId: first.albumId }, { id: second.id }]);
+  t.strictSame((await api.get('stars/ids?profile=Anna')).songs, [first.id]);
+
+  const neighbour = await releasedComputer(t, EIGHTH_COMMIT, {});
+  const firstGenres = async (): Promise<unknown> => (await genresIn(neighbour.api))[0];
+  t.same(...(await eventually(firstGenres, 'Saga,Audiobook')), 'a computer of release 0.8 sees a book too');
 });
 
 t.test('a move into or out of a folder of books keeps ids, likes, bookmarks and edited genres', async (t) => {

@@ -49,6 +49,7 @@ const Albums = page(() => import('./pages/library/albums.tsx'), 'Albums', WORKS_
 const Album = page(() => import('./pages/library/album.tsx'), 'Album', WORKS_OFFLINE);
 const Artists = page(() => import('./pages/library/artists.tsx'), 'Artists', WORKS_OFFLINE);
 const Artist = page(() => import('./pages/library/artist.tsx'), 'Artist', WORKS_OFFLINE);
+const Books = page(() => import('./pages/library/books.tsx'), 'Books', WORKS_OFFLINE);
 const Songs = page(() => import('./pages/songs/songs.tsx'), 'Songs', WORKS_OFFLINE);
 const Song = page(() => import('./pages/songs/song.tsx'), 'Song', WORKS_OFFLINE);
 const Search = page(() => import('./pages/songs/search.tsx'), 'Search', WORKS_OFFLINE);
@@ -136,6 +137,7 @@ function Page() {
           <Route path="/albums/:id" component={Album} />
           <Route path="/artists" component={Artists} />
           <Route path="/artists/:id" component={Artist} />
+          <Route path="/books" component={Books} />
           <Route path="/songs" component={Songs} />
           <Route path="/songs/:id" component={Song} />
           <Route path="/search" component={Search} />

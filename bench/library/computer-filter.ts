@@ -45,7 +45,7 @@ type List = (page: Page, computer: PeerId | undefined) => Promise<{ readonly tot
 
 const lists: Record<string, List> = {
   albums: (page, computer) => api.albums({ words: '', order: 'newest', seed: 0, computer, ...page }),
-  artists: (page, computer) => api.artists('', page, computer),
+  artists: (page, computer) => api.artists('', { ...page, computer }),
   songs: (page, computer) => songList.page({ words: '', order: 'title', descending: false, computer }, page),
 };
 

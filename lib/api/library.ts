@@ -1,6 +1,6 @@
 // Albums, artists and genres.
 import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
-import { albumId, artistId, count, genreId, id, originalsOn, text } from './fields.ts';
+import { albumId, artistId, count, genreId, id, originalsOn, profile, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
 import { SongSchema } from './songs.ts';
@@ -42,6 +42,10 @@ export const AlbumSchema = object(
     moods: array(text),
     explicitStatus: choice(['explicit', 'clean']),
     discTitles: array(object({ disc: count, title: text })),
+    leftMs: {
+      ...count,
+      description: 'With `progressOf`: the time left in a book that the profile has begun; 0 if it is finished',
+    },
   },
 );
 export type AlbumJson = Infer<typeof AlbumSchema>;
@@ -79,9 +83,11 @@ export type ArtistsJson = Infer<typeof ArtistsSchema>;
 const GenresSchema = object({ total: count, genres: array(GenreSchema) });
 export type GenresJson = Infer<typeof GenresSchema>;
 
-const TrackSchema = extend(SongSchema, {
-  versions: array(id, { description: 'IDs of other encodings of the same recording' }),
-});
+const TrackSchema = extend(
+  SongSchema,
+  { versions: array(id, { description: 'IDs of other encodings of the same recording' }) },
+  { date: { ...text, description: "An episode's day as YYYY-MM-DD, from its tags or file name; absent for music" } },
+);
 export type TrackJson = Infer<typeof TrackSchema>;
 
 const TracksSchema = object({ total: count, songs: array(TrackSchema) });
@@ -140,6 +146,14 @@ export const libraryRoutes = {
         artist: artistId,
         genre: genreId,
         computer: originalsOn,
+        books: {
+          ...choice(['only', 'without']),
+          description: 'Whether to list only audiobooks and podcasts, or only music. Default: both.',
+        },
+        progressOf: {
+          ...profile,
+          description: "Lists this profile's unfinished books first, the last heard at the top, and adds `leftMs`",
+        },
         ...page,
       },
     ),
@@ -154,7 +168,16 @@ export const libraryRoutes = {
   'GET /api/artists': {
     summary: 'List artists by name (paginated)',
     audience: 'listener',
-    query: input({}, { q, respell, computer: originalsOn, ...page }),
+    query: input(
+      {},
+      {
+        q,
+        respell,
+        computer: originalsOn,
+        books: { ...choice(['without']), description: 'Leaves out the artists who have nothing but books' },
+        ...page,
+      },
+    ),
     response: ArtistsSchema,
   },
   'GET /api/artists/:id': {

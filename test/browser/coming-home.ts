@@ -123,19 +123,14 @@ t.test('Play means here once the other browser is out of reach or long paused', 
 t.test('an audiobook keeps its chapter away, and its queue reaches 0.4', { ...withChromium }, async (t) => {
   const { house, phone, queue, phonePlays, leave, press } = await setUp(t, { ...SALT, genre: 'Audiobook' });
   await leave();
-  await phone.page.locator('main .song').getByText('Harbour Light').tap();
+  await phone.page.locator('main .chapter').getByText('Harbour Light').tap();
   await phone.hears('Harbour Light');
   await press('Pause');
   await phone.hears('');
   await phone.page.evaluate("addEventListener('pagehide', () => localStorage.removeItem('place'))");
   await phone.open();
   await phone.go(house.albumPath(SALT.name));
-  await phone.page.locator('main .song').first().waitFor();
-  await phone.page
-    .locator('main')
-    .getByRole('button', { name: /^(Play|Resume)$/ })
-    .first()
-    .tap();
+  await press('Continue');
   await phone.hears('Harbour Light');
   await phone.go('/playing?view=queue');
   await phone.page.locator('.queue .song').last().waitFor();

@@ -32,6 +32,10 @@ const dayAndMonth = once(() => new Intl.DateTimeFormat(locale, { day: 'numeric',
 /** '14 Oct', also for a day to come. */
 export const date = (atMs: number): string => dayAndMonth().format(atMs);
 
+const fullDate = once(() => new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeZone: 'UTC' }));
+/** '14 Oct 2024' for '2024-10-14', in every time zone. */
+export const calendarDay = (isoDay: string): string => fullDate().format(Date.parse(isoDay));
+
 const monthAndYear = once(() => new Intl.DateTimeFormat(locale, { month: 'long', year: 'numeric' }));
 /** 'May 2024'. */
 export const month = (atMs: number): string => monthAndYear().format(atMs);

@@ -11,6 +11,7 @@ export const {
   artistPage,
   backupDisks,
   backups,
+  books,
   computer,
   copies,
   correctPage,

@@ -2,13 +2,16 @@
 import type { libraryRoutes } from '../../../lib/api/library.ts';
 import type { Page } from '../../library/browse.ts';
 import type { Handlers } from '../route.ts';
-import { found } from '../shared.ts';
+import { found, songData } from '../shared.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { songsHiddenBy } from './hidden.ts';
 import { toAlbumJson } from '../../library/album-json.ts';
+import { type BookProgress, bookProgressOf } from '../../library/books.ts';
+import { resumePosition } from '../../playback/resume.ts';
+import { type Caller, readableProfile } from '../auth/viewers.ts';
 
 const LIMIT_DEFAULT = 50;
 const SEEDS = 2 ** 31;
@@ -39,12 +42,34 @@ export async function rankedSongs(core: Core, artist: string, listener: Profile 
   return [...ranked.values()].sort((a, b) => b.times - a.times);
 }
 
+/** @throws PeerError FORBIDDEN if the person's listening is private */
+async function readProgress(caller: Caller, person: string): Promise<BookProgress> {
+  const profile = await readableProfile(caller, person);
+  const library = await (await caller.core.session()).catalog.library();
+  return songData(caller.core, (people) => {
+    const resumeMs = (song: SongId): number => resumePosition(profile, song, { people, library });
+    return bookProgressOf(profile, { people, library, resumeMs });
+  });
+}
+
 export const libraryHandlers: Handlers<typeof libraryRoutes> = {
-  'GET /api/albums': async ({ query, core }) => {
+  'GET /api/albums': async (call) => {
+    const { query, core } = call;
+    const progress = query.progressOf === undefined ? undefined : await readProgress(call, query.progressOf);
+
     core.scans.request(wordsOf(query));
     const { library } = await core.session();
-    const { order = 'artist', seed = Math.floor(Math.random() * SEEDS), artist, genre, computer, respell } = query;
-    return library.albums({ words: wordsOf(query), respell, order, seed, artist, genre, computer, ...pageOf(query) });
+    const {
+      order = 'artist',
+      seed = Math.floor(Math.random() * SEEDS),
+      artist,
+      genre,
+      computer,
+      books,
+      respell,
+    } = query;
+    const filter = { artist, genre, computer, books };
+    return library.albums({ words: wordsOf(query), respell, order, seed, progress, ...filter, ...pageOf(query) });
   },
 
   'GET /api/albums/:id': async ({ params, core }) => {
@@ -59,7 +84,8 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   'GET /api/artists': async ({ query, core }) => {
     core.scans.request(wordsOf(query));
     const { library } = await core.session();
-    return library.artists(wordsOf(query), { ...pageOf(query), respell: query.respell }, query.computer);
+    const { respell, computer, books } = query;
+    return library.artists(wordsOf(query), { ...pageOf(query), respell, computer, books });
   },
 
   'GET /api/artists/:id': async ({ params, core }) => {

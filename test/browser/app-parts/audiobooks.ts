@@ -22,12 +22,12 @@ appTest('an audiobook shows the time left, continues in its chapter, and is book
   const anna = new Listener(peer.httpUrl, where);
   const [, second] = await anna.album('Tide', 2);
   await visit(page, `${peer.httpUrl}/albums/${second?.albumId}`, 'Anna');
-  const row = page.locator('.song', { hasText: 'Chapter 2' });
+  const row = page.locator('.chapter', { hasText: 'Chapter 2' });
   await row.waitFor();
 
   await (await MusicApp.of(peer)).ask('createBookmark', { id: `so-${second?.id}`, position: 60_000 });
   await row.getByText('2 min left').waitFor();
-  await page.locator('.actions').getByRole('button', { name: 'Play', exact: true }).click();
+  await page.locator('.actions').getByRole('button', { name: 'Continue', exact: true }).click();
   await shows(page, 'Chapter 2');
   await heardTo(page, 62);
   await page.locator('.actions').getByRole('button', { name: 'Pause' }).click();

@@ -21,8 +21,8 @@ appTest('Edit info turns a book into music and back, and Undo reverts that', asy
   await visit(page, `${peer.httpUrl}/albums/${(await songsOf(peer))[0]?.albumId}`, 'Anna');
 
   const saveAs = async (isBook: boolean): Promise<void> => {
-    await page.locator('.song', { hasText: 'Part 1' }).press('e');
-    await page.getByRole('radio', { name: /Whole album/ }).check();
+    await page.locator('.actions').getByRole('button', { name: /^More/ }).click();
+    await page.getByRole('menuitem', { name: 'Edit info' }).click();
     await page.getByRole('checkbox', { name: 'This is an audiobook or podcast', checked: !isBook }).click();
     await page.getByRole('button', { name: 'Save 2 songs' }).click();
     await page.getByRole('dialog').waitFor({ state: 'detached' });

@@ -130,6 +130,17 @@ t.test('private listening changes nothing that an owner or a guest can read', as
   );
 });
 
+t.test('progress in books is refused to others while listening is private', async (t) => {
+  const statusFor = async (name: 'Anna' | 'Nora' | 'Gil'): Promise<number> =>
+    (await as[name].ask('GET /api/albums', { query: { books: 'only', progressOf: 'Anna' } })).status;
+
+  await setPrivate(true);
+  t.same([await statusFor('Anna'), await statusFor('Nora'), await statusFor('Gil')], [200, 403, 403]);
+
+  await setPrivate(false);
+  t.same([await statusFor('Nora'), await statusFor('Gil')], [200, 403]);
+});
+
 t.test("private likes and plays are left out of other people's recommendations, and guests get no names", async (t) => {
   const liked = songs.slice(4, 6);
   const played = songs.slice(6, 8);

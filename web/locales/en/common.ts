@@ -1,4 +1,5 @@
 // Texts that several pages use.
+import { shortLength } from '../shared/short-length.ts';
 import { counted } from './intl.ts';
 
 const minutes = counted({ one: 'minute', other: 'minutes' });
@@ -20,11 +21,14 @@ export const common = {
     if (allHours >= 48) return days(Math.round(allHours / 24));
     return allMinutes % 60 === 0 ? hours(allHours) : `${hours(allHours)} ${minutes(allMinutes % 60)}`;
   },
+  timeLeft: (ms: number): string => `${shortLength(ms)} left`,
+  finished: 'Finished',
   home: 'Home',
   search: 'Search',
   searchLibrary: 'Search your library',
   albumsPage: 'Albums',
   artistsPage: 'Artists',
+  booksPage: 'Books',
   songsPage: 'Songs',
   stationsPage: 'Internet radio',
   genresPage: 'Genres',

@@ -1,4 +1,5 @@
 import type { Texts } from '../en/types.ts';
+import { shortLength } from '../shared/short-length.ts';
 import { counted } from './intl.ts';
 
 const minutes = counted({ one: 'minuto', other: 'minutos' });
@@ -18,11 +19,14 @@ export const common: Texts['common'] = {
     if (allHours >= 48) return days(Math.round(allHours / 24));
     return allMinutes % 60 === 0 ? hours(allHours) : `${hours(allHours)} y ${minutes(allMinutes % 60)}`;
   },
+  timeLeft: (ms) => `${shortLength(ms) === '1 min' ? 'Queda' : 'Quedan'} ${shortLength(ms)}`,
+  finished: 'Terminado',
   home: 'Inicio',
   search: 'Buscar',
   searchLibrary: 'Buscar en tu biblioteca',
   albumsPage: 'Álbumes',
   artistsPage: 'Artistas',
+  booksPage: 'Libros',
   songsPage: 'Canciones',
   stationsPage: 'Emisoras',
   genresPage: 'Géneros',

@@ -1,6 +1,7 @@
 // The texts that load with the rest of the app, after the first screen.
 export * from './backup-disks.ts';
 export * from './backups.ts';
+export * from './books.ts';
 export * from './diagnostics.ts';
 export * from './downloads.ts';
 export * from './house.ts';

@@ -5,6 +5,10 @@ import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { namesOf } from '../../state/player/devices.ts';
 import { api } from '../../api/client.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { isAudiobook } from '../../state/player/bookmarks.ts';
+import { progressOf } from '../../state/library/book-progress.ts';
+import { HeardBar } from '../../widgets/library/book-shelf.tsx';
 import { hasName, profile } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
 import { Button, RoundButton } from '../../components/controls.tsx';
@@ -108,6 +112,18 @@ async function contextOf(place: QueueJson): Promise<Context> {
   return { source: source && isFromSource(entries[0], source) ? source : undefined, then };
 }
 
+/** The time left in the whole book, of which the queue may hold only a part. */
+function TimeLeft({ albumId }: { readonly albumId: string }) {
+  const { album, tracks = [] } = useQuery('GET /api/albums/:id', { params: { id: albumId } }).value.value ?? {};
+  const { leftMs } = progressOf(tracks);
+  return (
+    <p class="go-on-left soft">
+      {album && leftMs > 0 && <HeardBar leftMs={leftMs} durationMs={album.durationMs} />}
+      {album && (leftMs > 0 ? common.timeLeft(leftMs) : common.finished)}
+    </p>
+  );
+}
+
 /** Renders nothing for somebody who has not played anything yet. */
 export function ContinueListening({ recent }: { readonly recent: readonly RecentSourceJson[] }) {
   const elsewhere = useComputed(latestElsewhere).value;
@@ -133,13 +149,9 @@ export function ContinueListening({ recent }: { readonly recent: readonly Recent
     name: song.album || titleOf(song),
     href: song.albumId == null ? '/playing' : `/albums/${song.albumId}`,
   };
-  const { name, href } = song.isStation
-    ? album
-    : known
-      ? { ...known, name: nameOfSource(known) }
-      : isChosen
-        ? source
-        : album;
+  const isBook = isAudiobook(song);
+  const { name, href } =
+    song.isStation || isBook ? album : known ? { ...known, name: nameOfSource(known) } : isChosen ? source : album;
   return (
     <section class="go-on">
       <a href={href} aria-label={name} tabIndex={-1}>
@@ -151,14 +163,15 @@ export function ContinueListening({ recent }: { readonly recent: readonly Recent
           <a href={href}>{name}</a>
         </h1>
         <p class="soft cut" dir="auto">
-          {!song.isStation && `${titleOf(song)} · `}
+          {!song.isStation && !(isBook && titleOf(song) === name) && `${titleOf(song)} · `}
           {artistOf(song)}
         </p>
+        {isBook && song.albumId && <TimeLeft albumId={song.albumId} />}
         <div class="line wrap">
           <RoundButton isPlaying={button === common.pause} onClick={goOn}>
             {button}
           </RoundButton>
-          {!song.isStation && <Button onClick={restart}>{words.fromStart}</Button>}
+          {!song.isStation && !isBook && <Button onClick={restart}>{words.fromStart}</Button>}
         </div>
         <ol class="go-on-next wide">
           {stopped.then.map((next) => (

@@ -7,6 +7,8 @@ import { isFromDownloads } from '../../api/offline.ts';
 import { profile, session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
+import { onlyBooks } from '../../state/library/book-progress.ts';
+import { BooksOr } from '../../widgets/library/book-shelf.tsx';
 import { Favourites } from './favourites.tsx';
 import { MixesShelf } from '../../widgets/recommendations/mixes-shelf.tsx';
 import { useRowKeys } from '../../components/lists/row-keys.ts';
@@ -57,7 +59,7 @@ type Albums = readonly AlbumJson[] | undefined;
 
 /** A shelf's albums, without those that the shelves above it show. Undefined until all of them have loaded. */
 function useShelf(query: QueryOf<'GET /api/albums'>, above: Albums, hidden?: ReadonlySet<string>): Albums {
-  const { value } = useQuery('GET /api/albums', { query }).value;
+  const { value } = useQuery('GET /api/albums', { query: { ...query, books: 'without' } }).value;
   const wanted = value?.albums.filter(({ id }) => !hidden?.has(id));
   return above && wanted?.filter(({ id }) => !above.some((one) => one.id === id)).slice(0, ALBUMS);
 }
@@ -137,7 +139,11 @@ export function Home() {
           <AlbumShelf albums={newest} />
         </section>
       )}
-      {newest?.length === 0 && playedAlbums?.length === 0 && <NewSongs />}
+      {newest?.length === 0 && onlyBooks(playedAlbums ?? []).length === playedAlbums?.length && (
+        <BooksOr>
+          <NewSongs />
+        </BooksOr>
+      )}
       {!soundsOnTop.current && <ListeningNow />}
       <Favourites />
       {random?.length !== 0 && (

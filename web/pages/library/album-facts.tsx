@@ -1,8 +1,11 @@
-// An album's date, contributor and format.
-import type { AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
+// An album's artists, size, date, contributor and format.
+import type { AlbumJson, AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { day, number } from '../../locales/format.ts';
 import { albumPage as words, uploads } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { withVersion } from '../../components/names.ts';
+import { onlyBooks } from '../../state/library/book-progress.ts';
 import { uploadersOf } from '../../state/uploads/uploaders.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 
@@ -17,6 +20,29 @@ const soundOf = (tracks: readonly TrackJson[]): string => {
     .filter(Boolean)
     .join(', ');
 };
+
+/** An album's number of songs, or a book's length. */
+export const extentOf = (album: AlbumJson): string =>
+  onlyBooks([album]).length > 0 ? common.length(album.durationMs) : common.songs(album.songs);
+
+/** @param count how many songs, chapters or episodes it has */
+export const AlbumBy = ({ album, count }: { readonly album: AlbumJson; readonly count: string | undefined }) => (
+  <p class="by">
+    {album.artists.length === 0 && <b dir="auto">{album.artist || common.unknownArtist}</b>}
+    {album.artists.map(({ id, name }, i) => (
+      <span key={id}>
+        {i > 0 && ', '}
+        <a href={`/artists/${id}`} dir="auto">
+          <b>{name}</b>
+        </a>
+      </span>
+    ))}
+    {' · '}
+    <span class="soft">
+      {[withVersion(album), album.year || undefined, count, common.length(album.durationMs)].filter(Boolean).join(', ')}
+    </span>
+  </p>
+);
 
 export function AlbumFacts({ album, tracks }: AlbumPageJson) {
   const uploaders = uploadersOf(album.id, useQuery('GET /api/uploads', {}).value.value);

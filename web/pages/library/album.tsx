@@ -1,7 +1,7 @@
 // The album page.
 import { useEffect } from 'preact/hooks';
 import { useLocation, useRoute } from 'preact-iso';
-import type { AlbumJson, AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
+import type { AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
 import { worksOf } from '../../../lib/music/works.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { api, isNotFound } from '../../api/client.ts';
@@ -13,9 +13,12 @@ import { NotFound } from '../../components/empty-state.tsx';
 import { Tiles } from '../../components/lists/tile.tsx';
 import { resumeChapter, resumeSeconds } from '../../state/player/bookmarks.ts';
 import { playSongs } from '../../state/player/player.ts';
-import { albumPage as words, lookup } from '../../locales/later-texts.ts';
+import { albumPage as words, books, lookup } from '../../locales/later-texts.ts';
 import { common, songMenu } from '../../locales/texts.ts';
-import { AlbumFacts } from './album-facts.tsx';
+import { AlbumBy, AlbumFacts, extentOf } from './album-facts.tsx';
+import { Book } from './book.tsx';
+import { finishedItems } from './finished-item.ts';
+import { isBook, progressOf } from '../../state/library/book-progress.ts';
 import { albumMenuOf, sourceOf } from '../../widgets/library/album-play.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { hideItem } from '../../widgets/library/hide-item.ts';
@@ -25,7 +28,7 @@ import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { ArtistLinks } from '../../widgets/song-list/links.tsx';
-import { headingClass, withVersion } from '../../components/names.ts';
+import { headingClass } from '../../components/names.ts';
 import { openVersions } from '../../widgets/song-details/versions-sheet.tsx';
 import { DownloadButton } from '../../widgets/library/download-button.tsx';
 import { currentAddress, replaceAddress } from '../../storage/address.ts';
@@ -35,27 +38,41 @@ import { LookupOffer } from '../../widgets/lookup/setting.tsx';
 
 export function albumMenu({ album, tracks }: AlbumPageJson): MenuItem[] {
   const versions = { icon: 'copies', text: words.splitOrMerge, act: () => openVersions(album) } as const;
-  return [...albumMenuOf(album, tracks), ...(isGuest.value ? [] : [versions, hideItem('album', album.id)])];
+  // A book is in no shuffle or mix to begin with.
+  const own = isBook(tracks) ? finishedItems(tracks, progressOf(tracks).leftMs === 0) : [hideItem('album', album.id)];
+  return [...albumMenuOf(album, tracks), ...(isGuest.value ? [] : [versions, ...own])];
 }
 
-function Actions({ album, tracks }: AlbumPageJson) {
-  const source = sourceOf(album);
-  const play = (isShuffled: boolean): void => {
-    const songs = withoutHidden(tracks);
-    playSongs(songs, { source, isShuffled, ...(!isShuffled && resumeChapter(songs)) });
-  };
+function Buttons({ album, tracks }: AlbumPageJson) {
   return (
-    <div class="line wrap actions">
-      <PlayButtons source={source} play={play} />
-      <LikeButton kind="albums" id={album.id} label={words.love} />
-      <DownloadButton source={source} />
+    <>
+      <LikeButton kind="albums" id={album.id} label={isBook(tracks) ? books.like : words.love} />
+      <DownloadButton source={sourceOf(album)} />
       <IconButton
         icon="more"
         label={songMenu.moreAbout(album.name)}
         aria-haspopup="menu"
         onClick={(event) => openMenu(event, album.name, albumMenu({ album, tracks }))}
       />
-    </div>
+    </>
+  );
+}
+
+function Music({ album, tracks }: AlbumPageJson) {
+  const source = sourceOf(album);
+  const play = (isShuffled: boolean): void => {
+    const songs = withoutHidden(tracks);
+    playSongs(songs, { source, isShuffled, ...(!isShuffled && resumeChapter(songs)) });
+  };
+  return (
+    <>
+      <AlbumBy album={album} count={common.songs(album.songs)} />
+      <div class="line wrap actions">
+        <PlayButtons source={source} play={play} />
+        <Buttons album={album} tracks={tracks} />
+      </div>
+      <Songs album={album} tracks={tracks} />
+    </>
   );
 }
 
@@ -88,26 +105,6 @@ function Songs({ album, tracks }: AlbumPageJson) {
   );
 }
 
-const By = ({ album }: { readonly album: AlbumJson }) => (
-  <p class="by">
-    {album.artists.length === 0 && <b dir="auto">{album.artist || common.unknownArtist}</b>}
-    {album.artists.map(({ id, name }, i) => (
-      <span key={id}>
-        {i > 0 && ', '}
-        <a href={`/artists/${id}`} dir="auto">
-          <b>{name}</b>
-        </a>
-      </span>
-    ))}
-    {' · '}
-    <span class="soft">
-      {[withVersion(album), album.year || undefined, common.songs(album.songs), common.length(album.durationMs)]
-        .filter(Boolean)
-        .join(', ')}
-    </span>
-  </p>
-);
-
 /** Other albums to show: two rows on most screens. */
 const OTHERS = 12;
 
@@ -127,11 +124,7 @@ function OtherAlbums({ album, otherVersions = [] }: AlbumPageJson) {
       </div>
       <Tiles>
         {others.slice(0, OTHERS).map((other) => (
-          <AlbumTile
-            key={other.id}
-            album={other}
-            detail={other.year > 0 ? String(other.year) : common.songs(other.songs)}
-          />
+          <AlbumTile key={other.id} album={other} detail={other.year > 0 ? String(other.year) : extentOf(other)} />
         ))}
       </Tiles>
     </section>
@@ -205,9 +198,13 @@ export function Album() {
           <h1 class={`huge ${headingClass(album.name)}`} dir="auto">
             {album.name}
           </h1>
-          <By album={album} />
-          <Actions {...page} />
-          <Songs album={album} tracks={tracks} />
+          {isBook(tracks) ? (
+            <Book {...page}>
+              <Buttons {...page} />
+            </Book>
+          ) : (
+            <Music {...page} />
+          )}
         </div>
       </section>
       {page.otherVersions && (
@@ -217,7 +214,7 @@ export function Album() {
           </div>
           <Tiles>
             {page.otherVersions.map((other) => (
-              <AlbumTile key={other.id} album={other} detail={String(other.year || common.songs(other.songs))} />
+              <AlbumTile key={other.id} album={other} detail={String(other.year || extentOf(other))} />
             ))}
           </Tiles>
         </section>

@@ -4,6 +4,7 @@ import { EmptyList } from '../../components/empty-state.tsx';
 import { artistPage, lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
+import { BooksOr } from '../../widgets/library/book-shelf.tsx';
 import { UploadLink } from '../../widgets/library/upload-link.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
@@ -21,15 +22,18 @@ const NoAlbums = ({ q, only, order }: Choice) => {
   if (only === 'loved') return <EmptyList title={words.noLovedAlbums} text={words.noLovedMore} />;
   if (order === 'played') return <EmptyList title={words.nonePlayed} text={words.nonePlayedMore} />;
   return (
-    <EmptyList title={words.noAlbums} text={words.noAlbumsMore}>
-      <UploadLink />
-    </EmptyList>
+    <BooksOr>
+      <EmptyList title={words.noAlbums} text={words.noAlbumsMore}>
+        <UploadLink />
+      </EmptyList>
+    </BooksOr>
   );
 };
 
 export function Albums() {
   const [{ order = 'newest', ...choice }, choose] = useChoice();
-  const chosen = useChosen('GET /api/albums', { q: choice.q, order }, ({ albums }) => albums, choice.only);
+  const query = { q: choice.q, order, books: 'without' } as const;
+  const chosen = useChosen('GET /api/albums', query, ({ albums }) => albums, choice.only);
   const listsDownloads = useListsDownloads();
   const orders = ORDERS.filter((one) => one !== 'played' || !listsDownloads);
   return (

@@ -16,9 +16,11 @@ import { Tiles } from '../../components/lists/tile.tsx';
 import { TOP_SONGS, topFirst } from '../../state/library/artist-play.ts';
 import { playSongs } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
-import { artistPage as words } from '../../locales/later-texts.ts';
+import { artistPage as words, books } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
+import { isBook, onlyBooks } from '../../state/library/book-progress.ts';
+import { extentOf } from './album-facts.tsx';
 import './artist.css';
 import { LikeButton } from '../../widgets/song-list/like-button.tsx';
 import { isLiked, recordingOf, withoutHidden } from '../../state/library/marks.ts';
@@ -54,18 +56,18 @@ function Actions({
   );
 }
 
-/** Line below an album: its other artists, or the number of songs. */
-function detailOf({ artists, songs }: AlbumJson, { id }: ArtistJson): string {
-  const others = artists.filter((one) => one.id !== id).map(({ name }) => name);
-  return others.length > 0 ? words.with(others.join(', ')) : common.songs(songs);
+/** Line below an album: its other artists, or its size. */
+function detailOf(album: AlbumJson, { id }: ArtistJson): string {
+  const others = album.artists.filter((one) => one.id !== id).map(({ name }) => name);
+  return others.length > 0 ? words.with(others.join(', ')) : extentOf(album);
 }
 
-function ByYear({ artist, albums }: ArtistPageJson) {
+function ByYear({ artist, albums, title }: ArtistPageJson & { readonly title: string }) {
   const list = useRef<HTMLOListElement>(null);
   useRowKeys(list, true);
   return (
     <section>
-      <h2>{common.albumsPage}</h2>
+      <h2>{title}</h2>
       <ol class="years" ref={list}>
         {albums.map((album) => (
           <li key={album.id}>
@@ -148,8 +150,11 @@ export function Artist() {
   if (page === undefined) return <Waiting />;
   const { artist, albums, appearsOn } = page;
   const source = { name: artist.name, href: `/artists/${id}` };
-  const songs = tracks?.songs ?? [];
-  const top = topSongs.value ?? [];
+  // An author's page lists only the books, whose own pages play them.
+  const all = tracks?.songs ?? [];
+  const isAuthor = isBook(all) && all.every(({ albumId }) => albumId) && onlyBooks(albums).length === albums.length;
+  const songs = isAuthor ? [] : all;
+  const top = isAuthor ? [] : (topSongs.value ?? []);
   const queue = topFirst(top, songs);
   return (
     <>
@@ -159,9 +164,15 @@ export function Artist() {
           <h1 class={headingClass(artist.name)} dir="auto">
             {artist.name}
           </h1>
-          <p>{words.has(artist.albums, artist.songs)}</p>
+          <p>{isAuthor ? books.count(albums.length + appearsOn.length) : words.has(artist.albums, artist.songs)}</p>
         </div>
-        <Actions artist={artist} songs={tracks && (topSongs.value || topSongs.error) ? queue : []} source={source} />
+        {isAuthor ? (
+          <div class="line actions">
+            <LikeButton kind="artists" id={artist.id} label={words.love} />
+          </div>
+        ) : (
+          <Actions artist={artist} songs={tracks && (topSongs.value || topSongs.error) ? queue : []} source={source} />
+        )}
       </section>
       {top.length > 0 && (
         <section>
@@ -169,7 +180,7 @@ export function Artist() {
           <SongList songs={top} queue={queue} source={source} detail={(song) => <AlbumLink song={song} />} />
         </section>
       )}
-      {albums.length > 0 && <ByYear {...page} />}
+      {albums.length > 0 && <ByYear {...page} title={isAuthor ? common.booksPage : common.albumsPage} />}
       {songs.length > 0 && <Songs key={id} songs={songs} source={source} />}
       {songs[0] !== undefined && <SimilarArtists artist={artist} song={songs[0].id} />}
       {appearsOn.length > 0 && <AppearsOn albums={appearsOn} />}

@@ -2,6 +2,7 @@
 import { EmptyList } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
+import { BooksOr } from '../../widgets/library/book-shelf.tsx';
 import { ArtistTile } from './artist-tile.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
@@ -11,12 +12,16 @@ import { noResultsAdvice } from '../../widgets/scans/scan-notice.tsx';
 const NoArtists = ({ q, only }: Choice) => {
   if (q) return <NoMatches text={q} advice={noResultsAdvice(words.noneWithMore)} />;
   if (only === 'loved') return <EmptyList title={words.noLovedArtists} text={words.noLovedMore} />;
-  return <EmptyList title={words.noArtists} text={words.noArtistsMore} />;
+  return (
+    <BooksOr>
+      <EmptyList title={words.noArtists} text={words.noArtistsMore} />
+    </BooksOr>
+  );
 };
 
 export function Artists() {
   const [{ q, only }] = useChoice();
-  const chosen = useChosen('GET /api/artists', { q }, ({ artists }) => artists, only);
+  const chosen = useChosen('GET /api/artists', { q, books: 'without' }, ({ artists }) => artists, only);
   return (
     <ListPage
       {...chosen}

@@ -8,6 +8,7 @@ import { withQuery } from '../../components/navigate.ts';
 import { usePages } from '../../components/lists/use-pages.ts';
 import { isLiked } from '../../state/library/marks.ts';
 import { useEffect, useState } from 'preact/hooks';
+import type { Topic } from '../../api/live.ts';
 import { downloaded } from '../../api/offline.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
 import { chosenComputer } from '../../state/library/computer-filter.ts';
@@ -42,6 +43,7 @@ const ALL = 10_000;
 const WAITING: Items<never> = { total: { value: 0 }, isWaiting: true, at: () => undefined, want: () => undefined };
 
 /** The sorted and filtered albums or artists. The API can't filter by likes, so the page does.
+ *  Books also come in one response, because their order follows the listener's progress.
  *  @param itemsOf finds the items in a response */
 export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T extends { readonly id: string }>(
   name: Name,
@@ -55,11 +57,15 @@ export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T
     ({
       query: { ...query, respell: query.q ? true : undefined, computer: chosenComputer.value, ...page },
     }) as Input<Name> & RequestOptions;
+  const areBooks = query.books === 'only';
   const pages = usePages(urlOf(name, inputOf()), async (offset, limit) => {
+    if (areBooks) return { total: 0, items: [] };
     const answer = await api(name, inputOf({ offset, limit }));
     return { total: answer.total, items: itemsOf(answer) };
   });
-  const { value, error } = useQuery(name, isLovedOnly ? inputOf({ limit: ALL }) : null).value;
+  const isWhole = isLovedOnly || areBooks;
+  const topics: Topic[] = areBooks ? ['catalog', 'ownBookmarks', 'ownFinished'] : ['catalog'];
+  const { value, error } = useQuery(name, isWhole ? inputOf({ limit: ALL }) : null, topics).value;
   const downloads = useDownloadedOnly() ? downloaded.value : undefined;
   const [stored, setStored] = useState<readonly T[]>();
   useEffect(() => {
@@ -69,9 +75,9 @@ export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T
         console.warn,
       );
   }, [downloads, urlOf(name, inputOf())]);
-  if (downloads) return { items: stored ? allOf(stored.filter(({ id }) => !isLovedOnly || isLiked(id))) : WAITING };
-  if (!isLovedOnly) return { items: pages, error: pages.isWaiting ? pages.error.value : undefined };
-  return value === undefined
-    ? { items: WAITING, error }
-    : { items: allOf(itemsOf(value).filter(({ id }) => isLiked(id))) };
+
+  const wanted = (all: readonly T[]): Items<T> => allOf(all.filter(({ id }) => !isLovedOnly || isLiked(id)));
+  if (downloads) return { items: stored ? wanted(stored) : WAITING };
+  if (!isWhole) return { items: pages, error: pages.isWaiting ? pages.error.value : undefined };
+  return value === undefined ? { items: WAITING, error } : { items: wanted(itemsOf(value)) };
 }

@@ -4,6 +4,7 @@ import { filterWishlist } from '../../../lib/user-data/wishlist-filter.ts';
 import { isConnected } from '../../api/connection.ts';
 import { changes, userDataChanged } from '../../api/live.ts';
 import { downloaded, isFromDownloads, offline, ownerChanges, sourceChanges } from '../../api/offline.ts';
+import { progressOf } from '../library/book-progress.ts';
 import type { Downloader } from './downloader.ts';
 import { StoredLibrary } from './library/library.ts';
 import { listenerOf } from './library/listener.ts';
@@ -29,7 +30,7 @@ async function respond(path: string, { store, outbox }: Owner, library: StoredLi
   if (!route) return undefined;
   const answer = await route(library, async () => {
     const [remembered, liked] = await Promise.all([store.get('remembered', ''), store.get('liked', '')]);
-    return listenerOf(remembered, liked, outbox.all());
+    return { ...listenerOf(remembered, liked, outbox.all()), progressOf };
   });
   if (!answer) return new Response(JSON.stringify(NOT_DOWNLOADED), { status: 503 });
 

@@ -18,6 +18,8 @@ import {
   WISHLIST,
 } from './places.ts';
 import { isGuest } from '../../api/session.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { onlyBooks } from '../../state/library/book-progress.ts';
 import { useWishlist } from '../wishlist/use-wishlist.ts';
 import { TitleBar } from './title-bar.tsx';
 
@@ -28,15 +30,19 @@ function LibraryChips({ path }: { readonly path: string }): VNode {
   useLayoutEffect(() => rememberLibraryPage(path), [path]);
   const wishlist = useWishlist(isGuest.value ? null : { limit: 1 }).value;
   const hasWishlist = path === WISHLIST || Boolean(wishlist?.total);
+  const firstBook = useQuery('GET /api/albums', { query: { books: 'only', limit: 1 } }).value.value?.albums ?? [];
+  const hasBooks = path === '/books' || onlyBooks(firstBook).length > 0;
+  const places = Object.entries(LIBRARY_CHIPS).filter(([place]) => place !== '/books' || hasBooks);
+
   const chips = useRef<HTMLElement>(null);
   // Six chips are wider than a phone.
   useLayoutEffect(() => {
     const current = chips.current?.querySelector<HTMLElement>('[aria-current]');
     if (current) chips.current?.scrollTo({ left: current.offsetLeft + (current.offsetWidth - innerWidth) / 2 });
-  }, [path, hasWishlist]);
+  }, [path, hasWishlist, hasBooks]);
   return (
     <nav class="shelves" aria-label={words.library} ref={chips}>
-      {Object.entries(LIBRARY_CHIPS).map(([place, name]) => (
+      {places.map(([place, name]) => (
         <a
           key={place}
           class="chip"

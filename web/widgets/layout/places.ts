@@ -9,6 +9,7 @@ export const LIBRARY_CHIPS: Readonly<Record<string, string>> = {
   '/albums': common.albumsPage,
   '/artists': common.artistsPage,
   '/songs': common.songsPage,
+  '/books': common.booksPage,
   '/stations': frame.stations,
 };
 const LAST_LIBRARY_PAGE = 'library-page';

@@ -4,8 +4,9 @@ import { isGuest } from '../../api/session.ts';
 import { startRadio } from '../../state/player/radio.ts';
 import { common, radio, songMenu as words } from '../../locales/texts.ts';
 import type { MenuItem } from '../../components/menu.tsx';
+import { isBook, progressOf } from '../../state/library/book-progress.ts';
 import { resumeChapter } from '../../state/player/bookmarks.ts';
-import { playWhenLoaded } from '../../state/player/player.ts';
+import { type PlayRequest, playSongs, playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
 import { readList } from '../../state/player/read-list.ts';
 import { isLiked, toggleLike, withoutHidden } from '../../state/library/marks.ts';
@@ -14,10 +15,31 @@ import { copyLinkItem } from '../../state/copy-link.ts';
 
 export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source => ({ name, href: `/albums/${id}` });
 
+/** A chapter to start with, in place of the listener's place in the book. */
+interface Chosen {
+  readonly song?: TrackJson;
+  readonly seconds?: number | undefined;
+}
+
+/** A book plays in its order. Its hidden files are left out, unless the listener chose one. */
+function bookRequest(source: Source, tracks: readonly TrackJson[], chosen: Chosen = {}): PlayRequest {
+  const { song = tracks[Math.max(0, progressOf(tracks).at)], seconds } = chosen;
+  const wanted = new Set(withoutHidden(tracks));
+  const songs = tracks.filter((one) => one === song || wanted.has(one));
+  return { songs, source, isShuffled: false, at: songs.indexOf(song as TrackJson), seconds };
+}
+
+export function playBook(album: AlbumJson, tracks: readonly TrackJson[], chosen?: Chosen): void {
+  const { songs, ...start } = bookRequest(sourceOf(album), tracks, chosen);
+  playSongs(songs, start);
+}
+
 /** Plays an album of which only the cover is on the page. */
 export const playAlbum = (album: Pick<AlbumJson, 'id' | 'name'>): Promise<void> =>
   playWhenLoaded(
     readList(sourceOf(album).href, 'GET /api/albums/:id', { params: { id: album.id } }).then(({ tracks }) => {
+      if (isBook(tracks)) return bookRequest(sourceOf(album), tracks);
+
       const songs = withoutHidden(tracks);
       return { songs, source: sourceOf(album), isShuffled: false, ...resumeChapter(songs) };
     }),
@@ -28,9 +50,14 @@ export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): Men
   const everywhere: MenuItem[] = [
     { icon: 'playNext', text: words.playNext, worksOffline: true, act: () => playNext(withoutHidden(tracks)) },
     { icon: 'addToQueue', text: words.addToQueue, worksOffline: true, act: () => addToQueue(withoutHidden(tracks)) },
-    { icon: 'radio', text: radio.fromIt, act: () => startRadio({ from: [album.id], name: album.name }) },
-    copyLinkItem(`/albums/${album.id}`),
   ];
+  if (!isBook(tracks))
+    everywhere.push({
+      icon: 'radio',
+      text: radio.fromIt,
+      act: () => startRadio({ from: [album.id], name: album.name }),
+    });
+  everywhere.push(copyLinkItem(`/albums/${album.id}`));
   if (artist !== undefined) everywhere.push(goToArtistItem(artist.id));
   if (isGuest.value) return everywhere;
   return [

@@ -24,11 +24,17 @@ interface PlayLampProps {
   readonly isOnCover?: boolean;
   /** Set if the page has several, so that none of them moves to the title bar. */
   readonly isInRow?: boolean;
+  /** Whether a press pauses or resumes the player. Default: whether the queue was started from this source. */
+  readonly isLoaded?: boolean;
+  /** Default: Play. */
+  readonly text?: string;
   readonly play: () => unknown;
 }
 
-export function PlayButton({ source, disabled = false, isOnCover = false, isInRow = false, play }: PlayLampProps) {
-  const isHere = queue.value.source.href === source.href && !isAutoplayed(currentOf(queue.value), queue.value.source);
+export function PlayButton(options: PlayLampProps) {
+  const { source, disabled = false, isOnCover = false, isInRow = false, text = common.play, play } = options;
+  const isSource = queue.value.source.href === source.href && !isAutoplayed(currentOf(queue.value), queue.value.source);
+  const isHere = options.isLoaded ?? isSource;
   const sounds = isHere && isPlaying.value;
   const press = (): unknown => (isHere ? toggle() : attempt(play));
   const label = sounds ? common.pause : words.playNow(source.name);
@@ -39,7 +45,7 @@ export function PlayButton({ source, disabled = false, isOnCover = false, isInRo
   if (isOnCover) return round;
   return (
     <RoundButton {...props} buttonRef={isInRow ? undefined : button}>
-      {sounds ? common.pause : common.play}
+      {sounds ? common.pause : text}
     </RoundButton>
   );
 }

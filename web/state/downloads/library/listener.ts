@@ -10,6 +10,7 @@ export interface Listener extends Remembered {
   /** When each id was last liked or unliked, for the changes that no computer has yet. */
   readonly changedAt: ReadonlyMap<string, number>;
   readonly edits: readonly PlaylistChange[];
+  readonly progressOf?: (book: readonly SongJson[]) => { readonly isBegun: boolean; readonly leftMs: number };
 }
 
 /** @param unsent the oldest first */

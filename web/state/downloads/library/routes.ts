@@ -5,6 +5,7 @@ import type { Input, JsonRoute, Output } from '../../../../lib/api/request.ts';
 import type { SongJson } from '../../../../lib/api/songs.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../../lib/limits.ts';
 import { splitDisc } from '../../../../lib/music/names.ts';
+import { hasOnlyBooks, isStoredBook, unfinishedFirst } from './books.ts';
 import { durationOf, type StoredLibrary } from './library.ts';
 import { likedSongs, type Listener } from './listener.ts';
 import { storedMix } from './mixes.ts';
@@ -65,7 +66,9 @@ const handlers: Handlers = {
     const { library, query } = call;
     const all = query.genre ? library.albumsWith((await genreOf(call, query.genre))?.songs ?? []) : library.albums();
     const wanted = all.filter(({ artists }) => !query.artist || artists.some(({ id }) => id === query.artist));
-    const albums = named(sortedAlbums(wanted, query.order, query.seed), query.q);
+    const ofKind = wanted.filter(({ id }) => !query.books || isStoredBook(library, id) === (query.books === 'only'));
+    const found = named(sortedAlbums(ofKind, query.order, query.seed), query.q);
+    const albums = query.progressOf ? unfinishedFirst(library, found, await call.listener()) : found;
     return { total: albums.length, albums: pageOf(albums, query) };
   },
   'GET /api/albums/:id': ({ library, id }) => {
@@ -74,7 +77,8 @@ const handlers: Handlers = {
   },
 
   'GET /api/artists': ({ library, query }) => {
-    const artists = named(library.artists(), query.q);
+    const wanted = library.artists().filter(({ id }) => !query.books || !hasOnlyBooks(library, id));
+    const artists = named(wanted, query.q);
     return { total: artists.length, artists: pageOf(artists, query) };
   },
   'GET /api/artists/:id': ({ library, id }) => {

@@ -1,0 +1,20 @@
+// Texts about audiobooks and podcasts.
+import { counted } from './intl.ts';
+
+export const books = {
+  count: counted({ one: 'book', other: 'books' }),
+  chapters: counted({ one: 'chapter', other: 'chapters' }),
+  episodes: counted({ one: 'episode', other: 'episodes' }),
+  episodeList: 'Episodes',
+  continue: 'Continue',
+  playAgain: 'Play again',
+  markFinished: 'Mark as finished',
+  markUnfinished: 'Mark as not finished',
+  like: 'Like this book',
+  filter: 'Filter books',
+  byAuthor: 'By author',
+  unfinishedFirst: 'Unfinished first',
+  none: 'No books yet',
+  noneLiked: 'No liked books yet',
+  noneMore: 'Audiobooks and podcasts from all your computers will appear here.',
+};

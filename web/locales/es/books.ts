@@ -1,0 +1,20 @@
+import type { Texts } from '../en/types.ts';
+import { counted } from './intl.ts';
+
+export const books: Texts['books'] = {
+  count: counted({ one: 'libro', other: 'libros' }),
+  chapters: counted({ one: 'capítulo', other: 'capítulos' }),
+  episodes: counted({ one: 'episodio', other: 'episodios' }),
+  episodeList: 'Episodios',
+  continue: 'Continuar',
+  playAgain: 'Volver a escuchar',
+  markFinished: 'Marcar como terminado',
+  markUnfinished: 'Marcar como no terminado',
+  like: 'Me gusta este libro',
+  filter: 'Filtrar libros',
+  byAuthor: 'Por autor',
+  unfinishedFirst: 'Primero los no terminados',
+  none: 'Aún no hay libros',
+  noneLiked: 'Aún no has marcado ningún libro',
+  noneMore: 'Aquí aparecerán los audiolibros y pódcast de todos tus ordenadores.',
+};

@@ -1,0 +1,111 @@
+// A book's chapters, or a podcast's episodes with the newest first. One press plays a row.
+import { signal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useMemo } from 'preact/hooks';
+import type { AlbumPageJson } from '../../../lib/api/library.ts';
+import { IconButton } from '../../components/controls.tsx';
+import { isSongOutOfReach, SongMark } from '../../components/download-mark.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { LongList } from '../../components/lists/long-list.tsx';
+import { openMenu } from '../../components/menu.tsx';
+import { calendarDay } from '../../locales/format.ts';
+import { books as words } from '../../locales/later-texts.ts';
+import { common, player, songMenu } from '../../locales/texts.ts';
+import { isPlaying } from '../../state/player/now.ts';
+import { seek, toggle } from '../../state/player/player.ts';
+import { playBook } from '../../widgets/library/album-play.ts';
+import type { BookProgress } from '../../state/library/book-progress.ts';
+import { HeardBar } from '../../widgets/library/book-shelf.tsx';
+import { ROW_PIXELS } from '../../widgets/song-list/song-grid.tsx';
+import { songMenuOf } from '../../widgets/song-list/song-menu.ts';
+import { finishedItems } from './finished-item.ts';
+import type { Chapter } from './chapters.ts';
+
+/** A longer list draws only the rows on the screen. */
+const SHORT_MAX = 150;
+
+interface ChapterListProps extends AlbumPageJson {
+  readonly chapters: readonly Chapter[];
+  readonly progress: BookProgress;
+}
+
+function play({ song, startMs, isCurrent }: Chapter, { album, tracks, progress }: ChapterListProps): void {
+  if (isCurrent && progress.isLoaded) return toggle();
+
+  const seconds = isCurrent || startMs === undefined ? undefined : startMs / 1000;
+  if (seconds === undefined || !progress.isLoaded) return playBook(album, tracks, { song, seconds });
+
+  seek(seconds);
+  if (!isPlaying.peek()) toggle();
+}
+
+function Detail({ song, durationMs, heardMs, isFinished, areEpisodes }: Chapter & { areEpisodes: boolean }): VNode {
+  const leftMs = durationMs - heardMs;
+  const isBegun = heardMs > 0 && !isFinished;
+  const texts = [
+    isSongOutOfReach(song) && common.notDownloaded,
+    areEpisodes && song.date && calendarDay(song.date),
+    isFinished ? common.finished : isBegun ? common.timeLeft(leftMs) : common.length(durationMs),
+  ];
+
+  return (
+    <span class="line soft small">
+      <span class="cut">{texts.filter(Boolean).join(' · ')}</span>
+      {isBegun && <HeardBar leftMs={leftMs} durationMs={durationMs} />}
+    </span>
+  );
+}
+
+function rowOf(chapter: Chapter, list: ChapterListProps): VNode {
+  const { song, title, number, startMs, isFinished } = chapter;
+  const { isBegun, isLoaded, areEpisodes } = list.progress;
+  const isCurrent = chapter.isCurrent && isBegun;
+  const icon = isCurrent ? (isLoaded && isPlaying.value ? 'pause' : 'play') : isFinished ? 'check' : undefined;
+
+  return (
+    <div key={number} role="listitem" class={`chapter ${isFinished ? 'finished' : ''}`} aria-current={isCurrent}>
+      {/* The second click of a double-click would pause again. */}
+      <button type="button" onClick={({ detail: clicks }) => clicks < 2 && play(chapter, list)}>
+        <span class="number soft small">{icon ? <Icon name={icon} /> : number}</span>
+        <b class="cut" dir="auto">
+          {startMs === undefined && <SongMark song={song} />}
+          {title}
+        </b>
+        <Detail {...chapter} areEpisodes={areEpisodes} />
+      </button>
+      {startMs === undefined && (
+        <IconButton
+          icon="more"
+          label={songMenu.moreAbout(title)}
+          aria-haspopup="menu"
+          onClick={(event) => openMenu(event, title, songMenuOf([song], finishedItems([song], isFinished)))}
+        />
+      )}
+    </div>
+  );
+}
+
+export function ChapterList(props: ChapterListProps): VNode {
+  const { chapters, progress, tracks } = props;
+  const label = progress.areEpisodes ? words.episodeList : player.chapters;
+  const rows = progress.areEpisodes && tracks.length > 1 ? chapters.toReversed() : chapters;
+  const counts = useMemo(() => ({ total: signal(rows.length), version: signal(0) }), [rows.length]);
+
+  if (rows.length <= SHORT_MAX)
+    return (
+      <div role="list" aria-label={label}>
+        {rows.map((chapter) => rowOf(chapter, props))}
+      </div>
+    );
+
+  const pages = { ...counts, at: (index: number) => rows[index], want: () => undefined };
+  return (
+    <LongList
+      pages={pages}
+      role="list"
+      label={label}
+      rowPixels={ROW_PIXELS}
+      row={(chapter) => rowOf(chapter as Chapter, props)}
+    />
+  );
+}

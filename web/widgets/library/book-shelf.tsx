@@ -1,0 +1,51 @@
+// Books as tiles that show the listener's progress.
+import type { VNode } from 'preact';
+import type { AlbumJson } from '../../../lib/api/library.ts';
+import { profile } from '../../api/session.ts';
+import { useQuery } from '../../api/use-query.ts';
+import { Tiles } from '../../components/lists/tile.tsx';
+import { common, home } from '../../locales/texts.ts';
+import { onlyBooks } from '../../state/library/book-progress.ts';
+import { AlbumTile } from './album-tile.tsx';
+import './book-shelf.css';
+
+/** The time left is always written beside the bar, so screen readers can skip it. */
+export const HeardBar = ({ leftMs, durationMs }: { readonly leftMs: number; readonly durationMs: number }): VNode => (
+  <span class="heard-bar" aria-hidden="true">
+    <i style={{ width: `${100 - (100 * leftMs) / durationMs}%` }} />
+  </span>
+);
+
+export function BookTile({ book }: { readonly book: AlbumJson }): VNode {
+  const { leftMs, durationMs } = book;
+  if (!leftMs) return <AlbumTile album={book} detail={leftMs === 0 ? common.finished : undefined} />;
+  return (
+    <AlbumTile album={book} detail={common.timeLeft(leftMs)}>
+      <HeardBar leftMs={leftMs} durationMs={durationMs} />
+    </AlbumTile>
+  );
+}
+
+const SHOWN = 12;
+
+/** Takes the place of an empty list of music, so that a library of only books doesn't look empty. */
+export function BooksOr({ children }: { readonly children: VNode }): VNode | null {
+  const query = { books: 'only', order: 'newest', progressOf: profile.value, limit: SHOWN } as const;
+  const { value, error } = useQuery('GET /api/albums', { query }).value;
+  const books = onlyBooks(value?.albums ?? []);
+  if (books.length === 0) return value || error ? children : null;
+
+  return (
+    <section>
+      <div class="heading">
+        <h2>{common.booksPage}</h2>
+        <a href="/books">{home.allNew}</a>
+      </div>
+      <Tiles>
+        {books.map((book) => (
+          <BookTile key={book.id} book={book} />
+        ))}
+      </Tiles>
+    </section>
+  );
+}

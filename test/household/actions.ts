@@ -21,6 +21,7 @@ import { PLUGGING_ACTIONS } from './backups/actions/plugging.ts';
 import { RESTORE_ACTIONS } from './backups/actions/restores.ts';
 import { SHARING_ACTIONS } from './backups/actions/sharing.ts';
 import { ALARM_ACTIONS } from './people/actions/alarms.ts';
+import { BOOK_ACTIONS } from './people/actions/books.ts';
 import { APART_ACTIONS } from './people/actions/apart.ts';
 import { BACKUP_ACTIONS } from './people/actions/backups.ts';
 import { HIDDEN_ACTIONS } from './people/actions/hidden.ts';
@@ -101,6 +102,7 @@ export const PEOPLE_ACTIONS: Actions = {
   ...PLAYLIST_FILE_ACTIONS,
   ...LOOKUP_ACTIONS,
   ...ALARM_ACTIONS,
+  ...BOOK_ACTIONS,
   ...HIDDEN_ACTIONS,
 };
 

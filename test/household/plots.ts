@@ -231,6 +231,7 @@ export const PLOTS: Readonly<Record<Topic, Plot>> = {
     hurryChance: 0,
     ending: [
       'switchOn',
+      'finishBook',
       'goBack',
       'addAccounts',
       'loadBackup',

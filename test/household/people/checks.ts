@@ -4,6 +4,7 @@ import { synced } from '../checks.ts';
 import { type Breach, BreachError } from '../rules.ts';
 import { type Item, labelOf, type Profile } from './model.ts';
 import { leaks, type PersonalView, type Sighting, wrongItems } from './rules.ts';
+import { BOOK } from './shelf.ts';
 import { unlessRefused, visit, type Visitor } from './visitor.ts';
 
 /** Enough for the latest steps. Earlier events were checked after theirs. */
@@ -22,6 +23,7 @@ async function listeningOf(visitor: Visitor, names: readonly [string, ...string[
   const recent = await unlessRefused(visitor.api('GET /api/history/recent', { query }), 'FORBIDDEN');
   const placed = await unlessRefused(visitor.api('GET /api/playlists/placements', { query }), 'FORBIDDEN');
   const alarms = await unlessRefused(visitor.api('GET /api/alarms', { query }), 'FORBIDDEN');
+  const progress = await unlessRefused(visitor.api('GET /api/bookmarks', { query }), 'FORBIDDEN');
   const hidden = await unlessRefused(visitor.api('GET /api/hidden', { query }), 'FORBIDDEN');
   const wishlist = await unlessRefused(visitor.api('GET /api/wishlist', { query }), 'FORBIDDEN');
   // An imported play is on the wishlist until its song arrives, and then in the history.
@@ -30,6 +32,7 @@ async function listeningOf(visitor: Visitor, names: readonly [string, ...string[
     ...(hidden?.hidden ?? []).map(({ what, name }) =>
       what === 'playlist' ? sighting(what, name) : sighting(`hidden ${what}` as Item['kind'], name, names),
     ),
+    ...(progress?.finished ?? []).map(() => sighting('finish', BOOK.title, names)),
     ...(alarms ?? []).map(({ time }) => sighting('alarm', time, names)),
     ...(recent?.sources ?? []).map(({ name }) => sighting('playlist', name)),
     ...(placed ?? []).flatMap(({ folder }) => (folder ? sighting('playlist', folder) : [])),

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 
 /** A playlist, like or play. A story makes each one only once, so it can be recognised wherever it turns up. */
 export interface Item {
-  readonly kind: 'playlist' | 'like' | 'play' | 'alarm' | 'hidden album' | 'hidden genre';
+  readonly kind: 'playlist' | 'like' | 'play' | 'alarm' | 'finish' | 'hidden album' | 'hidden genre';
   /** The playlist's name, or the song's title. */
   readonly name: string;
   /** optional: one side of a merge had kept it, and the other had removed it. withheld: `network open` left it out. */

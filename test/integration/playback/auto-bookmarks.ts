@@ -35,13 +35,14 @@ function watcher() {
   const set = (
     song: SongId,
     positionMs: number,
-    { playing = true, devices = [KITCHEN] as readonly DeviceId[], who = ANNA } = {},
+    { playing = true, devices = [KITCHEN] as readonly DeviceId[], who = ANNA, placeAt = clock.now() } = {},
   ) => {
     const since = clock.now();
     queues = () => {
       const now = clock.now();
       const place = { index: 0, playing, positionMs: positionMs + (playing ? now - since : 0) };
-      return [{ profile: who.profile, device: KITCHEN, devices, queue: { songs: [song] }, place, now }];
+      const sounding = { devices, placeAt, chosen: 1, pressed: 1, repeat: 'off' } as const;
+      return [{ profile: who.profile, device: KITCHEN, devices, queue: { songs: [song], sounding }, place, now }];
     };
     return auto.changed();
   };
@@ -98,7 +99,7 @@ t.test('ordinary songs, the party and queues of other peers write nothing', asyn
 t.test('finishing removes the bookmark, but pausing in the credits keeps it', async (t) => {
   const endings = { 'next song': [SONG, 0], 'back to the start': [SET, 0], 'at the end': [SET, SET_MS] } as const;
   for (const [what, [song, positionMs]] of Object.entries(endings)) {
-    const { set, saved, clock } = watcher();
+    const { set, saved, clock, people } = watcher();
     await set(SET, SET_MS - 25_000);
     await set(SET, SET_MS - 20_000, { playing: false });
     t.equal(await saved(SET), SET_MS - 20_000);
@@ -106,6 +107,7 @@ t.test('finishing removes the bookmark, but pausing in the credits keeps it', as
     await clock.advance(19_000);
     await set(song, positionMs, { playing: false });
     t.equal(await saved(SET), undefined, what);
+    t.match(people.finished.of(ANNA.profile), [{ song: SET }], what);
   }
 });
 
@@ -136,6 +138,20 @@ t.test('a bookmark survives an old paused queue, a false start and a computer th
   await clock.skip(3_600_000);
   await set(SONG, 0);
   t.equal(await saved(SET), 200_000);
+});
+
+t.test('a paused queue that returns leaves a later place in another part of the book alone', async (t) => {
+  const { set, people, clock } = watcher();
+  await set(ONE, 20_000, { playing: false });
+  await people.bookmarks.save(ANNA, ONE, { positionMs: 40_000 });
+  await people.bookmarks.save(ANNA, TWO, { positionMs: 50_000 });
+  await people.settled();
+  const before = people.bookmarks.of(ANNA.profile);
+
+  await set(ONE, 30_000, { playing: false, placeAt: clock.now() - 3_600_000 });
+  await set(ONE, 40_000, { playing: false });
+  await people.settled();
+  t.strictSame(people.bookmarks.of(ANNA.profile), before);
 });
 
 t.test('only long recordings and chapters resume, and only for their listener', async (t) => {

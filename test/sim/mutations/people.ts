@@ -1,4 +1,4 @@
-// Faults that would expose someone's playlists or account.
+// Faults that would expose someone's playlists or account, or lose their place in a book.
 import type { Mutation } from '../mutation.ts';
 
 export const PEOPLE: readonly Mutation[] = [
@@ -13,6 +13,15 @@ export const PEOPLE: readonly Mutation[] = [
       },
     ],
     trace: { file: 'user-data/privacy-choices', claim: 'the stricter of two choices made apart wins' },
+  },
+  {
+    name: 'late-place-always-wins',
+    why: 'A phone that returns home replaces a later place in a book with its own.',
+    patches: [{ file: 'peer/playback/progress.js', find: 'if (isLate && ', replace: 'if (false && ' }],
+    trace: {
+      file: 'user-data/progress',
+      claim: 'a late place is accepted only if it was heard after the latest place',
+    },
   },
   {
     name: 'successor-names-itself',

@@ -6,7 +6,7 @@ import type { Model } from '../../model.ts';
 import { BreachError } from '../../rules.ts';
 import { actAs, peopleWho, profileOf, subject } from '../actors.ts';
 import { addProfile, answersTo, hasAccounts, type Profile } from '../model.ts';
-import { SONGS, writeShelf } from '../shelf.ts';
+import { SONGS, writeBook, writeShelf } from '../shelf.ts';
 import { passwordOf, unlessRefused, visit, Visitor } from '../visitor.ts';
 import { listen, makePlaylist, PLAYLISTS } from './own-data.ts';
 
@@ -53,6 +53,7 @@ export async function install(world: World, computer: string, network: number): 
   const { house, model } = world;
   model.addComputer(computer, network);
   writeShelf(house.homeOf(computer).music);
+  writeBook(house.homeOf(computer).music);
   await house.start(computer, model.householdOf(computer).joinCode);
   await arrived(world, computer);
 }

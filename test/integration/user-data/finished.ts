@@ -1,0 +1,122 @@
+// What people have finished, through the API and music apps, and in a private house with a computer of release 0.8.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import t from 'tap';
+import { flac } from '../../fixtures/audio.ts';
+import { audiobookPeer, CHAPTER_MS } from '../../fixtures/audiobook.ts';
+import { Browser } from '../../fixtures/browser.ts';
+import { eventually, Listener } from '../../fixtures/listener.ts';
+import { MusicApp } from '../../fixtures/music-app.ts';
+import { privateHouse } from '../../fixtures/private-house.ts';
+import { releasedComputer } from '../../fixtures/released-computer.ts';
+import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
+import { home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+
+const PASSWORD = 'seven red boats';
+const HOUR_MS = 3_600_000;
+const BOOK = flac({ frequency: 500, tags: { title: 'Tide', artist: 'Ida Wren', album: 'Tide', genre: 'Audiobook' } });
+
+const book = await audiobookPeer(t);
+const api = new Listener(book.peer.httpUrl, book.home);
+const ONE = book.idOf('Chapter 1');
+const TWO = book.idOf('Chapter 2');
+
+const idsIn = (list: readonly { songIds: string[] }[]): string[] => list.flatMap(({ songIds }) => songIds);
+const finishedBy = async (name: string, on = api): Promise<string[]> =>
+  idsIn((await on.get(`bookmarks?profile=${name}`)).finished);
+
+t.test("a phone's places are judged by how long ago they were heard, whatever its clock says", async (t) => {
+  for (const [profile, errorMs] of Object.entries({ Ahead: 48 * HOUR_MS, Behind: -48 * HOUR_MS })) {
+    const send = async (song: string, hoursAgo: number): Promise<string | undefined> => {
+      const sentAt = Date.now() + errorMs;
+      const places = [{ song, positionMs: 50_000, at: sentAt - hoursAgo * HOUR_MS }];
+      await api.post('bookmarks', { profile, sentAt, places });
+      return idsIn((await api.get(`bookmarks?profile=${profile}`)).bookmarks)[0];
+    };
+    t.same([await send(ONE, 2), await send(TWO, 3), await send(TWO, 1)], [ONE, ONE, TWO], profile);
+
+    await send(ONE, -24);
+    const [latest] = (await api.get(`bookmarks?profile=${profile}`)).bookmarks;
+    t.ok(latest.songIds.includes(ONE) && latest.changedAtMs <= Date.now(), 'a time in the future counts as now');
+  }
+});
+
+t.test('places that are invalid or meant for another house are refused, and a finish follows a rename', async (t) => {
+  const places = [{ song: ONE, positionMs: CHAPTER_MS }];
+  await t.rejects(api.post('bookmarks', { profile: 'Cleo', places, networkTag: 'f'.repeat(32) }), /another house/);
+  await t.rejects(api.post('bookmarks', { profile: 'Cleo', places: [...places, { song: TWO, positionMs: -1 }] }));
+  t.same(await finishedBy('Cleo'), []);
+
+  await api.post('bookmarks', { profile: 'Cleo', places });
+  await api.post('profiles/rename', { from: 'Cleo', to: 'Clea' });
+  t.same(await finishedBy('Clea'), [ONE]);
+});
+
+t.test('a music app finishes a part at its end, and starts it again with a bookmark', async (t) => {
+  const app = await MusicApp.of(book.peer, 'Dora');
+  const id = `so-${ONE}`;
+  const after = async (position: number, deletes: boolean): Promise<string[]> => {
+    await app.ask('createBookmark', { id, position });
+    if (deletes) await app.ask('deleteBookmark', { id });
+    return finishedBy('Dora');
+  };
+
+  t.same(await after(CHAPTER_MS, false), [ONE]);
+  t.same(await after(50_000, false), []);
+  t.same(await after(50_000, true), [], 'a deletion in the middle finishes nothing');
+  t.same(await after(CHAPTER_MS - 5_000, true), [ONE]);
+});
+
+t.test('what is finished is as private as other listening', async (t) => {
+  const { as, songs } = await privateHouse(t);
+  const [song] = songs;
+  await as.machine.ask('POST /api/corrections', { body: { profile: 'Nora', songs: [song], genre: 'Audiobook' } });
+  const events = await as.Nora.follow(t, 'GET /api/events');
+  const read = (reader: keyof typeof as) => as[reader].ask('GET /api/bookmarks', { query: { profile: 'Anna' } });
+
+  const places = [{ song, positionMs: 0, isFinished: true }];
+  for (const profile of ['Anna', 'Ben'] as const)
+    await as[profile].ask('POST /api/bookmarks', { body: { profile, places } });
+  await eventually(async () => events().includes('"finished","profile":"ben"'), true);
+
+  t.notMatch(events(), '"finished","profile":"anna"');
+  t.same(idsIn((await read('Anna')).json.finished), [song]);
+  t.equal((await read('Nora')).status, 403);
+  t.notMatch(JSON.stringify((await as.machine.ask('GET /api/log')).json), 'finished');
+});
+
+t.test('release 0.8 hides what is finished, and passes it on', { skip: releasedMissing() }, async (t) => {
+  const start = async () => {
+    const where = await home(t);
+    await writeFile(join(where.music, 'tide.flac'), BOOK);
+    const peer = await startPeerOf(t, where, { network: networkOf(t) });
+    return { peer, where, api: new Listener(peer.httpUrl, where) };
+  };
+  const [old, first] = await Promise.all([releasedComputer(t, EIGHTH_COMMIT, { 'tide.flac': BOOK }), start()]);
+  const song = (await first.api.album('Tide', 1))[0]?.id;
+  await first.api.act('bookmarks', { places: [{ song, positionMs: 0, isFinished: true }] });
+  await first.api.act('stars', { songs: [song], starred: true });
+  await eventually(async () => (await old.api.get('stars?profile=Anna')).total, 1);
+
+  const token = { authorization: `Bearer ${first.peer.core.token}` };
+  const backup = await (await fetch(`${first.peer.httpUrl}/api/backup`, { headers: token })).arrayBuffer();
+  await first.peer.stop();
+  const restored = await old.api.post('backup/restore', { file: Buffer.from(backup).toString('base64') });
+  t.equal(restored.added.likes, 0, 'it reads a backup with the new line');
+
+  const { code } = await old.api.post('network/close', {});
+  await old.api.post('users/add', { name: 'Anna', rank: 'owner', password: PASSWORD });
+  const anna = new Browser(old.http);
+  await anna.logIn('Anna', PASSWORD);
+  await anna.ask('/api/users/add', { name: 'Theo', rank: 'member', password: PASSWORD });
+  await old.api.act('privacy', { privateListening: true });
+
+  const theo = new Browser(old.http);
+  t.equal(await theo.logIn('Theo', PASSWORD), 200);
+  t.equal((await theo.ask('/api/bookmarks?profile=Anna')).status, 403);
+  t.notMatch(JSON.stringify([await old.api.get('log'), await theo.ask('/api/log')]), 'finished');
+
+  const second = await start();
+  await second.api.post('network/join', { code });
+  t.same(...(await eventually(() => finishedBy('Anna', second.api), [song])));
+});

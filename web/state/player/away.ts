@@ -15,7 +15,7 @@ import { showToast } from '../../components/toast.tsx';
 import { common } from '../../locales/texts.ts';
 import { freeQueueId, isUsedElsewhere, snapshotOf } from '../../../lib/playback/homecoming.ts';
 import { isPodcastGenre } from '../../../lib/playback/resumable.ts';
-import { isResumable, resumeChapter, resumeSeconds, syncBookmarks } from './bookmarks.ts';
+import { isFinished, isResumable, resumeChapter, resumeSeconds, syncBookmarks } from './bookmarks.ts';
 import { withoutLocalAutoplay } from './local-autoplay.ts';
 import { applyLocally, runLocalQueue } from './local-queue.ts';
 import * as now from './now.ts';
@@ -116,7 +116,7 @@ function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer:
  *  @returns whether it has moved */
 function moveToLatestPlace(): boolean {
   const song = current.peek();
-  if (song === undefined || isPlaying.peek() || !isResumable(song)) return false;
+  if (song === undefined || isPlaying.peek() || !isResumable(song) || !isMine(shown.peek())) return false;
 
   const list = queue.peek();
   const parts = list.entries.filter((entry) => entry.song.albumId === song.albumId);
@@ -124,7 +124,10 @@ function moveToLatestPlace(): boolean {
   const part = latest && parts[latest.at];
   const index = part ? list.entries.indexOf(part) : list.index;
   const seconds = resumeSeconds(part?.song ?? song);
-  if (index === list.index && Math.abs(seconds - now.position.peek()) < 1) return false;
+
+  const hasPlace = part !== undefined || seconds > 0 || isFinished(song);
+  const isThere = index === list.index && Math.abs(seconds - now.position.peek()) < 1;
+  if (!hasPlace || isThere) return false;
 
   now.quietly(() => {
     queue.value = { ...list, index };

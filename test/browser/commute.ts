@@ -10,8 +10,9 @@ t.setTimeout(180_000);
 
 const DESKTOP = 'd'.repeat(32);
 const TITLES = Array.from({ length: 40 }, (_, i) => `Part ${i + 1}`);
-/** Part 2 is short, because the test hears it to its end. */
-const SECONDS = Object.fromEntries(TITLES.map((title) => [title, title === 'Part 2' ? 4 : 30]));
+/** The test hears these to their end. */
+const SHORT = ['Part 2', 'Part 40'];
+const SECONDS = Object.fromEntries(TITLES.map((title) => [title, SHORT.includes(title) ? 4 : 30]));
 const BEGUN_MS = 12_000;
 const BOOK = { name: 'The Long Tide', artist: 'Ida Wren', genre: 'Audiobook', songs: SECONDS };
 
@@ -66,6 +67,8 @@ t.test('a place reaches the house after a commute, unless a later one is there',
   await leave();
   await play(BOOK.name, 'Part 2');
   await phone.hears('Part 3');
+  await play(BOOK.name, 'Part 40');
+  await phone.hears('');
   await play(BOOK.name, 'Part 5');
   await pause();
   await play(SALT.name, 'Low Tide');
@@ -83,7 +86,8 @@ t.test('a place reaches the house after a commute, unless a later one is there',
   phone.link.set('pass');
   await eventually(hasUnsentPlaces, false);
   const { part, positionMs, finished } = await progressOf(LISTENER);
-  t.same([part, positionMs > BEGUN_MS, finished], ['Part 5', true, ['Part 2']], 'they arrive although music followed');
+  t.same([part, positionMs > BEGUN_MS], ['Part 5', true], 'they arrive although music followed');
+  t.same(finished, ['Part 40', 'Part 2']);
   t.same(await progressOf('Ben'), { part: 'Part 30', positionMs: 20_000, finished: [] }, 'Ben keeps his own');
 
   await leave();

@@ -10,6 +10,9 @@ export const networkNow = (): number => clock.now();
 /** Clocks of computers drift apart by less than this part of the time. */
 const DRIFT = 0.000_1;
 
+/** A clock that is this much further behind than it can have drifted has stopped for a while. */
+const BEHIND_MS = 1_000;
+
 /** Greatest error of the clock when it was set, and the time since then. */
 let set = { errorMs: Infinity, at: 0 };
 const errorNow = (): number => set.errorMs + DRIFT * (performance.now() - set.at);
@@ -27,7 +30,9 @@ function correct({ least, most }: ClockOffset, isSmooth = false): void {
 export function applyTimeSample(houseMs: number, askedAt: number): void {
   const least = houseMs - networkNow();
   const most = least + performance.now() - askedAt;
-  if (!isKept && (most - least) / 2 < errorNow()) correct({ least, most });
+  // On some systems the page's clock stands still while the device sleeps.
+  const hasFallenBehind = least > errorNow() + BEHIND_MS;
+  if (!isKept && (hasFallenBehind || (most - least) / 2 < errorNow())) correct({ least, most });
 }
 
 const askHouse = async (): Promise<number> => (await api('GET /api/time')).houseMs;

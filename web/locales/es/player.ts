@@ -16,6 +16,11 @@ export const player: Texts['player'] = {
   stepForward: (seconds) => `Avanzar ${seconds} segundos`,
   jumpedFrom: (time) => `Has saltado desde ${time}`,
   timeLeft: 'Tiempo restante',
+  speed: 'Velocidad de reproducción',
+  noSpeedInGroup: 'En varios dispositivos a la vez, los libros suenan a velocidad normal.',
+  noSpeedOnNetworkSpeaker: 'Los altavoces de red solo reproducen a velocidad normal.',
+  noSpeedOnOlder:
+    'Un ordenador con una versión anterior solo reproduce a velocidad normal. Actualízalo para cambiarla.',
   repeatOff: 'Repetir',
   repeatAll: 'Repetir todo',
   repeatOne: 'Repetir una canción',

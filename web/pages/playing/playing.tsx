@@ -27,10 +27,11 @@ import './playing.css';
 import './phone.css';
 import { Controls, SKIP_SWIPES } from '../../widgets/player/player-controls.tsx';
 import { chapterName } from '../../state/player/chapters.ts';
-import { current, queue } from '../../state/player/now.ts';
+import { current, isBook, queue } from '../../state/player/now.ts';
 import { QueueList } from '../../widgets/player/queue-list.tsx';
 import { SeekBar } from '../../widgets/player/seek-bar.tsx';
 import { SleepButton } from '../../widgets/player/sleep-button.tsx';
+import { SpeedButton } from '../../widgets/player/speed-button.tsx';
 import { elsewhere } from '../../state/player/devices.ts';
 import { playsHere } from '../../state/player/shared-queue.ts';
 import { followSwipe } from '../../components/swipe.ts';
@@ -121,6 +122,7 @@ function Deck({ song, view, lyricsLabel, onView }: DeckProps): VNode {
       <div class="line">
         <DevicesButton />
         <SleepButton />
+        {isBook.value && <SpeedButton />}
         <EqualiserButton />
         {!song.isStation && (
           <IconButton

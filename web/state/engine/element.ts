@@ -1,5 +1,5 @@
-// Plays a song through an <audio> element: for formats that slices cannot play, and for phones that stop Web Audio
-// when they are locked. Songs follow each other with a short gap.
+// Plays a song through an <audio> element: for formats that slices cannot play, for books at another speed, and for
+// phones that stop Web Audio when they are locked. Songs follow each other with a short gap.
 import { prepare } from '../../../lib/api/request.ts';
 import { ApiError, readApiError, urlOf } from '../../api/client.ts';
 import { isAtOwnAddress, isUnresponsive, markUnresponsive } from '../../api/machines.ts';
@@ -208,7 +208,7 @@ export class ElementBackend implements Backend {
     const wanted = this.#wanted();
     const audio = this.#audio;
     if (wanted === undefined || this.#state !== 'playing') {
-      audio.playbackRate = 1;
+      audio.playbackRate = audio.defaultPlaybackRate;
       return undefined;
     }
     const late = wanted - this.position;
@@ -248,6 +248,11 @@ export class ElementBackend implements Backend {
     const level = volume * 10 ** ((this.#song?.gainDb ?? 0) / 20);
     this.#audio.volume = Math.min(1, level);
     this.#amplifier.set(Math.max(1, level));
+  }
+
+  /** The element keeps the pitch by itself. It returns to its default rate whenever it loads a file. */
+  set speed(speed: number) {
+    if (speed !== this.#audio.defaultPlaybackRate) this.#audio.playbackRate = this.#audio.defaultPlaybackRate = speed;
   }
 
   get position(): number {

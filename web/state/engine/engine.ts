@@ -1,4 +1,5 @@
 // The audio engine: plays songs one after the other. The player tells it what to play and listens to its events.
+import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { Bitrates } from './bitrates.ts';
 import { needsConversion, storedAudioOf } from './conversion.ts';
 import { ElementBackend } from './element.ts';
@@ -36,7 +37,7 @@ class AudioEngine implements Engine {
     this.#reference,
     this.#bitrates,
   );
-  readonly #silent: Backend = new SilentBackend((event) => this.#hear(event));
+  readonly #silent = new SilentBackend((event) => this.#hear(event));
   /** iPhones and iPads stop Web Audio when they are locked. */
   readonly #always = isIos() ? this.#element : undefined;
   readonly #live: Backend;
@@ -45,6 +46,7 @@ class AudioEngine implements Engine {
   #song: Playable | undefined;
   #next: Playable | undefined;
   #volume = 1;
+  #speed = NORMAL_SPEED;
   #isPaused = false;
   #state: State = 'idle';
   /** Counts what the player has started and stopped. */
@@ -92,6 +94,26 @@ class AudioEngine implements Engine {
   set volume(volume: number) {
     this.#volume = Math.min(1, Math.max(0, volume));
     this.#slices.volume = this.#element.volume = this.#volume;
+  }
+
+  get speed(): number {
+    return this.#speed;
+  }
+
+  set speed(speed: number) {
+    if (speed === this.#speed) return;
+    this.#speed = speed;
+
+    const song = this.#song;
+    if (song === undefined) return;
+
+    if (song.isBook && this.#wayOf(song) !== this.#way) {
+      this.#start(this.#wayOf(song), song, { atSeconds: this.position, paused: this.#isPaused, next: this.#next });
+    } else {
+      this.#applySpeed();
+      // The next song may need another backend now.
+      this.next(this.#next);
+    }
   }
 
   get quality(): Quality {
@@ -143,9 +165,19 @@ class AudioEngine implements Engine {
     return () => this.#listeners.delete(listener);
   }
 
+  #speedOf(song: Playable | undefined): number {
+    return song?.isBook ? this.#speed : NORMAL_SPEED;
+  }
+
+  #applySpeed(): void {
+    this.#element.speed = this.#silent.speed = this.#speedOf(this.#song);
+  }
+
   #wayOf(song: Playable): Backend {
     if (this.#isSilent) return this.#silent;
     if (song.isStation) return this.#live;
+    // Web Audio would change the pitch along with the speed.
+    if (this.#speedOf(song) !== NORMAL_SPEED) return this.#element;
     if (this.#bitrates.of(song)) return this.#always ?? (canPlayOpus() ? this.#slices : this.#element);
     // The format of another version is unknown until its bytes arrive. If they cannot be cut, the element takes over.
     const isSliced =
@@ -165,13 +197,16 @@ class AudioEngine implements Engine {
     const atSeconds = options.atSeconds ?? 0;
     const since = performance.now();
     const isComing = isRunning === true && options.paused !== true;
-    this.#comes = () => (isComing ? atSeconds + (performance.now() - since) / 1000 : undefined);
+    this.#comes = () => (isComing ? atSeconds + (this.#speedOf(song) * (performance.now() - since)) / 1000 : undefined);
+
     this.#bitrates.reset();
     if (way !== this.#way) this.#way.stop();
     this.#way = way;
     this.#song = song;
     this.#isPaused = options.paused ?? false;
     this.#next = next;
+
+    this.#applySpeed();
     way.play(song, { ...options, next: this.#playedToo(next) });
   }
 
@@ -213,8 +248,11 @@ class AudioEngine implements Engine {
   #hear(event: EngineEvent): void {
     const next = this.#next;
     const orders = this.#orders;
-    if (event.kind === 'song') [this.#song, this.#next] = [event.song, undefined];
-    if (event.kind === 'song') this.#bitrates.reset();
+    if (event.kind === 'song') {
+      [this.#song, this.#next] = [event.song, undefined];
+      this.#bitrates.reset();
+      this.#applySpeed();
+    }
     if (event.kind === 'state' && event.state === 'playing') this.#comes = () => undefined;
     // After a phone call, the system resumes the element by itself.
     if (event.kind === 'state' && event.state === 'playing' && this.#way === this.#element) this.#isPaused = false;

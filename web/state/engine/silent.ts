@@ -10,6 +10,7 @@ export class SilentBackend implements Backend {
   #at = 0;
   #since = 0;
   #end: ReturnType<typeof setTimeout> | undefined;
+  #speed = 1;
   volume = 1;
 
   constructor(emit: Emit) {
@@ -46,10 +47,18 @@ export class SilentBackend implements Backend {
     this.#isWanted = false;
   }
 
+  set speed(speed: number) {
+    if (speed === this.#speed) return;
+
+    const at = this.position;
+    this.#speed = speed;
+    if (this.#song) this.#countFrom(at);
+  }
+
   get position(): number {
     if (this.#song?.isStation) return 0;
     const passed = this.#isWanted ? (performance.now() - this.#since) / 1000 : 0;
-    return Math.min(this.#at + passed, this.duration || Infinity);
+    return Math.min(this.#at + passed * this.#speed, this.duration || Infinity);
   }
 
   /** Nothing is loaded, so the line under the song shows nothing of it. */
@@ -62,13 +71,17 @@ export class SilentBackend implements Backend {
   }
 
   #go(at: number, isWanted: boolean): void {
+    this.#isWanted = isWanted;
+    this.#countFrom(at);
+    this.#emit({ kind: 'state', state: isWanted ? 'playing' : 'paused' });
+  }
+
+  #countFrom(at: number): void {
     clearTimeout(this.#end);
     this.#at = at;
     this.#since = performance.now();
-    this.#isWanted = isWanted;
-    if (isWanted && !this.#song?.isStation)
-      this.#end = setTimeout(() => this.#over(), Math.max(0, this.duration - at) * 1000);
-    this.#emit({ kind: 'state', state: isWanted ? 'playing' : 'paused' });
+    if (this.#isWanted && !this.#song?.isStation)
+      this.#end = setTimeout(() => this.#over(), (Math.max(0, this.duration - at) * 1000) / this.#speed);
   }
 
   #over(): void {

@@ -14,6 +14,8 @@ export interface Playable {
   /** Set by the engine once the browser has failed to decode the song. */
   readonly isConverted?: boolean;
   readonly isStation?: boolean | undefined;
+  /** Only a book follows the engine's speed. */
+  readonly isBook?: boolean;
   readonly durationMs: number;
   /** Loudness levelling; 0 if unknown. The engine applies it as it is, so it must leave the peaks below full scale. */
   readonly gainDb: number;
@@ -59,6 +61,8 @@ export interface Engine {
   stop(): void;
   /** 0 to 1. */
   volume: number;
+  /** The speed of books, at their own pitch. Positions stay in the recording's time. */
+  speed: number;
   /** Applies to audio that is requested from now on. */
   quality: Quality;
   /** The format that is heard, unless it is the song's own. */
@@ -81,7 +85,10 @@ export interface Engine {
 }
 
 /** A playback backend. The engine chooses one for each song. */
-export interface Backend extends Omit<Engine, 'isSilent' | 'on' | 'wanted' | 'quality' | 'conversion' | 'linkKbpsMax'> {
+export interface Backend extends Omit<
+  Engine,
+  'isSilent' | 'on' | 'speed' | 'wanted' | 'quality' | 'conversion' | 'linkKbpsMax'
+> {
   readonly conversion?: Conversion | undefined;
   /** Continues the song at a lower bitrate, if one is called for now. */
   lower?(): void;

@@ -5,11 +5,9 @@ import { api } from '../../api/client.ts';
 import { reconnections } from '../../api/live.ts';
 import { sourceChanges } from '../../api/offline.ts';
 import { player as words } from '../../locales/texts.ts';
-import { isAudiobook } from './bookmarks.ts';
-import { current, position } from './now.ts';
+import { current, isBook, position } from './now.ts';
 
-const bookFileId = computed(() => (isAudiobook(current.value) ? current.value?.id : undefined));
-export const isBook = computed(() => bookFileId.value !== undefined);
+const bookFileId = computed(() => (isBook.value ? current.value?.id : undefined));
 
 const loaded = signal<{ readonly id: string; readonly chapters: readonly Chapter[] } | undefined>(undefined);
 

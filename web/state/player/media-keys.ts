@@ -4,13 +4,12 @@ import { provideAddress } from '../../api/browser-address.ts';
 import { urlOf } from '../../api/client.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { AudioFocus } from '../engine/audio-focus.ts';
-import { current, isPlaying, jumps, position } from './now.ts';
+import { current, isBook, isPlaying, jumps, position, speed } from './now.ts';
 import { seek, toggle } from './player.ts';
 import { playsHere } from './shared-queue.ts';
 import { skipBack, skipForward, stepBy } from './skip.ts';
 import { isAndroid } from '../../api/platform.ts';
 import { setMediaActions } from '../engine/media-actions.ts';
-import { isAudiobook } from './bookmarks.ts';
 
 /** The size of artwork in Android's media notification. */
 const ARTWORK_PIXELS = 512;
@@ -57,7 +56,7 @@ export function followMediaKeys(): void {
     seek,
     seekBy: stepBy,
   };
-  effect(() => setMediaActions(controls, isAudiobook(current.value), current.value?.isStation));
+  effect(() => setMediaActions(controls, isBook.value, current.value?.isStation));
   showCurrentSong(mediaSession);
   effect(() => {
     mediaSession.playbackState = current.value === undefined ? 'none' : isPlaying.value ? 'playing' : 'paused';
@@ -65,7 +64,7 @@ export function followMediaKeys(): void {
     // The system counts on by itself from each song, pause and jump.
     void jumps.value;
     const at = Math.min(duration, position.peek());
-    if (duration > 0) mediaSession.setPositionState({ duration, position: at, playbackRate: 1 });
+    if (duration > 0) mediaSession.setPositionState({ duration, position: at, playbackRate: speed.value });
     else mediaSession.setPositionState();
   });
 }

@@ -1,9 +1,8 @@
 // Switches shuffle and repeat, for the player's buttons and the keyboard.
 import { songsToShuffle } from '../../../lib/playback/hidden-in-shuffle.ts';
-import { isBook } from './chapters.ts';
 import { removeAutoplayed, removeEntries } from './edit-queue.ts';
 import { isLeftOutOfShuffle } from './hidden-songs.ts';
-import { current, queue, repeat } from './now.ts';
+import { current, isBook, queue, repeat } from './now.ts';
 import { isAtParty } from './party.ts';
 import { setRepeat, setShuffled } from './player.ts';
 import type { Repeat } from './queue.ts';

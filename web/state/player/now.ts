@@ -1,8 +1,9 @@
 // Music of this page now: the queue, its song, and the engine that makes the sound. player.ts has what people press.
-import { batch, computed, effect, signal } from '@preact/signals';
+import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { actionFor, isPrimary, reportDelayMs } from '../../../lib/playback/follower.ts';
+import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { handover } from '../../api/machines.ts';
 import { needsLogin } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
@@ -15,6 +16,8 @@ import { errorText } from '../../locales/error-text.ts';
 import { openEngine } from '../engine/engine.ts';
 import { QUALITIES, type Quality } from '../engine/quality.ts';
 import type { Conversion, Playable, PlayOptions, State } from '../engine/types.ts';
+import { isAudiobook } from './bookmarks.ts';
+import { resumes } from './books.ts';
 import { crossfadeInto } from './crossfade.ts';
 import { followMeasurements, gainAt, isLevelled, learnLoudness } from './levelling.ts';
 import { PlayTracker } from './play-tracker.ts';
@@ -25,6 +28,8 @@ import type { Update } from './queue-updates.ts';
 import { type PlayerPosition, QueueSync, type RemoteQueue, type ReportOptions } from './queue-sync.ts';
 import { activeDevices, playsHere, playsInGroup, shown } from './shared-queue.ts';
 import { reportSyncError } from './report-sync-error.ts';
+import { bookSpeed, followSpeed } from './speed.ts';
+import { StandstillWatch } from './standstill.ts';
 
 export const queue = signal<queues.Queue>(queues.EMPTY);
 export const repeat = signal<queues.Repeat>('off');
@@ -45,13 +50,17 @@ export const current = computed(() => queues.currentOf(queue.value)?.song);
 export const isPlaying = computed(
   () => state.value === 'playing' || state.value === 'loading' || state.value === 'waiting',
 );
+export const isBook = computed(() => isAudiobook(current.value));
+export const speed = computed(() => (isBook.value ? bookSpeed.value : NORMAL_SPEED));
 
 const stations = lazyModule(() => import('./tune-in.ts'));
 export const engine = openEngine(async (tuning) => (await stations()).tuneIn(tuning));
 engine.quality = quality.peek();
 export const heard = new PlayTracker();
+const standstill = new StandstillWatch();
 export const queueSync = new QueueSync({
   position: placeNow,
+  pauseAfterSleep,
   follow: (remote) =>
     quietly(() => {
       if (remote) return applyQueue(remote);
@@ -75,6 +84,7 @@ const playable = (song: SongJson, gainDb: number): Playable => ({
   ...(song.suffix !== undefined && { suffix: song.suffix }),
   ...(song.versions !== undefined && { versions: song.versions }),
   isStation: song.isStation,
+  isBook: isAudiobook(song),
   bitrate: song.bitrate,
   durationMs: song.durationMs,
   gainDb,
@@ -239,6 +249,28 @@ effect(() => {
   store('volume', String(volume.value));
 });
 
+effect(() => {
+  const wanted = bookSpeed.value;
+  untracked(() => (engine.speed = wanted));
+});
+speed.subscribe((now) => heard.changeSpeed(now, secondsNow()));
+
+effect(() => {
+  void [isPlaying.value, playsHere.value, jumps.value];
+  standstill.restart(secondsNow());
+});
+
+/** Keeps a long recording from playing on by itself when the device wakes up. */
+function pauseAfterSleep(): void {
+  if (!isPlaying.peek() || !playsHere.peek()) return;
+  if (!standstill.hasSlept(engine.position, speed.peek()) || !resumes(current.peek())) return;
+
+  // The pause isn't reported yet, because someone may have listened further on another device.
+  quietly(() => engine.pause());
+  remember();
+  queueSync.checkAfterSleep();
+}
+
 function showProgress(): void {
   if (!isVisible.peek() || state.peek() === 'idle') return;
   position.value = Math.max(0, engine.position);
@@ -250,9 +282,10 @@ function showProgress(): void {
 
 /** Runs in a hidden page too, where plays are still counted and rooms stay in sync. */
 function followEngine(): void {
+  pauseAfterSleep();
   if (state.peek() === 'playing' && playsHere.peek() && !current.peek()?.isStation) {
     heard.look(engine.position);
-    if (isPrimary(activeDevices.peek(), device)) queueSync.correct(engine.position);
+    queueSync.correct(engine.position);
   }
   reportSyncError(engine.keepStep());
   showProgress();
@@ -299,6 +332,8 @@ function applyQueue({ page, seconds, expectedSeconds }: RemoteQueue): void {
   learnLoudness(page, queue.peek());
   repeat.value = page.repeat;
   sleep.value = page.sleep;
+  followSpeed(page);
+
   const hasSong = current.value?.id === previous && state.peek() !== 'idle';
   if (!hasSong) heard.begin(current.value, true);
   // Nothing has to be loaded until someone presses Play.

@@ -11,6 +11,7 @@ export class PlayTracker {
   #song: SongJson | undefined;
   #heard = new HeardSong();
   readonly #listened = new ListeningTime();
+  #speed = 1;
 
   /** A song begins. The one before was skipped if its listener left it early.
    *  @param isLeft whether the listener chose to go on */
@@ -24,12 +25,23 @@ export class PlayTracker {
 
   /** The sound goes on after a pause, a jump or a wait. @param position seconds */
   goOn(position: number): void {
-    this.#listened.from(position, performance.now() / 1000);
+    this.#listened.from(position, this.#clock());
+  }
+
+  /** The sound continues at another speed. @param position seconds */
+  changeSpeed(speed: number, position: number): void {
+    this.#speed = speed;
+    this.goOn(position);
+  }
+
+  /** This clock runs as fast as the recording, so that fast playback isn't taken for a jump. */
+  #clock(): number {
+    return (this.#speed * performance.now()) / 1000;
   }
 
   /** Looks where the song stands. @param position seconds */
   look(position: number): void {
-    this.#add(this.#listened.to(position, performance.now() / 1000));
+    this.#add(this.#listened.to(position, this.#clock()));
   }
 
   #add(seconds: number): void {

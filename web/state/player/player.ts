@@ -32,7 +32,8 @@ import {
 } from './now.ts';
 import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
-import { isMine, shown, activeDevices } from './shared-queue.ts';
+import { isMine, playsHere, shown, activeDevices } from './shared-queue.ts';
+import { queueSpeed, rememberSpeed, restoreSpeed } from './speed.ts';
 import { unlessInUse } from './takeover.ts';
 import { noteJump, type PlaceInQueue } from './undo-jump.ts';
 import { snapshotOf } from '../../../lib/playback/homecoming.ts';
@@ -193,6 +194,7 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
   quietly(() => {
     queueSync.showOwn();
     soundWhereShown();
+    restoreSpeed();
     begin(start.seconds ?? (current.value && resumeSeconds(current.value)));
   });
   const how = { devices: activeDevices.value, isJump: true };
@@ -287,6 +289,16 @@ export function setShuffled(isShuffled: boolean): void {
 export function setRepeat(wanted: queues.Repeat): void {
   repeat.value = wanted;
   void queueSync.update({ repeat: wanted });
+}
+
+/** Sets the speed of the book that is playing, and of the books that this browser starts later. */
+export function setSpeed(speed: number): void {
+  rememberSpeed(speed);
+  queueSpeed.value = speed;
+
+  void queueSync.update({ speed });
+  // A remote control leaves the position to the device that is playing.
+  if (playsHere.peek()) keep();
 }
 
 /** @param timer an empty one turns it off */

@@ -3,15 +3,26 @@
 import { batch, computed, effect } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import { ALARM_QUEUE_PREFIX } from '../../../lib/playback/alarm-queue.ts';
-import { anchorAt, correctionOf, secondsAt, targetSeconds, type Timeline } from '../../../lib/playback/follower.ts';
+import {
+  anchorAt,
+  correctionOf,
+  isRenewalDue,
+  RENEWAL_MS,
+  secondsAt,
+  targetSeconds,
+  type Timeline,
+} from '../../../lib/playback/follower.ts';
+import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { api, isNotFound } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, hasName, profile } from '../../api/session.ts';
 import { device, isPlayerTab, latencyMs, playerTabChosen } from '../../api/this-device.ts';
 import { applyTimeSample, isTimed, learnTime, networkNow } from '../../api/time.ts';
+import { isAudiobook } from './bookmarks.ts';
+import { resumes } from './books.ts';
 import type { Entry, QueuePage } from './queue.ts';
-import { QueueUpdates, type Update } from './queue-updates.ts';
+import { post, QueueUpdates, type Update } from './queue-updates.ts';
 import {
   activeDevices,
   isMine,
@@ -25,11 +36,14 @@ import {
   selectedQueue,
   shown,
 } from './shared-queue.ts';
+import { bookSpeed, queueSpeed } from './speed.ts';
 
 /** The time that a group of devices gets to prepare for a new position. */
 const PREPARE_MS = 100;
 /** A larger drift is reported, so that music that moves to another device continues at the right position. */
 const DRIFT_SECONDS_MAX = 0.05;
+/** At another speed the audio element tells its position less evenly. */
+const STRETCHED_DRIFT_SECONDS_MAX = 0.25;
 /** The music continues here for this long while the device that takes it over is starting. */
 const HANDOFF_MS = 250;
 
@@ -59,6 +73,8 @@ export interface ReportOptions {
 
 interface Player {
   readonly position: () => PlayerPosition | undefined;
+  /** Pauses a long recording if the device has just woken up. */
+  readonly pauseAfterSleep: () => void;
   /** Called without an argument if the queue doesn't exist. */
   readonly follow: (remote?: RemoteQueue) => void;
 }
@@ -69,7 +85,11 @@ const isShown = (queue: Owner): boolean => isSame(queue, shown.peek());
 
 export class QueueSync {
   readonly #player: Player;
-  #timeline: Timeline | undefined;
+  #timeline: (Timeline & Pick<QueueJson, 'renewedAtMs'>) | undefined;
+  /** The queue as the player last followed it. */
+  #applied: QueueJson | undefined;
+  /** True from a pause after the device slept until the queue has been fetched or changed. */
+  #hasSlept = false;
   /** The last response, and the state in it that the player was given. A local change clears the state. */
   #fetched: { readonly page: QueuePage; readonly state?: string } | undefined;
   #handoff: { readonly devices: readonly string[]; readonly timer: ReturnType<typeof setTimeout> } | undefined;
@@ -139,6 +159,7 @@ export class QueueSync {
   update(update: Update): Promise<void> {
     const owner = shown.peek();
     selectedQueue.value = owner;
+    this.#hasSlept = false;
     this.#invalidate();
     if (update.devices) this.#handOff(update.devices);
     return this.#local ? Promise.resolve(this.#local(update)) : this.#updates.add(owner, update);
@@ -149,28 +170,74 @@ export class QueueSync {
     const { devices, isJump, isToggle, isNext } = options;
     const delayMs = isJump && activeDevices.peek().length > 1 ? PREPARE_MS : 0;
     const { positionMs, placeAtMs } = anchorAt(seconds, networkNow() + delayMs);
-    this.#timeline = { entry: entry.id, positionMs, placeAtMs, playing };
+    const renews = resumes(entry.song) && isPlayerTab.peek() && (devices ?? activeDevices.peek()).includes(device);
+    // After a missed renewal the queue may count as paused, which nobody asked for.
+    const mayBeLost = placeAtMs - (this.#timeline?.renewedAtMs ?? Infinity) > RENEWAL_MS;
+
+    const isBook = isAudiobook(entry.song);
+    const speed = isBook ? bookSpeed.peek() : NORMAL_SPEED;
+    this.#timeline = {
+      entry: entry.id,
+      positionMs,
+      placeAtMs,
+      playing,
+      speed,
+      ...(renews && { renewedAtMs: placeAtMs }),
+    };
+
     // A peer that is given no time uses its own.
     const where = {
       ...(start ?? { entry: entry.id, song: entry.song.id }),
       positionMs,
       ...(isTimed() && { placeAtMs }),
     };
-    const update = isToggle && !playsHere.peek() ? { playing } : { ...where, ...(!isNext && { playing }) };
-    void this.update({ ...update, ...(devices && { devices }) });
+    const update =
+      isToggle && !playsHere.peek() ? { playing } : { ...where, ...((!isNext || mayBeLost) && { playing }) };
+    void this.update({
+      ...update,
+      ...(devices && { devices }),
+      ...(renews && { renewedBy: device }),
+      ...(isBook && this.#speedUpdate()),
+    });
   }
 
-  /** Moves the queue to this page's position if it is playing alone and has drifted, as it does after buffering. */
+  /** A queue at normal speed may be set to another one that doesn't apply for now, so that isn't overwritten. */
+  #speedUpdate(): Pick<Update, 'speed'> {
+    const speed = queueSpeed.peek();
+    const isNormal = speed === NORMAL_SPEED && (this.#applied?.speed ?? NORMAL_SPEED) === NORMAL_SPEED;
+    return isNormal ? {} : { speed };
+  }
+
+  /** Moves the queue to this page's position if it is playing alone and has drifted, as it does after buffering. It also
+   *  renews the position in a long recording when that is due. */
   correct(seconds: number): void {
     const timeline = this.#timeline;
-    if (!timeline?.playing || playsInGroup.peek() || !isTimed() || !this.#updates.isEmpty || this.#handoff) return;
-    if (this.#local || Math.abs(secondsAt(timeline, networkNow()) - seconds) < DRIFT_SECONDS_MAX) return;
-    const actual = anchorAt(seconds, networkNow());
-    this.#timeline = { ...timeline, ...actual };
+    if (!timeline?.playing || !isTimed() || !this.#updates.isEmpty || this.#handoff || this.#local) return;
+
+    const now = networkNow();
+    const expected = secondsAt(timeline, now);
+    const driftMax =
+      (timeline.speed ?? NORMAL_SPEED) === NORMAL_SPEED ? DRIFT_SECONDS_MAX : STRETCHED_DRIFT_SECONDS_MAX;
+    const hasDrifted = !playsInGroup.peek() && Math.abs(expected - seconds) >= driftMax;
+    const renews = isRenewalDue({ ...timeline, devices: activeDevices.peek() }, device, now);
+    if (!hasDrifted && !renews) return;
+
+    const actual = anchorAt(hasDrifted ? seconds : expected, now);
+    this.#timeline = { ...timeline, ...actual, ...(renews && { renewedAtMs: now }) };
     // A response that is on its way still has the previous position.
     this.#updates.count += 1;
-    const request = { params: shown.peek(), body: correctionOf(timeline, actual) };
-    api('POST /api/queues/:person/:id', request).then(this.#refresh, console.warn);
+    // A renewal may fail, and the next one must then start from the queue's own timeline.
+    if (renews) this.#invalidate();
+
+    const update = { ...correctionOf(timeline, actual), ...(renews && { renewedBy: device }) };
+    post(shown.peek(), update).then(this.#refresh, console.warn);
+  }
+
+  /** Finds out what happened to the queue while this device slept. The player has paused without reporting it. */
+  checkAfterSleep(): void {
+    this.#hasSlept = true;
+    this.#invalidate();
+    this.#refresh();
   }
 
   show({ person, id }: Owner): void {
@@ -218,7 +285,7 @@ export class QueueSync {
     if (this.#hasChangedSince(count) || !isShown(owner)) return;
     if (response === undefined) return isListed ? undefined : this.#leave(owner);
     const page = { entries: before?.entries ?? [], ...response };
-    const state = JSON.stringify([stateOf(page), page.version, page.length, page.source, page.next?.id]);
+    const state = JSON.stringify([stateOf(page), page.version, page.length, page.source, page.next?.id, page.speed]);
     const isNew = state !== this.#fetched?.state;
     this.#fetched = { page, state };
     if (isNew) this.#apply(page);
@@ -262,7 +329,30 @@ export class QueueSync {
     this.#fetched &&= { page: this.#fetched.page };
   }
 
+  /** This page's own position, if it knows better than the queue what was heard. */
+  #positionOverruling(page: QueuePage): PlayerPosition | undefined {
+    const own = this.#player.position();
+    if (!playsHere.peek() || !page.devices.includes(device) || own?.entry.id !== page.entry) return undefined;
+
+    const before = this.#applied;
+    // The queue has missed its renewal, and nobody has paused it.
+    if (!page.playing)
+      return before?.playing && page.renewedAtMs && page.renewedAtMs === before.renewedAtMs ? own : undefined;
+    if (page.devices.length > 1) return undefined;
+
+    // An older computer that has taken over counts at normal speed.
+    const hasLostSpeed =
+      own.isPlaying && page.speed === undefined && (this.#timeline?.speed ?? NORMAL_SPEED) !== NORMAL_SPEED;
+    return this.#hasSlept || hasLostSpeed ? own : undefined;
+  }
+
   #apply(page: QueuePage): void {
+    this.#player.pauseAfterSleep();
+    const own = this.#positionOverruling(page);
+    this.#applied = page;
+    this.#hasSlept = false;
+    if (own && own.isPlaying !== page.playing) return this.report(own);
+
     const before = this.#timeline;
     const now = networkNow();
     const continues =
@@ -275,7 +365,7 @@ export class QueueSync {
     // The devices change first, so that a page that only controls the music never tries to play it.
     if (!page.devices.includes(device)) this.#handOff(page.devices);
     batch(() => {
-      this.#player.follow({ page, seconds: secondsAt(page, now), expectedSeconds });
+      this.#player.follow({ page, seconds: own?.seconds ?? secondsAt(page, now), expectedSeconds });
       this.#handOff(page.devices);
     });
   }

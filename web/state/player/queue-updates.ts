@@ -8,17 +8,21 @@ import { isSame, type Owner } from './shared-queue.ts';
 export type Update = BodyOf<'POST /api/queues/:person/:id'>;
 
 /** Updates with only these fields can be merged, since each replaces the one before. */
-const PLACE_FIELDS = ['entry', 'song', 'positionMs', 'placeAtMs', 'playing', 'devices'];
+const PLACE_FIELDS = ['entry', 'song', 'positionMs', 'placeAtMs', 'playing', 'devices', 'speed', 'renewedBy'];
 export const isPlace = (update: Update): boolean => Object.keys(update).every((field) => PLACE_FIELDS.includes(field));
 
 /** After a failover the page may be talking to an older version, which doesn't know the edits. */
 const isOlderPeer = (error: unknown): boolean =>
   error instanceof ApiError && error.message.startsWith('unknown parameter');
 
-async function post(owner: Owner, update: Update, signal: AbortSignal): Promise<void> {
+/** Sends an update at once, without the fields that an older computer refuses. */
+export async function post(owner: Owner, update: Update, signal?: AbortSignal): Promise<void> {
   try {
     await api('POST /api/queues/:person/:id', { params: owner, body: update, signal });
   } catch (error) {
+    // Releases up to 0.8 play at normal speed, and expect no renewals.
+    if ((update.speed ?? update.renewedBy) !== undefined && isOlderPeer(error))
+      return post(owner, { ...update, speed: undefined, renewedBy: undefined }, signal);
     // Releases up to 0.5 only autoplay for people who have turned it on.
     if (update.autoplay && isOlderPeer(error)) return post(owner, { ...update, autoplay: undefined }, signal);
     if (!(error instanceof ApiError && error.code === 'BAD_USAGE' && update.insert?.entries)) throw error;

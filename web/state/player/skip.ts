@@ -1,7 +1,7 @@
 // Previous, Next and the steps, as a listener presses them. In a book they move by chapter, or else by file.
 import { isContinuous, isSameBook } from './books.ts';
-import { chapters, isBook } from './chapters.ts';
-import { current, queue, secondsNow } from './now.ts';
+import { chapters } from './chapters.ts';
+import { current, isBook, queue, secondsNow } from './now.ts';
 import { isSkipped } from './playable.ts';
 import { jumpToPlace, next, previous, RESTART_SECONDS, seek } from './player.ts';
 

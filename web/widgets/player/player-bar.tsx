@@ -19,10 +19,11 @@ import { hasMusic } from '../../state/player/any-music.ts';
 import { chapterName } from '../../state/player/chapters.ts';
 import './player-bar.css';
 import { Controls, SKIP_SWIPES } from './player-controls.tsx';
-import { current } from '../../state/player/now.ts';
+import { current, isBook } from '../../state/player/now.ts';
 import { isQueueShown, toggleLarge, toggleQueue } from './queue-panel.tsx';
 import { SeekBar } from './seek-bar.tsx';
 import { SleepButton } from './sleep-button.tsx';
+import { SpeedButton } from './speed-button.tsx';
 import { NewSource, SourceAnnouncement, Source, useIsDemo } from './source.tsx';
 import { followSwipe } from '../../components/swipe.ts';
 import { afterLongPress } from '../../components/long-press.ts';
@@ -97,7 +98,7 @@ export function PlayerBar() {
         />
         <IconButton icon="queue" label={words.queue} aria-pressed={isQueueShown(path)} onClick={toggleQueue} />
         <SleepButton />
-        <EqualiserButton />
+        {isBook.value ? <SpeedButton /> : <EqualiserButton />}
         <MuteButton device={volumeDevice.value} label={words.mute} />
         <VolumeSlider device={volumeDevice.value} label={words.volume} />
       </div>

@@ -4,8 +4,7 @@ import { common, player as words } from '../../locales/texts.ts';
 import { canShuffle, cycleRepeat, toggleShuffle } from '../../state/player/modes.ts';
 import { hasMusic, pressPlay } from '../../state/player/any-music.ts';
 import './player-controls.css';
-import { current, isPlaying, queue, repeat, state } from '../../state/player/now.ts';
-import { isBook } from '../../state/player/chapters.ts';
+import { current, isBook, isPlaying, queue, repeat, state } from '../../state/player/now.ts';
 import * as skip from '../../state/player/skip.ts';
 
 const REPEAT_LABELS = { off: words.repeatOff, all: words.repeatAll, one: words.repeatOne };

@@ -1,8 +1,7 @@
 // The seek bar, which shows the played and buffered parts of the song.
 import { computed, useSignal } from '@preact/signals';
 import { clock } from '../../locales/format.ts';
-import { isBook } from '../../state/player/chapters.ts';
-import { buffered, current, position } from '../../state/player/now.ts';
+import { buffered, current, isBook, position, speed } from '../../state/player/now.ts';
 import { seek } from '../../state/player/player.ts';
 import './seek-bar.css';
 import { common, player as words } from '../../locales/texts.ts';
@@ -39,7 +38,7 @@ export function SeekBar() {
       </div>
       {isBook.value ? (
         <span class="number soft small time-left" title={words.timeLeft}>
-          −{clock(seconds - at)}
+          −{clock((seconds - at) / speed.value)}
         </span>
       ) : (
         <span class="number soft small">{current.value && clock(seconds)}</span>

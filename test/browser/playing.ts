@@ -4,6 +4,7 @@ import './app-parts/playback.ts';
 import './app-parts/quiet.ts';
 import './app-parts/audiobooks.ts';
 import './app-parts/book-pages.ts';
+import './app-parts/book-player.ts';
 import './app-parts/chapters-and-works.ts';
 import './app-parts/next.ts';
 import './app-parts/explicit.ts';

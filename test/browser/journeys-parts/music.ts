@@ -8,9 +8,10 @@ import { SOON_MS, until } from '../../lab/until.ts';
 export const ALBUM = 'Salt and Rope';
 export const TITLES = ['Kettle', 'Driftwood', 'Low Tide'] as const;
 export const FLAC_TITLE = 'Lighthouse';
+export const BOOK_TITLE = 'Logbook';
 
 /** In Hz. A song's tone rises by STEP_HZ at each of PART_STARTS, so that its progress can be heard. */
-const TONES = { Kettle: 300, Driftwood: 600, 'Low Tide': 900, Lighthouse: 1_200 };
+const TONES = { Kettle: 300, Driftwood: 600, 'Low Tide': 900, Lighthouse: 1_200, Logbook: 1_500 };
 const STEP_HZ = 100;
 const PART_STARTS = { start: 0, 'first half': 8, 'second half': 60 };
 const SECONDS = 120;
@@ -24,11 +25,11 @@ const FRAME_BYTES = 4;
 const FULL_SCALE = 32_768;
 const QUIET = 500;
 
-async function encode(file: string, title: Title, album: string, track: number): Promise<void> {
+async function encode(file: string, title: Title, album: string, track: number, more = {}): Promise<void> {
   const hz = `${TONES[title]}+${STEP_HZ}*(gte(t,${PART_STARTS['first half']})+gte(t,${PART_STARTS['second half']}))`;
   // The tone is computed at a low rate, which is quicker.
   const source = ['-f', 'lavfi', '-i', `aevalsrc='0.5*sin(2*PI*t*(${hz}))':s=4000:d=${SECONDS}`];
-  const tags = Object.entries({ title, album, track, artist: 'The Harbour Band' });
+  const tags = Object.entries({ title, album, track, artist: 'The Harbour Band', ...more });
   const metadata = tags.flatMap((tag) => ['-metadata', tag.join('=')]);
   await promisify(execFile)('ffmpeg', [...source, ...metadata, '-ar', String(RATE), file]);
 }
@@ -39,6 +40,16 @@ export async function writeAlbum(folder: string): Promise<void> {
 
 export const writeFlac = (folder: string): Promise<void> =>
   encode(join(folder, `${FLAC_TITLE}.flac`), FLAC_TITLE, FLAC_TITLE, 1);
+
+/** A book with a chapter for each part of its tone. */
+export function writeBook(folder: string): Promise<void> {
+  const chapters = Object.entries(PART_STARTS).flatMap(([name, seconds], i) => [
+    [`CHAPTER00${i}`, new Date(seconds * 1_000).toISOString().slice(11, -1)],
+    [`CHAPTER00${i}NAME`, name],
+  ]);
+  const tags = { genre: 'Audiobook', ...Object.fromEntries(chapters) };
+  return encode(join(folder, `${BOOK_TITLE}.flac`), BOOK_TITLE, BOOK_TITLE, 1, tags);
+}
 
 export class Ear {
   #latest = Buffer.alloc(0);

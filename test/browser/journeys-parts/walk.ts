@@ -1,10 +1,10 @@
-// The ten journeys. Each begins where the one before it ended, and throws unless the right thing is seen and heard.
+// The journeys. Each begins where the one before it ended, and throws unless the right thing is seen and heard.
 import type { Api } from '../../lab/api.ts';
 import { musicFolder } from '../../lab/music.ts';
 import { apiOf } from '../../lab/peers.ts';
 import { SOON_MS, until } from '../../lab/until.ts';
 import { labels } from '../app-parts/labels.ts';
-import { ALBUM, FLAC_TITLE, TITLES, writeFlac } from './music.ts';
+import { ALBUM, BOOK_TITLE, FLAC_TITLE, TITLES, writeBook, writeFlac } from './music.ts';
 import { addressOf, type Scene, setWifi } from './scene.ts';
 import { ENTER, ESCAPE, type Tab } from './tab.ts';
 
@@ -122,6 +122,30 @@ async function surviveKill({ tab, ear, kitchen, attic, isIphone }: Scene): Promi
   await ear.hears(FLAC_TITLE, 'second half');
 }
 
+async function hearBook({ tab, ear, attic, isIphone }: Scene): Promise<void> {
+  const api = await apiOf(attic);
+  await writeBook(musicFolder(attic.host));
+  await api.post('/api/folders/rescan', {});
+  await tab.open(addressOf(attic, `${await albumPath(api, BOOK_TITLE)}#listener=${NAME}`));
+  await tab.click(labels.common.play, IN_MAIN);
+  await ear.hears(BOOK_TITLE);
+
+  await tab.click(labels.player.open);
+  await tab.click(`${labels.player.speed}: 1×`);
+  await tab.click('1.5×');
+  await tab.finds(`${labels.player.speed}: 1.5×`);
+  // The ear knows the book by its pitch.
+  await ear.hears(BOOK_TITLE, 'first half');
+  // WebKitGTK often finds no length for a song, and then can't seek.
+  if (isIphone) return;
+
+  await tab.click(labels.player.next);
+  await ear.hears(BOOK_TITLE, 'second half');
+  await tab.shows('second half', '.playing-song');
+  await tab.click(labels.player.stepBack(15));
+  await ear.hears(BOOK_TITLE, 'first half');
+}
+
 async function goAway({ tab, ear, attic }: Scene): Promise<void> {
   const api = await apiOf(attic);
   await tab.open(addressOf(attic, `${await albumPath(api, ALBUM)}#listener=${NAME}`));
@@ -163,6 +187,7 @@ export const JOURNEYS: Readonly<Record<string, (scene: Scene) => Promise<void>>>
   'the equaliser works, or Settings says that it is missing': useEqualiser,
   'a playlist is filled, reordered and trimmed': editPlaylist,
   'a FLAC song plays on when its computer is killed': surviveKill,
+  'a book plays faster at its own pitch, and moves by chapter and by step': hearBook,
   'a download plays in a new tab away from home, and a new playlist syncs later': goAway,
   'a person logs in to a private house': logIn,
 };

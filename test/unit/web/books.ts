@@ -1,0 +1,199 @@
+// Runs the web app's player through books, against a computer's real queue code and with simulated time.
+import { mock } from 'node:test';
+import t, { type Test } from 'tap';
+import type { QueueUpdate } from '../../../lib/api/playback.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { queuePageJson, toQueuesJson } from '../../../peer/playback/queue-json.ts';
+import type { Viewer } from '../../../peer/user-data/viewer.ts';
+import { anna, annasQueue, song } from '../../fixtures/annas-queue.ts';
+import { KITCHEN } from '../../fixtures/house-in-memory.ts';
+import { errorResponse, pass, webPage } from '../../fixtures/web-page.ts';
+
+const openPage = await webPage(
+  ...['away', 'modes', 'now', 'player', 'skip'].map((name) => `state/player/${name}.ts`),
+  ...['live', 'session', 'this-device', 'visibility'].map((name) => `api/${name}.ts`),
+  'components/toast.tsx',
+);
+
+const HOUR_MS = 3_600_000;
+const recording = (title: string, albumId: string, genre: string, durationMs = HOUR_MS) =>
+  ({ id: song(title), title, albumId, codec: 'mp3', durationMs, genre: [genre] }) as unknown as SongJson;
+const BOOK = ['one', 'two', 'three'].map((title) => recording(title, 'book', 'Audiobook'));
+const EPISODES = ['Monday', 'Tuesday'].map((title) => recording(title, 'show', 'Podcast'));
+const MUSIC = ['a', 'b'].map((title) => recording(title, 'hits', 'Folk', 600_000));
+const DJ_SET = recording('set', 'live', 'House');
+
+const SONGS = new Map([...BOOK, ...EPISODES, ...MUSIC, DJ_SET].map((one) => [one.id as string, one]));
+const library = { songs: { getPlayable: async (ids: readonly string[]) => ids.map((id) => SONGS.get(id) ?? null) } };
+
+async function playing(t: Test, songs: readonly SongJson[], start: object = {}) {
+  const { remote, clock } = annasQueue(t, {
+    describe: (id) => ({ durationMs: SONGS.get(id)!.durationMs, genres: [{ text: SONGS.get(id)!.genre[0]! }] }),
+  });
+  /** The time that the device has spent asleep, during which the page's steady clock stood still. */
+  let sleptMs = 0;
+  const network = { dropsUpdates: false };
+  function queues() {
+    clock.now = Date.now();
+    return remote.queues();
+  }
+  const change = (update: QueueUpdate): Promise<unknown> => remote.change({ who: anna, device: web.device }, update);
+
+  const web = await openPage(t, async ({ method, path, body }) => {
+    const all = await queues();
+    if (path === '/api/session') return Response.json({ open: true, networkTags: ['home'] });
+    if (path === '/api/time') return Response.json({ houseMs: clock.now });
+    if (path === '/api/queues') return Response.json(await toQueuesJson(library, all));
+    if (method === 'POST' && path.startsWith('/api/queues/')) {
+      if (!network.dropsUpdates) await change(body);
+      return Response.json({});
+    }
+    if (!path.endsWith('/entries') || !all[0]) return errorResponse(404, 'NOT_FOUND');
+    return Response.json(await queuePageJson(library, all[0], { viewer: {} as Viewer }));
+  });
+  const steadyNow = performance.now;
+  performance.now = () => steadyNow() - sleptMs;
+
+  web.engine.isSilent = true;
+  web.setProfile('Anna');
+  await web.openSession();
+  await pass(2_000);
+  web.playSongs(songs, start);
+  await pass();
+
+  return {
+    web,
+    network,
+    place: (): string => `${web.current.value.title} ${Math.floor(web.secondsNow())}`,
+    stored: async () => (await toQueuesJson(library, await queues()))[0]!,
+    async changeElsewhere(update: QueueUpdate) {
+      await queues();
+      await change(update);
+      web.changes.playing.value += 1;
+      await pass();
+    },
+    async sleep(ms: number) {
+      sleptMs += ms;
+      mock.timers.setTime(Date.now() + ms);
+      await pass(2_000);
+    },
+  };
+}
+
+t.test('Previous and Next only step in a book that has neither chapters nor other files', async (t) => {
+  const { web, place } = await playing(t, BOOK.slice(0, 1), { seconds: 3_000 });
+  web.skipBack();
+  t.equal(place(), 'one 2986');
+  web.skipForward();
+  t.equal(place(), 'one 3016');
+});
+
+t.test("a step doesn't leave a podcast's episode", async (t) => {
+  const { web, place } = await playing(t, EPISODES, { at: 1 });
+  web.stepBack();
+  t.equal(place(), 'Tuesday 0');
+});
+
+t.test('Undo returns to the place that was last listened to', async (t) => {
+  const { web, place } = await playing(t, BOOK, { seconds: 1_000 });
+  web.seek(2_000);
+  await pass(20_000);
+  web.skipBack();
+  await pass(2_000);
+  web.skipForward();
+  web.playSongs(BOOK, { at: 2, seconds: 50 });
+  web.undoToast();
+  t.equal(place(), 'one 2020');
+});
+
+for (const [name, songs, to, expected] of [
+  ['a long jump in a DJ set can be undone', [DJ_SET], 302, 'set 1'],
+  ['a jump of five minutes offers no Undo', BOOK, 301, 'one 301'],
+  ['a jump in a song offers no Undo', MUSIC, 500, 'a 500'],
+] as const) {
+  t.test(name, async (t) => {
+    const { web, place } = await playing(t, songs);
+    web.seek(to);
+    web.undoToast();
+    t.equal(place(), expected);
+  });
+}
+
+t.test('a jump from the lock screen can be undone once the page is visible', async (t) => {
+  const { web, place } = await playing(t, BOOK, { seconds: 1_000 });
+  web.isVisible.value = false;
+  web.skipBack();
+  await pass(30_000);
+  web.isVisible.value = true;
+  web.undoToast();
+  t.equal(place(), 'one 1001');
+});
+
+t.test("a book doesn't inherit shuffle or repeat from music, and their keys leave it alone", async (t) => {
+  const { web, stored } = await playing(t, MUSIC, { isShuffled: true });
+  web.setRepeat('one');
+  web.playSongs(BOOK, { at: 1 });
+  await pass();
+  t.match(await stored(), { repeat: 'off', index: 1 });
+
+  web.toggleShuffle();
+  web.cycleRepeat();
+  t.same([web.queue.value.source.isShuffled, web.repeat.value], [false, 'off']);
+});
+
+t.test('the speed applies to books only, and is remembered for the next one', async (t) => {
+  const { web, place, stored } = await playing(t, [BOOK[0]!, MUSIC[0]!], { seconds: 3_559 });
+  web.setSpeed(2);
+  await pass(10_000);
+  t.equal(place(), 'one 3580');
+  t.match(await stored(), { speed: 2, positionMs: 3_580_000 });
+
+  await pass(15_000);
+  t.equal(place(), 'a 5');
+  web.playSongs(EPISODES);
+  await pass(5_000);
+  t.equal(place(), 'Monday 10');
+  t.equal((await stored()).speed, 2);
+});
+
+for (const isInGroup of [false, true]) {
+  t.test(`a page that plays ${isInGroup ? 'in a group' : 'alone'} renews its position`, async (t) => {
+    const { web, stored, changeElsewhere } = await playing(t, [DJ_SET]);
+    await changeElsewhere({ devices: isInGroup ? [KITCHEN, web.device] : [web.device] });
+    for (let minutes = 1; minutes <= 3; minutes++) {
+      await pass(65_000);
+      const { playing: isPlaying, placeAtMs, renewedAtMs } = await stored();
+      t.ok(isPlaying && renewedAtMs && placeAtMs - renewedAtMs < 65_000);
+    }
+  });
+}
+
+t.test("a page whose renewals don't arrive plays on, but a pause from elsewhere stops it", async (t) => {
+  const { web, network, place, stored, changeElsewhere } = await playing(t, BOOK);
+  network.dropsUpdates = true;
+  await pass(95_000);
+  t.equal((await stored()).playing, false);
+
+  network.dropsUpdates = false;
+  web.changes.playing.value += 1;
+  await pass();
+  t.equal(place(), 'one 97');
+  t.match(await stored(), { playing: true, positionMs: 97_000 });
+
+  await changeElsewhere({ playing: false });
+  t.notOk(web.isPlaying.value);
+});
+
+for (const sleptMs of [30_000, HOUR_MS / 2]) {
+  t.test(`after a sleep of ${sleptMs / 1_000} seconds, a book is paused where it was heard`, async (t) => {
+    const { web, place, stored, sleep } = await playing(t, BOOK, { seconds: 100 });
+    await pass(20_000);
+    await sleep(sleptMs);
+    t.same([place(), web.isPlaying.value, (await stored()).playing], ['one 121', false, false]);
+
+    web.toggle();
+    await pass(5_000);
+    const { playing: isPlaying, positionMs } = await stored();
+    t.same([place(), isPlaying, Math.floor(positionMs / 1_000)], ['one 126', true, 126]);
+  });
+}

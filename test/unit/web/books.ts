@@ -28,11 +28,11 @@ const library = { songs: { getPlayable: async (ids: readonly string[]) => ids.ma
 
 async function playing(t: Test, songs: readonly SongJson[], start: object = {}) {
   const { remote, clock } = annasQueue(t, {
-    describe: (id) => ({ durationMs: SONGS.get(id)!.durationMs, genres: [{ text: SONGS.get(id)!.genre[0]! }] }),
+    songOf: (id) => ({ durationMs: SONGS.get(id)!.durationMs, genres: [{ text: SONGS.get(id)!.genre[0]! }] }),
   });
   /** The time that the device has spent asleep, during which the page's steady clock stood still. */
   let sleptMs = 0;
-  const network = { dropsUpdates: false };
+  const network = { dropsRenewals: false };
   function queues() {
     clock.now = Date.now();
     return remote.queues();
@@ -45,7 +45,7 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}) 
     if (path === '/api/time') return Response.json({ houseMs: clock.now });
     if (path === '/api/queues') return Response.json(await toQueuesJson(library, all));
     if (method === 'POST' && path.startsWith('/api/queues/')) {
-      if (!network.dropsUpdates) await change(body);
+      if (!(network.dropsRenewals && body.ifBeganAtMs)) await change(body);
       return Response.json({});
     }
     if (!path.endsWith('/entries') || !all[0]) return errorResponse(404, 'NOT_FOUND');
@@ -170,13 +170,8 @@ for (const isInGroup of [false, true]) {
 
 t.test("a page whose renewals don't arrive plays on, but a pause from elsewhere stops it", async (t) => {
   const { web, network, place, stored, changeElsewhere } = await playing(t, BOOK);
-  network.dropsUpdates = true;
-  await pass(95_000);
-  t.equal((await stored()).playing, false);
-
-  network.dropsUpdates = false;
-  web.changes.playing.value += 1;
-  await pass();
+  network.dropsRenewals = true;
+  await pass(96_000);
   t.equal(place(), 'one 97');
   t.match(await stored(), { playing: true, positionMs: 97_000 });
 

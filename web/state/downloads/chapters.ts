@@ -2,10 +2,10 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { askComputer, isNotFound } from '../../api/client.ts';
 import type { DownloadStore } from '../../storage/downloads.ts';
-import { resumes } from '../player/books.ts';
+import { isResumable } from '../player/bookmarks.ts';
 
 export async function storeChapters(song: SongJson, store: DownloadStore): Promise<void> {
-  if (!resumes(song)) return;
+  if (!isResumable(song)) return;
 
   try {
     const { chapters = [] } = await askComputer('GET /api/songs/:id', { params: { id: song.id } });

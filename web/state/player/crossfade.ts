@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { store, stored } from '../../api/stored.ts';
-import { resumes } from './books.ts';
+import { isResumable } from './bookmarks.ts';
 import { currentOf, type Queue } from './queue.ts';
 import { playsInGroup } from './shared-queue.ts';
 
@@ -21,7 +21,7 @@ export function setCrossfade(seconds: number): void {
 }
 
 /** A recording with a bookmark has to play to its end to count as finished. */
-const canFade = (song: SongJson): boolean => !resumes(song);
+const canFade = (song: SongJson): boolean => !isResumable(song);
 
 /** The seconds by which the next song overlaps the current one. Rooms in sync rely on songs not overlapping. */
 export function crossfadeInto(next: SongJson | undefined, queue: Queue): number {

@@ -16,8 +16,7 @@ import { errorText } from '../../locales/error-text.ts';
 import { openEngine } from '../engine/engine.ts';
 import { QUALITIES, type Quality } from '../engine/quality.ts';
 import type { Conversion, Playable, PlayOptions, State } from '../engine/types.ts';
-import { isAudiobook } from './bookmarks.ts';
-import { resumes } from './books.ts';
+import { isAudiobook, isResumable } from './bookmarks.ts';
 import { crossfadeInto } from './crossfade.ts';
 import { followMeasurements, gainAt, isLevelled, learnLoudness } from './levelling.ts';
 import { PlayTracker } from './play-tracker.ts';
@@ -262,8 +261,9 @@ effect(() => {
 
 /** Keeps a long recording from playing on by itself when the device wakes up. */
 function pauseAfterSleep(): void {
-  if (!isPlaying.peek() || !playsHere.peek()) return;
-  if (!standstill.hasSlept(engine.position, speed.peek()) || !resumes(current.peek())) return;
+  const song = current.peek();
+  if (!song || !isPlaying.peek() || !playsHere.peek()) return;
+  if (!standstill.hasSlept(engine.position, speed.peek()) || !isResumable(song)) return;
 
   // The pause isn't reported yet, because someone may have listened further on another device.
   quietly(() => engine.pause());

@@ -19,8 +19,7 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, hasName, profile } from '../../api/session.ts';
 import { device, isPlayerTab, latencyMs, playerTabChosen } from '../../api/this-device.ts';
 import { applyTimeSample, isTimed, learnTime, networkNow } from '../../api/time.ts';
-import { isAudiobook } from './bookmarks.ts';
-import { resumes } from './books.ts';
+import { isAudiobook, isResumable } from './bookmarks.ts';
 import type { Entry, QueuePage } from './queue.ts';
 import { post, QueueUpdates, type Update } from './queue-updates.ts';
 import {
@@ -170,7 +169,7 @@ export class QueueSync {
     const { devices, isJump, isToggle, isNext } = options;
     const delayMs = isJump && activeDevices.peek().length > 1 ? PREPARE_MS : 0;
     const { positionMs, placeAtMs } = anchorAt(seconds, networkNow() + delayMs);
-    const renews = resumes(entry.song) && isPlayerTab.peek() && (devices ?? activeDevices.peek()).includes(device);
+    const renews = isResumable(entry.song) && isPlayerTab.peek() && (devices ?? activeDevices.peek()).includes(device);
     // After a missed renewal the queue may count as paused, which nobody asked for.
     const mayBeLost = placeAtMs - (this.#timeline?.renewedAtMs ?? Infinity) > RENEWAL_MS;
 

@@ -3,7 +3,8 @@ import { isVisible } from '../../api/visibility.ts';
 import { showToast } from '../../components/toast.tsx';
 import { clock } from '../../locales/format.ts';
 import { player as words } from '../../locales/texts.ts';
-import { isSameBook, resumes } from './books.ts';
+import { isResumable } from './bookmarks.ts';
+import { isSameBook } from './books.ts';
 import { placeNow, queue } from './now.ts';
 import type { Entry } from './queue.ts';
 
@@ -49,7 +50,7 @@ export function noteJump(
   restore: (place: PlaceInQueue) => void,
 ): void {
   const from = run && isWithin(LISTENED_SECONDS, run.to, left) ? run.from : left;
-  const distance = from && resumes(from.entry.song) ? secondsBetween(from, to) : undefined;
+  const distance = from && isResumable(from.entry.song) ? secondsBetween(from, to) : undefined;
   run = from && distance !== undefined ? { from, to } : undefined;
   if (!from || (distance ?? 0) <= LONG_JUMP_SECONDS) return;
 

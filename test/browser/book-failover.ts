@@ -13,7 +13,8 @@ import { knowsSongs } from './app-parts/house.ts';
 import { labels } from './app-parts/labels.ts';
 import { becomesTrue, heardTo, secondOf, UNREACHABLE, visit, type Watch } from './app-parts/visitor.ts';
 
-const REFUSED_FIELD = /status of 400.*\/api\/queues\//;
+/** Release 0.8 refuses newer fields and routes. */
+const UNKNOWN_TO_OLDER = /status of (400.*\/api\/queues\/|404.*\/api\/)/;
 
 async function newComputer(t: Test, name: string) {
   const where = await home(t);
@@ -68,7 +69,7 @@ appTest('a book plays on at normal speed after a failover to release 0.8', async
     '--http',
     '0.0.0.0:0',
   );
-  watch.expect(REFUSED_FIELD);
+  watch.expect(UNKNOWN_TO_OLDER);
   const { page, heard } = await failOver(t, watch, attic);
 
   await book.showsSpeed(page, 1);

@@ -66,6 +66,7 @@ export const player = {
   andMore: (songs: string): string => `and ${songs} more`,
   autoplay: 'Autoplay similar songs when the queue ends',
   songOf: (at: string, all: string): string => `song ${at} of ${all}`,
+  partOf: (at: string, all: string): string => `part ${at} of ${all}`,
   nextInQueue: 'Next in queue',
   nextFrom: (source: string): string => `Next from ${source}`,
   fromQueue: 'From your queue',

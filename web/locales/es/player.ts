@@ -66,6 +66,7 @@ export const player: Texts['player'] = {
   andMore: (songs) => `y ${songs} más`,
   autoplay: 'Reproducir canciones similares al terminar la cola',
   songOf: (at, all) => `canción ${at} de ${all}`,
+  partOf: (at, all) => `parte ${at} de ${all}`,
   nextInQueue: 'Siguiente en la cola',
   nextFrom: (source) => `Siguiente de ${source}`,
   fromQueue: 'De tu cola',

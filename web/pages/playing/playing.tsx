@@ -145,7 +145,9 @@ function Origin(): ComponentChildren {
   if (isAutoplayed(entries[index], source)) return link ? [words.similarTo, ' ', link] : words.autoplayed;
   if (source.href.startsWith('/search?')) return [words.fromSource, ' ', link];
   const { at, of } = placeInSource(queue.value);
-  const place = words.songOf(number(at), number(of));
+  if (isBook.value && of === 1) return link && [words.fromSource, ' ', link];
+
+  const place = (isBook.value ? words.partOf : words.songOf)(number(at), number(of));
   return link ? [words.fromSource, ' ', link, ', ', place] : place;
 }
 

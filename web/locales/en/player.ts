@@ -18,7 +18,7 @@ export const player = {
   timeLeft: 'Time left',
   speed: 'Playback speed',
   noSpeedInGroup: 'Books play at normal speed on several devices at once.',
-  noSpeedOnNetworkSpeaker: 'Network speakers only play at normal speed.',
+  noSpeedOnNetworkSpeaker: 'This speaker only plays at normal speed.',
   noSpeedOnOlder: 'A computer with an older version only plays at normal speed. Update it to change the speed.',
   repeatOff: 'Repeat',
   repeatAll: 'Repeat all',

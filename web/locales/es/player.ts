@@ -18,7 +18,7 @@ export const player: Texts['player'] = {
   timeLeft: 'Tiempo restante',
   speed: 'Velocidad de reproducción',
   noSpeedInGroup: 'En varios dispositivos a la vez, los libros suenan a velocidad normal.',
-  noSpeedOnNetworkSpeaker: 'Los altavoces de red solo reproducen a velocidad normal.',
+  noSpeedOnNetworkSpeaker: 'Este altavoz solo reproduce a velocidad normal.',
   noSpeedOnOlder:
     'Un ordenador con una versión anterior solo reproduce a velocidad normal. Actualízalo para cambiarla.',
   repeatOff: 'Repetir',

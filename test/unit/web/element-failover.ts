@@ -81,7 +81,7 @@ async function startSong(t: Test) {
   backend.play(SONG);
   audio.load();
   await pass(2_000);
-  return { audio, askedForSong, dead, pass, killKitchen };
+  return { backend, audio, askedForSong, dead, pass, killKitchen };
 }
 
 t.test('an element plays what it has from a dead computer, and then switches at the next check', async (t) => {
@@ -143,4 +143,11 @@ t.test('with no computer left, the element does not use up its attempts in a rus
   await pass(15_000);
   t.match(audio.src, KITCHEN, 'the song has not been given up');
   t.ok(askedForSong.length > 0);
+});
+
+t.test('the position holds while the element is ready but has not said so yet', async (t) => {
+  const { backend, audio } = await startSong(t);
+  backend.play(SONG, { atSeconds: 120 });
+  audio.readyState = HAVE_CURRENT_DATA;
+  t.equal(backend.position, 120);
 });

@@ -80,6 +80,8 @@ export class ElementBackend implements Backend {
   #volume = 1;
   /** Second at which the song has to begin, until the element is there. */
   #startAt = 0;
+  /** The element is ready a moment before it says so, and is still at the start of the file then. */
+  #isAtPlace = false;
   /** Set while the element plays a transcoded stream, whose time 0 is somewhere in the song. */
   #stream: Stream | undefined;
   /** Counts requests for an address, of which only the latest is used. */
@@ -104,6 +106,7 @@ export class ElementBackend implements Backend {
     on('loadedmetadata', () => {
       const at = this.#wanted() ?? this.#startAt;
       if (at > 0 && (!this.#stream || isWebKit())) audio.currentTime = at;
+      this.#isAtPlace = true;
     });
     on('playing', () => {
       if (audio.paused) return;
@@ -256,7 +259,7 @@ export class ElementBackend implements Backend {
   }
 
   get position(): number {
-    return this.#audio.readyState > 0 ? this.#offset + this.#audio.currentTime : this.#startAt;
+    return this.#isAtPlace && this.#audio.readyState > 0 ? this.#offset + this.#audio.currentTime : this.#startAt;
   }
 
   get #offset(): number {
@@ -285,6 +288,7 @@ export class ElementBackend implements Backend {
   #open(address: string): void {
     const ffmpegMs = isWebKit() ? FFMPEG_WHOLE_MS : FFMPEG_START_MS;
     this.#moved = { at: this.#startAt - this.#offset, time: performance.now() + (this.#stream ? ffmpegMs : 0) };
+    this.#isAtPlace = false;
     this.#audio.src = address;
     if (this.#isWanted) this.#start();
   }

@@ -133,8 +133,7 @@ t.test('an audiobook keeps its chapter away, and its queue reaches 0.4', { ...wi
   await press('Continue');
   await phone.hears('Harbour Light');
   await phone.go('/playing?view=queue');
-  await phone.page.locator('.queue .song').last().waitFor();
-  await press('Shuffle');
+  await phone.page.locator('.queue .song').last().press('Delete');
   const seen = await phone.page.evaluate("JSON.parse(localStorage['whole-queue']).map((row) => row[1])");
 
   await phone.page.route('**/api/queues/*/*', (route) =>

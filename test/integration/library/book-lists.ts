@@ -13,7 +13,7 @@ await fill(where.music, {
   ...(await partsOf({ album: 'Memoir', artist: 'Kit', seconds: [63], frequency: 300 })),
   ...(await partsOf({ album: 'Live', artist: 'Kit', genre: 'Folk', seconds: [1], frequency: 300 })),
   ...(await podcast()),
-  'loose.mp3': await mp3({ tags: { title: 'Lecture', artist: 'Speaker', genre: 'Audiobook' } }),
+  'loose.mp3': await mp3({ tags: { title: 'Lecture', artist: 'Radio Nine', genre: 'Audiobook' } }),
 });
 const anna = new Listener((await startPeerOf(t, where)).httpUrl, where);
 await eventually(async () => (await anna.get('songs')).total, 9);
@@ -26,12 +26,16 @@ const listed = async (path: string): Promise<string[]> => namesIn(await anna.get
 
 t.test('lists have both books and music, unless they are asked for one of them', async (t) => {
   t.same(await listed('albums?order=name'), ['Kitchen Science', 'Live', 'Memoir', 'Tide']);
-  t.same(await listed('artists'), ['Ida Wren', 'Kit', 'Radio Nine', 'Speaker']);
+  t.same(await listed('artists'), ['Ida Wren', 'Kit', 'Radio Nine']);
   t.same(await listed('albums?books=without'), ['Live']);
   t.match(await anna.get('albums?books=only&order=name&offset=2'), { total: 3, albums: [{ name: 'Tide' }] });
   t.same((await listed('albums?books=only&order=random')).sort(), ['Kitchen Science', 'Memoir', 'Tide']);
   t.same(await listed('albums?books=only&q=kit&order=name'), ['Kitchen Science', 'Memoir']);
-  t.same(await listed('artists?books=without'), ['Kit', 'Speaker'], 'music or a recording on no album keeps an artist');
+  t.same(
+    await listed('artists?books=without'),
+    ['Kit', 'Radio Nine'],
+    'music or a recording on no album keeps an artist',
+  );
   await t.rejects(anna.get('albums?books=some'), /books/);
 });
 
@@ -81,6 +85,6 @@ t.test('an author joins the artists with their first music', async (t) => {
   const songs = await partsOf({ album: 'Shanties', artist: 'Ida Wren', genre: 'Folk', seconds: [2], frequency: 300 });
   await fill(where.music, songs);
 
-  t.same(...(await eventually(() => listed('artists?books=without'), ['Ida Wren', 'Kit', 'Speaker'])));
+  t.same(...(await eventually(() => listed('artists?books=without'), ['Ida Wren', 'Kit', 'Radio Nine'])));
   t.same(await listed('albums?books=without'), ['Shanties', 'Live']);
 });

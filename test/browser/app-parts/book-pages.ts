@@ -13,6 +13,7 @@ import { navigateTo, Phone } from '../away-parts/phone.ts';
 import { toneHouse } from '../away-parts/phone-music.ts';
 import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
+import { chooseSpeed } from './book-listener.ts';
 import { becomesTrue, heardTo, shows, titlesBecome, UNREACHABLE, visit } from './visitor.ts';
 
 const go = (page: Page, path: string): Promise<unknown> => page.evaluate(navigateTo(path));
@@ -42,6 +43,12 @@ appTest('a one-file M4B lists its chapters, and follows playback through them', 
   t.match(await page.locator('.by').textContent(), 'Ida Wren · 3 chapters, 3 minutes');
   t.match(await page.locator('.chapter').allTextContents(), [/Gate.*Finished/, /Hill.*1 min left/, /Bay.*1 minute/]);
   t.equal(await action(page, 'Shuffle').count(), 0);
+
+  await action(page, 'Pause').click();
+  await page.getByText('2 min left').waitFor();
+  await chooseSpeed(page, 2);
+  await page.locator('.book-progress').getByText('1 min left').waitFor();
+  await action(page, 'Continue').click();
 
   await page.locator('.player .seek input').fill('119');
   await page.locator('.chapter[aria-current=true]', { hasText: 'Willow Bay' }).waitFor();

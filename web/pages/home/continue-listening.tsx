@@ -115,11 +115,11 @@ async function contextOf(place: QueueJson): Promise<Context> {
 /** The time left in the whole book, of which the queue may hold only a part. */
 function TimeLeft({ albumId }: { readonly albumId: string }) {
   const { album, tracks = [] } = useQuery('GET /api/albums/:id', { params: { id: albumId } }).value.value ?? {};
-  const { leftMs } = progressOf(tracks);
+  const { leftMs, speed } = progressOf(tracks);
   return (
     <p class="go-on-left soft">
       {album && leftMs > 0 && <HeardBar leftMs={leftMs} durationMs={album.durationMs} />}
-      {album && (leftMs > 0 ? common.timeLeft(leftMs) : common.finished)}
+      {album && (leftMs > 0 ? common.timeLeft(leftMs / speed) : common.finished)}
     </p>
   );
 }

@@ -39,13 +39,13 @@ function play({ song, startMs, isCurrent }: Chapter, { album, tracks, progress }
   if (!isPlaying.peek()) toggle();
 }
 
-function Detail({ song, durationMs, heardMs, isFinished, areEpisodes }: Chapter & { areEpisodes: boolean }): VNode {
+function detailOf({ song, durationMs, heardMs, isFinished }: Chapter, { areEpisodes, speed }: BookProgress): VNode {
   const leftMs = durationMs - heardMs;
   const isBegun = heardMs > 0 && !isFinished;
   const texts = [
     isSongOutOfReach(song) && common.notDownloaded,
     areEpisodes && song.date && calendarDay(song.date),
-    isFinished ? common.finished : isBegun ? common.timeLeft(leftMs) : common.length(durationMs),
+    isFinished ? common.finished : isBegun ? common.timeLeft(leftMs / speed) : common.length(durationMs),
   ];
 
   return (
@@ -58,7 +58,7 @@ function Detail({ song, durationMs, heardMs, isFinished, areEpisodes }: Chapter 
 
 function rowOf(chapter: Chapter, list: ChapterListProps): VNode {
   const { song, title, number, startMs, isFinished } = chapter;
-  const { isBegun, isLoaded, areEpisodes } = list.progress;
+  const { isBegun, isLoaded } = list.progress;
   const isCurrent = chapter.isCurrent && isBegun;
   const icon = isCurrent ? (isLoaded && isPlaying.value ? 'pause' : 'play') : isFinished ? 'check' : undefined;
 
@@ -71,7 +71,7 @@ function rowOf(chapter: Chapter, list: ChapterListProps): VNode {
           {startMs === undefined && <SongMark song={song} />}
           {title}
         </b>
-        <Detail {...chapter} areEpisodes={areEpisodes} />
+        {detailOf(chapter, list.progress)}
       </button>
       {startMs === undefined && (
         <IconButton

@@ -6,7 +6,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { type BookPart, timeLeftIn } from '../../../lib/playback/book-progress.ts';
 import { isAudiobookGenre, isPodcastGenre } from '../../../lib/playback/resumable.ts';
 import { isAudiobook, isFinished, resumeChapter, resumeSeconds } from '../player/bookmarks.ts';
-import { current, isPlaying, position } from '../player/now.ts';
+import { current, isPlaying, position, speed } from '../player/now.ts';
 import { isMine, shown } from '../player/shared-queue.ts';
 
 export interface BookProgress {
@@ -18,6 +18,8 @@ export interface BookProgress {
   readonly isBegun: boolean;
   /** Whether the part to continue with is the one in the player. */
   readonly isLoaded: boolean;
+  /** The player's speed while the book is in it. The time left is shown at that speed. */
+  readonly speed: number;
 }
 
 export const isBook = (songs: readonly SongJson[]): boolean => songs.length > 0 && songs.every(isAudiobook);
@@ -48,7 +50,9 @@ export function progressOf(songs: readonly SongJson[]): BookProgress {
   const isLoaded = loaded >= 0;
   const place = isLoaded ? loaded : resumeChapter(songs)?.at;
   const at = place ?? parts.findIndex((part) => !part.isFinished);
+
   const areEpisodes = songs.some(({ genre }) => genre.some(isPodcastGenre));
   const isBegun = place !== undefined || parts.some((part) => part.isFinished);
-  return { at, leftMs: timeLeftIn(parts, at, areEpisodes), parts, areEpisodes, isBegun, isLoaded };
+  const leftMs = timeLeftIn(parts, at, areEpisodes);
+  return { at, leftMs, parts, areEpisodes, isBegun, isLoaded, speed: isLoaded ? speed.value : 1 };
 }

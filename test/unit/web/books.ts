@@ -40,6 +40,9 @@ async function playing(t: Test, songs: readonly SongJson[], start: object = {}) 
   const change = (update: QueueUpdate): Promise<unknown> => remote.change({ who: anna, device: web.device }, update);
 
   const web = await openPage(t, async ({ method, path, body }) => {
+    // A slow response tells the time less exactly than the page believes that it knows it.
+    if (sleptMs > 0 && path === '/api/queues') await new Promise((resolve) => setTimeout(resolve, 250));
+
     const all = await queues();
     if (path === '/api/session') return Response.json({ open: true, networkTags: ['home'] });
     if (path === '/api/time') return Response.json({ houseMs: clock.now });
@@ -200,6 +203,6 @@ for (const sleptMs of [30_000, HOUR_MS / 2]) {
     web.toggle();
     await pass(5_000);
     const { playing: isPlaying, positionMs } = await stored();
-    t.same([place(), isPlaying, Math.floor(positionMs / 1_000)], ['one 126', true, 126]);
+    t.same([place(), isPlaying, Math.round(positionMs / 1_000)], ['one 126', true, 126]);
   });
 }

@@ -109,10 +109,8 @@ export class AutoBookmarks {
     const before = new Map([...this.#watched].filter(([, one]) => !one.playing || now - one.at <= GAP_MS_MAX));
     const ours = [...current].filter(([, one]) => one.isOurs && !isAtEnd(one.positionMs, one.durationMs));
     this.#watched = new Map(ours);
-    // An audiobook remembers a new chapter at once, because the bookmark of the previous one may just have gone.
-    const started = ours.filter(
-      ([key, one]) => one.isChapter && one.playing && one.positionMs < START_MS && before.get(key)?.song !== one.song,
-    );
+
+    const started = ours.filter(([key, one]) => hasEnteredPart(before.get(key), one));
     return [
       ...[...before].flatMap(([key, one]) => updateOf(one, current.get(key), { now, isSaveDue }) ?? []),
       ...started.map(([, one]) => ({ ...one, confirmedAt: now })),
@@ -183,6 +181,14 @@ export class AutoBookmarks {
 
 const advanced = (progress: Progress, now: Millis): Progress =>
   progress.playing ? { ...progress, positionMs: positionMsAt({ ...progress, placeAtMs: progress.at }, now) } : progress;
+
+/** A book remembers another part at once. Otherwise it would continue in the one that was left, or has just finished. */
+function hasEnteredPart(before: Progress | undefined, after: Progress): boolean {
+  if (!after.isChapter || !after.playing || before?.song === after.song) return false;
+
+  // A queue that this computer sees for the first time may be an old one.
+  return before !== undefined || after.positionMs < START_MS;
+}
 
 /** What to write, if anything, when a queue has gone from one state to the next. */
 function updateOf(

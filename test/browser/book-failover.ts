@@ -1,7 +1,8 @@
-// A book at another speed plays on when its computer goes offline, also if the next one has release 0.8.
+// A book plays on when its computer goes offline, also if the next one has release 0.8, but not after a power cut.
 import type { Test } from 'tap';
 import { fill } from '../fixtures/backup-disks.ts';
 import { oneFileBook } from '../fixtures/book-files.ts';
+import { SkippingClock } from '../fixtures/clocks.ts';
 import { Listener } from '../fixtures/listener.ts';
 import { releasedComputer } from '../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT } from '../fixtures/released.ts';
@@ -82,3 +83,41 @@ appTest('a book plays on at normal speed after a failover to release 0.8', async
   await queueBecomes(attic.api, 'attic follows', (queue) => queue.playing && queue.positionMs > 480_000);
   t.equal(await page.locator('.player').getAttribute('data-computer'), 'attic');
 });
+
+appTest(
+  'when the device that plays a book loses power, other devices get the last place that it heard',
+  async (t, watch) => {
+    const where = await home(t);
+    await fill(where.music, await oneFileBook(t));
+    const clock = new SkippingClock();
+    const hall = await startPeerOf(t, where, { clock });
+    await knowsSongs(hall, 1);
+    const api = new Listener(hall.httpUrl, where);
+    const address = `${hall.httpUrl}/albums/${(await songsOf(hall))[0]?.albumId}`;
+
+    const tablet = await watch.open();
+    await visit(tablet, address, 'Anna');
+    await book.playAlbum(tablet);
+    await heardTo(tablet, 1);
+    await book.press(tablet, labels.player.next);
+    await heardTo(tablet, 481);
+    await queueBecomes(api, 'the queue has the place', ({ positionMs }) => positionMs > 480_000);
+
+    // A device without power doesn't close its connection, and neither does a page that is stopped in the debugger.
+    const debug = await tablet.context().newCDPSession(tablet);
+    await debug.send('Debugger.enable');
+    await debug.send('Debugger.pause');
+    const phone = await watch.open();
+    await visit(phone, address, 'Anna');
+    await phone.locator('.player').getByRole('button', { name: labels.common.pause }).waitFor();
+
+    await clock.skip(100_000);
+    await phone.locator('.player').getByRole('button', { name: labels.common.play, exact: true }).waitFor();
+    const isAtLastPlace = (seconds: number): boolean => seconds >= 480 && seconds < 520;
+    t.ok(isAtLastPlace(await secondOf(phone)));
+
+    const bookmark = async (): Promise<number> =>
+      (await api.get('bookmarks?profile=Anna')).bookmarks[0]?.resumeMs / 1000;
+    await until('the bookmark is there too', SOON_MS, bookmark, isAtLastPlace);
+  },
+);

@@ -124,6 +124,15 @@ t.test('an audiobook has a bookmark in the next chapter as soon as one ends', as
   );
 });
 
+t.test('a book continues in the part that Undo has returned to', async (t) => {
+  const { set, people } = watcher();
+  await set(ONE, 200_000);
+  await set(TWO, 0);
+  await set(ONE, 200_000);
+  await people.settled();
+  t.match(people.bookmarks.of(ANNA.profile)[0], { song: ONE, positionMs: 200_000 });
+});
+
 t.test('a bookmark survives an old paused queue, a false start and a computer that slept', async (t) => {
   const { set, saved, people, clock } = watcher();
   await set(SET, 100_000, { playing: false });

@@ -14,7 +14,7 @@ const INTERVALS: Readonly<Record<string, string>> = {
   'api/requests.ts': 'times out a request that is under way',
   'api/visibility.ts': 'implements pollWhileVisible',
   'state/downloads/downloader.ts': 'resumes downloads, also while hidden',
-  'state/downloads/reports.ts': 'retries unsent plays and likes, also while hidden',
+  'state/downloads/reports.ts': 'retries unsent plays, likes and places, also while hidden',
   'state/engine/element.ts': 'notices that the audio element has stalled',
   'state/engine/engine.ts': 'adapts the streaming quality',
   'state/player/local-queue.ts': 'saves the position and runs the sleep timer while away',

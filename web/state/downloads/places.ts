@@ -9,8 +9,6 @@ import { offline } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
 import { isAtHome, owner } from './owner.ts';
 
-const RETRY_MS = 30_000;
-
 async function send(): Promise<void> {
   const who = owner.peek();
   if (!who?.outbox.places().length || !isConnected.peek() || !(await isAtHome(who))) return;
@@ -36,4 +34,3 @@ effect(() => {
   void [owner.value, reconnections.value];
   void sendInTurn();
 });
-setInterval(sendInTurn, RETRY_MS);

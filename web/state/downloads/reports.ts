@@ -178,4 +178,7 @@ effect(() => {
   void [owner.value, reconnections.value];
   sendWaiting();
 });
-setInterval(sendWaiting, RETRY_MS);
+setInterval(() => {
+  sendWaiting();
+  void offline.places?.send();
+}, RETRY_MS);

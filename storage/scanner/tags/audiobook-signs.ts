@@ -5,6 +5,7 @@ import { keyOf } from '../../../lib/music/fold.ts';
 import { plainName } from '../../../lib/music/names.ts';
 import { type AddedGenre, COMMON_AUDIOBOOK_GENRES, isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 import { hasBackupName } from '../../disks/backup-root.ts';
+import { cleanText } from './clean-text.ts';
 import { keyBeforeBrackets } from './path-words.ts';
 
 export interface AudiobookSigns {
@@ -37,6 +38,9 @@ const GENRES_BY_FOLDER: ReadonlyMap<string, AddedGenre> = new Map([
   ...['Podcast', 'Podcasts', 'Подкасты'].map((name) => [keyOf(name), 'Podcast'] as const),
 ]);
 
+const genreOfFolder = (name: string): AddedGenre | undefined =>
+  GENRES_BY_FOLDER.get(keyBeforeBrackets(name).replace(/^my/, ''));
+
 /** The nearest folder decides. One that is named after the file's own artist or album is no sign. */
 function genreOfFolders({ name, rootName = '', taggedNames }: AudiobookSigns): AddedGenre | undefined {
   const folders = [rootName, ...name.split(/[\\/]/).slice(0, -1)];
@@ -46,7 +50,7 @@ function genreOfFolders({ name, rootName = '', taggedNames }: AudiobookSigns): A
     if (hasBackupName(folder)) return undefined;
 
     const key = keyBeforeBrackets(folder);
-    const genre = GENRES_BY_FOLDER.get(key.replace(/^my/, ''));
+    const genre = genreOfFolder(folder);
     if (genre && !taggedNames.some((tagged) => keyBeforeBrackets(tagged) === key)) return genre;
   }
   return undefined;
@@ -70,4 +74,21 @@ export function withAudiobookGenre(genres: readonly string[], sign: string | und
 
   const added: AddedGenre = /podcast/i.test(reason) ? 'Podcast' : 'Audiobook';
   return [...genres.slice(0, TAG_VALUES_MAX - 1), added];
+}
+
+type Names = Readonly<Record<'album' | 'albumArtist' | 'artist' | 'title', string>>;
+
+/** Below a folder such as Audiobooks, the files of one folder belong together. Any other file is a book by itself. */
+function albumOfLooseFile(signs: AudiobookSigns, title: string): string {
+  const folder = signs.name.split(/[\\/]/).at(-2);
+  const isPart = folder && genreOfFolders(signs) && !genreOfFolder(folder) && !/\.m4b$/i.test(signs.name);
+  return isPart ? cleanText(folder) : title;
+}
+
+/** A folder such as Audiobooks names no author and no book. Every book gets an album, because that is what lists show.
+ *  @param tagged the names in the file's tags, which stay as they are */
+export function namesOfBook(signs: AudiobookSigns, shown: Names, tagged: Names): Omit<Names, 'title'> {
+  const nameIn = (field: keyof Names): string => tagged[field] || (genreOfFolder(shown[field]) ? '' : shown[field]);
+  const album = nameIn('album') || albumOfLooseFile(signs, shown.title);
+  return { artist: nameIn('artist'), albumArtist: nameIn('albumArtist'), album };
 }

@@ -4,7 +4,8 @@ import { GENRE_CHARACTERS_MAX, TAG_VALUES_MAX } from '../../../lib/limits.ts';
 import type { Guessable } from '../../../lib/music/file-details.ts';
 import { isSame } from '../../../lib/music/fold.ts';
 import type { Tags } from '../../../lib/music/song.ts';
-import { genreOfSigns, withAudiobookGenre } from './audiobook-signs.ts';
+import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
+import { genreOfSigns, namesOfBook, withAudiobookGenre } from './audiobook-signs.ts';
 import { cleanText } from './clean-text.ts';
 import { type Guess, guessTags, isTrackNumber } from './guess-tags.ts';
 import { distinct, NativeTags, SLASHED, WITHOUT_ENCODING } from './native-tags.ts';
@@ -147,14 +148,17 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
     disc: (hasDefaultDisc(parsed, texts.native) && part) || said.disc || guess.disc || part,
     year: said.year || guess.year,
   };
-  const sign = genreOfSigns({
+
+  const signs = {
     name: names.name,
     rootName: names.rootName,
     taggedNames: [said.artist, said.albumArtist, said.album],
     releaseTypes: releaseTypesOf(texts.native),
     mediaKind: Number(common.stik),
-  });
-  const genre = withAudiobookGenre(genresOf(common.genre ?? []), sign);
+  };
+  const genre = withAudiobookGenre(genresOf(common.genre ?? []), genreOfSigns(signs));
+  if (genre.some(isAudiobookGenre)) Object.assign(shown, namesOfBook(signs, shown, said));
+
   return {
     tags: { ...shown, title: cleanText(titleWithVersion(shown.title, trackVersionOf(texts.native))), genre },
     guessed: (Object.keys(said) as Guessable[]).filter((field) => shown[field] !== said[field]),

@@ -55,6 +55,19 @@ t.test('a folder makes a book, unless its name may be that of an artist or album
   for (const [path, genres, fields] of cases) t.strictSame(await genresOf(path, fields), genres, path);
 });
 
+t.test('a loose book is an album of its own, and the folder for books is not its author', async (t) => {
+  const namesOf = async (path: string, fields: Fields = {}) => {
+    const { artist, album } = (await scan(path, flacFile(fields))).tags;
+    return [artist, album];
+  };
+  t.same(await namesOf('Audiobooks/Walden.flac'), ['', 'Walden']);
+  t.same(await namesOf('Audiobooks/Walden.flac', { ARTIST: 'Thoreau' }), ['Thoreau', 'Walden']);
+  t.same(await namesOf('Audiobooks/Tide/01 Ebb.flac'), ['', 'Tide']);
+  t.same(await namesOf('Audiobooks/Ona Quill/Tide/01 Ebb.flac'), ['Ona Quill', 'Tide']);
+  t.same(await namesOf('Podcasts/Show/Salt.flac', { ARTIST: 'Kit' }), ['Kit', 'Show']);
+  t.same(await namesOf('Walden.flac'), ['', ''], 'a loose song stays on no album');
+});
+
 t.test("a book's cue tracks are books, whatever genre their sheet has", async (t) => {
   const tracksIn = async (name: string, genre: string): Promise<unknown> => {
     const tracks = [1, 2].map((n) => `TRACK 0${n} AUDIO\nINDEX 01 00:0${5 * (n - 1)}:00`);

@@ -109,6 +109,15 @@ t.test('Undo returns to the place that was last listened to', async (t) => {
   t.equal(place(), 'one 2020');
 });
 
+t.test('after steps, a few seconds of listening make a new place to return to', async (t) => {
+  const { web, place } = await playing(t, BOOK, { seconds: 1_000 });
+  for (let steps = 0; steps < 4; steps++) web.stepForward();
+  await pass(12_000);
+  web.seek(0);
+  web.undoToast();
+  t.match(place(), /^one 113\d$/);
+});
+
 for (const [name, songs, to, expected] of [
   ['a long jump in a DJ set can be undone', [DJ_SET], 302, 'set 1'],
   ['a jump of five minutes offers no Undo', BOOK, 301, 'one 301'],

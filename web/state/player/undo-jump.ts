@@ -16,6 +16,8 @@ export interface PlaceInQueue {
 const LONG_JUMP_SECONDS = 5 * 60;
 /** Someone who jumps again before hearing this much is still searching, and Undo returns to where that began. */
 const LISTENED_SECONDS = 15;
+/** The same after short jumps, such as steps, which people make on purpose. */
+const LISTENED_AFTER_STEPS_SECONDS = 3;
 
 /** The latest run of jumps: the place that was listened to before it, and where it has led so far. */
 let run: { readonly from: PlaceInQueue; readonly to: PlaceInQueue } | undefined;
@@ -49,7 +51,10 @@ export function noteJump(
   to: PlaceInQueue,
   restore: (place: PlaceInQueue) => void,
 ): void {
-  const from = run && isWithin(LISTENED_SECONDS, run.to, left) ? run.from : left;
+  const listened =
+    run && isWithin(LONG_JUMP_SECONDS, run.from, run.to) ? LISTENED_AFTER_STEPS_SECONDS : LISTENED_SECONDS;
+  const from = run && isWithin(listened, run.to, left) ? run.from : left;
+
   const distance = from && isResumable(from.entry.song) ? secondsBetween(from, to) : undefined;
   run = from && distance !== undefined ? { from, to } : undefined;
   if (!from || (distance ?? 0) <= LONG_JUMP_SECONDS) return;

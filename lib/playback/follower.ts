@@ -15,6 +15,8 @@ const OFFSET_REPORT_INTERVAL_MS: Millis = 2_000;
 
 /** The interval at which a device stores its position in a long recording, and so the most that is heard twice. */
 export const RENEWAL_MS: Millis = 60_000;
+/** A faster book is stored more often, so that no more than a minute of it is heard twice. */
+export const renewalIntervalMs = (speed = NORMAL_SPEED): Millis => RENEWAL_MS / Math.max(NORMAL_SPEED, speed);
 /** The last device of a large group must get its turn before the queue counts as lost. */
 const RENEWAL_DELAY_MS_MAX: Millis = 10_000;
 
@@ -61,14 +63,15 @@ export function reportDelayMs(devices: readonly string[], device: string): Milli
 /** Whether a device has to store the position now, with a correction that names it in `renewedBy`. The devices of a
  *  group take turns, and must store the queue's own position, so that none of them has to move. */
 export function isRenewalDue(
-  { playing, devices, renewedAtMs }: Pick<QueueJson, 'devices' | 'playing' | 'renewedAtMs'>,
+  { playing, devices, renewedAtMs, speed }: Pick<QueueJson, 'devices' | 'playing' | 'renewedAtMs' | 'speed'>,
   device: string,
   now: Millis,
 ): boolean {
   const delayMs = reportDelayMs(devices, device);
   if (!playing || renewedAtMs === undefined || delayMs === undefined) return false;
 
-  return renewedAtMs === null || now - renewedAtMs >= RENEWAL_MS + Math.min(delayMs, RENEWAL_DELAY_MS_MAX);
+  const dueAfterMs = renewalIntervalMs(speed) + Math.min(delayMs, RENEWAL_DELAY_MS_MAX);
+  return renewedAtMs === null || now - renewedAtMs >= dueAfterMs;
 }
 
 export interface PlayerState {

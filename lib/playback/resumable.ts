@@ -49,3 +49,10 @@ const KEYS: ReadonlySet<string> = new Set([...COMMON_AUDIOBOOK_GENRES, ...FURTHE
 /** Whether a genre makes a recording an audiobook. It may have a subject, as "Audiobook - Fantasy" does. */
 export const isAudiobookGenre = (genre: string): boolean =>
   [genre, ...genre.split(/[,;:/(]| [-–] /)].some((part) => KEYS.has(keyOf(part)));
+
+/** Whether a player pauses at a recording that it can't play, as when its disk is unplugged. Moving on, or back to the
+ *  start of the queue, would lose the place. Long pieces of music are skipped like songs while another one follows. */
+export const pausesOnFailure = (
+  { genre, durationMs }: { readonly genre: readonly string[]; readonly durationMs: Millis },
+  { hasNext }: { readonly hasNext: boolean },
+): boolean => genre.some(isAudiobookGenre) || (durationMs >= LONG_MS && !hasNext);

@@ -2,7 +2,7 @@
 // peer that its first device is connected to, so there is one writer, and speakers need no open page.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
-import { positionMsAt } from '../../lib/playback/follower.ts';
+import { positionMsAt, RENEWAL_MS, renewalIntervalMs } from '../../lib/playback/follower.ts';
 import { isAtEnd, isInCredits, START_MS } from '../../lib/playback/resumable.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
@@ -14,10 +14,8 @@ import { type QueuePosition, speedOf } from './position.ts';
 import { savePlaces } from './progress.ts';
 import { isResumable } from './resume.ts';
 
-/** The most that a listener has to hear again after a power cut. */
-export const SAVE_EVERY_MS: Millis = 60_000;
 /** After a longer gap between two checks, this computer was asleep, and nobody heard what happened in between. */
-const GAP_MS_MAX: Millis = 2 * SAVE_EVERY_MS;
+const GAP_MS_MAX: Millis = 2 * RENEWAL_MS;
 /** A paused position that is older than this comes from a device that was away. */
 const LATE_MS: Millis = 10_000;
 /** A player that is put on a bookmark stands this close to it. */
@@ -145,12 +143,14 @@ export class AutoBookmarks {
   }
 
   #setTimer(): void {
-    if (this.#isStopped || ![...this.#watched.values()].some(({ playing }) => playing)) {
+    const speeds = [...this.#watched.values()].filter(({ playing }) => playing).map(({ speed }) => speed);
+    if (this.#isStopped || speeds.length === 0) {
       this.#cancelTimer?.();
       this.#cancelTimer = undefined;
       return;
     }
-    this.#cancelTimer ??= this.#options.clock.after(SAVE_EVERY_MS, () => {
+
+    this.#cancelTimer ??= this.#options.clock.after(renewalIntervalMs(Math.max(...speeds)), () => {
       this.#cancelTimer = undefined;
       void this.#enqueue({ isSaveDue: true });
     });

@@ -10,6 +10,7 @@ import { gainOf } from '../../lib/music/loudness.ts';
 import type { EntryId } from '../../lib/music/queue-edits.ts';
 import { outlastsShutdown } from '../../lib/playback/alarm-queue.ts';
 import * as follower from '../../lib/playback/follower.ts';
+import { pausesOnFailure } from '../../lib/playback/resumable.ts';
 import { NORMAL_SPEED } from '../../lib/playback/speed.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
@@ -68,6 +69,8 @@ interface Playing extends Levelled {
   readonly drift: DriftCorrector;
   /** How often it was started again after being cut off. */
   readonly restarts: number;
+  /** Whether the output has said that it can't play the song. */
+  readonly hasFailed?: boolean;
 }
 
 export class Speaker<Track> {
@@ -350,9 +353,10 @@ export class Speaker<Track> {
     else if (event.kind === 'moved') this.#enqueueEvent(() => this.#reportDrift());
     else if (event.kind === 'paused' || event.kind === 'resumed')
       this.#enqueueEvent(() => this.#followButton(event.kind === 'resumed'));
-    else if (event.kind === 'trouble')
+    else if (event.kind === 'trouble') {
       this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${event.why}`, event.code);
-    else if (event.kind === 'mute') {
+      this.#enqueueEvent(async () => (this.#playing &&= { ...this.#playing, hasFailed: true }));
+    } else if (event.kind === 'mute') {
       this.#options.onTrouble('mpv found no audio output; choose one in House > This computer or with --sound-card');
       this.#enqueue(async () => {
         await this.#pauseIfAlone();
@@ -405,16 +409,32 @@ export class Speaker<Track> {
   }
 
   /** A stream never changes its encoding, so it breaks off when the only computer with that encoding goes offline. A
-   *  new stream gets another one. @returns whether the song plays on */
+   *  new stream gets another one. @returns whether the queue stays at this song */
   async #restart(): Promise<boolean> {
     const playing = this.#playing;
     if (!playing) return false;
     const { queue, song, restarts } = playing;
     const isCutOff = (this.#targetOf(playing) ?? Infinity) < song.durationMs / 1_000 - CUT_OFF_SECONDS;
-    if (!isCutOff || restarts >= (song.versions?.length ?? 0)) return false;
+    if (!isCutOff || restarts >= (song.versions?.length ?? 0))
+      return (isCutOff || playing.hasFailed === true) && this.#keepPlace(playing);
+
     await this.#load(playing, queue, { paused: this.#isPaused });
-    this.#playing &&= { ...this.#playing, restarts: restarts + 1 };
+    this.#playing &&= { ...this.#playing, restarts: restarts + 1, hasFailed: false };
     await this.#prepareNext();
+    return true;
+  }
+
+  /** Pauses a book that can't be played at its last stored position. @returns false for a song, which is skipped */
+  async #keepPlace({ queue, entry, song, next }: Playing): Promise<boolean> {
+    if (queue.devices.length > 1 || !pausesOnFailure(song, { hasNext: next !== undefined })) return false;
+
+    // The output may have gone on to the next track, whose events no longer count.
+    this.#loads += 1;
+    this.#pause();
+
+    const seconds = queue.entry === entry ? follower.secondsAt(queue, queue.renewedAtMs ?? queue.placeAtMs) : 0;
+    await this.#report({ playing: false, positionMs: Math.max(0, Math.round(seconds * 1_000)) });
+    this.#playing = undefined;
     return true;
   }
 

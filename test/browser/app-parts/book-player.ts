@@ -1,4 +1,5 @@
 // The player during a book: chapters, steps, Undo and speed, at home and away.
+import { rename } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import type { Test } from 'tap';
 import { fill, type Files } from '../../fixtures/backup-disks.ts';
@@ -31,7 +32,7 @@ async function openBook(t: Test, watch: Watch, name: string, files: Files) {
   const api = new Listener(peer.httpUrl, where);
   const queueBecomes = (claim: string, holds: (queue: any) => boolean): Promise<unknown> =>
     until(claim, SOON_MS, async () => (await api.get('queues'))[0] ?? {}, holds);
-  return { peer, api, page, pageOf, queueBecomes };
+  return { peer, where, api, page, pageOf, queueBecomes };
 }
 
 const undo = (page: Page): Promise<void> => page.locator('.toast').getByRole('button', { name: common.undo }).click();
@@ -180,4 +181,22 @@ appTest(`a book of ${PARTS} files moves by file, steps across files, and undoes 
   await undo(page);
   await isAt('Night 1');
   await queueBecomes('the queue is back', ({ index, positionMs }) => index === 0 && positionMs < 20_000);
+});
+
+appTest('a book whose disk is unplugged stays at its place', async (t, watch) => {
+  const { page, api, where } = await openBook(t, watch, MANY_FILE_BOOK, await manyFileBook());
+  const [, , third] = (await api.get(`albums/${page.url().split('/').at(-1)}`)).tracks;
+  await api.post('bookmarks', { profile: 'Anna', places: [{ song: third.id, positionMs: 20_000 }] });
+  const resume = page.locator('main').getByRole('button', { name: labels.books.continue });
+  await resume.waitFor();
+
+  watch.expect(/status of (404|50\d)/);
+  await rename(where.music, `${where.music}-unplugged`);
+  await resume.click();
+  await page.locator('.toast').waitFor();
+  await page.locator('.player').getByRole('button', { name: common.play, exact: true }).waitFor();
+
+  t.equal(await secondOf(page), 20);
+  const isAtPlace = ([queue]: any[]): boolean => queue?.index === 2 && queue.positionMs === 20_000 && !queue.playing;
+  await until('the queue stays there too', SOON_MS, () => api.get('queues'), isAtPlace);
 });

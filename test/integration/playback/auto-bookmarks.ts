@@ -1,7 +1,8 @@
 // Automatic bookmarks: the rules in virtual time, and a speaker on a real network.
 import t from 'tap';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
-import { AutoBookmarks, SAVE_EVERY_MS, type WatchedQueue } from '../../../peer/playback/auto-bookmarks.ts';
+import { RENEWAL_MS } from '../../../lib/playback/follower.ts';
+import { AutoBookmarks, type WatchedQueue } from '../../../peer/playback/auto-bookmarks.ts';
 import { resumePosition } from '../../../peer/playback/resume.ts';
 import { PARTY, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { audiobookPeer, CHAPTER_MS, SET_MS } from '../../fixtures/audiobook.ts';
@@ -57,10 +58,10 @@ t.test('a long recording is saved every minute and on pause, with no timer while
   const { set, saved, clock } = watcher();
   t.equal(clock.pendingTimers, 0);
   await set(SET, 0);
-  await clock.advance(SAVE_EVERY_MS);
-  t.same(...(await eventually(() => saved(SET), SAVE_EVERY_MS)));
-  await clock.advance(SAVE_EVERY_MS);
-  t.same(...(await eventually(() => saved(SET), 2 * SAVE_EVERY_MS)));
+  await clock.advance(RENEWAL_MS);
+  t.same(...(await eventually(() => saved(SET), RENEWAL_MS)));
+  await clock.advance(RENEWAL_MS);
+  t.same(...(await eventually(() => saved(SET), 2 * RENEWAL_MS)));
   await set(SET, 125_000, { playing: false });
   t.same([await saved(SET), clock.pendingTimers], [125_000, 0]);
   await set(SET, 500_000, { playing: false });

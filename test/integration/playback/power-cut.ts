@@ -1,5 +1,5 @@
 // A book on a computer's speaker, with a real mpv: its speed, its renewals, a power cut, sleep and an older computer.
-import { writeFile } from 'node:fs/promises';
+import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import t from 'tap';
@@ -72,6 +72,23 @@ t.test('the speed lapses when release 0.8 changes the queue', { skip: mpvMissing
   await until('the older speaker plays', SOON_MS, () => olderMpv.isPlaying, Boolean);
   t.has(await kitchen.queueWhen('it has moved', Boolean), { playing: true, speed: 1, renewedAtMs: null });
 });
+
+t.test(
+  'a speaker pauses a book whose disk is unplugged, instead of skipping its parts',
+  { skip: mpvMissing },
+  async (t) => {
+    const book = { ...BOOK, songSeconds: [30, 30, 30, 30] };
+    const kitchen = await Computer.start(t, { network: networkOf(t), name: 'kitchen', isSpeaker: true, ...book });
+    const songs = await kitchen.songs();
+    const devices = [await kitchen.speaker()];
+
+    const music = join(kitchen.data, '../music');
+    await rename(music, `${music}-unplugged`);
+    await kitchen.update({ songs, index: 1, positionMs: 20_000, playing: true, devices });
+    const { index, positionMs } = await kitchen.queueWhen('it pauses', ({ playing }) => !playing);
+    t.same([index, Math.floor(positionMs / 5_000)], [1, 4]);
+  },
+);
 
 t.test('every minute, a speaker stores the position that its output has reached', async (t) => {
   const folders = await home(t);

@@ -106,6 +106,8 @@ t.test('the position advances at the chosen speed, in the time of the recording'
   await renew();
   t.ok((await shown()).renewedAtMs! >= clock.now, 'a correction is recognised at that speed');
 
+  t.ok(isRenewalDue(await shown(), KITCHEN, clock.now + 40_001), 'the next renewal is due after a minute of the book');
+
   await play([BOOK]);
   t.equal((await shown()).speed, 1, 'a new list starts at normal speed');
 });

@@ -3,6 +3,7 @@ import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { actionFor, isPrimary, reportDelayMs } from '../../../lib/playback/follower.ts';
+import { pausesOnFailure } from '../../../lib/playback/resumable.ts';
 import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { handover } from '../../api/machines.ts';
 import { needsLogin } from '../../api/session.ts';
@@ -76,6 +77,8 @@ const TROUBLES_MAX = 5;
 let troubles = 0;
 /** The gain that the current song began with. It keeps it, whatever is measured or queued meanwhile. */
 let currentGainDb = 0;
+/** The last known position, also in a hidden page. The engine forgets its own when a song fails. */
+let lastSeconds = 0;
 
 const playable = (song: SongJson, gainDb: number): Playable => ({
   id: song.id,
@@ -104,7 +107,7 @@ const upcomingPlayable = (): Playable | undefined =>
 export const standAt = (seconds: number): void =>
   batch(() => {
     // A song that follows another one is a little before its start.
-    position.value = Math.max(0, seconds);
+    position.value = lastSeconds = Math.max(0, seconds);
     jumps.value += 1;
   });
 
@@ -221,8 +224,10 @@ engine.on((event) => {
     heard.goOn(Infinity);
     // Other devices may be able to play it. This one waits for the song that they play next.
     const waits = playsHere.peek() && activeDevices.peek().indexOf(device) > 0;
-    if (waits || event.code === 'FORBIDDEN' || troubles === TROUBLES_MAX) {
+    const keepsPlace = current.value && pausesOnFailure(current.value, { hasNext: upcoming.value !== undefined });
+    if (waits || keepsPlace || event.code === 'FORBIDDEN' || troubles === TROUBLES_MAX) {
       engine.stop();
+      if (keepsPlace) standAt(lastSeconds);
       if (!playsInGroup.peek()) keepInTurn();
     }
     showToast(errorText(event));
@@ -284,6 +289,7 @@ function showProgress(): void {
 function followEngine(): void {
   pauseAfterSleep();
   if (state.peek() === 'playing' && playsHere.peek() && !current.peek()?.isStation) {
+    lastSeconds = engine.position;
     heard.look(engine.position);
     queueSync.correct(engine.position);
   }

@@ -1,8 +1,9 @@
 // Chooses the text for an error from the server.
 import type { ErrorJson } from '../../lib/api/fields.ts';
+import type { ReasonTexts } from '../../lib/error-reasons.ts';
 import type { ByCode } from './en/errors.ts';
 import { language } from './language.ts';
-import { errorReasons, errors } from './texts.ts';
+import { errors, loginErrorReasons } from './texts.ts';
 
 /** The server only speaks English, so other languages prefer their own, more general texts. */
 export const showsServerMessages = language === 'en';
@@ -13,11 +14,16 @@ const NEED_DETAIL = new Set(['BAD_USAGE', 'TOO_LARGE']);
 /** For these codes, the server's message is more helpful than the general text, to someone who reads English. */
 const BETTER_IN_DETAIL = new Set([...NEED_DETAIL, 'FORBIDDEN', 'INTERNET_FAILED', 'SPEAKER_FAILED', 'UNSUPPORTED']);
 
+const reasonTexts: Partial<ReasonTexts> = { ...loginErrorReasons };
+
+/** Most reasons belong to forms that load after the first screen, and their texts arrive with them. */
+export const addErrorReasons = (texts: Partial<ReasonTexts>): void => void Object.assign(reasonTexts, texts);
+
 export type CodedError = ErrorJson['error'];
 
 export function errorText({ code, message, reason, values = {} }: CodedError): string {
   // An older computer sends no reason, and a newer one may send an unknown one.
-  const text = Object.entries(errorReasons).find(([known]) => known === reason)?.[1];
+  const text = Object.entries(reasonTexts).find(([known]) => known === reason)?.[1];
   if (text !== undefined) return typeof text === 'string' ? text : text(values as never);
   const general = (errors as ByCode)[code] ?? errors.INTERNAL;
   const detail = `${message.charAt(0).toUpperCase()}${message.slice(1)}.`;

@@ -1,6 +1,7 @@
 // The texts of everything that loads after the first screen, in the language of the page. `later()` loads them first.
 // Modules of the first screen must not import this, or they would read the texts before their translation arrives.
 import * as english from './en/later.ts';
+import { addErrorReasons } from './error-text.ts';
 import { translate } from './language.ts';
 
 export const {
@@ -18,6 +19,7 @@ export const {
   damage,
   devicePicker,
   downloads,
+  errorReasons,
   folders,
   genrePages,
   goPrivate,
@@ -65,3 +67,5 @@ export const {
   welcome,
   wishlist,
 } = translate(english);
+
+addErrorReasons(errorReasons);

@@ -4,6 +4,7 @@ export * from './backups.ts';
 export * from './books.ts';
 export * from './diagnostics.ts';
 export * from './downloads.ts';
+export * from './error-reasons.ts';
 export * from './house.ts';
 export * from './imports.ts';
 export * from './invitations.ts';

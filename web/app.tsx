@@ -55,6 +55,7 @@ const Song = page(() => import('./pages/songs/song.tsx'), 'Song', WORKS_OFFLINE)
 const Search = page(() => import('./pages/songs/search.tsx'), 'Search', WORKS_OFFLINE);
 const Genres = page(() => import('./pages/library/genres.tsx'), 'Genres', WORKS_OFFLINE);
 const Genre = page(() => import('./pages/library/genre.tsx'), 'Genre', WORKS_OFFLINE);
+const Decade = page(() => import('./pages/library/decade.tsx'), 'Decade', WORKS_OFFLINE);
 const Stations = page(() => import('./pages/stations/stations.tsx'), 'Stations');
 const Liked = page(() => import('./pages/listening/liked.tsx'), 'Liked', WORKS_OFFLINE);
 const Wishlist = page(() => import('./pages/library/wishlist.tsx'), 'Wishlist', WORKS_OFFLINE);
@@ -143,6 +144,7 @@ function Page() {
           <Route path="/search" component={Search} />
           <Route path="/genres" component={Genres} />
           <Route path="/genres/:id" component={Genre} />
+          <Route path="/decades/:id" component={Decade} />
           <Route path="/stations" component={Stations} />
           <Route path="/liked" component={Liked} />
           <Route path="/wishlist" component={Wishlist} />

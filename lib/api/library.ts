@@ -60,6 +60,7 @@ export const ArtistSchema = object(
   },
   {
     picture: { ...id, description: "ID of the artist's own picture, which is then also the cover" },
+    songCover: { ...id, description: 'If `cover` is null: the cover of one of their songs, such as on a compilation' },
     otherSongs: { ...count, description: 'Number of songs by this artist that are not on an album' },
     sort: { ...text, description: 'Sort name: lower case, without a leading article' },
     sortName,
@@ -68,16 +69,26 @@ export const ArtistSchema = object(
 );
 export type ArtistJson = Infer<typeof ArtistSchema>;
 
-export const GenreSchema = object({ id: genreId, name: text, songs: count }, { albums: count });
+export const GenreSchema = object(
+  { id: genreId, name: text, songs: count },
+  {
+    albums: count,
+    covers: array(id, { description: 'In the list of genres: the covers of up to three recent albums' }),
+  },
+);
 export type GenreJson = Infer<typeof GenreSchema>;
 
 const albums = array(AlbumSchema);
 const artists = array(ArtistSchema);
 
-const AlbumsSchema = object({ total: count, albums });
+const letters = array(object({ letter: text, offset: count }), {
+  description: 'With `letters`: where each initial letter begins in the whole list, as in /api/songs/letters',
+});
+
+const AlbumsSchema = object({ total: count, albums }, { letters });
 export type AlbumsJson = Infer<typeof AlbumsSchema>;
 
-const ArtistsSchema = object({ total: count, artists });
+const ArtistsSchema = object({ total: count, artists }, { letters });
 export type ArtistsJson = Infer<typeof ArtistsSchema>;
 
 const GenresSchema = object({ total: count, genres: array(GenreSchema) });
@@ -121,6 +132,7 @@ const page = {
   offset: { ...count, description: 'Default: 0' },
 };
 const q = string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to search for in the name' });
+const withLetters = { ...flag, description: 'Whether to add `letters`. Only a list in alphabetical order has them.' };
 
 const TracksQuerySchema = input({}, { ...page, limit: { ...page.limit, maximum: HTTP_PAGE_SONGS_MAX } });
 
@@ -145,6 +157,8 @@ export const libraryRoutes = {
         },
         artist: artistId,
         genre: genreId,
+        decade: integer({ minimum: 1000, maximum: 9990, description: 'The first of ten years to list, such as 1990' }),
+        letters: withLetters,
         computer: originalsOn,
         books: {
           ...choice(['only', 'without']),
@@ -175,6 +189,8 @@ export const libraryRoutes = {
         respell,
         computer: originalsOn,
         books: { ...choice(['without']), description: 'Leaves out the artists who have nothing but books' },
+        albumArtists: { ...flag, description: "Whether to leave out the artists who only appear on others' music" },
+        letters: withLetters,
         ...page,
       },
     ),

@@ -33,3 +33,18 @@ export function letterOf(codePoint: number): number {
   const script = SCRIPTS.findIndex(([, characters]) => characters.test(character));
   return script < 0 ? LETTERS.length - 1 : script + 1 + LATIN.length;
 }
+
+export interface LetterOffset {
+  readonly letter: string;
+  readonly offset: number;
+}
+
+/** Where each letter first occurs in a list. @param sorts the results of `sortText` that the list is ordered by */
+export function letterOffsets(sorts: readonly string[]): LetterOffset[] {
+  const offsets = new Map<string, number>();
+  sorts.forEach((sort, offset) => {
+    const letter = sort && LETTERS[letterOf(sort.codePointAt(0) ?? 0)];
+    if (letter && !offsets.has(letter)) offsets.set(letter, offset);
+  });
+  return Array.from(offsets, ([letter, offset]) => ({ letter, offset }));
+}

@@ -67,9 +67,22 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
       computer,
       books,
       respell,
+      decade,
+      letters,
     } = query;
-    const filter = { artist, genre, computer, books };
-    return library.albums({ words: wordsOf(query), respell, order, seed, progress, ...filter, ...pageOf(query) });
+    // Years in this direction leave the order as it is.
+    const years = decade === undefined ? undefined : { from: decade + 9, to: decade };
+    const filter = { artist, genre, computer, books, years };
+    return library.albums({
+      words: wordsOf(query),
+      respell,
+      order,
+      seed,
+      progress,
+      letters,
+      ...filter,
+      ...pageOf(query),
+    });
   },
 
   'GET /api/albums/:id': async ({ params, core }) => {
@@ -84,8 +97,9 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
   'GET /api/artists': async ({ query, core }) => {
     core.scans.request(wordsOf(query));
     const { library } = await core.session();
-    const { respell, computer, books } = query;
-    return library.artists(wordsOf(query), { ...pageOf(query), respell, computer, books });
+    const { respell, computer, books, albumArtists, letters } = query;
+    const filter = { computer, books, albumArtists };
+    return library.artists(wordsOf(query), { ...pageOf(query), ...filter, respell, letters, songCovers: true });
   },
 
   'GET /api/artists/:id': async ({ params, core }) => {
@@ -98,7 +112,8 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
     return found(await library.songsOfArtist(params.id, pageOf(query)), 'artist');
   },
 
-  'GET /api/genres': async ({ query, core }) => (await core.session()).library.genres(wordsOf(query), pageOf(query)),
+  'GET /api/genres': async ({ query, core }) =>
+    (await core.session()).library.genresWithCovers(wordsOf(query), pageOf(query)),
 
   'GET /api/genres/:id': async ({ params, query, core }) => {
     const { library } = await core.session();

@@ -25,7 +25,7 @@ async function groupsOf(
   const [named, ofYear, { artists }, { genres }, playlists] = await Promise.all([
     library.albums({ words, respell: true, order: 'name', seed: 0, ...GROUP }),
     years && library.albums({ words: '', years, order: 'newest', seed: 0, ...GROUP }),
-    library.artists(words, { respell: true, ...GROUP }),
+    library.artists(words, { respell: true, songCovers: true, ...GROUP }),
     library.genres(words, GROUP),
     playlistsNamed({ core, viewer }, words, GROUP.limit),
   ]);

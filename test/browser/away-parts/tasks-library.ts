@@ -30,6 +30,7 @@ export async function startLibrary(t: Test): Promise<Library> {
     '/albums/:id': song.albumId,
     '/artists/:id': song.artists[0].id,
     '/genres/:id': (await get('genres')).genres.find(({ name }: any) => name === WINDOW.genre).id,
+    '/decades/:id': '1990',
     '/playlists/:id': (await house.api('playlists', { name: 'Trip', songs: PLAYLIST.map(house.songId) })).id,
     '/mixes/:id': (await house.api('mixes')).mixes[0].id,
   };

@@ -7,7 +7,6 @@ export const downloads = {
   failed: (count: number) => `${number(count)} unavailable right now`,
   gone: 'No longer in your library. This download isn’t updated, and removing it can’t be undone.',
   filter: 'Filter downloads',
-  manage: 'Manage downloads',
   retry: 'Try again',
   remove: (name: string) => `Remove download of ${name}`,
   removeTitle: (name: string) => `Remove download of ${name}?`,

@@ -7,7 +7,6 @@ export const downloads: typeof english.downloads = {
   failed: (count) => `No disponibles ahora: ${number(count)}`,
   gone: 'Ya no está en tu biblioteca. Esta descarga no se actualiza y, si la eliminas, no podrás recuperarla.',
   filter: 'Filtrar descargas',
-  manage: 'Gestionar descargas',
   retry: 'Reintentar',
   remove: (name) => `Eliminar la descarga de ${name}`,
   removeTitle: (name) => `¿Eliminar la descarga de ${name}?`,

@@ -13,7 +13,7 @@ export function NewSongs() {
     <section>
       <div class="heading">
         <h2>{words.newAlbums}</h2>
-        <a href="/songs">{words.allNew}</a>
+        <a href="/songs?order=-added">{words.allNew}</a>
       </div>
       <SongList songs={songs} source={{ name: words.newAlbums, href: '/' }} columns="home-favourites" />
     </section>

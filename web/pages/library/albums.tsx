@@ -3,6 +3,7 @@ import type { AlbumJson } from '../../../lib/api/library.ts';
 import { EmptyList } from '../../components/empty-state.tsx';
 import { artistPage, lists as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
+import { useRememberedChoice } from '../../state/library/remembered-choice.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { BooksOr } from '../../widgets/library/book-shelf.tsx';
 import { UploadLink } from '../../widgets/library/upload-link.tsx';
@@ -14,10 +15,10 @@ import { noResultsAdvice } from '../../widgets/scans/scan-notice.tsx';
 
 const ORDERS = ['newest', 'artist', 'name', 'year', 'played'] as const;
 
-const withYear = ({ year, artist }: AlbumJson): string =>
+export const withYear = ({ year, artist }: AlbumJson): string =>
   `${year || artistPage.noYear} · ${artist || common.unknownArtist}`;
 
-const NoAlbums = ({ q, only, order }: Choice) => {
+const NoAlbums = ({ q, only, order }: Choice & { readonly order: string }) => {
   if (q) return <NoMatches text={q} advice={noResultsAdvice(words.noneWithMore)} />;
   if (only === 'loved') return <EmptyList title={words.noLovedAlbums} text={words.noLovedMore} />;
   if (order === 'played') return <EmptyList title={words.nonePlayed} text={words.nonePlayedMore} />;
@@ -31,11 +32,14 @@ const NoAlbums = ({ q, only, order }: Choice) => {
 };
 
 export function Albums() {
-  const [{ order = 'newest', ...choice }, choose] = useChoice();
-  const query = { q: choice.q, order, books: 'without' } as const;
-  const chosen = useChosen('GET /api/albums', query, ({ albums }) => albums, choice.only);
+  const [choice] = useChoice();
   const listsDownloads = useListsDownloads();
   const orders = ORDERS.filter((one) => one !== 'played' || !listsDownloads);
+  // Only links lead to the random order.
+  const [order, chooseOrder] = useRememberedChoice('order', [...orders, 'random']);
+  const query = { q: choice.q, order, books: 'without' } as const;
+  const chosen = useChosen('GET /api/albums', query, ({ albums }) => albums, choice.only);
+
   return (
     <ListPage
       {...chosen}
@@ -45,7 +49,7 @@ export function Albums() {
       tile={(album) => <AlbumTile album={album} detail={order === 'year' ? withYear(album) : undefined} />}
       action={<UploadLink />}
       nothing={<NoAlbums {...choice} order={order} />}
-      orders={orders.map((one) => sortOption(words.albumOrders[one], one === order, () => choose({ order: one })))}
+      orders={orders.map((one) => sortOption(words.albumOrders[one], one === order, () => chooseOrder(one)))}
     />
   );
 }

@@ -1,8 +1,8 @@
 // The artist page.
 import { useSignal } from '@preact/signals';
-import { useRef } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { useRoute } from 'preact-iso';
-import type { AlbumJson, ArtistJson, ArtistPageJson, TrackJson } from '../../../lib/api/library.ts';
+import type { AlbumJson, ArtistJson, TrackJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { isNotFound } from '../../api/client.ts';
@@ -28,7 +28,8 @@ import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { AlbumLink } from '../../widgets/song-list/links.tsx';
 import { profile } from '../../api/session.ts';
-import { Cover } from '../../components/cover.tsx';
+import { ArtistPicture, coverOf } from './artist-tile.tsx';
+import { isSingleOrEp } from './releases.ts';
 import { coverColor } from '../../widgets/library/cover-color.ts';
 import { headingClass } from '../../components/names.ts';
 
@@ -41,15 +42,17 @@ function Actions({
   artist,
   songs,
   source,
+  isFiltered,
 }: {
   readonly artist: ArtistJson;
   readonly songs: readonly SongJson[];
   readonly source: Source;
+  readonly isFiltered: boolean;
 }) {
   const play = (isShuffled: boolean): void => playSongs(withoutHidden(songs), { source, isShuffled });
   return (
     <div class="line wrap actions">
-      <PlayButtons source={source} disabled={songs.length === 0} play={play} />
+      <PlayButtons source={source} isFiltered={isFiltered} disabled={songs.length === 0} play={play} />
       <RadioButton from={[artist.id]} name={artist.name} />
       <LikeButton kind="artists" id={artist.id} label={words.love} />
     </div>
@@ -62,7 +65,13 @@ function detailOf(album: AlbumJson, { id }: ArtistJson): string {
   return others.length > 0 ? words.with(others.join(', ')) : extentOf(album);
 }
 
-function ByYear({ artist, albums, title }: ArtistPageJson & { readonly title: string }) {
+interface ByYearProps {
+  readonly artist: ArtistJson;
+  readonly albums: readonly AlbumJson[];
+  readonly title: string;
+}
+
+function ByYear({ artist, albums, title }: ByYearProps) {
   const list = useRef<HTMLOListElement>(null);
   useRowKeys(list, true);
   return (
@@ -80,25 +89,26 @@ function ByYear({ artist, albums, title }: ArtistPageJson & { readonly title: st
   );
 }
 
-function Songs({ songs, source }: { readonly songs: readonly TrackJson[]; readonly source: Source }) {
-  const isLovedOnly = useSignal(false);
+interface SongsProps {
+  /** The songs that pass the filter. */
+  readonly wanted: readonly TrackJson[];
+  readonly likedCount: number;
+  readonly isLikedOnly: boolean;
+  readonly onFilter: () => void;
+  readonly source: Source;
+}
+
+function Songs({ wanted, likedCount, isLikedOnly, onFilter, source }: SongsProps) {
   const areAll = useSignal(false);
-  const loved = songs.filter((song) => isLiked(recordingOf(song)));
-  const wanted = isLovedOnly.value && loved.length > 0 ? loved : songs;
   const shown = areAll.value ? wanted : wanted.slice(0, FIRST_SONGS);
   return (
     <section>
       <div class="line heading-line">
         <h2>{common.songsPage}</h2>
-        {loved.length > 0 && (
-          <button
-            type="button"
-            class="chip push"
-            aria-pressed={isLovedOnly.value}
-            onClick={() => (isLovedOnly.value = !isLovedOnly.value)}
-          >
+        {likedCount > 0 && (
+          <button type="button" class="chip push" aria-pressed={isLikedOnly} onClick={onFilter}>
             <Icon name="heart" />
-            {words.loved(loved.length)}
+            {words.loved(likedCount)}
           </button>
         )}
       </div>
@@ -143,6 +153,8 @@ export function Artist() {
   ]).value;
   const topQuery = { params: { id }, query: { limit: TOP_SONGS, profile: profile.value } };
   const topSongs = useQuery('GET /api/artists/:id/top', topQuery, ['catalog', 'members']).value;
+  const [filteredId, setFilteredId] = useState<string>();
+
   if (error !== undefined && (page === undefined || isNotFound(error)))
     return (
       <NotFound error={error} title={words.gone} text={words.goneMore} href="/artists" others={words.allArtists} />
@@ -156,10 +168,17 @@ export function Artist() {
   const songs = isAuthor ? [] : all;
   const top = isAuthor ? [] : (topSongs.value ?? []);
   const queue = topFirst(top, songs);
+
+  const liked = songs.filter((song) => isLiked(recordingOf(song)));
+  const isLikedOnly = filteredId === id && liked.length > 0;
+  const playable = tracks && (topSongs.value || topSongs.error) ? queue : [];
+
+  const singles = albums.filter((album) => isSingleOrEp(album) && onlyBooks([album]).length === 0);
+  const longer = albums.filter((album) => !singles.includes(album));
   return (
     <>
-      <section class="artist-head" style={{ '--light': coverColor(artist.cover, artist.name) }}>
-        <Cover id={artist.cover} name={artist.name} />
+      <section class="artist-head" style={{ '--light': coverColor(coverOf(artist), artist.name) }}>
+        <ArtistPicture artist={artist} />
         <div>
           <h1 class={headingClass(artist.name)} dir="auto">
             {artist.name}
@@ -171,7 +190,7 @@ export function Artist() {
             <LikeButton kind="artists" id={artist.id} label={words.love} />
           </div>
         ) : (
-          <Actions artist={artist} songs={tracks && (topSongs.value || topSongs.error) ? queue : []} source={source} />
+          <Actions artist={artist} songs={isLikedOnly ? liked : playable} isFiltered={isLikedOnly} source={source} />
         )}
       </section>
       {top.length > 0 && (
@@ -180,10 +199,22 @@ export function Artist() {
           <SongList songs={top} queue={queue} source={source} detail={(song) => <AlbumLink song={song} />} />
         </section>
       )}
-      {albums.length > 0 && <ByYear {...page} title={isAuthor ? common.booksPage : common.albumsPage} />}
-      {songs.length > 0 && <Songs key={id} songs={songs} source={source} />}
-      {songs[0] !== undefined && <SimilarArtists artist={artist} song={songs[0].id} />}
+      {longer.length > 0 && (
+        <ByYear artist={artist} albums={longer} title={isAuthor ? common.booksPage : common.albumsPage} />
+      )}
+      {singles.length > 0 && <ByYear artist={artist} albums={singles} title={words.singles} />}
       {appearsOn.length > 0 && <AppearsOn albums={appearsOn} />}
+      {songs.length > 0 && (
+        <Songs
+          key={id}
+          wanted={isLikedOnly ? liked : songs}
+          likedCount={liked.length}
+          isLikedOnly={isLikedOnly}
+          onFilter={() => setFilteredId(isLikedOnly ? undefined : id)}
+          source={source}
+        />
+      )}
+      {songs[0] !== undefined && <SimilarArtists artist={artist} song={songs[0].id} />}
     </>
   );
 }

@@ -1,13 +1,17 @@
 // The list of artists.
 import { EmptyList } from '../../components/empty-state.tsx';
 import { lists as words } from '../../locales/later-texts.ts';
-import { common } from '../../locales/texts.ts';
+import { common, songs } from '../../locales/texts.ts';
+import { useRememberedChoice } from '../../state/library/remembered-choice.ts';
+import { sortOption } from '../../widgets/library/filters.ts';
 import { BooksOr } from '../../widgets/library/book-shelf.tsx';
 import { ArtistTile } from './artist-tile.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
 import { noResultsAdvice } from '../../widgets/scans/scan-notice.tsx';
+
+const SHOWN = ['albumArtists', 'all'] as const;
 
 const NoArtists = ({ q, only }: Choice) => {
   if (q) return <NoMatches text={q} advice={noResultsAdvice(words.noneWithMore)} />;
@@ -21,7 +25,11 @@ const NoArtists = ({ q, only }: Choice) => {
 
 export function Artists() {
   const [{ q, only }] = useChoice();
-  const chosen = useChosen('GET /api/artists', { q, books: 'without' }, ({ artists }) => artists, only);
+  const [shown, show] = useRememberedChoice('show', SHOWN);
+  // Somebody who types a name or has liked an artist wants them, even if they are only a guest.
+  const albumArtists = (shown === 'albumArtists' && !q && !only) || undefined;
+  const chosen = useChosen('GET /api/artists', { q, albumArtists, books: 'without' }, ({ artists }) => artists, only);
+
   return (
     <ListPage
       {...chosen}
@@ -31,6 +39,10 @@ export function Artists() {
       arePeople
       tile={(artist) => <ArtistTile artist={artist} />}
       nothing={<NoArtists q={q} only={only} />}
+      orders={SHOWN.map((one) => ({
+        ...sortOption(words.artists[one], one === shown, () => show(one)),
+        group: songs.show,
+      }))}
     />
   );
 }

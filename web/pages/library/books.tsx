@@ -6,6 +6,7 @@ import { NoMatches } from '../../components/no-matches.tsx';
 import { books as words, lists } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { onlyBooks } from '../../state/library/book-progress.ts';
+import { useRememberedChoice } from '../../state/library/remembered-choice.ts';
 import { BookTile } from '../../widgets/library/book-shelf.tsx';
 import { sortOption } from '../../widgets/library/filters.ts';
 import { noResultsAdvice } from '../../widgets/scans/scan-notice.tsx';
@@ -20,7 +21,8 @@ function NoBooks({ q, only }: Choice): VNode {
 }
 
 export function Books(): VNode {
-  const [{ order = 'newest', q, only }, choose] = useChoice();
+  const [{ q, only }] = useChoice();
+  const [order, chooseOrder] = useRememberedChoice('order', ORDERS);
   const query = { q, order, books: 'only', progressOf: profile.value } as const;
   const chosen = useChosen('GET /api/albums', query, ({ albums }) => onlyBooks(albums), only);
   const nameOf = (one: (typeof ORDERS)[number]): string => (one === 'artist' ? words.byAuthor : lists.albumOrders[one]);
@@ -33,7 +35,7 @@ export function Books(): VNode {
       filter={words.filter}
       tile={(book) => <BookTile book={book} />}
       nothing={<NoBooks q={q} only={only} />}
-      orders={ORDERS.map((one) => sortOption(nameOf(one), one === order, () => choose({ order: one })))}
+      orders={ORDERS.map((one) => sortOption(nameOf(one), one === order, () => chooseOrder(one)))}
     />
   );
 }

@@ -1,6 +1,7 @@
-// The sort order and filters of a long list. They are kept in the URL, so that Back restores them.
+// The filters of a long list. They are kept in the URL, so that Back restores them.
 import { useLocation } from 'preact-iso';
 import type { Input, Output } from '../../../lib/api/request.ts';
+import type { LetterOffset } from '../../../lib/music/letters.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { api, askDownloads, type QueryOf, type RequestOptions, urlOf } from '../../api/client.ts';
 import { allOf, type Items } from '../../components/lists/long-tiles.tsx';
@@ -16,7 +17,6 @@ import { chosenComputer } from '../../state/library/computer-filter.ts';
 export interface Choice {
   /** Words that names have to contain. */
   readonly q?: string | undefined;
-  readonly order?: QueryOf<'GET /api/albums'>['order'];
   /** 'loved', or nothing for all. */
   readonly only?: string | undefined;
 }
@@ -26,14 +26,16 @@ export function useChoice(): readonly [Choice, (change: Choice) => void] {
   const { path, query, route } = useLocation();
   const choice = query as Choice;
   const choose = (change: Choice): void => {
-    const { q, order, only } = { ...choice, ...change };
-    route(withQuery(path, { ...query, q: q || undefined, order, only }), true);
+    const { q, only } = { ...choice, ...change };
+    route(withQuery(path, { ...query, q: q || undefined, only }), true);
   };
   return [choice, choose];
 }
 
 export interface Chosen<T> {
   readonly items: Items<T>;
+  /** Absent unless the list is in alphabetical order. */
+  readonly letters?: readonly LetterOffset[] | undefined;
   /** Why nothing came. */
   readonly error?: Error | undefined;
 }
@@ -41,6 +43,21 @@ export interface Chosen<T> {
 /** The most that one response holds. */
 const ALL = 10_000;
 const WAITING: Items<never> = { total: { value: 0 }, isWaiting: true, at: () => undefined, want: () => undefined };
+
+/** Keeps the liked items, and moves each letter to the first of them. */
+function onlyLiked<T extends { readonly id: string }>(
+  all: readonly T[],
+  letters: readonly LetterOffset[] = [],
+): Chosen<T> {
+  const liked = all.flatMap(({ id }, offset) => (isLiked(id) ? offset : []));
+  return {
+    items: allOf(all.filter(({ id }) => isLiked(id))),
+    letters: letters.flatMap(({ letter, offset }, i) => {
+      const first = liked.findIndex((at) => at >= offset && at < (letters[i + 1]?.offset ?? Infinity));
+      return first < 0 ? [] : { letter, offset: first };
+    }),
+  };
+}
 
 /** The sorted and filtered albums or artists. The API can't filter by likes, so the page does.
  *  Books also come in one response, because their order follows the listener's progress.
@@ -53,7 +70,7 @@ export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T
 ): Chosen<T> {
   const isLovedOnly = only === 'loved';
   // Both routes support paging, but the compiler can't see that while the route is generic.
-  const inputOf = (page?: Pick<QueryOf<'GET /api/albums' | 'GET /api/artists'>, 'limit' | 'offset'>) =>
+  const inputOf = (page?: Pick<QueryOf<'GET /api/albums' | 'GET /api/artists'>, 'limit' | 'offset' | 'letters'>) =>
     ({
       query: { ...query, respell: query.q ? true : undefined, computer: chosenComputer.value, ...page },
     }) as Input<Name> & RequestOptions;
@@ -63,21 +80,28 @@ export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T
     const answer = await api(name, inputOf({ offset, limit }));
     return { total: answer.total, items: itemsOf(answer) };
   });
+
+  // Release 0.8 refuses `letters`, so lists that have none don't ask.
+  const hasLetters =
+    !areBooks && !query.q && (!('order' in query) || query.order === 'name' || query.order === 'artist');
   const isWhole = isLovedOnly || areBooks;
   const topics: Topic[] = areBooks ? ['catalog', 'ownBookmarks', 'ownFinished'] : ['catalog'];
-  const { value, error } = useQuery(name, isWhole ? inputOf({ limit: ALL }) : null, topics).value;
-  const downloads = useDownloadedOnly() ? downloaded.value : undefined;
-  const [stored, setStored] = useState<readonly T[]>();
-  useEffect(() => {
-    if (downloads)
-      askDownloads(name, inputOf({ limit: ALL })).then(
-        (answer) => setStored(answer ? itemsOf(answer) : []),
-        console.warn,
-      );
-  }, [downloads, urlOf(name, inputOf())]);
+  const wholeInput = inputOf({ limit: ALL, letters: hasLetters || undefined });
+  const lettersInput = hasLetters ? inputOf({ limit: 1, letters: true }) : null;
+  const { value, error } = useQuery(name, isWhole ? wholeInput : lettersInput, topics).value;
 
-  const wanted = (all: readonly T[]): Items<T> => allOf(all.filter(({ id }) => !isLovedOnly || isLiked(id)));
-  if (downloads) return { items: stored ? wanted(stored) : WAITING };
-  if (!isWhole) return { items: pages, error: pages.isWaiting ? pages.error.value : undefined };
-  return value === undefined ? { items: WAITING, error } : { items: wanted(itemsOf(value)) };
+  const downloads = useDownloadedOnly() ? downloaded.value : undefined;
+  const [stored, setStored] = useState<Output<Name> | null>();
+  useEffect(() => {
+    if (downloads) askDownloads(name, wholeInput).then((answer) => setStored(answer ?? null), console.warn);
+  }, [downloads, urlOf(name, wholeInput)]);
+
+  const wanted = (answer: Output<Name>): Chosen<T> =>
+    isLovedOnly
+      ? onlyLiked(itemsOf(answer), answer.letters)
+      : { items: allOf(itemsOf(answer)), letters: answer.letters };
+  if (downloads) return stored ? wanted(stored) : { items: stored === null ? allOf([]) : WAITING };
+  if (!isWhole)
+    return { items: pages, letters: value?.letters, error: pages.isWaiting ? pages.error.value : undefined };
+  return value === undefined ? { items: WAITING, error } : wanted(value);
 }

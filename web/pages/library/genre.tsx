@@ -1,8 +1,8 @@
 // The genre page, with its decades, albums and related genres.
-import { useSignal } from '@preact/signals';
-import { useRoute } from 'preact-iso';
+import { useLocation, useRoute } from 'preact-iso';
 import { headingClass } from '../../components/names.ts';
 import type { AlbumJson, GenreJson } from '../../../lib/api/library.ts';
+import { decadeOf } from '../../../lib/music/browsing.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { api, isNotFound } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
@@ -11,18 +11,19 @@ import { lacksComputer } from '../../components/needs-computer.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { hideItem } from '../../widgets/library/hide-item.ts';
 import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
-import { hueOf } from '../../components/hue.ts';
+import { withQuery } from '../../components/navigate.ts';
+import { shuffleAlbums } from '../../state/library/decades.ts';
 import { allOf, LongTiles } from '../../components/lists/long-tiles.tsx';
 import { NotFound } from '../../components/empty-state.tsx';
 import { playWhenLoaded } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
-import { genrePages as words } from '../../locales/later-texts.ts';
+import { genrePages as words, search } from '../../locales/later-texts.ts';
 import { common, songMenu } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButton } from '../../widgets/library/play-button.tsx';
-import '../../widgets/library/shelf.css';
+import './genre.css';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 
 /** The most albums that one answer holds. */
@@ -44,50 +45,31 @@ function play({ id, songs }: GenreJson, source: Source): Promise<void> {
   return playWhenLoaded(coming.then((tracks) => ({ songs: withoutHidden(tracks.songs), source, isShuffled: true })));
 }
 
-const decadeOf = ({ year }: AlbumJson): number => Math.floor(year / 10) * 10;
+/** The address of a genre's page. The decade is part of it, so that Back and the player's link return to it. */
+const hrefOf = (id: string, decade: number | undefined): string =>
+  withQuery(`/genres/${id}`, { decade: decade?.toString() });
 
-interface YearsProps {
-  readonly name: string;
-  readonly albums: readonly AlbumJson[];
+interface DecadesProps {
+  readonly decades: readonly number[];
   readonly chosen: number | undefined;
   readonly onChoose: (decade: number | undefined) => void;
 }
 
-/** A piece of shelf for each decade. */
-function Years({ name, albums, chosen, onChoose }: YearsProps) {
-  const decades = new Map<number, number>();
-  for (const album of albums) if (album.year > 0) decades.set(decadeOf(album), (decades.get(decadeOf(album)) ?? 0) + 1);
-  if (decades.size < 2) return null;
-  return (
-    <section>
-      <div class="heading">
-        <h2>{words.years}</h2>
-        <span class="soft small">{words.yearsMore}</span>
-      </div>
-      <div class="shelf-years" style={{ '--hue': hueOf(name) }}>
-        {[...decades]
-          .sort(([a], [b]) => a - b)
-          .map(([decade, count]) => (
-            <button
-              key={decade}
-              type="button"
-              class={`shelf ${chosen === undefined ? '' : 'left-out'}`}
-              aria-pressed={chosen === decade}
-              style={{ '--share': count }}
-              onClick={() => onChoose(chosen === decade ? undefined : decade)}
-            >
-              <span class="spines" />
-              <b>{words.decade(decade)}</b>
-              <span class="soft small number" aria-hidden="true">
-                {number(count)}
-              </span>
-              <span class="unseen">{common.albums(count)}</span>
-            </button>
-          ))}
-      </div>
-    </section>
-  );
-}
+const Decades = ({ decades, chosen, onChoose }: DecadesProps) => (
+  <div class="line wrap genre-chips" role="group" aria-label={words.years}>
+    {[undefined, ...decades].map((decade) => (
+      <button
+        key={decade}
+        type="button"
+        class="chip"
+        aria-pressed={chosen === decade}
+        onClick={() => onChoose(chosen === decade ? undefined : decade)}
+      >
+        {decade ? words.decade(decade) : search.all}
+      </button>
+    ))}
+  </div>
+);
 
 /** Genres that share most albums with this one. */
 function NextToIt({ name, albums }: { readonly name: string; readonly albums: readonly AlbumJson[] }) {
@@ -103,7 +85,7 @@ function NextToIt({ name, albums }: { readonly name: string; readonly albums: re
   return (
     <section>
       <h2>{words.next}</h2>
-      <div class="line wrap genre-names">
+      <div class="line wrap genre-chips">
         {near.map((genre) => (
           <a key={genre.id} class="chip" href={`/genres/${genre.id}`} dir="auto">
             {genre.name}
@@ -126,34 +108,17 @@ function LooseSongs({ genre, source }: { readonly genre: GenreJson; readonly sou
   );
 }
 
-function Music({
-  genre,
-  albums,
-  source,
-}: {
-  readonly genre: GenreJson;
-  readonly albums: readonly AlbumJson[];
-  readonly source: Source;
-}) {
-  const decade = useSignal<number | undefined>(undefined);
-  if (albums.length === 0) return <LooseSongs genre={genre} source={source} />;
-  const shown = decade.value === undefined ? albums : albums.filter((album) => decadeOf(album) === decade.value);
-  return (
-    <>
-      <Years name={genre.name} albums={albums} chosen={decade.value} onChoose={(chosen) => (decade.value = chosen)} />
-      <NextToIt name={genre.name} albums={albums} />
-      <section>
-        <div class="heading">
-          <h2>{common.albumsPage}</h2>
-          <span class="soft small number" role="status">
-            {number(shown.length)}
-          </span>
-        </div>
-        <LongTiles items={allOf(shown)} label={common.albumsPage} tile={(album) => <AlbumTile album={album} />} />
-      </section>
-    </>
-  );
-}
+const Albums = ({ albums }: { readonly albums: readonly AlbumJson[] }) => (
+  <section>
+    <div class="heading">
+      <h2>{common.albumsPage}</h2>
+      <span class="soft small number" role="status">
+        {number(albums.length)}
+      </span>
+    </div>
+    <LongTiles items={allOf(albums)} label={common.albumsPage} tile={(album) => <AlbumTile album={album} />} />
+  </section>
+);
 
 const Waiting = () => (
   <section aria-busy="true">
@@ -168,12 +133,17 @@ const Waiting = () => (
 
 export function Genre() {
   const { id = '' } = useRoute().params;
+  const { query, route } = useLocation();
   const { value: page, error } = useQuery('GET /api/genres/:id', { params: { id }, query: { limit: ALL } }).value;
   if (error !== undefined && (page === undefined || isNotFound(error)))
     return <NotFound error={error} title={words.gone} text={words.goneMore} href="/genres" others={words.allGenres} />;
   if (page === undefined) return <Waiting />;
+
   const { genre, albums, total } = page;
-  const source = { name: genre.name, href: `/genres/${id}` };
+  const decades = [...new Set(albums.map(({ year }) => decadeOf(year)))].filter(Boolean).sort((a, b) => a - b);
+  const decade = decades.find((one) => String(one) === query['decade']);
+  const shown = decade ? albums.filter(({ year }) => decadeOf(year) === decade) : albums;
+  const source = { name: decade ? `${genre.name} · ${words.decade(decade)}` : genre.name, href: hrefOf(id, decade) };
   return (
     <>
       <section>
@@ -181,7 +151,10 @@ export function Genre() {
           {genre.name}
         </h1>
         <div class="line wrap actions">
-          <PlayButton source={source} play={() => play(genre, source)} />
+          <PlayButton
+            source={source}
+            play={() => (decade ? shuffleAlbums(shown, source, genre.name) : play(genre, source))}
+          />
           <RadioButton from={[id]} name={genre.name} />
           {!isGuest.value && (
             <IconButton
@@ -192,10 +165,14 @@ export function Genre() {
               onClick={(event) => openMenu(event, genre.name, [hideItem('genre', id)])}
             />
           )}
-          <span class="soft">{words.has(genre.songs, total)}</span>
+          <span class="soft">{decade ? common.albums(shown.length) : words.has(genre.songs, total)}</span>
         </div>
+        {decades.length > 1 && (
+          <Decades decades={decades} chosen={decade} onChoose={(one) => route(hrefOf(id, one), true)} />
+        )}
       </section>
-      <Music key={id} genre={genre} albums={albums} source={source} />
+      {albums.length > 0 ? <Albums key={id} albums={shown} /> : <LooseSongs genre={genre} source={source} />}
+      <NextToIt name={genre.name} albums={albums} />
     </>
   );
 }

@@ -6,6 +6,7 @@ import { lists as words } from '../../locales/later-texts.ts';
 import { number } from '../../locales/format.ts';
 import { type Chosen, useChoice } from './choice.ts';
 import { LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
+import { LetterRail } from '../../widgets/library/letter-rail.tsx';
 import { signal } from '@preact/signals';
 import { store, stored } from '../../api/stored.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
@@ -40,6 +41,7 @@ export function ListPage<T>({
   heading,
   filter,
   items,
+  letters,
   error,
   arePeople = false,
   tile,
@@ -78,6 +80,7 @@ export function ListPage<T>({
       ) : (
         <div class={isList.value ? 'as-list' : undefined}>
           <LongTiles items={items} label={heading} arePeople={arePeople} tile={tile} />
+          <LetterRail letters={letters} total={total.value} />
         </div>
       )}
     </>

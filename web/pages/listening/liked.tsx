@@ -5,6 +5,7 @@ import { EmptyList, LoadError } from '../../components/empty-state.tsx';
 import { liked as words, playlists, wishlist } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { withoutHidden } from '../../state/library/marks.ts';
+import { useRememberedChoice } from '../../state/library/remembered-choice.ts';
 import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { playSongs } from '../../state/player/player.ts';
@@ -25,7 +26,7 @@ export function Liked() {
   const { value, error } = useLikedSongs();
   const waiting = useWishlist({ limit: 1 }).value?.likes ?? 0;
   const [filter, setFilter] = useState('');
-  const [sort, setSort] = useState<PlaylistSort>('added');
+  const [sort, setSort] = useRememberedChoice('order', ['added', ...(Object.keys(playlists.sorts) as PlaylistSort[])]);
   const shown = useMemo(() => viewOfLiked(value?.songs ?? [], filter, sort), [value, filter, sort]);
   if (value === undefined) return error === undefined ? <Waiting /> : <LoadError error={error} />;
   const { songs, missing } = value;
@@ -49,6 +50,7 @@ export function Liked() {
           <div class="line wrap actions">
             <PlayButtons
               source={source}
+              isFiltered={filter !== ''}
               disabled={shown.length === 0}
               play={(isShuffled) => playSongs(withoutHidden(shown), { source, isShuffled })}
             />

@@ -152,6 +152,7 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
         <div class="line wrap actions">
           <PlayButtons
             source={sourceOf(about)}
+            isFiltered={view?.q !== undefined}
             disabled={(about.matching ?? songs) === 0}
             play={(isShuffled) => playPlaylist(about, { isShuffled })}
           />

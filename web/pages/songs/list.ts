@@ -1,8 +1,11 @@
 // The long list of songs: its order and its filters.
 import { computed, signal } from '@preact/signals';
+import { useEffect, useState } from 'preact/hooks';
+import type { LetterOffset } from '../../../lib/music/letters.ts';
 import type { SongListJson } from '../../../lib/api/song-list.ts';
 import { api, askDownloads, type QueryOf } from '../../api/client.ts';
-import { ownerChanges } from '../../api/offline.ts';
+import { downloaded, ownerChanges } from '../../api/offline.ts';
+import { useQuery } from '../../api/use-query.ts';
 import { profile } from '../../api/session.ts';
 import { Pages } from '../../components/lists/pages.ts';
 import { chosenComputer } from '../../state/library/computer-filter.ts';
@@ -13,10 +16,13 @@ export type Only = NonNullable<SongsQuery['only']>;
 export type ListedSong = SongListJson['songs'][number];
 
 export const words = signal('');
-export const order = signal<{ readonly by: Order; readonly isDescending: boolean }>({
-  by: 'title',
-  isDescending: false,
-});
+/** An order as the address names it: `-added` is descending. */
+export type Sorting = Order | `-${Order}`;
+export const sorting = signal<Sorting>('title');
+export const order = computed(() => ({
+  by: sorting.value.replace('-', '') as Order,
+  isDescending: sorting.value[0] === '-',
+}));
 export const only = signal<Only | null>(null);
 export const isDownloadedOnly = signal(false);
 /** The list also shows all results of a search, which covers every computer. */
@@ -63,10 +69,25 @@ export function refreshSongs(): void {
   pages.peek().refresh();
 }
 
-/** Orders by a column, or turns the order round. Plays and days begin with the most and the latest. */
-export function orderBy(by: Order): void {
-  const isFirstDescending = by === 'plays' || by === 'added';
-  order.value = { by, isDescending: by === order.value.by ? !order.value.isDescending : isFirstDescending };
+/** A press on the current column reverses the order. Plays and days begin with the most and the latest. */
+export function sortingAfter(by: Order): Sorting {
+  const isDescending = by === order.value.by ? !order.value.isDescending : by === 'plays' || by === 'added';
+  return isDescending ? `-${by}` : by;
+}
+
+const ALPHABETICAL = ['title', 'artist', 'album'] as const;
+
+export function useLetters(): readonly LetterOffset[] | undefined {
+  const by = ALPHABETICAL.find((one) => one === order.value.by);
+  const input = by ? { query: { ...query.value, order: by } } : null;
+  const isLocal = isDownloadedOnly.value;
+  const { value } = useQuery('GET /api/songs/letters', isLocal ? null : input).value;
+
+  const [stored, setStored] = useState<typeof value>();
+  useEffect(() => {
+    if (isLocal && input) askDownloads('GET /api/songs/letters', input).then(setStored, console.warn);
+  }, [isLocal, query.value, downloaded.value]);
+  return by && (isLocal ? stored : value)?.letters;
 }
 
 /** The ids of as many songs of the list as a queue should get at once. */

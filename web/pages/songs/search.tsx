@@ -1,16 +1,13 @@
 // The search page, which updates as the user types.
 import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
-import type { AlbumJson, ArtistJson } from '../../../lib/api/library.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
-import { RoundButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Highlighted } from '../../components/highlighted.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
-import { showError } from '../../components/toast.tsx';
-import { playAlbum } from '../../widgets/library/album-play.ts';
-import { playArtist } from '../../state/library/artist-play.ts';
+import { ArtistPicture } from '../library/artist-tile.tsx';
+import { Best, bestOf, type FoundDecade, useFoundDecade } from './best.tsx';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';
 import { SearchField } from '../../widgets/layout/search-field.tsx';
@@ -31,42 +28,6 @@ import { noResultsAdvice } from '../../widgets/scans/scan-notice.tsx';
 
 const WISHLIST_ROWS = 3;
 const SONGS = 8;
-
-/** The artist or album that somebody most likely means: one whose name begins with the words. */
-function bestOf(
-  { artists = [], albums = [] }: Found,
-  query: string,
-): { readonly artist: ArtistJson } | { readonly album: AlbumJson } | undefined {
-  const begins = ({ name }: { readonly name: string }): boolean => name.toLowerCase().startsWith(query.toLowerCase());
-  const artist = artists.find(begins);
-  const album = albums.find(begins);
-  if (artist !== undefined) return { artist };
-  return album === undefined ? undefined : { album };
-}
-
-const Best = ({ best, query }: { readonly best: NonNullable<ReturnType<typeof bestOf>>; readonly query: string }) => {
-  const isArtist = 'artist' in best;
-  const { id, name, cover } = isArtist ? best.artist : best.album;
-  const play = isArtist ? playArtist : playAlbum;
-  return (
-    <div class={`best ${isArtist ? 'best-artist' : ''}`}>
-      <a href={`/${isArtist ? 'artists' : 'albums'}/${id}`}>
-        <Cover id={cover} name={name} />
-        <span>
-          <span class="soft small">{isArtist ? words.artist : words.album}</span>
-          <b dir="auto">
-            <Highlighted text={name} words={query} />
-          </b>
-          <span class="soft" dir="auto">
-            {!isArtist && <PageMark href={`/albums/${id}`} />}
-            {isArtist ? common.songs(best.artist.songs) : best.album.artist}
-          </span>
-        </span>
-      </a>
-      <RoundButton aria-label={`${common.play}: ${name}`} onClick={() => void play({ id, name }).catch(showError)} />
-    </div>
-  );
-};
 
 /** Arrows go on from one list to the next, and up to the field. */
 function step(event: KeyboardEvent): void {
@@ -95,30 +56,32 @@ function fieldHere(): HTMLElement | null {
 interface ResultsProps {
   readonly found: Found;
   readonly lists: FoundLists;
+  readonly decade: FoundDecade;
   readonly query: string;
 }
 
-function Results({ found, lists, query }: ResultsProps) {
+function Results({ found, lists, decade, query }: ResultsProps) {
   const best = searchKind.value === 'all' ? bestOf(found, query) : undefined;
   const { songs, albums = [], artists = [], genres = [], total } = found;
   const source = { name: words.source, href: `/search?${new URLSearchParams({ q: query })}` };
-  const others = artists.filter(({ id }) => best === undefined || !('artist' in best) || best.artist.id !== id);
+  const others = artists.filter(({ id }) => best?.href !== `/artists/${id}`);
   const results = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // The words that stand in the field now may find something else.
-    if (!isFirstWanted.value || searched.peek().trim() !== query) return;
+    if (!isFirstWanted.value || searched.peek().trim() !== query || decade.isWaiting) return;
     isFirstWanted.value = false;
     const first = (selector: string) => results.current?.querySelector<HTMLElement>(selector);
     const play = first('.lamp, .song-play, .found-stations button') ?? first('a');
     play?.click();
     // Space would type in the field or press the button again. On a row or a link, it pauses.
     (play?.closest<HTMLElement>('.song') ?? play?.parentElement?.querySelector('a') ?? play)?.focus();
-  }, [found, isFirstWanted.value]);
+  }, [found, isFirstWanted.value, decade.isWaiting]);
   return (
     <div class="search-results" ref={results} onKeyDown={step} onClickCapture={() => rememberSearch(query)}>
-      {(best !== undefined || others.length > 0 || genres.length > 0) && (
+      {(decade.result || best || others.length > 0 || genres.length > 0) && (
         <section>
-          {best !== undefined && <Best best={best} query={query} />}
+          {decade.result && <Best {...decade.result} query={query} />}
+          {best && <Best {...best} query={query} />}
           {genres.length > 0 && (
             <>
               <h2>{common.genresPage}</h2>
@@ -138,12 +101,12 @@ function Results({ found, lists, query }: ResultsProps) {
             <>
               <h2>{common.artistsPage}</h2>
               <ul class="found-artists">
-                {others.map(({ id, name, cover }) => (
-                  <li key={id}>
-                    <a class="line" href={`/artists/${id}`}>
-                      <Cover id={cover} name={name} pixels={96} />
+                {others.map((artist) => (
+                  <li key={artist.id}>
+                    <a class="line" href={`/artists/${artist.id}`}>
+                      <ArtistPicture artist={artist} pixels={96} />
                       <b class="cut" dir="auto">
-                        <Highlighted text={name} words={query} />
+                        <Highlighted text={artist.name} words={query} />
                       </b>
                     </a>
                   </li>
@@ -204,6 +167,7 @@ export function Search() {
   else if (query === '' || error !== undefined) last.current = null;
   const { found: all, of = query } = last.current ?? {};
   const [found, lists] = useNarrowed(of, all, useFoundLists(of, all?.playlists));
+  const decade = useFoundDecade(searchKind.value === 'all' ? of : '');
   const { value: wanted, error: wishlistError } = useWishlist(of === '' ? null : { q: of, limit: WISHLIST_ROWS });
   const mayBeWanted = wanted ? Boolean(wanted.matching) : !wishlistError;
   const { url } = useLocation();
@@ -214,6 +178,7 @@ export function Search() {
   }, []);
   const isEmpty =
     found !== undefined &&
+    !decade.result &&
     [found.songs, found.albums, found.artists, found.genres, lists.lists, lists.stations].every(
       (group = []) => group.length === 0,
     );
@@ -230,13 +195,15 @@ export function Search() {
         </div>
       )}
       {found === undefined && error !== undefined && <LoadError error={error} />}
-      {query !== '' && isEmpty && !lists.isWaiting && !mayBeWanted && (
+      {query !== '' && isEmpty && !lists.isWaiting && !decade.isWaiting && !mayBeWanted && (
         <section role="status">
           <h2 dir="auto">{words.none(of)}</h2>
           <p class="soft">{isFromDownloads.value ? common.onlyDownloads : noResultsAdvice(words.noneMore)}</p>
         </section>
       )}
-      {query !== '' && found !== undefined && !isEmpty && <Results found={found} lists={lists} query={of} />}
+      {query !== '' && found !== undefined && !isEmpty && (
+        <Results found={found} lists={lists} decade={decade} query={of} />
+      )}
       {Boolean(wanted?.matching) && (
         <section class="wishlist found-wishlist">
           <div class="heading">

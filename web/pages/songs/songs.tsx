@@ -1,5 +1,5 @@
 // The table of all songs.
-import { useSignal, useSignalEffect } from '@preact/signals';
+import { useSignalEffect } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { shuffle } from '../../../lib/music/queue-edits.ts';
@@ -16,7 +16,8 @@ import { isLeftOutOfShuffle } from '../../state/player/hidden-songs.ts';
 import { playSongs, playWhenLoaded, type PlayRequest } from '../../state/player/player.ts';
 import { common, songs as words } from '../../locales/texts.ts';
 import { day, number } from '../../locales/format.ts';
-import { LetterRail } from './letters.tsx';
+import { useRememberedChoice } from '../../state/library/remembered-choice.ts';
+import { LetterRail } from '../../widgets/library/letter-rail.tsx';
 import {
   computer,
   isSearch,
@@ -26,7 +27,10 @@ import {
   only,
   type Order,
   order,
-  orderBy,
+  type Sorting,
+  sorting,
+  sortingAfter,
+  useLetters,
   pages,
   refreshSongs,
   idsFrom,
@@ -120,7 +124,11 @@ const ROWS: Omit<List<ListedSong>, 'items'> = {
   ),
 };
 
-const Head = () => (
+interface SortingProps {
+  readonly orderBy: (by: Order) => void;
+}
+
+const Head = ({ orderBy }: SortingProps) => (
   <div class="table-head" role="row">
     <span role="columnheader">
       <span class="unseen">{words.state}</span>
@@ -143,7 +151,7 @@ const Head = () => (
   </div>
 );
 
-function Bar({ total }: { readonly total: number }): VNode {
+function Bar({ total, orderBy }: SortingProps & { readonly total: number }): VNode {
   const typing = useRef<ReturnType<typeof setTimeout>>(undefined);
   const onInput = (text: string): void => {
     clearTimeout(typing.current);
@@ -180,8 +188,13 @@ function Bar({ total }: { readonly total: number }): VNode {
 }
 
 export function Songs() {
-  const top = useSignal(0);
-  const table = useRef<HTMLDivElement>(null);
+  const sortings = COLUMNS.flatMap(([by]): Sorting[] => [by, `-${by}`]);
+  const [chosen, choose] = useRememberedChoice('order', sortings);
+  // The order is set before the list is read, so that no songs are fetched in another one.
+  sorting.value = chosen;
+  const orderBy = (by: Order): void => choose(sortingAfter(by));
+  const letters = useLetters();
+
   const isPhone = isNarrow.value;
   const rowPixels = isPhone ? PHONE_ROW_PIXELS : ROW_PIXELS;
   const list = pages.value;
@@ -211,19 +224,14 @@ export function Songs() {
     }),
     [list],
   );
-  const jumpTo = (index: number): void => {
-    const place = table.current?.querySelector('.long-list')?.getBoundingClientRect().top ?? 0;
-    scrollTo({ top: scrollY + place + index * rowPixels - ROW_PIXELS });
-  };
   return (
     <>
-      <Bar total={total} />
-      <div class="song-table" ref={table}>
+      <Bar total={total} orderBy={orderBy} />
+      <div class="song-table">
         <SongGrid
           list={{ ...ROWS, items, ...(!isPhone && { numberOf: () => 0 }) }}
-          head={<Head />}
+          head={<Head orderBy={orderBy} />}
           rowPixels={rowPixels}
-          top={top}
         />
       </div>
       {list.isWaiting && list.error.value !== undefined && <LoadError error={list.error.value} />}
@@ -233,7 +241,7 @@ export function Songs() {
           <p>{noResultsAdvice(hasMusic() ? words.noneMore : words.noMusicMore)}</p>
         </section>
       )}
-      {!isFiltered && <LetterRail top={top} onJump={jumpTo} />}
+      <LetterRail letters={letters} total={total} />
     </>
   );
 }

@@ -1,14 +1,15 @@
 // The row above the page. It holds the library's chips or a phone's Back button, and the person's button.
 import type { VNode } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { IconButton } from '../../components/controls.tsx';
 import { goBack } from '../../components/navigate.ts';
-import { frame as words } from '../../locales/texts.ts';
+import { common, frame as words } from '../../locales/texts.ts';
 import { AccountButton } from '../profiles/account-button.tsx';
 import './header.css';
 import { Logo } from './logo.tsx';
 import {
+  ALL_DOWNLOADS,
   currentIf,
   hasChip,
   isLibraryPage,
@@ -17,6 +18,7 @@ import {
   rememberLibraryPage,
   WISHLIST,
 } from './places.ts';
+import { downloaded } from '../../api/offline.ts';
 import { isGuest } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { onlyBooks } from '../../state/library/book-progress.ts';
@@ -32,32 +34,20 @@ function LibraryChips({ path }: { readonly path: string }): VNode {
   const hasWishlist = path === WISHLIST || Boolean(wishlist?.total);
   const firstBook = useQuery('GET /api/albums', { query: { books: 'only', limit: 1 } }).value.value?.albums ?? [];
   const hasBooks = path === '/books' || onlyBooks(firstBook).length > 0;
-  const places = Object.entries(LIBRARY_CHIPS).filter(([place]) => place !== '/books' || hasBooks);
+  const hasDownloads = isDownloadedOnly || downloaded.value.pages.size > 0;
 
-  const chips = useRef<HTMLElement>(null);
-  // Six chips are wider than a phone.
-  useLayoutEffect(() => {
-    const current = chips.current?.querySelector<HTMLElement>('[aria-current]');
-    if (current) chips.current?.scrollTo({ left: current.offsetLeft + (current.offsetWidth - innerWidth) / 2 });
-  }, [path, hasWishlist, hasBooks]);
+  const chip = (place: string, name: string, query = ''): VNode => (
+    <a key={place} class="chip" href={place + query} aria-current={currentIf(path === place)}>
+      {name}
+    </a>
+  );
   return (
-    <nav class="shelves" aria-label={words.library} ref={chips}>
-      {places.map(([place, name]) => (
-        <a
-          key={place}
-          class="chip"
-          hidden={!hasChip(place)}
-          href={isDownloadedOnly && place !== '/stations' ? `${place}?downloaded=1` : place}
-          aria-current={currentIf(path === place)}
-        >
-          {name}
-        </a>
-      ))}
-      {hasWishlist && (
-        <a class="chip" href={WISHLIST} aria-current={currentIf(path === WISHLIST)}>
-          {words.wishlist}
-        </a>
-      )}
+    <nav class="shelves" aria-label={words.library}>
+      {Object.entries(LIBRARY_CHIPS)
+        .filter(([place]) => hasChip(place) && (place !== '/books' || hasBooks))
+        .map(([place, name]) => chip(place, name, isDownloadedOnly && place !== '/stations' ? '?downloaded=1' : ''))}
+      {hasWishlist && chip(WISHLIST, words.wishlist)}
+      {hasDownloads && chip(ALL_DOWNLOADS, common.downloadsPage)}
     </nav>
   );
 }

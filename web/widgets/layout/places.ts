@@ -14,7 +14,7 @@ export const LIBRARY_CHIPS: Readonly<Record<string, string>> = {
 };
 const LAST_LIBRARY_PAGE = 'library-page';
 
-/** The library with the Downloaded filter on and no chip selected. */
+/** Has a chip while something is downloaded. The other chips then lead to their lists with the Downloaded filter on. */
 export const ALL_DOWNLOADS = '/downloads';
 
 /** Has a chip only while something is on it, so the Library link never leads there. */

@@ -1,7 +1,7 @@
-// Links to genres, as a grid of coloured cards.
+// Links to genres, as a grid of cards with some of their covers.
 import type { VNode } from 'preact';
 import type { GenreJson } from '../../../lib/api/library.ts';
-import { hueOf } from '../../components/hue.ts';
+import { Cover } from '../../components/cover.tsx';
 import { common } from '../../locales/texts.ts';
 import './genre-cards.css';
 
@@ -16,12 +16,16 @@ export const GenreCards = ({ genres, limit }: GenreCardsProps): VNode => (
     {[...genres]
       .sort((a, b) => b.songs - a.songs)
       .slice(0, limit)
-      .map(({ id, name, songs }) => (
-        <a key={id} href={`/genres/${id}`} style={{ '--hue': hueOf(name) }}>
+      .map(({ id, name, songs, covers = [] }) => (
+        <a key={id} href={`/genres/${id}`}>
+          {covers.length === 0 && <Cover id={null} name={name} />}
+          {covers.map((cover) => (
+            <Cover key={cover} id={cover} name={name} />
+          ))}
           <b class="cut" dir="auto">
             {name}
           </b>
-          <span class="small">{common.songs(songs)}</span>
+          <span class="soft small">{common.songs(songs)}</span>
         </a>
       ))}
   </div>

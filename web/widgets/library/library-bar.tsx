@@ -1,7 +1,6 @@
 // The one row of controls of a library page: its title, search field, active filters, menu and buttons.
 import type { ComponentChildren, ComponentProps, VNode } from 'preact';
 import './library-bar.css';
-import { useLocation } from 'preact-iso';
 import { canOpenOffline, downloaded } from '../../api/offline.ts';
 import { Button } from '../../components/controls.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -9,7 +8,7 @@ import { FilterField } from '../../components/filter-field.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { type MenuItem, openMenu, usableItems } from '../../components/menu.tsx';
 import { downloads, lists as words } from '../../locales/later-texts.ts';
-import { ALL_DOWNLOADS, useDownloadedOnly } from '../layout/places.ts';
+import { useDownloadedOnly } from '../layout/places.ts';
 
 interface LibraryBarProps {
   readonly title: string;
@@ -39,7 +38,6 @@ function ActiveFilter({ text, act }: MenuItem): VNode {
 }
 
 export function LibraryBar({ title, amount, field, filters, options = [], children }: LibraryBarProps): VNode {
-  const { query } = useLocation();
   const needsWarning = useDownloadedOnly() && downloaded.value.songs.size > 0 && !canOpenOffline.value;
   const active = filters.filter(({ isChecked }) => isChecked);
   const items = usableItems([...filters, ...options]);
@@ -75,11 +73,6 @@ export function LibraryBar({ title, amount, field, filters, options = [], childr
       {needsWarning && (
         <p class="app-not-stored" role="alert">
           {downloads.appNotStored}
-        </p>
-      )}
-      {query['downloaded'] !== undefined && (
-        <p class="manage-downloads">
-          <a href={ALL_DOWNLOADS}>{downloads.manage}</a>
         </p>
       )}
     </div>

@@ -1,6 +1,7 @@
 // The albums, artists and genres of the downloaded songs. Each is worked out when a page first asks for it.
 import type { AlbumJson, ArtistJson, GenreJson } from '../../../../lib/api/library.ts';
 import type { SongJson } from '../../../../lib/api/songs.ts';
+import { GENRE_COVERS } from '../../../../lib/music/browsing.ts';
 import { mostUsed, tally } from '../../../../lib/music/most-used.ts';
 import { plainName, sortText, splitDisc } from '../../../../lib/music/names.ts';
 import { once } from '../../../../lib/once.ts';
@@ -27,6 +28,8 @@ function commonest(texts: readonly string[]): string {
 }
 
 const creditsOf = ({ artists = [], albumArtists = [] }: SongJson) => [...artists, ...albumArtists];
+
+const coversOf = (songs: readonly SongJson[]): string[] => [...new Set(songs.flatMap(({ cover }) => cover ?? []))];
 
 function albumFromTags(id: string, songs: readonly SongJson[]): AlbumJson {
   return {
@@ -126,15 +129,17 @@ export class StoredLibrary implements Downloaded {
     const name = commonest(credits.map((credit) => credit.name));
     const albums = this.albumsBy(id);
     const songs = this.#byArtist().get(id) ?? [];
-    const pictures = this.#pictures().get(id) ?? [];
+    const picture = commonest((this.#pictures().get(id) ?? []).map((one) => one.picture)) || undefined;
+    const cover = picture ?? albums.findLast((album) => album.cover)?.cover ?? null;
     return {
       id,
       name,
       albums: albums.length,
       songs: songs.length,
       otherSongs: songs.filter(({ albumId, artists }) => !albumId && artists?.[0]?.id === id).length,
-      cover:
-        commonest(pictures.map(({ picture }) => picture)) || (albums.findLast(({ cover }) => cover)?.cover ?? null),
+      cover,
+      picture,
+      songCover: cover ? undefined : coversOf(songs)[0],
       sort: sortText(name),
     };
   }
@@ -154,6 +159,7 @@ export class StoredLibrary implements Downloaded {
         name: byKey.get(key)?.name ?? songs[0]?.genre.find((name) => plainName(name) === key) ?? key,
         songs: songs.length,
         albums: new Set(songs.flatMap(({ albumId }) => albumId ?? [])).size,
+        covers: coversOf(songs).slice(0, GENRE_COVERS),
       })),
     );
   }

@@ -5,7 +5,7 @@ import type { SongJson } from '../../../../lib/api/songs.ts';
 import { mix } from '../../../../lib/mix.ts';
 import { compareSortTexts } from '../../../../lib/music/collation.ts';
 import { fold } from '../../../../lib/music/fold.ts';
-import { letterOf, LETTERS, NAMELESS } from '../../../../lib/music/letters.ts';
+import { letterOf, type LetterOffset, letterOffsets, LETTERS, NAMELESS } from '../../../../lib/music/letters.ts';
 import { NOT_IN_NAMES, sortText } from '../../../../lib/music/names.ts';
 import { releaseDayIn } from '../../../../lib/music/release-day.ts';
 import { discOf, positionOf } from '../../../../lib/music/song-position.ts';
@@ -45,6 +45,12 @@ export function sortedAlbums(albums: readonly AlbumJson[], order = 'artist', see
   if (order === 'newest') return sortedBy(albums, ({ addedAtMs }) => [-addedAtMs]);
   if (order === 'year') return sortedBy(albums, (album) => dateOf(album).map((part) => -part));
   return order === 'random' ? shuffled(albums, seed) : albums;
+}
+
+/** @returns undefined unless the order is alphabetical */
+export function albumLetters(albums: readonly AlbumJson[], order = 'artist'): LetterOffset[] | undefined {
+  if (order === 'artist') return letterOffsets(albums.map(({ artist }) => sortText(artist)));
+  return order === 'name' ? letterOffsets(albums.map(({ name, sortName }) => sortText(name, sortName))) : undefined;
 }
 
 const wordsOf = (text: string): string => fold(text).replace(NOT_IN_NAMES, ' ').trim().replace(/^the /, '') || text;

@@ -4,12 +4,14 @@ import type { RecentSourceJson } from '../../../../lib/api/plays.ts';
 import type { Input, JsonRoute, Output } from '../../../../lib/api/request.ts';
 import type { SongJson } from '../../../../lib/api/songs.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../../lib/limits.ts';
+import { decadeOf } from '../../../../lib/music/browsing.ts';
+import { letterOffsets } from '../../../../lib/music/letters.ts';
 import { splitDisc } from '../../../../lib/music/names.ts';
 import { hasOnlyBooks, isStoredBook, unfinishedFirst } from './books.ts';
 import { durationOf, type StoredLibrary } from './library.ts';
 import { likedSongs, type Listener } from './listener.ts';
 import { storedMix } from './mixes.ts';
-import { byYear, lettersOf, shuffled, sortedAlbums, sortedSongs } from './orders.ts';
+import { albumLetters, byYear, lettersOf, shuffled, sortedAlbums, sortedSongs } from './orders.ts';
 import { itemsInView, playlistOf, playlistsOf, withChanges } from './playlists.ts';
 import { foundSongs, named, songMatcher } from './search.ts';
 
@@ -65,11 +67,15 @@ const handlers: Handlers = {
   'GET /api/albums': async (call) => {
     const { library, query } = call;
     const all = query.genre ? library.albumsWith((await genreOf(call, query.genre))?.songs ?? []) : library.albums();
-    const wanted = all.filter(({ artists }) => !query.artist || artists.some(({ id }) => id === query.artist));
+    const wanted = all
+      .filter(({ artists }) => !query.artist || artists.some(({ id }) => id === query.artist))
+      .filter(({ year }) => !query.decade || decadeOf(year) === query.decade);
     const ofKind = wanted.filter(({ id }) => !query.books || isStoredBook(library, id) === (query.books === 'only'));
     const found = named(sortedAlbums(ofKind, query.order, query.seed), query.q);
     const albums = query.progressOf ? unfinishedFirst(library, found, await call.listener()) : found;
-    return { total: albums.length, albums: pageOf(albums, query) };
+
+    const letters = query.letters && !query.q && !query.progressOf ? albumLetters(albums, query.order) : undefined;
+    return { total: albums.length, albums: pageOf(albums, query), letters };
   },
   'GET /api/albums/:id': ({ library, id }) => {
     const album = library.album(id);
@@ -77,9 +83,13 @@ const handlers: Handlers = {
   },
 
   'GET /api/artists': ({ library, query }) => {
-    const wanted = library.artists().filter(({ id }) => !query.books || !hasOnlyBooks(library, id));
+    const wanted = library
+      .artists()
+      .filter(({ id }) => !query.books || !hasOnlyBooks(library, id))
+      .filter(({ albums, otherSongs }) => !query.albumArtists || albums || otherSongs);
     const artists = named(wanted, query.q);
-    return { total: artists.length, artists: pageOf(artists, query) };
+    const letters = query.letters && !query.q ? letterOffsets(artists.map(({ sort = '' }) => sort)) : undefined;
+    return { total: artists.length, artists: pageOf(artists, query), letters };
   },
   'GET /api/artists/:id': ({ library, id }) => {
     const artist = library.artist(id);
@@ -182,8 +192,11 @@ const ID = /\/([0-9a-f]{8,32}|(?:al|ar|ge)-[\w-]*)(?=\/|$)/;
 const LAST_PART = /\/([^/]+)$/;
 
 function parsed([key, value]: [string, string]): [string, unknown] {
-  if (['limit', 'offset', 'seed'].includes(key)) return [key, Number(value)];
-  return [key, ['descending', 'groups', 'inLibrary'].includes(key) ? value === 'true' : value];
+  if (['limit', 'offset', 'seed', 'decade'].includes(key)) return [key, Number(value)];
+  return [
+    key,
+    ['descending', 'groups', 'inLibrary', 'albumArtists', 'letters'].includes(key) ? value === 'true' : value,
+  ];
 }
 
 export const queryOf = (path: string): Record<string, unknown> =>

@@ -1,0 +1,40 @@
+// The page of a decade's albums, which a search leads to.
+import type { VNode } from 'preact';
+import { useRoute } from 'preact-iso';
+import { EmptyList, LoadError } from '../../components/empty-state.tsx';
+import { allOf, LongTiles } from '../../components/lists/long-tiles.tsx';
+import { genrePages as words, lists } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { shuffleAlbums, useDecadeAlbums } from '../../state/library/decades.ts';
+import { AlbumTile } from '../../widgets/library/album-tile.tsx';
+import { withYear } from './albums.tsx';
+import { PlayButton } from '../../widgets/library/play-button.tsx';
+
+export function Decade(): VNode {
+  const { id: year = '' } = useRoute().params;
+  const decade = /^[12]\d\d0$/.test(year) ? Number(year) : undefined;
+  const { value: albums, error } = useDecadeAlbums(decade);
+  if (!decade || albums?.length === 0) return <EmptyList title={lists.noAlbums} text={lists.noAlbumsMore} />;
+  if (!albums) return error ? <LoadError error={error} /> : <div aria-busy="true" />;
+
+  const source = { name: words.decade(decade), href: `/decades/${decade}` };
+  return (
+    <>
+      <section>
+        <h1 class="huge">{source.name}</h1>
+        <p class="soft">{common.albums(albums.length)}</p>
+        <div class="line wrap actions">
+          <PlayButton source={source} play={() => shuffleAlbums(albums, source)} />
+        </div>
+      </section>
+      <section>
+        <h2 class="unseen">{common.albumsPage}</h2>
+        <LongTiles
+          items={allOf(albums)}
+          label={common.albumsPage}
+          tile={(album) => <AlbumTile album={album} detail={withYear(album)} />}
+        />
+      </section>
+    </>
+  );
+}

@@ -1,0 +1,36 @@
+// Finds and plays the albums of a decade.
+import type { AlbumJson } from '../../../lib/api/library.ts';
+import { HTTP_PAGE_ALBUMS_MAX } from '../../../lib/limits.ts';
+import { decadeOf } from '../../../lib/music/browsing.ts';
+import { plainName } from '../../../lib/music/names.ts';
+import { shuffle } from '../../../lib/music/queue-edits.ts';
+import { api } from '../../api/client.ts';
+import { type QueryResult, useQuery } from '../../api/use-query.ts';
+import { playWhenLoaded } from '../player/player.ts';
+import type { Source } from '../player/queue.ts';
+import { onlyBooks } from './book-progress.ts';
+import { withoutHidden } from './marks.ts';
+
+/** Enough for a day of music. Each takes a request. */
+const SHUFFLED_ALBUMS = 40;
+
+export function useDecadeAlbums(decade: number | undefined): QueryResult<readonly AlbumJson[]> {
+  const query = { decade, order: 'year', books: 'without', limit: HTTP_PAGE_ALBUMS_MAX } as const;
+  const { value, error } = useQuery('GET /api/albums', decade ? { query } : null).value;
+  // Release 0.8 lists all albums and books.
+  const isWanted = (album: AlbumJson): boolean => decadeOf(album.year) === decade && onlyBooks([album]).length === 0;
+  return { value: value?.albums.filter(isWanted).reverse(), error };
+}
+
+/** @param genre the name of the only genre to play */
+export function shuffleAlbums(albums: readonly AlbumJson[], source: Source, genre?: string): Promise<void> {
+  const drawn = shuffle([...albums]).slice(0, SHUFFLED_ALBUMS);
+  const coming = Promise.all(drawn.map(({ id }) => api('GET /api/albums/:id', { params: { id } })));
+  return playWhenLoaded(
+    coming.then((pages) => {
+      const all = pages.flatMap(({ tracks }) => tracks);
+      const songs = genre ? all.filter((song) => song.genre.map(plainName).includes(plainName(genre))) : all;
+      return { songs: withoutHidden(songs), source, isShuffled: true };
+    }),
+  );
+}

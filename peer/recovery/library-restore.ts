@@ -11,7 +11,7 @@ import { NamedFolder } from './named-folder.ts';
 import { needsDiscFolder, type NumberedDisc, numberedPathOf, unorderedSongs } from './numbered-names.ts';
 import { shownName } from './outcome.ts';
 import { Problems } from './problems.ts';
-import { type FileResult, type RestoreFile, type RestoreSource, totalsOf } from './restore-job.ts';
+import { type CountedFile, type FileResult, type RestoreFile, type RestoreSource, totalsOf } from './restore-job.ts';
 import { type Plan, type PlannedFile, type Readers, type Source, sourceOf } from './restore-plan.ts';
 import { sidecarFactsOf, sidecarsBeside } from './sidecars.ts';
 import { type Contents, type Place, removePartial } from './target-folder.ts';
@@ -39,6 +39,8 @@ interface Task extends Place {
   readonly signal: AbortSignal;
 }
 
+export const counted = ({ audio, bytes }: PlannedFile): CountedFile => ({ song: audio, bytes, isSong: true });
+
 export class LibraryRestore implements RestoreSource {
   readonly summary: RestoreSource['summary'];
   readonly folders: readonly string[];
@@ -51,12 +53,12 @@ export class LibraryRestore implements RestoreSource {
   constructor(options: LibraryRestoreOptions, folders: readonly string[] = []) {
     this.#options = options;
     this.folders = folders;
-    this.summary = { to: options.to, shared: options.isShared, ...totalsOf(options.plan.files) };
+    this.summary = { to: options.to, shared: options.isShared, ...totalsOf(options.plan.files.map(counted)) };
   }
 
   async list(signal: AbortSignal): Promise<RestoreFile[][]> {
     const { files } = this.#options.plan;
-    return [files.map((file) => ({ bytes: file.bytes, isSong: true, restore: () => this.#restore(file, signal) }))];
+    return [files.map((file) => ({ ...counted(file), restore: () => this.#restore(file, signal) }))];
   }
 
   #target(root: string): NamedFolder {

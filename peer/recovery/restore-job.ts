@@ -13,15 +13,20 @@ const FILES_AT_ONCE = 6;
 /** `skipped`: the file turned out not to belong in the restore. A function is a second try, which runs at the end. */
 export type FileResult = 'restored' | 'existing' | 'missing' | 'skipped' | (() => Promise<FileResult>);
 
-export interface RestoreFile {
+export interface CountedFile {
   readonly bytes: number;
   readonly isSong: boolean;
+  /** Files with the same audio have the same value. */
+  readonly song: string;
+}
+
+export interface RestoreFile extends CountedFile {
   readonly restore: () => Promise<FileResult>;
 }
 
 export interface RestoreSource {
   /** Its `songs` and `bytes` are only used until the files are listed. */
-  readonly summary: Pick<RestoreJson, 'to' | 'shared' | 'songs' | 'bytes' | 'unverified'>;
+  readonly summary: Pick<RestoreJson, 'to' | 'shared' | 'songs' | 'bytes' | 'extraFiles' | 'unverified'>;
   /** The folders whose disks may hang. */
   readonly folders: readonly string[];
   readonly problems: Problems;
@@ -29,10 +34,11 @@ export interface RestoreSource {
   list(signal: AbortSignal): Promise<RestoreFile[][]>;
 }
 
-export const totalsOf = (files: readonly { bytes: number; isSong?: boolean }[]): { songs: number; bytes: number } => ({
-  songs: files.filter(({ isSong = true }) => isSong).length,
-  bytes: files.reduce((sum, { bytes }) => sum + bytes, 0),
-});
+export function totalsOf(files: readonly CountedFile[]): { songs: number; bytes: number; extraFiles: number } {
+  const songs = files.filter(({ isSong }) => isSong).map(({ song }) => song);
+  const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
+  return { songs: songs.length, bytes, extraFiles: songs.length - new Set(songs).size };
+}
 
 export class RestoreJob {
   /** Never rejects. */

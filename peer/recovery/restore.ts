@@ -17,12 +17,12 @@ import { namesInCache, type StoredNames } from '../copies/names/stored-names.ts'
 import type { Trash } from '../copies/trash/trash.ts';
 import { type Destination, destinationsIn, destinationsInPlace } from './destinations.ts';
 import { type Need, needIn } from './need.ts';
-import { LibraryRestore, type LibraryRestoreOptions } from './library-restore.ts';
+import { counted, LibraryRestore, type LibraryRestoreOptions } from './library-restore.ts';
 import { Nesting } from './nesting.ts';
 import { missingFolderHint } from './missing-folder.ts';
 import { done, Obstacle, type Outcome, stopped, sumOf } from './outcome.ts';
 import { checkPutBack, ownFilesIn } from './put-back-check.ts';
-import { RestoreJob, type RestoreSource, totalsOf } from './restore-job.ts';
+import { type CountedFile, RestoreJob, type RestoreSource, totalsOf } from './restore-job.ts';
 import {
   type Plan,
   planForComputer,
@@ -47,7 +47,7 @@ export interface RestoreOptions {
     readonly trash: Pick<Trash, 'isRestorable' | 'settled' | 'songs'>;
   }>;
   readonly openDisk: (request: FromDisk, need?: Need) => Promise<RestoreSource>;
-  readonly previewDisk: (request: FromDisk, need?: Need) => Promise<{ bytes: number; isSong: boolean }[]>;
+  readonly previewDisk: (request: FromDisk, need?: Need) => Promise<CountedFile[]>;
   readonly self: () => PeerId;
   readonly musicFolders: () => readonly string[];
   /** The real paths of the music folders that are connected. */
@@ -111,7 +111,7 @@ export class Restore {
     const to = fullPathOf(request.to ?? (await this.#presentRoots())[0] ?? '');
     const files =
       from === undefined
-        ? (await this.#plan(request)).files
+        ? (await this.#plan(request)).files.map(counted)
         : await this.#options.previewDisk({ ...request, from, to }, await this.#need(request));
     const disk = await withTypedFolders([to], async () => statfs(await nearestExisting(to))).catch((cause: unknown) => {
       throw new PeerError('BAD_USAGE', `${failureText(cause, to)}; choose another folder`, cannotWrite(to, cause));

@@ -35,13 +35,13 @@ appTest('a rebuild that a restart interrupts is offered again, and brings everyt
   await page.goto(fresh.peer.loginLink());
   await card.getByText('Elements has 24 songs, 2 playlists, 2 likes and 2 plays that aren’t here.').waitFor();
   await press(card, 'Restore');
-  await dialog.getByText(/24 files · .+B · .+B free/).waitFor();
+  await dialog.getByText(/24 songs · .+B · .+B free/).waitFor();
   t.strictSame(await faultsOf(page), []);
   // This folder has more songs than are written at once, so the restore can't get past it.
   const slowFolder = stall(join(fresh.music, 'Música', 'box 1'));
   t.teardown(slowFolder.resume);
   await press(dialog, 'Restore');
-  await page.getByText(/^[1-9]\d? of 24 files/).waitFor();
+  await page.getByText(/^[1-9]\d? of 24 songs/).waitFor();
 
   await page.goto('about:blank');
   const cancels = recordCalls(t, fresh.peer.core.restore, 'cancel');
@@ -57,7 +57,7 @@ appTest('a rebuild that a restart interrupts is offered again, and brings everyt
   await page.goto(`${restarted.peer.httpUrl}/house`);
   await page.getByRole('heading', { name: 'There’s more to restore.' }).waitFor();
   for (const within of [card, dialog]) await press(within, 'Restore');
-  await page.getByText(`Restored ${left} of ${left} files`).waitFor();
+  await page.getByText(`Restored ${left} of ${left} songs`).waitFor();
   await page.reload();
   await page.getByRole('heading', { name: 'Who are you?' }).waitFor();
   t.strictSame(await faultsOf(page), []);
@@ -91,7 +91,7 @@ appTest('the last step is still offered if the computer restarts after the music
   const page = await watch.open();
   await page.goto(fresh.peer.loginLink());
   for (const within of [page, page.getByRole('dialog')]) await press(within, 'Restore');
-  await page.getByText('Restored 2 of 2 files').waitFor();
+  await page.getByText('Restored 2 of 2 songs').waitFor();
   // The restarted peer has another port, so the browser's storage is carried over.
   const storage = await page.evaluate('JSON.stringify(localStorage)');
   await page.goto('about:blank');
@@ -173,10 +173,10 @@ appTest(
     t.ok(await confirm.isDisabled());
     await dialog.getByRole('combobox').press('Enter');
     await slowCount.continue();
-    await dialog.getByText(/2 files · .+B · .+B free/).waitFor();
+    await dialog.getByText(/2 songs · .+B · .+B free/).waitFor();
     t.strictSame(rebuilds, [], 'nothing starts before the number is shown');
     await confirm.click();
-    await page.getByText('Restored 2 of 2 files').waitFor();
+    await page.getByText('Restored 2 of 2 songs').waitFor();
     t.strictSame(await hashesIn(fresh.music), files);
   },
 );

@@ -163,8 +163,13 @@ export class DiskRestore implements RestoreSource {
     this.#numbered = new Set([...earlierVersions(kept), ...deleted.filter((file) => this.#earlier.has(file))]);
     const toRestore = (file: DiskFile): RestoreFile =>
       this.#need(file) === 'missing'
-        ? { bytes: file.bytes, isSong: file.isSong, restore: () => this.#restore(file, pathOf(file), signal) }
-        : { bytes: 0, isSong: false, restore: () => this.#finish(file, pathOf(file), signal) };
+        ? {
+            song: file.song,
+            bytes: file.bytes,
+            isSong: file.isSong,
+            restore: () => this.#restore(file, pathOf(file), signal),
+          }
+        : { song: file.song, bytes: 0, isSong: false, restore: () => this.#finish(file, pathOf(file), signal) };
     return [...this.#inGroups(kept), ...this.#inGroups(deleted)].map((files) => files.map(toRestore));
   }
 

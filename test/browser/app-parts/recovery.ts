@@ -63,7 +63,7 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await button('Restore to a folder').click();
   await page.locator(`datalist option`).waitFor({ state: 'attached' });
   await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
-  await page.getByText('Restored 5 of 5 files').waitFor();
+  await page.getByText('Restored 5 of 5 songs').waitFor();
   await page.getByText('There are no songs in the trash').waitFor();
   t.strictSame(Object.values(await hashesIn(folders.music)).sort(), hashes);
 

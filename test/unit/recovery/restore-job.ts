@@ -103,7 +103,7 @@ t.test('the time left follows the speed so far', async (t) => {
     texts.push(progressText(job.progress));
     return 'restored';
   };
-  const list = async () => [1, 5].map((bytes) => [{ bytes, isSong: true, restore }]);
+  const list = async () => [1, 5].map((bytes) => [{ song: String(bytes), bytes, isSong: true, restore }]);
   const source = {
     summary: { to: '', shared: false, songs: 2, bytes: 6 },
     folders: [],

@@ -54,17 +54,17 @@ export const recovery = {
     `${common.songs(songs)} will be permanently deleted from all your computers. This can’t be undone.`,
 
   files,
+  songsInFiles: (songs: number, count: number): string => `${common.songs(songs)} in ${files(count)}`,
 
   restoreTitle: (what: string): string => `Restore ${what}`,
   folder: (computer: string): string => `Folder on ${computer}`,
   folderMore: 'Songs are saved as Artist/Album/Title. Existing files are never overwritten.',
   running: 'Restoring…',
-  progress: (done: number, total: number): string => `${number(done)} of ${files(total)}`,
+  progress: (done: number, total: string): string => `${number(done)} of ${total}`,
   timeLeft: (seconds: number): string => `About ${common.length(seconds * 1_000)} left.`,
   canClose: 'You can close this page; the restore will continue.',
   cancel: 'Cancel',
-  done: (done: number, total: number, folder: string): string =>
-    `Restored ${number(done)} of ${files(total)} to ${folder}.`,
+  done: (done: number, total: string, folder: string): string => `Restored ${number(done)} of ${total} to ${folder}.`,
   cancelled: 'The restore was cancelled. Start it again to continue.',
   failed: (why: string): string => `The restore stopped: ${why}. Start it again to continue.`,
   notShared: 'This isn’t one of your music folders. To share the files, move them into one.',

@@ -11,6 +11,7 @@ import { showError } from '../../components/toast.tsx';
 import { size } from '../../locales/format.ts';
 import { Meter } from '../../components/forms/meter.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { latestRestore as latest, setDiskRestore } from '../../state/restore.ts';
 import { ChangeSheet } from '../accounts/network-sheets.tsx';
 import { TargetFolder, type TargetProps } from './target-folder.tsx';
@@ -90,6 +91,8 @@ export function RestoreProgress({ isExpected }: { readonly isExpected?: boolean 
   if (restore === null || (restore.songs === 0 && restore.problems.length === 0)) return null;
   const { state, error, to, shared, songs, bytes, doneBytes, secondsLeft, missing, unverified = 0, problems } = restore;
   const done = restore.restored + restore.existing;
+  // A restore counts audio files, which are only as many as the songs if no song has several.
+  const total = restore.extraFiles === 0 ? common.songs(songs) : words.files(songs);
   const cancel = (): void => void apiHere('POST /api/restore/cancel').then((now) => (latest.value = now), showError);
   return (
     <section class="setting-note restore-progress" role="status">
@@ -98,7 +101,7 @@ export function RestoreProgress({ isExpected }: { readonly isExpected?: boolean 
           <b>{words.running}</b>
           <Meter label={words.running} value={doneBytes} max={bytes} />
           <p>
-            {words.progress(done + missing, songs)}, {size(doneBytes)}.{' '}
+            {words.progress(done + missing, total)}, {size(doneBytes)}.{' '}
             {secondsLeft != null && words.timeLeft(secondsLeft)}
           </p>
           <p class="soft">{words.canClose}</p>
@@ -106,7 +109,7 @@ export function RestoreProgress({ isExpected }: { readonly isExpected?: boolean 
         </>
       ) : (
         <>
-          <b>{words.done(done, songs, to)}</b>
+          <b>{words.done(done, total, to)}</b>
           {state !== 'done' && <p class="setting-fault">{error === null ? words.cancelled : words.failed(error)}</p>}
           {unverified > 0 && <p>{words.unverified(unverified)}</p>}
           {!shared && done > 0 && <p>{words.notShared}</p>}

@@ -1,5 +1,5 @@
 // Programmatic navigation.
-import { hasPreviousPage } from '../storage/address.ts';
+import { hasPreviousPage, replaceAddress } from '../storage/address.ts';
 
 /** Goes to another page as a link does, so that it begins at its top. */
 export function navigate(path: string): void {
@@ -8,6 +8,12 @@ export function navigate(path: string): void {
   document.body.append(link);
   link.click();
   link.remove();
+}
+
+/** Goes to another page in place of this one, which no longer exists, so that Back doesn't return to it. */
+export function redirect(path: string): void {
+  replaceAddress(path);
+  navigate(path);
 }
 
 /** Goes back, or to Home if the visit began on this page. */

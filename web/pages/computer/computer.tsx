@@ -6,7 +6,6 @@ import { isAtOwnAddress, machines } from '../../api/machines.ts';
 import { isOnlyComputer, type Room, rooms } from '../../api/rooms.ts';
 import { refreshStatus, status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
-import { EmptyState } from '../../components/empty-state.tsx';
 import '../../components/forms/forms.css';
 import { useLinkedId, useScrollToLinked } from '../../components/forms/linked-section.ts';
 import { house, thisComputer as words } from '../../locales/later-texts.ts';
@@ -15,7 +14,7 @@ import { stateOf } from '../../state/computer-state.ts';
 import { THIS_COMPUTER } from '../../state/settings-sections.ts';
 import { addressOn, mayOpenComputerSettings } from '../../widgets/settings/computer-settings.ts';
 import './computer.css';
-import { Forget, useAbsentComputers } from './forget.tsx';
+import { Forget, NotFound, useAbsentComputers } from './forget.tsx';
 import { OwnSettings } from './own-settings.tsx';
 import { Roles } from './roles.tsx';
 import { SwitchOff, useOutage } from './switch-off.tsx';
@@ -85,7 +84,7 @@ function Absent({ id }: { readonly id: string }): VNode | null {
   const absent = useAbsentComputers();
   if (absent === undefined) return null;
   const computer = absent.find((one) => one.id === id);
-  if (computer === undefined) return <EmptyState isPage title={words.unknown} text={words.unknownMore} />;
+  if (computer === undefined) return <NotFound id={id} />;
   return (
     <>
       <header>

@@ -1,5 +1,6 @@
 // Forgetting an offline computer, after showing what goes with it.
 import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { shownName } from '../../api/computer-names.ts';
 import { apiHere } from '../../api/client.ts';
 import { isAtOwnAddress } from '../../api/machines.ts';
@@ -8,9 +9,10 @@ import { isGuest, session } from '../../api/session.ts';
 import type { Computer } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
+import { EmptyState } from '../../components/empty-state.tsx';
 import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
-import { navigate } from '../../components/navigate.ts';
+import { redirect } from '../../components/navigate.ts';
 import { closeSheet } from '../../components/sheet.tsx';
 import { showError } from '../../components/toast.tsx';
 import { replacement, thisComputer as words } from '../../locales/later-texts.ts';
@@ -29,7 +31,7 @@ async function askToForget(peer: string, name: string): Promise<void> {
     text: lost?.total ? replacement.acceptMissing(lost.total) : words.nothingLost,
     items: lost?.songs.map(({ title, artist }) => `${title} · ${artist}`),
     action: words.forget(name),
-    act: () => apiHere('POST /api/forget', { body: { peer, successor } }).then(() => navigate('/house')),
+    act: () => apiHere('POST /api/forget', { body: { peer, successor } }).then(() => redirect('/house')),
     children: (
       <>
         {resetsPasswords && <p>{successor ? replacement.resets(shownName(own), name) : words.resetsLost(name)}</p>}
@@ -59,6 +61,15 @@ export function Forget({ id, name }: Named): VNode | null {
       )}
     </section>
   );
+}
+
+/** Leaves the page of a forgotten computer for House, since the tab's history or a bookmark may still lead there. */
+export function NotFound({ id }: Pick<Computer, 'id'>): VNode | null {
+  const { value: computers, error } = useQuery('GET /api/computers', {}, ['members', 'catalog']).value;
+  const isForgotten = computers?.some((one) => one.id === id && one.forgotten);
+  useEffect(() => void (isForgotten && redirect('/house')), [isForgotten]);
+  if (isForgotten || !(computers ?? error)) return null;
+  return <EmptyState isPage title={words.unknown} text={words.unknownMore} />;
 }
 
 /** The offline computers that have no window in House, such as one that this computer never met. */

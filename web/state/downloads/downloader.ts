@@ -17,6 +17,7 @@ import { picturesOf, storeSong, type Wanted } from './fetch-song.ts';
 import { currentList, rememberListener } from './lists.ts';
 import { isAtHome, type Owner } from './owner.ts';
 import { fetchPendingLyrics } from './pending-lyrics.ts';
+import { chosenCovers, storeChosenCovers } from './playlist-covers.ts';
 import { followRestore } from './restored-playlists.ts';
 
 /** One song arrives while another is being written. */
@@ -105,7 +106,10 @@ export class Downloader {
   }
 
   async add({ href, name }: Omit<Download, 'songs'>): Promise<void> {
-    await this.keep(await currentList({ href, name, songs: [] }, await rememberListener(this.owner)));
+    const list = await currentList({ href, name, songs: [] }, await rememberListener(this.owner));
+    await this.keep(list);
+    // Following the lists tries again.
+    await storeChosenCovers([list], this.owner.store).catch(() => this.invalidate());
   }
 
   async keep(list: Download): Promise<void> {
@@ -209,6 +213,7 @@ export class Downloader {
       if (now.href !== list.href) await store.delete('list', [list.href]);
     }
     await this.#listsChanged();
+    await storeChosenCovers(this.lists.peek(), store).catch(console.warn);
     await storeMissingChapters(this.lists.peek()?.flatMap(({ songs }) => songs) ?? [], store);
   });
 
@@ -296,6 +301,7 @@ export class Downloader {
       const ids = await store.ids(kind);
       const songs = [current.peek(), ...Array.from(this.#wanted().values(), ({ song }) => song)];
       const kept = new Set(songs.flatMap((song) => (song ? [song.id, ...picturesOf(song)] : [])));
+      for (const id of chosenCovers(this.lists.peek())) kept.add(id);
       if (kind === 'audio') this.#keepAudio(kept);
       await store.delete(
         kind,

@@ -11,7 +11,6 @@ import { songMatcher } from './search.ts';
 const PREFIX = '/playlists/';
 const COVERS: typeof PLAYLIST_COVERS = 4;
 
-/** An uploaded cover isn't stored, so the songs' covers take its place. */
 export const playlistOf = ({ href, name, songs, playlist }: Download): PlaylistJson => ({
   id: href.slice(PREFIX.length),
   name,
@@ -21,7 +20,6 @@ export const playlistOf = ({ href, name, songs, playlist }: Download): PlaylistJ
   ...playlist,
   songs: songs.length,
   durationMs: durationOf(songs),
-  cover: undefined,
   covers: [...new Set(songs.flatMap(({ cover }) => cover ?? []))].slice(0, COVERS),
 });
 

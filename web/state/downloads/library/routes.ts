@@ -178,10 +178,10 @@ const handlers: Handlers = {
     const lists = [...library.lists.values()].sort(
       (a, b) => Number(a.href.startsWith('/albums/')) - Number(b.href.startsWith('/albums/')),
     );
-    const sources = pageOf(lists, query).map(({ href, name, songs, mix }): RecentSourceJson => {
+    const sources = pageOf(lists, query).map(({ href, name, songs, mix, playlist }): RecentSourceJson => {
       const album = library.album(href.replace('/albums/', ''));
       const kind = album ? 'album' : mix ? 'mix' : href === '/liked' ? 'liked' : 'playlist';
-      return { kind, href, name, album, cover: songs.find(({ cover }) => cover)?.cover ?? null };
+      return { kind, href, name, album, cover: playlist?.cover ?? songs.find(({ cover }) => cover)?.cover ?? null };
     });
     return { firstPlayedAtMs: null, songs: [], albums: [], sources };
   },

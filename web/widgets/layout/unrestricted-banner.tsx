@@ -3,12 +3,13 @@ import type { VNode } from 'preact';
 import { session } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { login as words } from '../../locales/texts.ts';
+import { isChangingHouse } from '../../state/changing-house.ts';
 import { SettingsLink } from '../settings/settings-link.tsx';
 
 export function UnrestrictedBanner(): VNode | null {
   const { open, machine, user } = session.value ?? {};
   const accounts = useQuery('GET /api/users', !open && machine && !user ? {} : null, ['accounts']).value.value;
-  if (!accounts?.length) return null;
+  if (!accounts?.length || isChangingHouse.value) return null;
   return (
     <div class="network-banner" role="status">
       {words.unrestricted} <SettingsLink section="logins" text={words.useAccount} />

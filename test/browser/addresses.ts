@@ -56,7 +56,7 @@ t.test('every page that works offline reopens after a restart without a network'
   const tabs = new Map<string, string>();
   for (const [path, text, ...taps] of WALK) {
     for (const selector of taps) await tap(phone, selector);
-    await eventually(async () => (await addressOf(phone)).slice(0, `/#at=${path}`.length), `/#at=${path}`);
+    await eventually(async () => (await addressOf(phone)).slice(0, `/?app#at=${path}`.length), `/?app#at=${path}`);
     await shows(text);
     tabs.set(await addressOf(phone), text);
   }
@@ -78,7 +78,18 @@ t.test('every page that works offline reopens after a restart without a network'
       touch('touchstart', 200);
       !touch('touchmove', 200 + ${pixelsDown});
     }`);
-  t.ok(await isCancelled(30), 'pulling down at the top is cancelled');
+  t.notOk(await isCancelled(30), 'only iOS needs a listener');
+  const styles = '[document.documentElement, document.body].map((one) => getComputedStyle(one).overscrollBehaviorY)';
+  t.strictSame(await phone.page.evaluate(styles), ['none', 'none']);
+
+  await phone.page.addInitScript("Object.defineProperty(navigator, 'userAgent', { value: 'iPhone' })");
+  phone.link.set('pass');
+  await phone.open('/settings');
+  await shows('English');
+  t.equal(
+    ...(await eventually(() => isCancelled(30), true)),
+    'on iOS, pulling down at the top is cancelled at home too',
+  );
   t.notOk(await isCancelled(-30), 'the page still scrolls down');
   await phone.page.evaluate('scrollTo(0, 100)');
   t.notOk(await isCancelled(30), 'and up again');
@@ -89,19 +100,21 @@ t.test('old addresses, Back and Close work, and each tab remembers its place', o
   const house = await toneHouse(t, [ALBUM]);
   const phone = await Phone.start(t, house);
   const { page } = phone;
-  const album = `/#at=${house.albumPath(ALBUM.name)}`;
+  const album = `/?app#at=${house.albumPath(ALBUM.name)}`;
 
   const opened = {
     // A link with its own fragment keeps its form.
     '/house/this-computer#network': '/house/this-computer#network',
-    '/settings/advanced': '/#at=/house/this-computer',
-    '/settings/advanced#network': '/#at=/house/this-computer#network',
-    '/#at=/settings/advanced#copies': '/#at=/house/this-computer#copies',
-    '/#at=/settings/advanced#address': '/#at=/house#address',
-    '/#at=/settings#logins': '/#at=/house/this-computer#logins',
-    '/settings/house': '/#at=/house',
-    '/#at=/house#this-computer': '/#at=/house/this-computer',
-    '/#at=/recovery#copy-only': '/#at=/house/this-computer#copy-only',
+    '/': '/?app',
+    '/#anything': '/?app#anything',
+    '/settings/advanced': '/?app#at=/house/this-computer',
+    '/settings/advanced#network': '/?app#at=/house/this-computer#network',
+    '/#at=/settings/advanced#copies': '/?app#at=/house/this-computer#copies',
+    '/#at=/settings/advanced#address': '/?app#at=/house#address',
+    '/#at=/settings#logins': '/?app#at=/house/this-computer#logins',
+    '/settings/house': '/?app#at=/house',
+    '/#at=/house#this-computer': '/?app#at=/house/this-computer',
+    '/#at=/recovery#copy-only': '/?app#at=/house/this-computer#copy-only',
   };
   for (const [from, to] of Object.entries(opened)) {
     await phone.open(from);
@@ -111,7 +124,7 @@ t.test('old addresses, Back and Close work, and each tab remembers its place', o
     );
   }
   await phone.open('/#at=/.//albums');
-  t.equal(await addressOf(phone), '/#at=/albums', 'a path never begins like a host');
+  t.equal(await addressOf(phone), '/?app#at=/albums', 'a path never begins like a host');
   await phone.open(house.albumPath(ALBUM.name));
   t.equal(await addressOf(phone), album);
   await page.locator('a[href="#main"]').press('Enter');
@@ -125,7 +138,7 @@ t.test('old addresses, Back and Close work, and each tab remembers its place', o
   await isAt(phone, album);
   t.equal(...(await eventually(() => page.evaluate('scrollY'), 300)), 'Library is where it was left');
   await tap(phone, TAB.library);
-  t.equal(...(await isAt(phone, '/#at=/albums')), 'a second tap goes to its first page');
+  t.equal(...(await isAt(phone, '/?app#at=/albums')), 'a second tap goes to its first page');
 
   await page.goBack();
   await page.goBack();
@@ -145,7 +158,7 @@ t.test('a link to a section of the same page opens it, and scrolls to it again t
   await phone.open('/house');
   for (const time of ['first', 'second']) {
     await phone.page.getByRole('link', { name: people.showCode }).tap();
-    t.equal(...(await isAt(phone, '/#at=/house#add')), time);
+    t.equal(...(await isAt(phone, '/?app#at=/house#add')), time);
     await phone.page.locator('#add svg').first().waitFor();
     t.equal(...(await eventually(isInView, true)), time);
     await phone.page.mouse.wheel(0, -10_000);

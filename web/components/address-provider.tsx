@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { LocationProvider } from 'preact-iso';
-import { currentAddress, pushAddress, relative, replaceAddress } from '../storage/address.ts';
+import { currentAddress, normalizeAddress, pushAddress, relative, replaceAddress } from '../storage/address.ts';
 import { refocusLink, rememberLink } from './followed-link.ts';
 
 /** @returns undefined for a click that the browser should handle */
@@ -35,6 +35,8 @@ export function AddressProvider({ children }: { readonly children: ComponentChil
       route(relative(new URL(link.href)));
     };
     const followHistory = (): void => {
+      // The tab's history may have entries from release 0.8 or earlier, which are at the bare address.
+      normalizeAddress();
       const to = relative(currentAddress());
       // Back also closes dialogs, which return the focus themselves.
       if (to !== shownUrl.current) refocusLink();

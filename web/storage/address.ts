@@ -1,5 +1,6 @@
-// The page's address. Plain HTTP has no service workers, and only the bare address opens without a network. So there
-// the address bar shows /albums as /#at=/albums, and only this module knows it.
+// The page's address. Plain HTTP has no service workers, so only the launcher's two addresses open without a network.
+// There the address bar shows /albums as /?app#at=/albums, and only this module knows it.
+import { SECOND_ADDRESS } from '../../lib/second-address.ts';
 import { ONLINE } from './launch.ts';
 
 const PREFIX = '#at=/';
@@ -12,11 +13,14 @@ export function currentAddress(): URL {
   const address = new URL(hash.startsWith(PREFIX) ? `${origin}/${hash.slice(PREFIX.length)}` : href);
   // With a second slash, the path would name another host wherever it is used as a link.
   address.pathname = address.pathname.replace(/^\/+/, '/');
+  if (address.pathname + address.search === SECOND_ADDRESS) address.search = '';
   return address;
 }
 
+const asFragment = (path: string): string => (path === '/' ? '' : PREFIX + path.slice(1));
+
 const inAddressBar = (path: string): string =>
-  location.origin + (isSecureContext || path === '/' ? path : `/${PREFIX}${path.slice(1)}`);
+  location.origin + (isSecureContext ? path : SECOND_ADDRESS + asFragment(path));
 
 /** Changes the address without changing the page. */
 export const replaceAddress = (path: string): void => history.replaceState(history.state, '', inAddressBar(path));
@@ -29,10 +33,8 @@ export const hasPreviousPage = (): boolean => history.state?.hasPrevious === tru
 /** Loads the current page again. Unlike `location.reload()`, this lets the cached launcher answer. */
 export function reopen(): void {
   if (isSecureContext) return location.reload();
-  const address = inAddressBar(relative(currentAddress()));
-  // The browser loads nothing if only the fragment changes.
-  history.replaceState(null, '', `/?${ONLINE}`);
-  location.replace(address);
+  // A reload may have deleted the launcher under the second address, but never the one under the bare address.
+  location.replace(`/${asFragment(relative(currentAddress()))}`);
 }
 
 /** Gives the address that was opened its usual form. Links with a fragment, such as invitations, keep theirs. */
@@ -40,6 +42,9 @@ export function normalizeAddress(): void {
   const { pathname, search, hash } = location;
   // The launcher adds this parameter to get past the browser's cache.
   if (search === `?${ONLINE}`) history.replaceState(null, '', pathname + hash);
+  const isBare = location.pathname + location.search === '/';
+  if (isBare && !isSecureContext) history.replaceState(history.state, '', SECOND_ADDRESS + hash);
+
   // A page that keeps something in its history entry would lose it by reloading through the launcher.
   if (hash.startsWith(PREFIX) || (hash === '' && history.state === null)) replaceAddress(relative(currentAddress()));
 }

@@ -10,6 +10,7 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { FastifyInstance } from 'fastify';
 import { PeerError } from '../../../lib/errors.ts';
+import { LAUNCHER_ADDRESSES } from '../../../lib/second-address.ts';
 import { entriesOf } from '../../../storage/gate/entries.ts';
 
 /** Scripts and styles come from here alone. Music, covers and answers also come from other machines of the house.
@@ -110,7 +111,7 @@ export function registerPage(app: FastifyInstance): void {
     const files = await read();
     // `Vary` leaves these headers out on purpose: the browser's cache is meant to open the launcher in place of the app.
     const { 'x-launcher': isAsked = request.headers.cookie?.includes('spotify-peer-launcher=') } = request.headers;
-    const launcher = request.url === '/' && isAsked ? files.get(LAUNCHER) : undefined;
+    const launcher = LAUNCHER_ADDRESSES.includes(request.url) && isAsked ? files.get(LAUNCHER) : undefined;
     if (launcher) return reply.headers(launcherHeaders(launcher)).type(launcher.type).send(launcher.bytes);
     const file = files.get(path) ?? (NO_PAGE.test(path) ? undefined : files.get(APP));
     if (file === undefined) return reply.callNotFound();

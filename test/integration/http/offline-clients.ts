@@ -62,7 +62,7 @@ t.test('only a browser that asks gets the launcher, and proxies may not keep it'
     (await fetch(peer.httpUrl + path, { headers: { cookie: 'spotify-peer-launcher=1' } })).headers.get(
       'x-frame-options',
     );
-  t.strictSame([await framing('/'), await framing('/?online')], ['SAMEORIGIN', 'DENY']);
+  t.strictSame(await Promise.all(['/', '/?app', '/?online'].map(framing)), ['SAMEORIGIN', 'SAMEORIGIN', 'DENY']);
   t.equal((await fetch(peer.httpUrl)).headers.get('cache-control'), 'no-cache');
 });
 

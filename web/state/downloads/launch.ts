@@ -1,5 +1,6 @@
 // Prepares this browser to open the app while its computer is out of reach.
 import { computed, effect, signal } from '@preact/signals';
+import { SECOND_ADDRESS } from '../../../lib/second-address.ts';
 import { isConnected } from '../../api/connection.ts';
 import { isAtOwnAddress, machines, networkTags, ownAddressState } from '../../api/machines.ts';
 import { canOpenOffline } from '../../api/offline.ts';
@@ -16,6 +17,7 @@ import './pull-to-refresh.ts';
 
 /** A cached launcher lasts a year. */
 const LAUNCHER_RENEWAL_MS = 90 * 24 * 60 * 60_000;
+const NO_LAUNCHER = 'this computer has no launcher';
 
 let hasInstallFailed = false;
 
@@ -31,34 +33,46 @@ export function rememberComputers(): void {
 }
 
 /** WebKit only opens a cached page that was loaded as a page. A frame can't send a header, so a cookie asks for the launcher. */
-function cacheAsPage(): void {
+function cacheAsPage(address: string): void {
   document.cookie = 'spotify-peer-launcher=1; path=/; max-age=5; samesite=strict';
   const page: HTMLElement = Object.assign(document.createElement('iframe'), {
-    src: '/',
+    src: address,
     hidden: true,
     onload: () => page.remove(),
   });
   document.head.append(page);
 }
 
-const fetchLauncher = (cache: RequestCache): Promise<Response> => fetch('/', { cache, headers: { 'x-launcher': '1' } });
+const fetchLauncher = (address: string, cache: RequestCache): Promise<Response> =>
+  fetch(address, { cache, headers: { 'x-launcher': '1' } });
 
 const isLauncher = async (response: Response): Promise<boolean> =>
   response.ok && (await response.clone().text()).includes(PLAYER_KEY);
 
-/** Only refetches an old launcher, because a reload drops the cached copy first, and the link may fail in between. */
-async function cacheLauncher(): Promise<Response> {
-  const cached = await fetchLauncher('force-cache');
+/** Only refetches an old launcher, because a reload drops the cached copy first, and the link may fail in between.
+ *  @returns false if the computer has no launcher at this address */
+async function cacheLauncher(address: string): Promise<boolean> {
+  const cached = await fetchLauncher(address, 'force-cache');
   const ageMs = Date.now() - Date.parse(cached.headers.get('date') ?? '');
-  return ageMs < LAUNCHER_RENEWAL_MS && (await isLauncher(cached)) ? cached : fetchLauncher('reload');
+  const isFresh = ageMs < LAUNCHER_RENEWAL_MS && (await isLauncher(cached));
+  const isCached = isFresh || (await isLauncher(await fetchLauncher(address, 'reload')));
+  if (isCached && isWebKit()) cacheAsPage(address);
+  return isCached;
 }
 
 /** Plain HTTP has no service workers, so there the launcher only takes the app's place in the HTTP cache. */
+async function installInHttpCache(): Promise<void> {
+  // Release 0.8 and earlier have no launcher at the second address, and the downloads open without that one.
+  const [isCached] = await Promise.all([cacheLauncher('/'), cacheLauncher(SECOND_ADDRESS)]);
+  if (!isCached) throw new Error(NO_LAUNCHER);
+}
+
 async function installLauncher(): Promise<void> {
   const { serviceWorker } = navigator as Partial<Navigator>;
-  const response = await (serviceWorker ? fetchLauncher('no-store') : cacheLauncher());
-  if (!(await isLauncher(response))) throw new Error('this computer has no launcher');
-  if (!serviceWorker) return isWebKit() ? cacheAsPage() : undefined;
+  if (!serviceWorker) return installInHttpCache();
+
+  const response = await fetchLauncher('/', 'no-store');
+  if (!(await isLauncher(response))) throw new Error(NO_LAUNCHER);
   await (await caches.open('launcher')).put('/', response);
   // The launcher's security policy forbids registering a worker, but a page that it opened already has one.
   if (!serviceWorker.controller) await serviceWorker.register('/service-worker.js');

@@ -1,6 +1,6 @@
-// Turns pull-to-refresh off while away. A reload stops the music, and over plain HTTP it ends in an error page.
-import { effect } from '@preact/signals';
-import { isConnected } from '../../api/connection.ts';
+// Turns pull-to-refresh off on iOS, where Safari refreshes whatever `overscroll-behavior` in app.css says. Other
+// browsers get no listener, because one that may cancel a touch delays scrolling.
+import { isIos } from '../../api/platform.ts';
 
 let start = { x: 0, y: 0 };
 
@@ -8,7 +8,6 @@ function rememberStart({ touches: [touch] }: TouchEvent): void {
   if (touch) start = { x: touch.clientX, y: touch.clientY };
 }
 
-/** Safari on iOS refreshes whatever `overscroll-behavior` says. */
 function cancelPull(event: TouchEvent): void {
   const [touch, secondFinger] = event.touches;
   if (!touch || secondFinger || !event.cancelable) return;
@@ -17,11 +16,7 @@ function cancelPull(event: TouchEvent): void {
   if (isDownward && !canScrollUp) event.preventDefault();
 }
 
-effect(() => {
-  document.documentElement.style.overscrollBehaviorY = isConnected.value ? '' : 'none';
-  if (isConnected.value) return undefined;
-  const away = new AbortController();
-  addEventListener('touchstart', rememberStart, { passive: true, signal: away.signal });
-  addEventListener('touchmove', cancelPull, { passive: false, signal: away.signal });
-  return () => away.abort();
-});
+if (isIos()) {
+  addEventListener('touchstart', rememberStart, { passive: true });
+  addEventListener('touchmove', cancelPull, { passive: false });
+}

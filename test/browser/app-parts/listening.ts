@@ -7,7 +7,6 @@ import { eventually } from '../../fixtures/listener.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
-import { labels } from './labels.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
 import { twoComputers } from './two-computers.ts';
 import { drawn, following, heardTo, hold, playerOf, secondOf, shows, titlesBecome, visit } from './visitor.ts';
@@ -274,9 +273,7 @@ appTest('plays and skips are those of the listener, who never hears what they hi
     ['Hide song', 1],
   ] as const) {
     await page.getByRole('button', { name: 'More options for Harbour Light' }).click();
-    await page.getByRole('menuitem', { name: labels.songMenu.details }).click();
-    await page.getByRole('button', { name: item, exact: true }).click();
-    await page.keyboard.press('Escape');
+    await page.getByRole('menuitem', { name: item, exact: true }).click();
     await until(`${count} songs are hidden`, SOON_MS, hidden, ({ songs }) => songs.length === count);
     const row = page.locator('.song.away', { hasText: 'Harbour Light' });
     await row.waitFor({ state: count === 1 ? 'visible' : 'detached' });

@@ -112,7 +112,7 @@ appTest('a long press opens a short menu, and Back closes it or ends a selection
     await menu.dispatchEvent('contextmenu');
     await lift();
     await drawn(phone);
-    t.equal(await phone.getByRole('menuitem').count(), 10, 'the menu stays open, with ten items');
+    t.equal(await phone.getByRole('menuitem').count(), 11, 'the menu stays open, with eleven items');
   };
   await hold();
   await phone.goBack();
@@ -132,7 +132,7 @@ appTest('a long press opens a short menu, and Back closes it or ends a selection
 
   await button(phone, songMenu.moreAbout('Blue Plates')).tap();
   await item(songMenu.details).tap();
-  for (const name of [songMenu.download, songMenu.never, songMenu.copyLink]) await button(phone, name).waitFor();
+  for (const name of [songMenu.download, songMenu.copyLink]) await button(phone, name).waitFor();
   await button(phone, songMenu.correct).tap();
   await phone.locator('.correct-form').waitFor();
   await phone.goBack();

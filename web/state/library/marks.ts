@@ -122,10 +122,12 @@ async function saveHidden(songs: readonly SongJson[], areHidden: boolean): Promi
     await api('POST /api/hidden', { body: { profile: profile.value, songs: some, hidden: areHidden } });
 }
 
-/** Never plays some songs to this person again. */
-export async function hide(songs: readonly SongJson[]): Promise<void> {
+/** Never plays some songs to this person again.
+ *  @param dequeue runs once they are hidden, and returns a function that undoes its work */
+export async function hide(songs: readonly SongJson[], dequeue: () => (() => void) | undefined): Promise<void> {
   await saveHidden(songs, true);
-  showToast(words.hidden(songs.length), () => saveHidden(songs, false));
+  const requeue = dequeue();
+  showToast(words.hidden(songs.length), () => saveHidden(songs, false).then(requeue));
 }
 
 export async function unhide(songs: readonly SongJson[]): Promise<void> {

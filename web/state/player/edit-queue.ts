@@ -59,8 +59,9 @@ function insertSongs(songs: readonly SongJson[], place: edits.InsertPlace, messa
   if (edit({ insert }, songs)) showToast(message, () => void removeEntries(songs.map((_, i) => firstEntry + i)));
 }
 
-/** @param some in the order of the queue */
-export function removeWithUndo(some: readonly Entry[], message: string): void {
+/** @param some in the order of the queue
+ *  @returns a function that puts them back, or undefined if nothing was removed */
+export function takeOut(some: readonly Entry[]): (() => void) | undefined {
   const { entries } = queue.peek();
   const putBack = (entry: Entry): void => {
     const earlier = entries.slice(0, edits.indexOfEntry(entries, entry.id));
@@ -70,7 +71,12 @@ export function removeWithUndo(some: readonly Entry[], message: string): void {
     const insert = { ...where, songs: [entry.song.id], firstEntry: entry.id, isAdded: entry.isAdded };
     edit({ insert }, [entry.song]);
   };
-  if (removeEntries(some.map(({ id }) => id))) showToast(message, () => some.forEach(putBack));
+  return removeEntries(some.map(({ id }) => id)) ? () => some.forEach(putBack) : undefined;
+}
+
+export function removeWithUndo(some: readonly Entry[], message: string): void {
+  const undo = takeOut(some);
+  if (undo) showToast(message, undo);
 }
 
 /** @param to the index that the entry should have afterwards. It stays after the current song. */

@@ -18,11 +18,8 @@ import { Rating } from './rating.tsx';
 import { albumPage, songDetails as words } from '../../locales/later-texts.ts';
 import { openVersions } from './versions-sheet.tsx';
 
-/** A function, because the actions change while the dialog is open: Hide turns into Unhide. */
-type GetActions = () => readonly MenuItem[];
-
-export const songDetailsSheet = (song: SongJson, getActions: GetActions): VNode => (
-  <SongDetailsSheet key={song.id} listed={song} getActions={getActions} />
+export const songDetailsSheet = (song: SongJson, actions: readonly MenuItem[]): VNode => (
+  <SongDetailsSheet key={song.id} listed={song} actions={actions} />
 );
 
 type Fact = readonly [label: string, values: readonly (string | number | undefined)[]];
@@ -74,9 +71,9 @@ function Facts({ title, facts }: { readonly title: string; readonly facts: reado
   );
 }
 
-const Actions = ({ getActions }: { readonly getActions: GetActions }): VNode => (
+const Actions = ({ actions }: { readonly actions: readonly MenuItem[] }): VNode => (
   <section class="song-details-actions">
-    {usableItems(getActions()).map((item, index) => (
+    {usableItems(actions).map((item, index) => (
       <Button key={index} icon={item.icon} onClick={() => void Promise.resolve(item.act()).catch(showError)}>
         {item.text}
       </Button>
@@ -91,7 +88,7 @@ function HeardFormat({ song }: { readonly song: SongJson }): VNode | null {
   return <p class="heard-format soft small">{words.playingAs(format)}</p>;
 }
 
-function SongDetailsSheet({ listed, getActions }: { readonly listed: SongJson; readonly getActions: GetActions }) {
+function SongDetailsSheet({ listed, actions }: { readonly listed: SongJson; readonly actions: readonly MenuItem[] }) {
   // A song in the queue may have been loaded long ago, before it was copied to other computers.
   const { value: song = listed } = useQuery('GET /api/songs/:id', { params: { id: listed.id } }).value;
   return (
@@ -107,7 +104,7 @@ function SongDetailsSheet({ listed, getActions }: { readonly listed: SongJson; r
             {!isGuest.value && <Rating song={song.id} />}
           </div>
         </div>
-        <Actions getActions={getActions} />
+        <Actions actions={actions} />
         <section>
           <h3>{words.formats}</h3>
           <HeardFormat song={song} />

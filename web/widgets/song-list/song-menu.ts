@@ -7,7 +7,7 @@ import { lazyModule } from '../../components/lazy-module.ts';
 import { linkItem, type MenuItem } from '../../components/menu.tsx';
 import { openSheet } from '../../components/sheet.tsx';
 import { showError, showToast } from '../../components/toast.tsx';
-import { addSongs, removeEntries } from '../../state/player/edit-queue.ts';
+import { addSongs, takeOut } from '../../state/player/edit-queue.ts';
 import { queue } from '../../state/player/now.ts';
 import { hide, isHidden, isLiked, setLiked, recordingOf, unhide } from '../../state/library/marks.ts';
 import { copyLinkItem } from '../../state/copy-link.ts';
@@ -27,7 +27,8 @@ const adding = lazyModule(() => import('../playlists/add-sheet.tsx'));
 const correcting = lazyModule(() => import('../song-details/correct-sheet.tsx'));
 const details = lazyModule(() => import('../song-details/details-sheet.tsx'));
 
-const ITEMS_MAX = 10;
+/** A small phone shows this many items without scrolling. */
+const ITEMS_MAX = 11;
 
 /** Opens the dialog that adds songs to a playlist. */
 export async function addToPlaylist(songs: readonly SongJson[]): Promise<void> {
@@ -41,22 +42,22 @@ export async function correct(songs: readonly SongJson[]): Promise<void> {
   openSheet(correctSheet(songs));
 }
 
-/** Hides songs, also from what is playing. */
+/** Hides songs and takes them out of the queue. Undo reverses both. */
 async function neverPlay(songs: readonly SongJson[]): Promise<void> {
-  await hide(songs);
   const hidden = new Set(songs.map(recordingOf));
-  removeEntries(queue.peek().entries.flatMap(({ id, song }) => (hidden.has(recordingOf(song)) ? [id] : [])));
+  await hide(songs, () => takeOut(queue.peek().entries.filter(({ song }) => hidden.has(recordingOf(song)))));
 }
 
-/** The rarer actions, shown in Details for one song and in the menu for several. */
+/** Edit info is rarely needed, so it is in Details for one song, and in the menu only for several. */
 function editItems(songs: readonly SongJson[]): MenuItem[] {
   if (isGuest.value || songs.length === 0 || songs.some(({ isStation }) => isStation)) return [];
-  return [
-    { icon: 'pen', text: words.correct, key: 'E', act: () => correct(songs) },
-    songs.every(isHidden)
-      ? { icon: 'play', text: words.playAgain, act: () => unhide(songs) }
-      : { icon: 'close', text: words.never, act: () => neverPlay(songs) },
-  ];
+  return [{ icon: 'pen', text: words.correct, key: 'E', act: () => correct(songs) }];
+}
+
+function hideItems(songs: readonly SongJson[]): MenuItem[] {
+  if (isGuest.value) return [];
+  if (songs.every(isHidden)) return [{ icon: 'play', text: words.playAgain, act: () => unhide(songs) }];
+  return [{ icon: 'close', text: words.never, act: () => neverPlay(songs) }];
 }
 
 function saveItems(songs: readonly SongJson[]): MenuItem[] {
@@ -94,13 +95,14 @@ export function songMenuOf(songs: readonly SongJson[], listItems: readonly MenuI
   ];
   if (songs.some(({ isStation }) => isStation)) return [...items, ...listItems];
   items.push(...saveItems(songs), ...listItems);
-  if (songs.length > 1) return [...items, ...editItems(songs)];
-  items.push(...goToItems(song));
+  if (songs.length > 1) return [...items, ...editItems(songs), ...hideItems(songs)];
+
+  items.push(...goToItems(song), ...hideItems(songs));
   const copyLink = copyLinkItem(`/songs/${song.id}`);
   // Details has Copy link too, so a full menu can do without it.
   if (items.length < ITEMS_MAX - 1) items.push(copyLink);
   const showDetails = async (): Promise<void> =>
-    openSheet((await details()).songDetailsSheet(song, () => [...editItems(songs), copyLink]));
+    openSheet((await details()).songDetailsSheet(song, [...editItems(songs), copyLink]));
   return [...items, { icon: 'info', text: words.details, act: showDetails }];
 }
 

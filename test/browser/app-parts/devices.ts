@@ -64,7 +64,9 @@ appTest('a press that the house did not hear changes nothing later', async (t, w
   await visit(phone, attic.httpUrl, 'Anna');
   await phone.getByRole('button', { name: 'Play here' }).click();
   await plays(phone);
-  await laptop.locator('.player .source', { hasText: 'on Anna’s phone' }).click();
+  const source = laptop.locator('.player .source b', { hasText: 'on Anna’s phone' });
+  t.ok(await source.evaluate((name: any) => name.scrollWidth <= name.clientWidth), 'the name is not cut');
+  await source.click();
   await laptop.getByRole('button', { name: 'Play on This device', exact: true }).click();
   await phone.locator('.new-source', { hasText: 'on Anna’s computer' }).waitFor();
   watch.expect(UNREACHABLE);

@@ -10,6 +10,7 @@ export const player = {
   noMusic: 'No music yet',
   open: 'Open Now playing',
   loveSong: 'Like this song',
+  loveBook: 'Like this book',
   back: 'Previous',
   next: 'Next',
   stepBack: (seconds: number): string => `Back ${seconds} seconds`,

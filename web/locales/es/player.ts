@@ -10,6 +10,7 @@ export const player: Texts['player'] = {
   noMusic: 'Aún no hay música',
   open: 'Abrir Sonando ahora',
   loveSong: 'Me gusta esta canción',
+  loveBook: 'Me gusta este libro',
   back: 'Anterior',
   next: 'Siguiente',
   stepBack: (seconds) => `Retroceder ${seconds} segundos`,

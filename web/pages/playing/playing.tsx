@@ -9,9 +9,7 @@ import { shownName } from '../../api/computer-names.ts';
 import { common, player as words, songMenu } from '../../locales/texts.ts';
 import { machines } from '../../api/machines.ts';
 import { computers, nameOf } from '../../api/status.ts';
-import { isGuest } from '../../api/session.ts';
-import { LikeButton } from '../../widgets/song-list/like-button.tsx';
-import { recordingOf } from '../../state/library/marks.ts';
+import { LikePlaying } from '../../widgets/player/like-playing.tsx';
 import { songMenuOf } from '../../widgets/song-list/song-menu.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { IconButton } from '../../components/controls.tsx';
@@ -94,7 +92,7 @@ const Title = ({ song }: { readonly song: SongJson }): VNode => (
         : elsewhere.value && <p class="soft small cut">{words.playingWhere(elsewhere.value)}</p>}
     </div>
     <span class="line push">
-      {!isGuest.value && !song.isStation && <LikeButton kind="songs" id={recordingOf(song)} label={words.loveSong} />}
+      <LikePlaying song={song} />
       <IconButton
         icon="more"
         label={songMenu.moreAbout(titleOf(song))}
@@ -106,14 +104,14 @@ const Title = ({ song }: { readonly song: SongJson }): VNode => (
 );
 
 interface DeckProps {
-  readonly song: SongJson;
   readonly view: View;
-  readonly lyricsLabel: string;
+  /** Undefined if there can be neither lyrics nor chapters. */
+  readonly lyricsLabel: string | undefined;
   readonly onView: (view: View) => void;
 }
 
 /** A phone's controls, which replace the player bar. */
-function Deck({ song, view, lyricsLabel, onView }: DeckProps): VNode {
+function Deck({ view, lyricsLabel, onView }: DeckProps): VNode {
   const toggle = (wanted: View): void => onView(view === wanted ? 'cover' : wanted);
   return (
     <div class="playing-deck">
@@ -124,7 +122,7 @@ function Deck({ song, view, lyricsLabel, onView }: DeckProps): VNode {
         <SleepButton />
         {isBook.value && <SpeedButton />}
         <EqualiserButton />
-        {!song.isStation && (
+        {lyricsLabel && (
           <IconButton
             icon="words"
             label={lyricsLabel}
@@ -156,7 +154,8 @@ export function Playing() {
   const [chosen, setView] = useState<View>(firstView);
   const song = current.value;
   const chapters = useChapters(song);
-  const lyricsLabel = chapters ? words.chapters : words.lyrics;
+  const mayHaveLyrics = !song?.isStation && !isBook.value;
+  const lyricsLabel = chapters ? words.chapters : mayHaveLyrics ? words.lyrics : undefined;
   // The layout stays as it is while the next song's lyrics load, so that the cover doesn't jump back and forth.
   const [hasLyrics, setHasLyrics] = useState(false);
   if (song === undefined) {
@@ -169,10 +168,10 @@ export function Playing() {
       </section>
     );
   }
-  const view = song.isStation && chosen === 'lyrics' ? 'cover' : chosen;
+  const view = !lyricsLabel && chosen === 'lyrics' ? 'cover' : chosen;
   const areLyricsOpen = view === 'lyrics' || (view === 'cover' && !isPhone.value);
   const light = coverColor(song.cover, song.album || song.title);
-  const isCentred = song.isStation || !(chapters || hasLyrics);
+  const isCentred = !lyricsLabel || !(chapters || hasLyrics);
   function close(): void {
     // Going back would otherwise close only the lyrics.
     setView(firstView);
@@ -192,12 +191,12 @@ export function Playing() {
           <Cover id={song.cover} name={song.album || song.title} pixels={800} />
         </div>
         <Title song={song} />
-        <Deck song={song} view={view} lyricsLabel={lyricsLabel} onView={setView} />
+        <Deck view={view} lyricsLabel={lyricsLabel} onView={setView} />
       </section>
-      <section class="playing-lyrics" aria-label={song.isStation ? undefined : lyricsLabel}>
+      <section class="playing-lyrics" aria-label={lyricsLabel}>
         {/* Hidden lyrics can't scroll, so the key makes them find the current line when they appear. */}
         {chapters && <Chapters key={`${view} ${song.id}`} chapters={chapters} />}
-        {!chapters && !song.isStation && (
+        {!chapters && mayHaveLyrics && (
           <SongLyrics key={`${view} ${song.id}`} song={song} isOpen={areLyricsOpen} onLoad={setHasLyrics} />
         )}
       </section>

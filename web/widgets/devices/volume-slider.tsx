@@ -41,5 +41,14 @@ export function MuteButton({ device, label }: Props) {
     setVolume(device, level > 0 ? 0 : (unmuted ?? 0));
   };
   const isDisabled = level === 0 && unmuted === undefined;
-  return <IconButton icon="volume" label={label} aria-pressed={level === 0} disabled={isDisabled} onClick={toggle} />;
+  return (
+    <IconButton
+      icon="volume"
+      class="mute"
+      label={label}
+      aria-pressed={level === 0}
+      disabled={isDisabled}
+      onClick={toggle}
+    />
+  );
 }

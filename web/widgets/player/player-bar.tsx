@@ -1,14 +1,14 @@
 // The player at the foot of every page.
 import { useLocation } from 'preact-iso';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { volumeDevice } from '../../state/player/devices.ts';
+import { elsewhere, speakerProblem, volumeDevice } from '../../state/player/devices.ts';
 import { DevicesButton } from '../devices/devices-button.tsx';
 import { EqualiserButton } from './equaliser-button.tsx';
 import { MuteButton, VolumeSlider } from '../devices/volume-slider.tsx';
 import { player as words } from '../../locales/texts.ts';
-import { isGuest } from '../../api/session.ts';
-import { LikeButton } from '../song-list/like-button.tsx';
-import { recordingOf } from '../../state/library/marks.ts';
+import { LikePlaying } from './like-playing.tsx';
+import { isNarrow } from '../../components/media-query.ts';
+import { isOnControl } from '../../components/is-on-control.ts';
 import { songMenuOf } from '../song-list/song-menu.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
@@ -43,8 +43,7 @@ const Playing = ({ song, isDemo }: { readonly song: SongJson; readonly isDemo: b
     <a href="/playing" aria-label={words.open}>
       <Cover id={song.cover} name={song.album || song.title} pixels={96} />
     </a>
-    {/* Beside its links, this opens Now playing too. Screen readers have the link above for that. */}
-    <div class="cut" onClick={({ target }) => target instanceof HTMLAnchorElement || toggleLarge()}>
+    <div class="cut">
       <strong class="cut" dir="auto">
         <AlbumLink song={song} text={titleOf(song)} />
       </strong>
@@ -53,11 +52,7 @@ const Playing = ({ song, isDemo }: { readonly song: SongJson; readonly isDemo: b
       </span>
       <NewSource isDemo={isDemo} />
     </div>
-    {!isGuest.value && !song.isStation && (
-      <span class="line wide">
-        <LikeButton kind="songs" id={recordingOf(song)} label={words.loveSong} />
-      </span>
-    )}
+    <LikePlaying song={song} />
   </div>
 );
 
@@ -71,17 +66,33 @@ const Nothing = () => (
   </div>
 );
 
+/** All of a phone's player opens Now playing, apart from its buttons. On a wider screen only the song's part does.
+ *  Keyboards and screen readers have the link on the cover. */
+function openPlaying(event: MouseEvent): void {
+  if (current.peek() === undefined || isOnControl(event)) return;
+  if (isNarrow.peek() || isOnControl(event, '.playing-song')) toggleLarge();
+}
+
 export function PlayerBar() {
   const song = current.value;
   const isDemo = useIsDemo();
   const isEmpty = song === undefined;
   const { path } = useLocation();
   const isLarge = path === '/playing';
+  // A phone has little room, and Now playing has this button too.
+  const showsDevices = isEmpty || elsewhere.value !== undefined || speakerProblem.value !== undefined;
+  const hasChapters = chapterName.value !== undefined;
+
   return (
-    <footer class="player night" aria-label={words.player} data-computer={machines.value[0]?.name}>
+    <footer
+      class="player night"
+      aria-label={words.player}
+      data-computer={machines.value[0]?.name}
+      onClick={openPlaying}
+    >
       {isEmpty ? <Nothing /> : <Playing song={song} isDemo={isDemo} />}
       {isDemo && <SourceAnnouncement />}
-      <DevicesButton class="slim" />
+      {showsDevices && <DevicesButton class="slim" />}
       <div class="player-centre">
         <Controls />
         <SeekBar />
@@ -89,13 +100,16 @@ export function PlayerBar() {
       <div class="player-more wide">
         {!isEmpty && <Source isDemo={isDemo} />}
         <DevicesButton />
-        <IconButton
-          icon="words"
-          label={words.lyrics}
-          aria-pressed={isLarge}
-          disabled={isEmpty || song.isStation}
-          onClick={toggleLarge}
-        />
+        {(hasChapters || !isBook.value) && (
+          <IconButton
+            icon="words"
+            class="lyrics-button"
+            label={hasChapters ? words.chapters : words.lyrics}
+            aria-pressed={isLarge}
+            disabled={isEmpty || song.isStation}
+            onClick={toggleLarge}
+          />
+        )}
         <IconButton icon="queue" label={words.queue} aria-pressed={isQueueShown(path)} onClick={toggleQueue} />
         <SleepButton />
         {isBook.value ? <SpeedButton /> : <EqualiserButton />}

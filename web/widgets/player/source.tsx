@@ -65,16 +65,16 @@ const Machine = () => (
   </a>
 );
 
-/** On a phone, the line under the title tells it instead of the artist. */
+/** On a narrower screen, it replaces the artist under the title. */
 export const NewSource = ({ isDemo }: { readonly isDemo: boolean }) =>
   speakerProblem.value !== undefined ? (
-    <span class="new-source has-problem small cut slim">{speakerProblem.value}</span>
+    <span class="new-source has-problem small cut">{speakerProblem.value}</span>
   ) : elsewhere.value !== undefined ? (
-    <span class="new-source small cut slim">{elsewhere.value}</span>
+    <span class="new-source small cut">{elsewhere.value}</span>
   ) : (
     isDemo &&
     told.value && (
-      <span class="new-source small cut slim">
+      <span class="new-source small cut">
         {words.nowFrom} {shownName(told.value.to)}: {words.wentOff(shownName(told.value.from))}
       </span>
     )

@@ -6,16 +6,13 @@ import { drag } from './drag.ts';
 import { type List, movesInto, type Picked, songsOf } from './list.ts';
 import { openRowMenu } from './menu.ts';
 import type { Selection } from './selection.ts';
+import { isOnControl } from '../../components/is-on-control.ts';
 import { afterLongPress } from '../../components/long-press.ts';
 import { followSwipe } from '../../components/swipe.ts';
 import { addToQueue } from './song-menu.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 
 let isTouch = false;
-
-/** The target may have left the page by now, as the pause icon does when it is pressed. */
-const isOnControl = (event: Event, controls = 'a, button'): boolean =>
-  event.composedPath().some((node) => node instanceof Element && node.matches(controls));
 
 export function pointerHandlers<T>(
   row: Picked<T>,

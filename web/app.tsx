@@ -94,6 +94,7 @@ lazyModule(() => import('./widgets/library/album-drag.ts'));
 lazyModule(() => import('./state/player/remote-notices.ts'));
 lazyModule(() => import('./state/player/speaker-problem.ts'));
 lazyModule(() => import('./pages/alarms/ringing.tsx'));
+lazyModule(() => import('./components/keep-focus.ts'));
 lazyModule(() => import('./widgets/notices/notices.ts'));
 lazyModule(() => import('./widgets/notices/new-mixes.ts'));
 lazyModule(() => import('./widgets/notices/deleted-playlists.ts'));

@@ -123,7 +123,7 @@ function Menu({ label, items, at }: OpenMenu) {
   };
   return (
     <div class="menu-veil" onClick={close} onContextMenu={(event) => (event.preventDefault(), close())}>
-      <div class="menu" role="menu" aria-label={label} ref={box} onKeyDown={press}>
+      <div class="menu" role="menu" aria-label={label} tabIndex={-1} ref={box} onKeyDown={press}>
         <p class="menu-title slim cut" dir="auto" aria-hidden="true">
           {label}
         </p>

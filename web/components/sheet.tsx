@@ -16,11 +16,22 @@ interface SheetProps extends MayWorkOffline {
   readonly children: ComponentChildren;
 }
 
-/** The browser keeps the focus inside, closes it with Escape, and gives the focus back. */
+const TEXT_FIELDS = ':is(input, textarea):read-write';
+
+/** Shows a dialog, whose field with `autofocus` gets the focus. Without one the first text field gets it, except on a
+ *  touch screen, where the keyboard would cover the dialog's other choices. */
+function show(dialog: HTMLDialogElement): void {
+  dialog.showModal();
+  if (dialog.querySelector('[autofocus]') || matchMedia('(pointer: coarse)').matches) return;
+  dialog.querySelector<HTMLElement>(TEXT_FIELDS)?.focus();
+}
+
+/** The browser keeps the focus inside, closes it with Escape, and gives the focus back. If the opener has gone,
+ *  keep-focus.ts finds its neighbour. */
 export function Sheet({ title, isWide = false, worksOffline, onClose, children }: SheetProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const titleId = useId();
-  useLayoutEffect(() => dialog.current?.showModal(), []);
+  useLayoutEffect(() => show(dialog.current!), []);
   useCloseOnBack(() => dialog.current?.close());
   return (
     <dialog
@@ -29,7 +40,6 @@ export function Sheet({ title, isWide = false, worksOffline, onClose, children }
       aria-labelledby={titleId}
       onClose={() => dialog.current !== null && onClose()}
       onClick={({ target }) => target === dialog.current && dialog.current?.close()}
-      onKeyDown={(event) => event.stopPropagation()}
     >
       <div class="sheet-body">
         <div class="line">
@@ -45,6 +55,8 @@ export function Sheet({ title, isWide = false, worksOffline, onClose, children }
 
 /** The one dialog that is open. */
 const shown = signal<VNode | null>(null);
+
+export const isSheetOpen = (): boolean => document.querySelector('.sheet[open]') !== null;
 
 /** Opens a dialog from anywhere: a part that draws a Sheet, and calls `closeSheet` as its onClose. */
 export const openSheet = (sheet: VNode): void => void (shown.value = sheet);

@@ -33,6 +33,7 @@ appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
   await click('Edit');
   await click('Remove');
   await page.getByText('No alarms yet').waitFor();
+  await page.locator('.alarms :focus').waitFor();
 });
 
 appTest('a guest is told why there are no alarms to set', async (t, watch) => {

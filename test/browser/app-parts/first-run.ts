@@ -88,6 +88,7 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   await button(page, /^Remove .*More <b>music$/).click();
   await button(page, 'Remove').click();
   await page.getByText('hall shares 1 song').waitFor();
+  await page.locator('main li :focus').waitFor();
   await hasSongs(peer, 1);
 
   await expand(page, 'computer');

@@ -91,6 +91,7 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
   const access =
     canEdit(about) && !((isSmart || about.isFollowing) && visibility === 'collaborative') && words.access[visibility];
   const editDetails = (): void => openSheet(detailsSheet(about));
+  const addDescription = (): void => openSheet(detailsSheet(about, 'description'));
   const picture =
     about.cover === undefined ? (
       <ArchedWindow covers={about.covers ?? []} name={name} />
@@ -125,7 +126,7 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
         </h1>
         {comment && <p dir="auto">{comment}</p>}
         {!comment && canEdit(about) && (
-          <button type="button" class="soft add-description" onClick={editDetails}>
+          <button type="button" class="soft add-description" onClick={addDescription}>
             {words.addDescription}
           </button>
         )}

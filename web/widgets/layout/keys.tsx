@@ -1,11 +1,13 @@
 // Global keyboard shortcuts. "?" lists them.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { isGuest } from '../../api/session.ts';
-import { recordingOf, toggleLike } from '../../state/library/marks.ts';
+import { toggleLike } from '../../state/library/marks.ts';
 import { addToPlaylist } from '../song-list/song-menu.ts';
+import { isMenuOpen } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
-import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
+import { closeSheet, isSheetOpen, openSheet, Sheet } from '../../components/sheet.tsx';
 import { undoToast } from '../../components/toast.tsx';
+import { likeTargetOf } from '../player/like-playing.tsx';
 import { toggleLarge, toggleQueue } from '../player/queue-panel.tsx';
 import { pressPlay } from '../../state/player/any-music.ts';
 import { setVolume, volumeDevice, volumeOf } from '../../state/player/devices.ts';
@@ -77,6 +79,11 @@ function changeVolume(step: number): void {
 const onCurrent = (act: (song: SongJson) => unknown) => (): void =>
   void (current.value !== undefined && !current.value.isStation && !isGuest.value && act(current.value));
 
+function like(song: SongJson): void {
+  const { kind, id } = likeTargetOf(song);
+  void toggleLike(kind, id);
+}
+
 const ACTIONS: Readonly<Record<string, () => void>> = {
   ' ': pressPlay,
   ArrowLeft: () => stepBy(-STEP_SECONDS),
@@ -89,7 +96,7 @@ const ACTIONS: Readonly<Record<string, () => void>> = {
   s: toggleShuffle,
   r: cycleRepeat,
   '/': goToSearch,
-  l: onCurrent((song) => toggleLike('songs', recordingOf(song))),
+  l: onCurrent(like),
   a: onCurrent((song) => addToPlaylist([song])),
   q: toggleQueue,
   w: toggleLarge,
@@ -136,6 +143,7 @@ export function followKeys(): void {
   });
   addEventListener('keydown', (event) => {
     const { key, shiftKey, ctrlKey, metaKey, altKey, target } = event;
+    if (isSheetOpen() || isMenuOpen()) return;
     if (isTyping(target) || altKey || event.defaultPrevented) return;
     if (hasOwnUse(target, key)) return;
     if (key === 'ArrowDown' && (target === document.body || target === document.getElementById('main'))) {

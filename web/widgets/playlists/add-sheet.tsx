@@ -25,9 +25,6 @@ import './sheets.css';
 
 export const addSheet = (songs: readonly SongJson[]): VNode => <AddSheet songs={songs} />;
 
-/** On a phone the keyboard would hide the playlists. */
-const hasKeyboard = matchMedia('(pointer: fine)').matches;
-
 const What = ({ songs: [song, ...others] }: { readonly songs: readonly SongJson[] }) =>
   song === undefined ? null : (
     <div class="line chosen-songs">
@@ -111,7 +108,6 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
           <Icon name="search" />
           <input
             type="text"
-            autofocus={hasKeyboard}
             aria-label={words.findOrMake}
             placeholder={words.findOrMake}
             value={typed.value}

@@ -16,7 +16,15 @@ import { playlists as words, privacy } from '../../locales/later-texts.ts';
 import { type CoverChange, CoverChoice } from './cover-choice.tsx';
 import './sheets.css';
 
-export const detailsSheet = (playlist: PlaylistJson): VNode => <DetailsSheet playlist={playlist} />;
+interface DetailsProps {
+  readonly playlist: PlaylistJson;
+  /** The field that the dialog was opened for. */
+  readonly field?: 'description' | undefined;
+}
+
+export const detailsSheet = (playlist: PlaylistJson, field?: DetailsProps['field']): VNode => (
+  <DetailsSheet playlist={playlist} field={field} />
+);
 
 const CHOICES: readonly Visibility[] = ['private', 'visible', 'collaborative'];
 
@@ -50,7 +58,7 @@ export function VisibilityField({ value, onChange }: VisibilityProps) {
   );
 }
 
-function DetailsSheet({ playlist }: { readonly playlist: PlaylistJson }) {
+function DetailsSheet({ playlist, field }: DetailsProps) {
   const { id, owner, comment: oldComment = '', visibility: oldVisibility = 'collaborative' } = playlist;
   const name = useSignal(playlist.name);
   const comment = useSignal(oldComment);
@@ -103,6 +111,7 @@ function DetailsSheet({ playlist }: { readonly playlist: PlaylistJson }) {
             <input
               type="text"
               dir="auto"
+              autofocus={field === 'description'}
               maxLength={PLAYLIST_COMMENT_CHARACTERS_MAX}
               value={comment.value}
               onInput={(event) => (comment.value = event.currentTarget.value)}

@@ -9,6 +9,7 @@ export const home = {
   goOn: (at: string): string => `Resume from ${at}`,
   fromStart: 'Start over',
   then: 'Next:',
+  afterThat: 'Then:',
   sounding: 'Playing around the house',
   seeHouse: 'See all',
   listens: (person: string, room: string): string => `${person} on ${room}`,

@@ -174,9 +174,9 @@ export function ContinueListening({ recent }: { readonly recent: readonly Recent
           {!song.isStation && !isBook && <Button onClick={restart}>{words.fromStart}</Button>}
         </div>
         <ol class="go-on-next wide">
-          {stopped.then.map((next) => (
+          {stopped.then.map((next, i) => (
             <li key={next.id} class="cut" dir="auto">
-              <span class="soft">{words.then}</span> {titleOf(next)}
+              <span class="soft">{i === 0 ? words.then : words.afterThat}</span> {titleOf(next)}
             </li>
           ))}
         </ol>

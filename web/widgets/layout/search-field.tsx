@@ -1,10 +1,12 @@
 // The field that searches everything, as somebody types.
+import type { VNode } from 'preact';
+import { useLocation } from 'preact-iso';
 import { api } from '../../api/client.ts';
 import { common } from '../../locales/texts.ts';
 import { Icon } from '../../components/icon.tsx';
 import { goBack, navigate } from '../../components/navigate.ts';
 import { currentAddress } from '../../storage/address.ts';
-import { isFirstWanted, searched, searchFor } from './search-query.ts';
+import { isFirstWanted, readAddress, searched, searchFor } from './search-query.ts';
 
 let isWarm = false;
 
@@ -18,7 +20,9 @@ function warmUp(): void {
 
 /** On a wide screen, the field is also the way to the genres. */
 function openSearch(): void {
-  if (currentAddress().pathname !== '/search') navigate('/search');
+  if (currentAddress().pathname === '/search') return;
+  navigate('/search');
+  readAddress();
 }
 
 const press = (event: KeyboardEvent): void => {
@@ -35,21 +39,25 @@ const press = (event: KeyboardEvent): void => {
   }
 };
 
-export const SearchField = ({ class: more = '' }: { readonly class?: string }) => (
-  <label class={`field ${more}`}>
-    <Icon name="search" />
-    <input
-      type="search"
-      placeholder={common.search}
-      aria-label={common.searchLibrary}
-      value={searched.value}
-      autocomplete="off"
-      spellcheck={false}
-      onInput={({ currentTarget }) => searchFor(currentTarget.value)}
-      onFocus={warmUp}
-      onClick={openSearch}
-      onKeyDown={press}
-    />
-    <kbd>{searched.value === '' ? '/' : 'Esc'}</kbd>
-  </label>
-);
+export function SearchField({ class: more = '' }: { readonly class?: string }): VNode {
+  // The words belong to the results, so the field is empty on other pages.
+  const words = useLocation().path === '/search' ? searched.value : '';
+  return (
+    <label class={`field ${more}`}>
+      <Icon name="search" />
+      <input
+        type="search"
+        placeholder={common.search}
+        aria-label={common.searchLibrary}
+        value={words}
+        autocomplete="off"
+        spellcheck={false}
+        onInput={({ currentTarget }) => searchFor(currentTarget.value)}
+        onFocus={warmUp}
+        onClick={openSearch}
+        onKeyDown={press}
+      />
+      <kbd>{words === '' ? '/' : 'Esc'}</kbd>
+    </label>
+  );
+}

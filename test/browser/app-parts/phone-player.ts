@@ -122,7 +122,7 @@ appTest('a long press opens a short menu, and Back closes it or ends a selection
   await item(songList.select).tap();
   await phone.getByRole('toolbar').getByRole('button', { name: common.more }).tap();
   await item(songList.toTop).waitFor();
-  t.equal(await phone.getByRole('menuitem').count(), 10);
+  t.equal(await phone.getByRole('menuitem').count(), 11);
   await item(songList.toTop).tap();
   await phone.getByRole('toolbar').getByText(songMenu.playNext).waitFor();
   await phone.goBack();

@@ -3,6 +3,7 @@ import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
 import { drawn, following, heardTo, hold, PHONE, shows, visit } from './visitor.ts';
@@ -119,9 +120,11 @@ appTest('a phone as a remote control', async (t, watch) => {
 
   await t.test('at a party, a tap on a song offers to add it', async (t) => {
     await party.begin(profileNamed('Ben'), { songs: [idOf('Kettle'), idOf('Blue Plates')], devices: [SPEAKER] });
-    await phone.goto(albumOf('Driftwood'));
-    await player.getByRole('button', { name: 'Connect to a device' }).click();
+    await phone.goto(new URL('/playing', albumOf('Driftwood')).href);
+    await phone.locator('main').getByRole('button', { name: 'Connect to a device' }).click();
     await press('Control playback on kitchen');
+    await phone.getByRole('dialog').waitFor({ state: 'detached' });
+    await go(phone, new URL(albumOf('Driftwood')).pathname);
     await controlsSpeaker();
     await phone.getByRole('button', { name: 'Play Driftwood' }).click();
     await phone.getByRole('dialog', { name: 'Add to party, or play now?' }).waitFor();

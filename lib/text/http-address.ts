@@ -11,7 +11,7 @@ export interface HttpAddress {
 
 /** The fragment with which the web app opens after a login link has failed. */
 export const EXPIRED_LINK = '#expired-link';
-/** Tells the web app that it was opened with the code of "Allow a phone". */
+/** Tells the web app that it was opened with the code of "Allow another device". */
 export const ALLOWED_PHONE = '#allowed';
 
 /** The page of the web app that accepts an invitation. The secret follows in the fragment, which browsers never send. */

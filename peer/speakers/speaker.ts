@@ -357,7 +357,9 @@ export class Speaker<Track> {
       this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${event.why}`, event.code);
       this.#enqueueEvent(async () => (this.#playing &&= { ...this.#playing, hasFailed: true }));
     } else if (event.kind === 'mute') {
-      this.#options.onTrouble('mpv found no audio output; choose one in House > This computer or with --sound-card');
+      this.#options.onTrouble(
+        "mpv found no audio output; choose one on the computer's page in House, or with --sound-card",
+      );
       this.#enqueue(async () => {
         await this.#pauseIfAlone();
         this.#playing = undefined;

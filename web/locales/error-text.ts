@@ -3,6 +3,7 @@ import type { ErrorJson } from '../../lib/api/fields.ts';
 import type { ReasonTexts } from '../../lib/error-reasons.ts';
 import type { ByCode } from './en/errors.ts';
 import { language } from './language.ts';
+import { nameComputer } from './name-computer.ts';
 import { errors, loginErrorReasons } from './texts.ts';
 
 /** The server only speaks English, so other languages prefer their own, more general texts. */
@@ -21,12 +22,17 @@ export const addErrorReasons = (texts: Partial<ReasonTexts>): void => void Objec
 
 export type CodedError = ErrorJson['error'];
 
-export function errorText({ code, message, reason, values = {} }: CodedError): string {
+/** @param computer the name of the computer that wrote the message, if it is known */
+export function errorText({ code, message, reason, values = {} }: CodedError, computer?: string): string {
   // An older computer sends no reason, and a newer one may send an unknown one.
   const text = Object.entries(reasonTexts).find(([known]) => known === reason)?.[1];
   if (text !== undefined) return typeof text === 'string' ? text : text(values as never);
   const general = (errors as ByCode)[code] ?? errors.INTERNAL;
-  const detail = `${message.charAt(0).toUpperCase()}${message.slice(1)}.`;
+  const named = nameComputer(message, computer ?? 'the computer');
+  // A name keeps its own case.
+  const detail =
+    computer && named.startsWith(computer) ? `${named}.` : `${named.charAt(0).toUpperCase()}${named.slice(1)}.`;
+
   if (showsServerMessages) return BETTER_IN_DETAIL.has(code) ? detail : general;
   return NEED_DETAIL.has(code) ? `${general} (${detail})` : general;
 }

@@ -15,7 +15,7 @@ const PORT = 7700;
 
 const isNumbers = (url: string): boolean => /^http:\/\/[\d.]+(:|$)/.test(url);
 /** An address that means another computer wherever it is typed. */
-const isOnlyHere = (url: string): boolean => /^http:\/\/(127\.|localhost\b|\[::1\])/.test(url);
+export const isOnlyHere = (url: string): boolean => /^http:\/\/(127\.|localhost\b|\[::1\])/.test(url);
 
 /** Only a reverse proxy serves HTTPS. Its address is then the one to hand out. */
 const isBehindProxy = location.protocol === 'https:';

@@ -2,14 +2,15 @@
 import { useEffect } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { useLinkedId } from '../components/forms/linked-section.ts';
+import { currentAddress } from '../storage/address.ts';
 
 export const THIS_COMPUTER = '/house/this-computer';
 /** The address of a computer's settings up to release 0.7. */
 export const FORMER_ADVANCED = '/settings/advanced';
 
 const SECTIONS: Readonly<Record<string, readonly string[]>> = {
-  '/house': ['people', 'add', 'network-speakers', 'music', 'backup-disks', 'recovery', 'address'],
-  [THIS_COMPUTER]: ['logins', 'computer', 'folders', 'lookup', 'copies', 'network', 'damaged', 'copy-only'],
+  '/house': ['people', 'add', 'network-speakers', 'music', 'backup-disks', 'recovery', 'address', 'lookup', 'safety'],
+  [THIS_COMPUTER]: ['logins', 'computer', 'folders', 'copies', 'network', 'damaged', 'copy-only'],
   '/restore': ['computers', 'backups'],
 };
 
@@ -18,6 +19,7 @@ const FORMER_PAGES: Readonly<Record<string, string>> = {
   '/settings': '/settings',
   '/settings/house': '/house',
   [FORMER_ADVANCED]: THIS_COMPUTER,
+  [THIS_COMPUTER]: THIS_COMPUTER,
   '/recovery': '/recovery',
 };
 
@@ -38,7 +40,13 @@ export function useMovedSections(): void {
   useEffect(() => {
     const page = path === '/house' && id === 'this-computer' ? path : FORMER_PAGES[path];
     if (page === undefined) return;
+
     const address = sectionAddress(id, page);
-    if (address.split('#')[0] !== path) route(address, true);
+    // The query may name the computer that the visitor came from.
+    if (address.split('#')[0] !== path)
+      route(
+        address.replace(/#|$/, (mark) => currentAddress().search + mark),
+        true,
+      );
   }, [path, id]);
 }

@@ -32,7 +32,7 @@ const REASONS: Readonly<Record<string, string>> = {
   711: "it can't seek to that position",
   714: "it can't play this format",
   715: "it's busy",
-  716: "it couldn't load the song from this computer",
+  716: "it couldn't load the song from your computer",
 };
 
 const PROBLEMS: Readonly<Record<string, Problem['code']>> = {
@@ -59,7 +59,7 @@ function envelope(service: Service, action: string, args: Arguments): string {
 function forbidden({ name, isSonos }: SoapTarget): PeerError {
   const advice = isSonos
     ? 'In the Sonos app, turn on UPnP under Account > Privacy and Security.'
-    : 'Allow this computer in its network or DLNA settings.';
+    : 'Allow your computers in its network or DLNA settings.';
   const why = `${name} doesn't allow remote control. ${advice}`;
   return new RendererError('FORBIDDEN', { why, code: isSonos ? 'sonosUpnpOff' : 'forbidden' });
 }

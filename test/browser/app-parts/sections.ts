@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 
 /** Expands a section of the current page, unless it is expanded already. */
 export async function expand(page: Page, id: string): Promise<void> {
-  const opener = page.locator(`#${id} > h2 > button`);
+  const opener = page.locator(`#${id} > :is(h2, h3) > button`);
   if ((await opener.getAttribute('aria-expanded')) === 'false') await opener.click();
 }
 

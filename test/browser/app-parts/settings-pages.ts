@@ -138,19 +138,24 @@ appTest('links to the old places of sections open the right page, with the secti
     '/settings#network-speakers': '/house#network-speakers',
     '/recovery#damaged': '/house/this-computer#damaged',
     '/settings/advanced#computer': '/house/this-computer#computer',
+    '/settings#lookup': '/house#lookup',
+    '/house/this-computer#lookup': '/house#lookup',
     '/settings#copies': '/house/this-computer#copies',
-    '/settings#lookup': '/house/this-computer#lookup',
   };
   for (const [from, to] of Object.entries(moved)) {
     await page.goto(peer.httpUrl + from);
     await page.waitForURL(peer.httpUrl + to);
     const { hash } = new URL(page.url());
     await page.locator(`${hash} > .setting-body`).waitFor();
-    await becomesTrue(page, `document.querySelector('${hash} > h2').getBoundingClientRect().bottom < innerHeight`);
+    await becomesTrue(
+      page,
+      `document.querySelector('${hash} > :is(h2, h3)').getBoundingClientRect().bottom < innerHeight`,
+    );
     t.equal(await page.locator('.setting-body:visible').count(), 1, `${from} expands nothing else`);
   }
   await page.goBack();
-  await page.waitForURL(`${peer.httpUrl}/house/this-computer#copies`);
+  await page.waitForURL(`${peer.httpUrl}/house#lookup`);
+  await page.goForward();
 
   await expand(page, 'computer');
   await page.getByLabel('Computer name').fill('Living room');

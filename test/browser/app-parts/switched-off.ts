@@ -37,7 +37,7 @@ appTest(
     await visit(page, `${desk.httpUrl}/house`, 'Anna');
     await page.locator('.window', { hasText: 'laptop' }).getByText('Offline since').waitFor();
     t.notMatch(await page.locator('main').innerText(), /coordinator|gateway/i);
-    await page.getByText('Copies and roles').click();
+    await page.getByText('Technical details').click();
     await page.getByText('Coordinator', { exact: true }).waitFor();
     t.match(await asMachine(desk, '/api/forget', { peer: offline.id }), { status: 200 });
     await page.getByText('1 computer online').waitFor();

@@ -11,7 +11,7 @@ const PLACES = ['/house', '/house/this-computer'];
 
 const HOUSE = ['#people', '#add', '#network-speakers', '#music'];
 const OWNER = ['#computer', '#folders', '#lookup', '#copies', '#network', 'Rescan', 'Join another house'];
-const COMPUTER_LOGIN = ['#damaged', 'Add folder', 'Accept uploads', 'Allow a phone', 'Check now'];
+const COMPUTER_LOGIN = ['#damaged', 'Add folder', 'Accept uploads', 'Allow another device', 'Check now'];
 const RUNNING = ['Check network', 'Stop'];
 const ALL = ['#logins', ...HOUSE, ...OWNER, ...COMPUTER_LOGIN, ...RUNNING];
 

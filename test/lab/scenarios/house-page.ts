@@ -145,7 +145,7 @@ t.test(
         () => window(attic, '.off').waitFor(),
       );
       const since = performance.now();
-      await page.getByRole('button', { name: 'Copies and roles' }).click();
+      await page.getByRole('button', { name: 'Technical details' }).click();
       await page.locator('.work li', { hasText: 'People' }).getByText(kitchen.name, { exact: true }).waitFor();
       t.comment(`its job is seen elsewhere ${Math.round(performance.now() - since)} ms later`);
       await page.getByRole('heading', { name: '3 online, 1 offline.' }).waitFor();

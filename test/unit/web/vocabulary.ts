@@ -38,7 +38,7 @@ const RETIRED: readonly Rule[] = [
     use: "the computer's name",
     en: /\b(this computer|machines?|peers?)\b/i,
     es: /\b(este ordenador|máquinas?)\b/i,
-    except: ['thisComputer.title', 'thisComputer.cancelRetiring'],
+    except: ['thisComputer.title'],
   },
   {
     use: 'device or speaker',

@@ -28,6 +28,11 @@ const CASES = [
     es: 'Se ha superado el límite. (The limit is 400 songs.)',
   },
   {
+    error: { code: 'BAD_USAGE', message: 'this computer has no such audio output' },
+    en: 'The computer has no such audio output.',
+    es: 'Revisa los datos y vuelve a intentarlo. (The computer has no such audio output.)',
+  },
+  {
     error: { code: 'FROM_A_NEWER_VERSION', message: 'something new' },
     en: 'Something went wrong. Try again.',
     es: 'Algo ha salido mal. Vuelve a intentarlo.',
@@ -40,6 +45,7 @@ for (const language of ['en', 'es'] as const) {
     t.teardown(() => Reflect.deleteProperty(globalThis, 'navigator'));
     const { errorText } = await translatedWebModule('locales/error-text.ts');
     for (const { error, ...expected } of CASES) t.equal(errorText(error), expected[language]);
+    t.match(errorText({ code: 'BAD_USAGE', message: 'this computer is busy' }, 'iMac $&'), 'iMac $& is busy.');
   });
 }
 

@@ -1,6 +1,6 @@
 // The sections of a settings page. A page that is opened offline leaves out those that need a computer.
-import type { ComponentChildren, VNode } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { type ComponentChildren, createContext, type VNode } from 'preact';
+import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import { Icon } from '../icon.tsx';
 import { ComputerNotice, type MayWorkOffline, useHasConnected } from '../needs-computer.tsx';
 import { useLinkedId } from './linked-section.ts';
@@ -11,6 +11,21 @@ interface SectionProps extends MayWorkOffline {
   readonly about?: ComponentChildren;
   readonly children?: ComponentChildren;
 }
+
+const HeadingTag = createContext<'h2' | 'h3'>('h2');
+
+function Heading({ children }: { readonly children: ComponentChildren }): VNode {
+  const Tag = useContext(HeadingTag);
+  return <Tag>{children}</Tag>;
+}
+
+/** Several sections under one heading. */
+export const SectionGroup = ({ title, children }: Pick<SectionProps, 'title' | 'children'>): VNode => (
+  <section class="setting-group">
+    <h2>{title}</h2>
+    <HeadingTag.Provider value="h3">{children}</HeadingTag.Provider>
+  </section>
+);
 
 const Content = ({ about, worksOffline, children }: SectionProps): VNode => (
   <>
@@ -24,7 +39,7 @@ export function Section(props: SectionProps): VNode | null {
   if (!useHasConnected() && !props.worksOffline) return null;
   return (
     <section id={props.id}>
-      <h2>{props.title}</h2>
+      <Heading>{props.title}</Heading>
       <Content {...props} />
     </section>
   );
@@ -45,12 +60,12 @@ export function CollapsedSection({ isExpanded = false, ...props }: CollapsedProp
   if (!useHasConnected() && !props.worksOffline) return null;
   return (
     <section id={props.id} class="setting-entry">
-      <h2>
+      <Heading>
         <button type="button" class="setting-opener" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {props.title}
           <Icon name="down" />
         </button>
-      </h2>
+      </Heading>
       <div class="setting-body" hidden={!isOpen}>
         {hasOpened.current && <Content {...props} />}
       </div>

@@ -6,6 +6,7 @@ export const settings = {
   copyText: (what: string): string => `Copy: ${what}`,
   copied: 'Copied',
   notCopied: 'Couldn’t copy. Select the text and copy it manually.',
+  switchTo: 'Switch to',
   playback: 'Playback',
   explicit: 'Allow explicit songs',
   explicitMore: 'Applies to songs tagged as explicit. Other music apps ignore it.',

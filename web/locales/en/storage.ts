@@ -8,6 +8,7 @@ export const copies = {
   used: (used: string, all: string): string => `${used} of ${all} used.`,
   space: 'Space used for copies',
   wanted: 'Keep each song on',
+  changeWanted: 'Choose how many computers keep each song',
   single: '1 computer (no copies)',
   toDo: (songs: number): string => `${common.songs(songs)} still to copy.`,
   protection: {

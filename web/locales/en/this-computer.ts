@@ -6,6 +6,7 @@ export const thisComputer = {
   online: 'Online',
   settingsThere: 'Its music folders, copies and other settings open at its own address.',
   openSettings: (name: string): string => `Open ${name}’s settings`,
+  backTo: (name: string): string => `Back to ${name}`,
   openThere: (name: string): string => `Open the web app on ${name} itself, and select its window in House.`,
   unknown: 'Computer not found',
   unknownMore: 'It may have been forgotten, or moved to another house.',
@@ -26,7 +27,7 @@ export const thisComputer = {
 
   retire: 'Retire',
   retireMore: 'Your other computers will copy and verify its songs, so keep them all on. Nothing is deleted.',
-  cancelRetiring: 'Keep this computer',
+  cancelRetiring: (name: string): string => `Keep ${name}`,
   notYet: (name: string): string => `Don’t erase ${name} yet.`,
   nobodyOnline: 'Turn on a computer that is staying.',
   folderMissing: (name: string): string => `Reconnect or remove the missing music folder on ${name}.`,

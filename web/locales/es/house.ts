@@ -57,7 +57,8 @@ export const house: Texts['house'] = {
   elsewhereToo: (songs) => `${songs}, con copia en otros ordenadores`,
   keepsMore: (wanted) =>
     `Una canción está a salvo cuando tiene una copia en otro ordenador o en un disco de respaldo. El objetivo es guardar cada una en ${common.computers(wanted)}.`,
-  copiesAndRoles: 'Copias y funciones',
+  groups: { devices: 'Dispositivos', music: 'Música', backups: 'Copias y respaldos', other: 'Entre bastidores' },
+  copies: 'Copias en tus ordenadores',
   work: 'Detalles técnicos',
   workMore: 'Si un ordenador se desconecta, otro asume sus funciones.',
   workHere: 'Cada ubicación tiene sus propias funciones. Estas son las de aquí.',

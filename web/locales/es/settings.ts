@@ -6,6 +6,7 @@ export const settings: Texts['settings'] = {
   copyText: (what) => `Copiar: ${what}`,
   copied: 'Copiado',
   notCopied: 'No se ha podido copiar. Selecciona el texto y cópialo manualmente.',
+  switchTo: 'Cambiar a',
   playback: 'Reproducción',
   explicit: 'Permitir canciones explícitas',
   explicitMore: 'Se aplica a las canciones marcadas como explícitas. Otras aplicaciones de música lo ignoran.',

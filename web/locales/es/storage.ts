@@ -9,6 +9,7 @@ export const copies: Texts['copies'] = {
   used: (used, all) => `${used} de ${all} en uso.`,
   space: 'Espacio usado por las copias',
   wanted: 'Guardar cada canción en',
+  changeWanted: 'Elegir cuántos ordenadores guardan cada canción',
   single: '1 ordenador (sin copias)',
   toDo: (songs) => `Pendiente de copiar: ${common.songs(songs)}.`,
   protection: {

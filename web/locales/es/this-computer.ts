@@ -15,6 +15,7 @@ export const thisComputer: Texts['thisComputer'] = {
   online: 'En línea',
   settingsThere: 'Sus carpetas de música, copias y demás ajustes se abren en su propia dirección.',
   openSettings: (name) => `Abrir los ajustes de ${name}`,
+  backTo: (name) => `Volver a ${name}`,
   openThere: (name) => `Abre la aplicación en el propio ${name} y elige su ventana en Casa.`,
   unknown: 'No se ha encontrado el ordenador',
   unknownMore: 'Puede que se haya olvidado o que haya cambiado de casa.',
@@ -35,7 +36,7 @@ export const thisComputer: Texts['thisComputer'] = {
 
   retire: 'Retirar',
   retireMore: 'Tus otros ordenadores copiarán y verificarán sus canciones. Déjalos todos encendidos. No se borra nada.',
-  cancelRetiring: 'Conservar este ordenador',
+  cancelRetiring: (name) => `Conservar ${name}`,
   notYet: (name) => `No borres ${name} todavía.`,
   nobodyOnline: 'Enciende un ordenador que vaya a quedarse.',
   folderMissing: (name) => `Vuelve a conectar o quita la carpeta de música que falta en ${name}.`,

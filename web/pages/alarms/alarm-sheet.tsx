@@ -120,7 +120,13 @@ export function AlarmSheet({ alarm }: { readonly alarm?: AlarmJson }) {
         </span>
         <label class="setting-field">
           {words.volume(volume)}
-          <input type="range" min={1} value={volume} onInput={(event) => set({ volume: +event.currentTarget.value })} />
+          <input
+            class="slider"
+            type="range"
+            min={1}
+            value={volume}
+            onInput={(event) => set({ volume: +event.currentTarget.value })}
+          />
         </label>
         {select(words.fade, fade(fadeSeconds), [0, 15, 30, 60, 120, 300].map(fade), (s) => set({ fadeSeconds: +s }))}
         <p class="soft small">{words.staysAwake}</p>

@@ -2,26 +2,34 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { useRoute } from 'preact-iso';
-import { isAtOwnAddress, machines } from '../../api/machines.ts';
 import { isOnlyComputer, type Room, rooms } from '../../api/rooms.ts';
+import { session } from '../../api/session.ts';
 import { refreshStatus, status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import '../../components/forms/forms.css';
 import { useLinkedId, useScrollToLinked } from '../../components/forms/linked-section.ts';
-import { house, thisComputer as words } from '../../locales/later-texts.ts';
+import { house, logins, thisComputer as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { stateOf } from '../../state/computer-state.ts';
 import { THIS_COMPUTER } from '../../state/settings-sections.ts';
-import { addressOn, mayOpenComputerSettings } from '../../widgets/settings/computer-settings.ts';
+import {
+  addressOn,
+  isThisComputer,
+  mayOpenComputerSettings,
+  servesPage,
+} from '../../widgets/settings/computer-settings.ts';
+import { WayBack } from '../../widgets/settings/way-back.tsx';
 import './computer.css';
 import { Forget, NotFound, useAbsentComputers } from './forget.tsx';
 import { OwnSettings } from './own-settings.tsx';
 import { Roles } from './roles.tsx';
 import { SwitchOff, useOutage } from './switch-off.tsx';
 
-/** Settings are saved at the page's own address, while the status may come from another computer after a failover. */
-function isOwn({ id, isLocal }: Room): boolean {
-  return isLocal && isAtOwnAddress.value && (machines.value[0]?.id ?? id) === id;
+/** The page can't see which logins this browser has at another address, so it only says which ones are needed. */
+function loginsNeeded(name: string): string {
+  const { open, user } = session.value ?? {};
+  const needed = user?.rank === 'owner' ? logins.neededThereByOwner(name) : logins.neededThere(name);
+  return open ? needed : `${logins.passwordThere} ${needed}`;
 }
 
 /** A browser has a separate login for each computer, so another computer's settings open at its own address. */
@@ -31,7 +39,9 @@ function SettingsElsewhere({ id, name }: Room): VNode | null {
   if (!mayOpenComputerSettings.value) return null;
   return (
     <section>
-      <p class="soft">{address === undefined ? words.openThere(name) : words.settingsThere}</p>
+      <p class="soft">
+        {address === undefined ? words.openThere(name) : `${words.settingsThere} ${loginsNeeded(name)}`}
+      </p>
       {address !== undefined && (
         <a class="button main" href={address}>
           {words.openSettings(name)}
@@ -43,7 +53,7 @@ function SettingsElsewhere({ id, name }: Room): VNode | null {
 
 function Heading({ room }: { readonly room: Room }): VNode {
   const facts = [
-    isOwn(room) && words.title,
+    isThisComputer(room) && words.title,
     stateOf(room) || words.online,
     room.songs !== undefined && common.songs(room.songs),
     room.version && house.version(room.version),
@@ -66,7 +76,7 @@ function Details({ room }: { readonly room: Room }): VNode {
       <Heading room={room} />
       {!isOnlyComputer.value && <SwitchOff room={room} outage={outage} isDemo={isDemo} />}
       <div class="settings" ref={sections}>
-        {isOwn(room) ? (
+        {servesPage(room) ? (
           <OwnSettings isDemo={isDemo} />
         ) : room.isOnline || room.isUnreachable ? (
           <SettingsElsewhere {...room} />
@@ -104,9 +114,12 @@ export function Computer(): VNode {
   useEffect(() => void refreshStatus(), []);
   return (
     <div class="computer-page">
-      <a class="link" href="/house">
-        {common.housePage}
-      </a>
+      <div class="line wrap">
+        <WayBack />
+        <a class="link" href="/house">
+          {common.housePage}
+        </a>
+      </div>
       {room ? <Details key={room.id} room={room} /> : status.value && id && <Absent id={id} />}
     </div>
   );

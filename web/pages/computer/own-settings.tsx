@@ -1,7 +1,6 @@
 // The settings of the computer that serves this page, with the only explanation of its login.
 import type { VNode } from 'preact';
 import { isGuest, session } from '../../api/session.ts';
-import { LookupSetting } from '../../widgets/lookup/setting.tsx';
 import { RestoreProgress } from '../../widgets/recovery/restore.tsx';
 import { mayOpenComputerSettings } from '../../widgets/settings/computer-settings.ts';
 import { Controls } from './controls.tsx';
@@ -29,7 +28,6 @@ export function OwnSettings({ isDemo }: { readonly isDemo: boolean }): VNode | n
           <Folders />
           <Copies />
           <NameAndSpeaker />
-          <LookupSetting />
           <Network />
         </>
       )}

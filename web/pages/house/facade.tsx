@@ -23,7 +23,9 @@ export function Facade({ rooms, wires }: { readonly rooms: readonly Room[]; read
   return (
     <div class={`facade night ${isMany ? 'many' : ''}`}>
       <div class="roof">
-        <b dir="auto">{name === 'home' ? common.housePage : name}</b>
+        <b class="cut" dir="auto">
+          {name === 'home' ? common.housePage : name}
+        </b>
       </div>
       <nav class="floors" aria-label={words.rooms}>
         {rooms.map((room: Room) => (

@@ -12,6 +12,7 @@ import { number, transferRate } from '../../locales/format.ts';
 import { displayName } from '../../components/names.ts';
 import { stateOf } from '../../state/computer-state.ts';
 import { THIS_COMPUTER } from '../../state/settings-sections.ts';
+import { isThisComputer } from '../../widgets/settings/computer-settings.ts';
 
 export const pageOf = (id: string): string => (id === status.value?.peer.id ? THIS_COMPUTER : `/house/computers/${id}`);
 
@@ -79,8 +80,9 @@ export function RoomWindow({ room, wires, share, isSmall, showsVersion }: Window
   const light = !room.isOnline ? 'off' : isPlayingAudio(room) ? 'plays' : 'idle';
   // A small window has no room for both a song and the version.
   const version = showsVersion && room.version && !(isSmall && listener) ? words.version(room.version) : '';
-  const state = stateOf(room) || (isSmall && light === 'idle' && !room.isLocal ? words.quiet : '');
-  const notes = [room.isLocal && thisComputer.title, state, version].filter(Boolean);
+  const isHere = isThisComputer(room);
+  const state = stateOf(room) || (isSmall && light === 'idle' && !isHere ? words.quiet : '');
+  const notes = [isHere && thisComputer.title, state, version].filter(Boolean);
   return (
     <a class={`window ${light}`} href={pageOf(room.id)}>
       <span class="window-sign">

@@ -48,7 +48,7 @@ function detailOf({ rules, songs, uncounted }: PlaylistJson): string {
 }
 
 const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
-  <li class={playlist.cover === undefined ? undefined : 'own-cover'}>
+  <li>
     <ArchedTile
       href={`/playlists/${playlist.id}`}
       name={playlist.name}

@@ -69,7 +69,7 @@ export function Mix() {
   return (
     <>
       <section class="playlist-head">
-        <ArchedWindow covers={mix.covers} name={name} icon={iconOf(mix)} />
+        <ArchedWindow covers={mix.covers.slice(0, 1)} name={name} icon={iconOf(mix)} />
         <div>
           <p class="soft">{words.madeFor(hasName.value ? profile.value : null)}</p>
           <h1 class={headingClass(name)} dir="auto">

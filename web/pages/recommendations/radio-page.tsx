@@ -111,6 +111,7 @@ function On({ radio, name }: { readonly radio: Radio; readonly name: string }) {
           <label class="radio-far">
             <span>{words.near}</span>
             <input
+              class="slider"
               type="range"
               value={radio.far}
               aria-label={words.howFar(name)}

@@ -22,15 +22,20 @@ export function OwnName() {
     else if (name !== me.name)
       openRename({ from: me.name, to: name, ...(named === undefined && { onNewProfile: take }) });
   };
+  const hasOthers = profiles.value.some(({ name }) => name !== NOBODY && name !== profile.value);
+
   return (
     <Section id="name" title={settings.name}>
       <div class="line">
         <Person name={profile.value} isBig />
-        <div class="line wrap">
-          <ProfileChips onChoose={take} />
-          <NameField key={profile.value} onName={enter} />
-        </div>
+        <NameField key={profile.value} onName={enter} />
       </div>
+      {hasOthers && (
+        <div class="line wrap">
+          <span class="soft">{settings.switchTo}</span>
+          <ProfileChips onChoose={take} except={profile.value} />
+        </div>
+      )}
       {me?.wanted !== undefined && <p class="soft small">{words.nameLost(me.wanted)}</p>}
     </Section>
   );

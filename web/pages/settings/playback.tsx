@@ -19,6 +19,7 @@ const Crossfade = (): VNode => (
   <label class="setting-control">
     {words.crossfade(crossfade.value)}
     <input
+      class="slider"
       type="range"
       max={CROSSFADE_SECONDS_MAX}
       value={crossfade.value}

@@ -30,12 +30,14 @@ export async function moveTo(url: string): Promise<void> {
   location.assign(`${url}${path}#${passed}`);
 }
 
-/** Takes over what `moveTo` put in the address. */
+/** Takes over what `moveTo`, or a link to this computer's settings, put in the address. */
 export async function arriveFromMove(): Promise<void> {
   const passed = new URLSearchParams(location.hash.slice(1));
   const [name, id, person] = ['listener', 'queue', 'of'].map((key) => passed.get(key));
   if (!name && !id) return;
-  replaceAddress(pageAddress());
+
+  const section = passed.get('section');
+  replaceAddress(pageAddress() + (section ? `#${section}` : ''));
   if (name) setProfile(name.slice(0, PROFILE_CHARACTERS_MAX));
   if (!id || !person) return;
   await Promise.all([waitForAccess(), playerTabChosen]);

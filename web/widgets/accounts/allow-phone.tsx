@@ -1,14 +1,15 @@
-// "Allow a phone": shows a link with this computer's login as a QR code.
+// "Allow another device": shows a link with this computer's login as a QR code.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { apiHere } from '../../api/client.ts';
 import { session } from '../../api/session.ts';
 import { computerName } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
+import { CopyButton } from '../../components/forms/copy-button.tsx';
 import { QrCode } from '../../components/forms/qr-code.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { showToast } from '../../components/toast.tsx';
-import { addDevices, logins as words } from '../../locales/later-texts.ts';
+import { addDevices, invitations, logins as words } from '../../locales/later-texts.ts';
 import { isRemote } from '../../state/app-login.ts';
 import './invite-sheet.css';
 
@@ -23,6 +24,9 @@ function AllowPhoneSheet({ link, numeric }: { readonly link: string; readonly nu
         </p>
         <QrCode text={shown.value} label={words.qrCode} />
         <code>{shown.value}</code>
+        <CopyButton text={shown.value} what={invitations.link}>
+          {invitations.copy}
+        </CopyButton>
         {shown.value === numeric && <p role="status">{words.numeric(computerName())}</p>}
         {numeric && (
           <Button onClick={() => (shown.value = shown.value === link ? numeric : link)}>{words.otherCode}</Button>

@@ -10,6 +10,7 @@ const SECTIONS = {
   scrobbling: 'logins',
   restore: 'logins',
   privacy: 'logins',
+  copies: 'logins',
   folders: 'folders',
   inbox: 'folders',
   network: 'network',

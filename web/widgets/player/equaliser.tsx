@@ -14,6 +14,7 @@ export const Equaliser = (): VNode => (
       <label key={band} class="setting-control">
         {`${words.bands[band]}: ${equaliser.value[band] > 0 ? '+' : ''}${equaliser.value[band]} dB`}
         <input
+          class="slider"
           type="range"
           min={-BAND_DB_MAX}
           max={BAND_DB_MAX}

@@ -57,7 +57,7 @@ const ACTIONS: { readonly [R in Remedy]: (problem: Problem<KindWith<R>>) => Acti
   'add-disk': () => settings(backupDisks.add, 'copies'),
   'check-disk': () => settings(words.checkDisk, 'copies'),
   'check-copies': () => settings(words.openSettings, 'copies'),
-  'turn-on-copies': () => settings(words.turnOnCopies, 'copies'),
+  'turn-on-copies': () => settings(words.turnOnCopies, 'safety'),
   'turn-on-check': ({ reason }) => (reason === 'off' ? settings(words.turnOnCheck, 'damaged') : advice(words.update)),
   'make-space': ({ computer, shortfall }) =>
     shortfall.computers[0]?.suggestedCacheBytes === null

@@ -6,7 +6,7 @@ import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
-import { attention as words, thisComputer } from '../../locales/later-texts.ts';
+import { attention as words, logins, thisComputer } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { openJoinNearby } from '../accounts/join-sheets.tsx';
 import { askToTrust } from '../accounts/network-access.tsx';
@@ -74,10 +74,14 @@ export function RemedyButton({ problem }: { readonly problem: Problem }): VNode 
   if (href) {
     // The router doesn't scroll for a link to its current address.
     const scrollToSection = (): void => document.getElementById(href.split('#')[1] ?? '')?.scrollIntoView();
+    const needsLoginThere = !href.startsWith('/') && session.value?.user?.rank !== 'owner';
     return (
-      <a class="button" href={href} onClick={scrollToSection}>
-        {action.label}
-      </a>
+      <>
+        <a class="button" href={href} onClick={scrollToSection}>
+          {action.label}
+        </a>
+        {needsLoginThere && <span class="small soft">{logins.needs(computer.name)}</span>}
+      </>
     );
   }
   return (

@@ -2,8 +2,14 @@
 import type { VNode } from 'preact';
 import { hasName, NOBODY, profile, profiles } from '../../api/session.ts';
 
-export function ProfileChips({ onChoose }: { readonly onChoose: (name: string) => void }): VNode {
-  const people = profiles.value.filter(({ name }) => name !== NOBODY);
+interface Props {
+  readonly onChoose: (name: string) => void;
+  /** A name that is shown beside the buttons already. */
+  readonly except?: string;
+}
+
+export function ProfileChips({ onChoose, except }: Props): VNode {
+  const people = profiles.value.filter(({ name }) => name !== NOBODY && name !== except);
   return (
     <>
       {people.map(({ name }) => (

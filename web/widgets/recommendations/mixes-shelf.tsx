@@ -59,7 +59,7 @@ export function MixesShelf() {
                 href={`/mixes/${mix.id}`}
                 name={nameOf(mix)}
                 detail={aboutOf(mix)}
-                covers={mix.covers}
+                covers={mix.covers.slice(0, 1)}
                 icon={iconOf(mix)}
               />
             )}

@@ -1,11 +1,28 @@
 // The permission to open a computer's settings, and their address.
 import { computed } from '@preact/signals';
-import { machines } from '../../api/machines.ts';
-import { isGuest, session } from '../../api/session.ts';
-import { status } from '../../api/status.ts';
+import { isAtOwnAddress, machines } from '../../api/machines.ts';
+import { hasName, isGuest, profile, session } from '../../api/session.ts';
+import { type Computer, status } from '../../api/status.ts';
+import { isOnlyHere } from '../../state/app-login.ts';
 import { FORMER_ADVANCED, THIS_COMPUTER } from '../../state/settings-sections.ts';
 
 export const mayOpenComputerSettings = computed(() => !isGuest.value || session.value?.machine === true);
+
+/** Settings are saved at the page's own address, while the status may come from another computer after a failover. */
+export function servesPage({ id, isLocal }: Computer): boolean {
+  return isLocal && isAtOwnAddress.value && (machines.value[0]?.id ?? id) === id;
+}
+
+/** Only a loopback address shows that the browser runs on the computer itself, and not on a phone or another desk. */
+export const isThisComputer = (computer: Computer): boolean => servesPage(computer) && isOnlyHere(location.origin);
+
+/** Adds what a browser doesn't know at another address: where it came from, and its listener on an open house. */
+function withOrigin(path: string): string {
+  const [page, section = ''] = path.split('#');
+  const isNamed = session.value?.open && hasName.value;
+  const fragment = isNamed ? new URLSearchParams({ listener: profile.value, section }) : section;
+  return `${page}?from=${status.value?.peer.id}${fragment && `#${fragment}`}`;
+}
 
 /** Returns the link to a page of the app on one computer, or undefined if this browser doesn't know its address. */
 export function addressOn(id: string, path: string): string | undefined {
@@ -15,5 +32,5 @@ export function addressOn(id: string, path: string): string | undefined {
   const url = (isCurrent ? current : machines.value.find((machine) => machine.id === id))?.url;
   if (url === location.origin) return path;
   // Another computer may run a release that only has the former address.
-  return url && url + path.replace(THIS_COMPUTER, FORMER_ADVANCED);
+  return url && url + withOrigin(path.replace(THIS_COMPUTER, FORMER_ADVANCED));
 }

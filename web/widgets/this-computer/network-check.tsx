@@ -4,18 +4,21 @@ import { useEffect, useState } from 'preact/hooks';
 import type { Output } from '../../../lib/api/request.ts';
 import { shownName } from '../../api/computer-names.ts';
 import { apiHere } from '../../api/client.ts';
-import { computers } from '../../api/status.ts';
+import { computerName, computers } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { saveBlob } from '../../components/save.ts';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { thisComputer as words } from '../../locales/later-texts.ts';
+import { nameComputer } from '../../locales/name-computer.ts';
 import { access } from '../../locales/texts.ts';
 import { askToTrust } from '../accounts/network-access.tsx';
 import '../../components/forms/forms.css';
 
 const save = (report: object): void =>
   saveBlob(new Blob([JSON.stringify(report, null, 2)], { type: 'application/json' }), 'spotify-peer-report.json');
+
+const named = (message: string): string => nameComputer(message, computerName());
 
 function NetworkCheck(): VNode {
   const [result, setResult] = useState<Output<'POST /api/diagnostics/network'>>();
@@ -27,12 +30,14 @@ function NetworkCheck(): VNode {
       {fault}
       {result?.findings.map(({ id, cause, evidence, advice }) => (
         <div key={id} class="setting-note" role="alert">
-          <b>{words.cause(id, cause)}</b>
+          <b>{words.cause(id, named(cause))}</b>
           {id === 'nobody-answers' && computers.value.length === 1 && <p>{words.normalAlone}</p>}
           {id === 'untrusted-lan' ? (
             <Button onClick={() => askToTrust()}>{access.trust}</Button>
           ) : (
-            <p lang="en" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>{`${evidence}\n\n${advice}`}</p>
+            <p lang="en" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+              {named(`${evidence}\n\n${advice}`)}
+            </p>
           )}
         </div>
       ))}

@@ -52,7 +52,7 @@ export function Retiring(): VNode {
           {name}
         </Button>
       ))}
-      <Button onClick={() => void setLeaving(false).catch(showError)}>{words.cancelRetiring}</Button>
+      <Button onClick={() => void setLeaving(false).catch(showError)}>{words.cancelRetiring(computerName())}</Button>
     </div>
   );
 }

@@ -45,7 +45,7 @@ appTest('an open house with two computers', async (t, watch) => {
     await page.getByRole('heading', { name: 'laptop’s login' }).waitFor();
     await page.getByRole('button', { name: 'Ana: settings and more' }).waitFor();
     t.match(page.url(), /\/house\/this-computer\?from=\w+#logins$/);
-    t.notMatch(await textOf(page), /Who’s listening|phone/);
+    t.notMatch(await textOf(page), /Who’s listening|phone|This computer/);
     t.equal(await page.locator('#folders, #computer').count(), 0);
     t.equal(await rename(page), 403);
     t.strictSame(await faultsOf(page), []);
@@ -91,6 +91,7 @@ appTest('an open house with two computers', async (t, watch) => {
       const first = await boxOf(page.locator('.window').first());
       const last = await boxOf(page.locator('.window').last());
       t.equal(Math.round((10 * roof.width) / roof.height), 50, `at ${width} pixels`);
+      t.ok(last.x + last.width - first.x > 0.75 * roof.width, 'the windows fill the house');
       t.equal(Math.round(first.x + last.x + last.width), Math.round(2 * roof.x + roof.width));
     }
   });

@@ -12,12 +12,7 @@ import { house, logins, thisComputer as words } from '../../locales/later-texts.
 import { common } from '../../locales/texts.ts';
 import { stateOf } from '../../state/computer-state.ts';
 import { THIS_COMPUTER } from '../../state/settings-sections.ts';
-import {
-  addressOn,
-  isThisComputer,
-  mayOpenComputerSettings,
-  servesPage,
-} from '../../widgets/settings/computer-settings.ts';
+import { addressOn, mayOpenComputerSettings, servesPage } from '../../widgets/settings/computer-settings.ts';
 import { WayBack } from '../../widgets/settings/way-back.tsx';
 import './computer.css';
 import { Forget, NotFound, useAbsentComputers } from './forget.tsx';
@@ -53,7 +48,6 @@ function SettingsElsewhere({ id, name }: Room): VNode | null {
 
 function Heading({ room }: { readonly room: Room }): VNode {
   const facts = [
-    isThisComputer(room) && words.title,
     stateOf(room) || words.online,
     room.songs !== undefined && common.songs(room.songs),
     room.version && house.version(room.version),
@@ -114,7 +108,7 @@ export function Computer(): VNode {
   useEffect(() => void refreshStatus(), []);
   return (
     <div class="computer-page">
-      <div class="line wrap">
+      <div class="line wrap ways-back">
         <WayBack />
         <a class="link" href="/house">
           {common.housePage}

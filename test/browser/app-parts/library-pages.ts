@@ -62,7 +62,7 @@ appTest('albums can be dragged to a playlist, which has a full cover and column 
   await page.locator('.sleeve [draggable=true]').dragTo(playlist);
   await playlist.click();
   await reads(page, '.item .song-title', Object.keys({ ...WINDOW.songs, ...SALT.songs }));
-  await page.locator('.playlist-head .pane img').nth(3).waitFor();
+  await page.locator('.playlist-head .pane .cover:only-child img').waitFor();
   for (const [name, cell] of [
     [words.title, '.song-title'],
     [words.album, '.song-album'],

@@ -80,7 +80,7 @@ appTest('an open house with two computers', async (t, watch) => {
     t.equal(...(await eventually(async () => (await laptop.api.get('status')).copies?.wanted, 3)));
 
     const headings = await page.locator('.house-sections h2').allInnerTexts();
-    t.strictSame(headings, ['Devices', 'People', 'Music', 'Copies and backups', 'Behind the scenes']);
+    t.strictSame(headings, ['Devices', 'People', 'Music', 'Backups', 'Behind the scenes']);
     t.strictSame(await faultsOf(page), []);
   });
 
@@ -90,7 +90,7 @@ appTest('an open house with two computers', async (t, watch) => {
       const roof = await boxOf(page.locator('.roof'));
       const first = await boxOf(page.locator('.window').first());
       const last = await boxOf(page.locator('.window').last());
-      t.equal(Math.round((10 * roof.width) / roof.height), 50, `at ${width} pixels`);
+      t.equal(Math.round((10 * roof.width) / roof.height), 60, `at ${width} pixels`);
       t.ok(last.x + last.width - first.x > 0.75 * roof.width, 'the windows fill the house');
       t.equal(Math.round(first.x + last.x + last.width), Math.round(2 * roof.x + roof.width));
     }

@@ -43,14 +43,14 @@ const clippedTexts = (page: Page): Promise<string[]> =>
 const clippedFields = (page: Page): Promise<string[]> =>
   page.locator(':is(select, input[placeholder]):visible').evaluateAll((all) =>
     all.flatMap((field) => {
-      const ARROW_PIXELS = 16;
       const document = field.ownerDocument;
       const style = document.defaultView.getComputedStyle(field, field.options ? null : '::placeholder');
       if (style.opacity === '0') return [];
       const canvas = document.createElement('canvas').getContext('2d');
       canvas.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
       const padding = parseFloat(style.paddingLeft) + parseFloat(style.paddingRight);
-      const room = field.clientWidth - padding - (field.options ? ARROW_PIXELS : 0);
+      // A menu's arrow is drawn in its padding.
+      const room = field.clientWidth - padding;
       // A menu that is sized by its content grows when a longer option is chosen.
       const options = style.fieldSizing === 'content' ? field.selectedOptions : field.options;
       const texts = options ? [...options].map(({ text }) => text) : [field.placeholder];

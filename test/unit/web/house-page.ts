@@ -59,7 +59,7 @@ t.test('each problem is one item, whose button leads to the computer that can fi
   ];
   const cases: readonly (readonly [changes: object, text: RegExp, action: object])[] = [
     [{ protection: { songs: 7 }, copies: { toDo: 3 } }, /^3 songs are being backed up/, on(DESK, 'copies')],
-    [{ protection: { songs: 7 }, copies: { wanted: 1 } }, /copies are turned off/, on(DESK, 'copies')],
+    [{ protection: { songs: 7 }, copies: { wanted: 1 } }, /copies are turned off/, { path: '/house#safety' }],
     [{ protection: { songs: 7, sameDisk: 3 } }, /may be on the same disk/, on(DESK, 'copies')],
     [{ protection: { songs: 0, isOnlyComputer: true } }, /^desk is your only computer/, { label: 'Add backup disk' }],
     [shortOf(1e9), /^3 songs can’t be copied/, on(LAPTOP, 'copies')],

@@ -65,7 +65,7 @@ export const house = {
   elsewhereToo: (songs: string): string => `${songs}, all available elsewhere`,
   keepsMore: (wanted: number): string =>
     `A song is safe once it has a copy on another computer or a backup disk. The goal is to keep each one on ${common.computers(wanted)}.`,
-  groups: { devices: 'Devices', music: 'Music', backups: 'Copies and backups', other: 'Behind the scenes' },
+  groups: { devices: 'Devices', music: 'Music', backups: 'Backups', other: 'Behind the scenes' },
   copies: 'Copies on your computers',
   work: 'Technical details',
   workMore: 'If a computer goes offline, another one takes over its roles.',

@@ -57,7 +57,7 @@ export const house: Texts['house'] = {
   elsewhereToo: (songs) => `${songs}, con copia en otros ordenadores`,
   keepsMore: (wanted) =>
     `Una canción está a salvo cuando tiene una copia en otro ordenador o en un disco de respaldo. El objetivo es guardar cada una en ${common.computers(wanted)}.`,
-  groups: { devices: 'Dispositivos', music: 'Música', backups: 'Copias y respaldos', other: 'Entre bastidores' },
+  groups: { devices: 'Dispositivos', music: 'Música', backups: 'Respaldos', other: 'Entre bastidores' },
   copies: 'Copias en tus ordenadores',
   work: 'Detalles técnicos',
   workMore: 'Si un ordenador se desconecta, otro asume sus funciones.',

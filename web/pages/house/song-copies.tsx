@@ -3,10 +3,10 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { api } from '../../api/client.ts';
 import { isOnlyComputer, rooms } from '../../api/rooms.ts';
-import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Choice } from '../../components/forms/choice.tsx';
+import { useLinkedId } from '../../components/forms/linked-section.ts';
 import { CollapsedSection } from '../../components/forms/section.tsx';
 import { Panes } from '../../components/panes.tsx';
 import { number } from '../../locales/format.ts';
@@ -66,10 +66,14 @@ function Copies(): VNode | null {
   );
 }
 
-/** A single computer has no copies to explain, but its owner may prepare for the next one. */
-export const SongCopies = (): VNode | null =>
-  isOnlyComputer.value && !session.value?.owner ? null : (
+/** A single computer has no copies to explain, unless a link asks for the setting. */
+export function SongCopies(): VNode | null {
+  const isLinked = useLinkedId() === 'safety';
+  if (isOnlyComputer.value && !isLinked) return null;
+
+  return (
     <CollapsedSection id="safety" title={house.copies}>
       <Copies />
     </CollapsedSection>
   );
+}

@@ -127,7 +127,7 @@ appTest('the library’s controls fit in one row on a phone and at 200% zoom, al
       '/downloads',
     ]) {
       await go(page, path);
-      await page.locator(`.shelves [aria-current][href^="${path.split('?')[0]}"], .downloads`).waitFor();
+      await page.locator(`.shelves [aria-current][href^="${path.split('?')[0]}"]`).waitFor();
       const { height } = (await page.locator('.library-row').boundingBox())!;
       t.ok(height <= 48, `${path} at ${size.width} px is ${height} px high`);
       t.equal(await page.evaluate('document.documentElement.scrollWidth'), size.width);

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import type { Test } from 'tap';
 import { fill } from '../fixtures/backup-disks.ts';
 import { asMachine } from '../fixtures/closed-house.ts';
-import { recordShelf } from '../fixtures/record-shelf.ts';
+import { BANDS, recordShelf } from '../fixtures/record-shelf.ts';
 import { releasedComputer } from '../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT } from '../fixtures/released.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
@@ -110,6 +110,20 @@ appTest('the library’s lists', async (t, watch) => {
     await go(page, '/songs?order=title');
     await jumps(page, 'J', 'Jasper Song');
     t.strictSame(await faultsOf(page), []);
+
+    const at = async (letter: string) => (await page.locator('.letters').getByText(letter).boundingBox())!;
+    const from = await at('B');
+    await page.mouse.move(from.x + 5, from.y + 5);
+    await page.mouse.down();
+    await page.mouse.move(from.x + 5, (await at('R')).y + 5, { steps: 3 });
+    await page.mouse.up();
+    await reads(page, '.letters [aria-current]', ['R']);
+
+    const albums = BANDS.slice(2).map((band) => songCalled(`${band} Song`).albumId);
+    await asMachine(peer, '/api/stars', { profile: 'Anna', albums, starred: true });
+    await go(page, '/albums?order=name&only=loved');
+    await beginsWith(page, '.letters button', 'C');
+    await jumps(page, 'K', 'Kestrel Days');
 
     await go(page, '/albums?order=year');
     await beginsWith(page, '.tile h3', '90s Forever');

@@ -156,7 +156,7 @@ appTest('Albums and Artists leave books out, and list them after a failover to r
 
   await becomesTrue(page, `sessionStorage.getItem('machines')?.includes(':${new URL(old.http).port}')`);
   watch.expect(UNREACHABLE);
-  watch.expect(/status of 400.*(books=|progressOf=|respell=|\/queues\/)/);
+  watch.expect(/status of 400.*(books=|letters=|progressOf=|respell=|\/queues\/)/);
   await peer.stop();
 
   await go(page, '/albums?order=name');

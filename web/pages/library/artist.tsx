@@ -28,7 +28,7 @@ import { PlayButtons } from '../../widgets/library/play-button.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { AlbumLink } from '../../widgets/song-list/links.tsx';
 import { profile } from '../../api/session.ts';
-import { ArtistPicture, coverOf } from './artist-tile.tsx';
+import { ArtistPicture, coverOf } from '../../widgets/library/artist-tile.tsx';
 import { isSingleOrEp } from './releases.ts';
 import { coverColor } from '../../widgets/library/cover-color.ts';
 import { headingClass } from '../../components/names.ts';

@@ -5,7 +5,7 @@ import { common, songs } from '../../locales/texts.ts';
 import { useRememberedChoice } from '../../state/library/remembered-choice.ts';
 import { sortOption } from '../../widgets/library/filters.ts';
 import { BooksOr } from '../../widgets/library/book-shelf.tsx';
-import { ArtistTile } from './artist-tile.tsx';
+import { ArtistTile } from '../../widgets/library/artist-tile.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';

@@ -10,7 +10,7 @@ import { common } from '../../locales/texts.ts';
 import { playArtist } from '../../state/library/artist-play.ts';
 import { shuffleAlbums, useDecadeAlbums } from '../../state/library/decades.ts';
 import { playAlbum } from '../../widgets/library/album-play.ts';
-import { ArtistPicture } from '../library/artist-tile.tsx';
+import { ArtistPicture } from '../../widgets/library/artist-tile.tsx';
 import { decadeIn } from './decade-words.ts';
 import type { Found } from './search-chips.tsx';
 

@@ -6,7 +6,7 @@ import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Highlighted } from '../../components/highlighted.tsx';
 import { LoadError } from '../../components/empty-state.tsx';
-import { ArtistPicture } from '../library/artist-tile.tsx';
+import { ArtistPicture } from '../../widgets/library/artist-tile.tsx';
 import { Best, bestOf, type FoundDecade, useFoundDecade } from './best.tsx';
 import { common } from '../../locales/texts.ts';
 import { number } from '../../locales/format.ts';

@@ -1,5 +1,5 @@
 // The choices that each list remembers in this browser, such as its order.
-import { useLocation } from 'preact-iso';
+import { useLocation, useRoute } from 'preact-iso';
 import { store, stored } from '../../api/stored.ts';
 import { withQuery } from '../../components/navigate.ts';
 
@@ -8,7 +8,9 @@ import { withQuery } from '../../components/navigate.ts';
  * @param offered the values that the page can show now. The first is the default.
  */
 export function useRememberedChoice<T extends string>(name: string, offered: readonly T[]): [T, (value: T) => void] {
-  const { path, query, route } = useLocation();
+  // A page stays on the screen while the next one loads, and only its route still has its own address then.
+  const { path, query } = useRoute();
+  const { route } = useLocation();
   const key = `${name} ${path}`;
   const known = [query[name], stored(key)].find((value) => offered.includes(value as T));
 

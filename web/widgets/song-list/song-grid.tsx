@@ -1,5 +1,5 @@
 // The one list of songs, for albums, playlists, search results, all songs and the queue.
-import { type Signal, useSignal } from '@preact/signals';
+import { useSignal } from '@preact/signals';
 import { type ComponentChildren, Fragment, type VNode } from 'preact';
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { LongList } from '../../components/lists/long-list.tsx';
@@ -18,16 +18,13 @@ interface SongGridProps<T> {
   readonly head?: ComponentChildren;
   /** For long lists, whose rows all have one height. */
   readonly rowPixels?: number;
-  /** Receives the index of the first row on the screen, in a long list. */
-  readonly top?: Signal<number>;
 }
 
-export function SongGrid<T>({ list, class: more = '', head, rowPixels = ROW_PIXELS, top }: SongGridProps<T>): VNode {
+export function SongGrid<T>({ list, class: more = '', head, rowPixels = ROW_PIXELS }: SongGridProps<T>): VNode {
   const { items } = list;
   const grid = useRef<HTMLDivElement>(null);
   const selection = useMemo(() => new Selection<T>(), [isShort(items) ? list.label : items]);
-  const ownTop = useSignal(0);
-  const topRow = top ?? ownTop;
+  const topRow = useSignal(0);
   /** A row that should get the keyboard as soon as it is drawn. */
   const wanted = useSignal<number | undefined>(undefined);
   const rowAt = (index: number): HTMLElement | null | undefined =>

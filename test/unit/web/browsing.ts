@@ -1,0 +1,25 @@
+// The rules by which the library's pages recognise decades, singles and letters.
+import t from 'tap';
+import { letterOffsets } from '../../../lib/music/letters.ts';
+import { webModules } from '../../fixtures/web-module.ts';
+
+const { decadeIn, isSingleOrEp } = await webModules('pages/songs/decade-words.ts', 'pages/library/releases.ts');
+
+t.test('a decade is recognised in English and Spanish, but a bare number is not one', async (t) => {
+  for (const words of ['90s', '1990s', "'90s", '’90s', "90's", 'The 90S', 'años 90', 'los anos  90', 'década de 1990'])
+    t.equal(decadeIn(words), 1990, words);
+  t.strictSame(['00s', '20s', '1920s', '30s'].map(decadeIn), [2000, 2020, 1920, 1930]);
+  for (const words of ['', '90', '1990', '95s', '990s', '90s hits']) t.equal(decadeIn(words), undefined, words);
+});
+
+t.test('a release type decides what is a single or EP, and otherwise the songs and the length do', async (t) => {
+  const isShort = (songs: number, minutes: number, ...releaseTypes: string[]): boolean =>
+    isSingleOrEp({ songs, durationMs: minutes * 60_000, releaseTypes });
+  t.strictSame([isShort(6, 29), isShort(9, 50, 'EP'), isShort(2, 8, 'live')], [true, true, true]);
+  t.strictSame([isShort(7, 20), isShort(2, 30), isShort(2, 8, 'album', 'live')], [false, false, false]);
+});
+
+t.test('each letter is listed once, and a missing name has none', async (t) => {
+  const letters = letterOffsets(['', '2 pac', 'abba', 'air', 'ŋa', 'ash', 'кино']);
+  t.equal(letters.map(({ letter, offset }) => letter + offset).join(' '), '#1 A2 …4 ая6');
+});

@@ -94,7 +94,7 @@ t.test('search forgives a space or a typo', async (t) => {
   await t.test('a peer that cannot respell is asked for the name as typed', async (t) => {
     const older = {
       api: async (route: 'GET /api/albums', input: { readonly query: object }) => {
-        if ('respell' in input.query) throw new PeerError('BAD_USAGE', 'unknown parameter respell');
+        if ('respell' in (input?.query ?? {})) throw new PeerError('BAD_USAGE', 'unknown parameter respell');
         return client.api(route, input);
       },
     } as unknown as Client;

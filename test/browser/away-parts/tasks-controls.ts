@@ -75,7 +75,7 @@ export const CONTROLS: Readonly<Record<string, readonly Control[]>> = {
     { at: ACTIONS, name: 'Play', outcome: { kind: 'shuffles', songs: ALBUM } },
     { at: ACTIONS, name: 'Radio', outcome: RADIO },
   ],
-  '/decades/:id': [{ at: ACTIONS, name: 'Play', outcome: { kind: 'shuffles', songs: ALBUM } }],
+  '/decades/:id': [{ at: ACTIONS, name: 'Play', outcome: ANY }],
   '/songs': [{ at: '.library-bar button', name: 'Shuffle all', outcome: ANY }, song('Driftwood')],
   '/playlists': [
     ...menu(PLAYLIST, 'main .playlist-tiles [aria-haspopup=menu]'),

@@ -42,7 +42,7 @@ export function SourceTile({ source }: { readonly source: RecentSourceJson }): V
       name={nameOfSource(source)}
       detail={entryFor(words.kinds, kind) ?? ''}
       cover={cover}
-      isPerson={kind === 'artist'}
+      isPerson={kind === 'artist' && !cover}
     >
       {kind === 'station' && <PlayButton isOnCover source={source} play={() => playStation(source)} />}
     </Tile>

@@ -45,7 +45,14 @@ const Lists = ({ top: { songs, artists, albums }, period }: { readonly top: TopJ
       <Part title={words.topArtists}>
         <Tiles>
           {artists.map(({ artist: { id, name, cover }, times }) => (
-            <Tile key={id} href={`/artists/${id}`} name={name} detail={charts.times(times)} cover={cover} isPerson />
+            <Tile
+              key={id}
+              href={`/artists/${id}`}
+              name={name}
+              detail={charts.times(times)}
+              cover={cover}
+              isPerson={!cover}
+            />
           ))}
         </Tiles>
       </Part>

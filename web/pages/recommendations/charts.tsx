@@ -22,7 +22,7 @@ const Artists = ({ artists }: Pick<ChartsJson, 'artists'>) => (
     <Tiles>
       {artists.map(({ id, name, cover, people, times: played }) => (
         <div key={id}>
-          <Tile href={`/artists/${id}`} name={name} cover={cover} isPerson />
+          <Tile href={`/artists/${id}`} name={name} cover={cover} isPerson={!cover} />
           <Listeners people={people} times={played} />
         </div>
       ))}

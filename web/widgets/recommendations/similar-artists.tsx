@@ -38,7 +38,7 @@ export function SimilarArtists({ artist, song }: { readonly artist: ArtistJson; 
             name={name}
             detail={sayWhy(reason, like)}
             cover={like.cover ?? null}
-            isPerson
+            isPerson={!like.cover}
           />
         ))}
       </Tiles>

@@ -97,6 +97,8 @@ export default defineConfig({
     // The policy of the page allows no `data:` addresses.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
+    // All later pages are one script on purpose. test/smoke/web-weight.ts limits what the first page waits for.
+    chunkSizeWarningLimit: 700,
     // Pages come in two files: first that of the house and its door, and soon after all others. A request costs a phone
     // more than the few kilobytes of a page.
     rolldownOptions: {

@@ -41,8 +41,10 @@ export function reopen(): void {
 export function normalizeAddress(): void {
   const { pathname, search, hash } = location;
   // The launcher adds this parameter to get past the browser's cache.
-  if (search === `?${ONLINE}`) history.replaceState(null, '', pathname + hash);
-  const isBare = location.pathname + location.search === '/';
+  const isPastCache = search === `?${ONLINE}`;
+  if (isPastCache) history.replaceState(null, '', pathname + hash);
+
+  const isBare = pathname === '/' && (search === '' || isPastCache);
   if (isBare && !isSecureContext) history.replaceState(history.state, '', SECOND_ADDRESS + hash);
 
   // A page that keeps something in its history entry would lose it by reloading through the launcher.

@@ -159,8 +159,8 @@ appTest('the library’s lists', async (t, watch) => {
   await t.test('an artist’s page has albums, then singles and EPs, then appearances', async (t) => {
     await openArtist(page, 'Marta Quill');
     await reads(page, 'main section:has(.years, > .tiles):not(.similar-artists) :is(h2, h3)', [
-      ...[common.albumsPage, 'Salt Hours', 'Two Suites'],
-      ...[artistPage.singles, 'Harbour', 'Remixes'],
+      ...[common.albumsPage, 'Two Suites', 'Salt Hours'],
+      ...[artistPage.singles, 'Remixes', 'Harbour'],
       ...[artistPage.appearsOn, '90s Forever'],
     ]);
     t.strictSame(await faultsOf(page), []);

@@ -133,7 +133,20 @@ appTest('taps and focus', async (t, watch) => {
       await page.setViewportSize({ width, height: 700 });
       await button(page, player.loveSong).click({ trial: true });
       await page.getByRole('slider', { name: player.volume }).click({ trial: true });
+      await button(page, player.mute).click({ trial: true });
     }
+  });
+
+  await t.test('in a half-width window, the queue button shows the upcoming songs without scrolling', async (t) => {
+    await page.setViewportSize({ width: 720, height: 700 });
+    await button(page, player.queue).click();
+
+    const next = await page.locator('.queue-next .song-title').first().boundingBox();
+    const bar = await page.locator('.player').boundingBox();
+    t.ok(next && bar && next.y + next.height < bar.y);
+
+    await button(page, player.queue).click();
+    await page.setViewportSize({ width: 1440, height: 700 });
   });
 
   await t.test('Hide is in the menu, and Undo also puts the song back into the queue', async () => {

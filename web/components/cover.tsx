@@ -19,6 +19,8 @@ interface CoverProps {
   /** Name of the album, for the placeholder's initials and colour. */
   readonly name: string;
   readonly pixels?: CoverPixels;
+  /** What the placeholder shows in place of the name's initials. */
+  readonly symbol?: string | undefined;
 }
 
 /** Distance from the viewport at which a picture starts loading. */
@@ -113,13 +115,13 @@ function Preview({ id }: { readonly id: string }) {
   return <Picture key={path} path={path} />;
 }
 
-export function Cover({ id, name, pixels = 320 }: CoverProps) {
+export function Cover({ id, name, pixels = 320, symbol }: CoverProps) {
   const path = id == null ? null : pathOf(id, pixels);
   return (
     <span
       class="cover"
       style={{ '--hue': hueOf(name) }}
-      data-initials={path === null ? initialsOf(name) : undefined}
+      data-initials={path === null ? (symbol ?? initialsOf(name)) : undefined}
       aria-hidden="true"
     >
       {id != null && pixels === 800 && <Preview id={id} />}

@@ -33,6 +33,7 @@ const DRAWINGS = {
   queue: '<path d="M4 6h16M4 11h16M4 16h8"/><path fill="currentColor" d="M16 14v6l5-3z"/>',
   playNext: '<path d="M12 7h8M4 13h16M4 18h16"/><path fill="currentColor" d="M4 4v5l4-2.5z"/>',
   volume: '<path d="M4 9.5v5h3.5L12 18.5v-13L7.5 9.5zM15.5 9a4.5 4.5 0 0 1 0 6M18 6.5a8 8 0 0 1 0 11"/>',
+  muted: '<path d="M4 9.5v5h3.5L12 18.5v-13L7.5 9.5zM16 9.5l5 5M21 9.5l-5 5"/>',
   heart:
     '<path d="M12 20 4 12a4.7 4.7 0 0 1 0-6.5 4.7 4.7 0 0 1 6.6 0L12 7l1.4-1.5a4.7 4.7 0 0 1 6.6 0 4.7 4.7 0 0 1 0 6.5z"/>',
   more: '<path d="M5 12h.01M12 12h.01M19 12h.01" stroke-width="2.6"/>',

@@ -12,16 +12,17 @@ interface TileProps {
   readonly name: string;
   readonly detail?: string | undefined;
   readonly cover: string | null;
+  readonly symbol?: string | undefined;
   /** People have the shape of a door. */
   readonly isPerson?: boolean;
   /** Content over the cover. */
   readonly children?: ComponentChildren;
 }
 
-export const Tile = ({ href, name, detail, cover, isPerson = false, children }: TileProps) => (
+export const Tile = ({ href, name, detail, cover, symbol, isPerson = false, children }: TileProps) => (
   <div class={`tile ${isPerson ? 'tile-person' : ''} ${dimmedClass(href)}`}>
     <a href={href}>
-      <Cover id={cover} name={name} />
+      <Cover id={cover} name={name} symbol={symbol} />
       <div class="tile-names">
         <h3 dir="auto">{name}</h3>
         <p class="soft small cut" dir="auto">

@@ -9,6 +9,9 @@ import { lazyModule } from '../../components/lazy-module.ts';
 import { PlayButton } from '../../widgets/library/play-button.tsx';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 
+/** The second character keeps phones from drawing an emoji. */
+const HEART = '\u2665\ufe0e';
+
 const loadStations = lazyModule(() => import('../../state/player/station.ts'));
 
 async function playStation({ href, name }: RecentSourceJson): Promise<void> {
@@ -42,6 +45,7 @@ export function SourceTile({ source }: { readonly source: RecentSourceJson }): V
       name={nameOfSource(source)}
       detail={entryFor(words.kinds, kind) ?? ''}
       cover={cover}
+      symbol={kind === 'liked' ? HEART : undefined}
       isPerson={kind === 'artist' && !cover}
     >
       {kind === 'station' && <PlayButton isOnCover source={source} play={() => playStation(source)} />}

@@ -173,8 +173,10 @@ export function Artist() {
   const isLikedOnly = filteredId === id && liked.length > 0;
   const playable = tracks && (topSongs.value || topSongs.error) ? queue : [];
 
-  const singles = albums.filter((album) => isSingleOrEp(album) && onlyBooks([album]).length === 0);
-  const longer = albums.filter((album) => !singles.includes(album));
+  // Music is listed newest first, and books in the order in which they are read.
+  const listed = isAuthor ? albums : albums.toReversed().sort((a, b) => b.year - a.year);
+  const singles = listed.filter((album) => isSingleOrEp(album) && onlyBooks([album]).length === 0);
+  const longer = listed.filter((album) => !singles.includes(album));
   return (
     <>
       <section class="artist-head" style={{ '--light': coverColor(coverOf(artist), artist.name) }}>

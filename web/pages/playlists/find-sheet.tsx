@@ -72,7 +72,7 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
               aria-pressed={added.value.has(song.id)}
               onClick={() => void toggle(song).catch(showError)}
             >
-              <Icon name={added.value.has(song.id) ? 'check' : 'addSongs'} />
+              <Icon name={added.value.has(song.id) ? 'check' : 'plus'} />
               <SongNames song={song} />
               <Cover id={song.cover} name={song.album || song.title} pixels={96} />
             </button>

@@ -43,8 +43,7 @@ export function MuteButton({ device, label }: Props) {
   const isDisabled = level === 0 && unmuted === undefined;
   return (
     <IconButton
-      icon="volume"
-      class="mute"
+      icon={level === 0 ? 'muted' : 'volume'}
       label={label}
       aria-pressed={level === 0}
       disabled={isDisabled}

@@ -19,6 +19,7 @@ export const EqualiserButton = (): VNode | null =>
   hasEqualiser.value ? (
     <IconButton
       icon="equaliser"
+      class="equaliser-button"
       label={words.equaliser}
       aria-pressed={!isFlat.value}
       aria-haspopup="dialog"

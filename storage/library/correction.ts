@@ -1,5 +1,7 @@
 // Tag corrections, which apply to the whole network. The library shows the corrected tags, and files aren't modified.
 import type { SongId } from '../../lib/ids.ts';
+import { TAG_VALUES_MAX } from '../../lib/limits.ts';
+import { genresIn } from '../../lib/music/genre-list.ts';
 import type { FileDescription, Tags } from '../../lib/music/song.ts';
 import { splitDisc } from '../../lib/music/names.ts';
 import { albumsOfTags, titleWithVersion } from './names.ts';
@@ -63,7 +65,7 @@ export function corrected(
     ...(album && { album, albumArtist, disc: splitDisc(before.album).disc || before.disc }),
   };
   tags.title = titleWithVersion(tags.title, labelOf(recording));
-  if (genre !== undefined) tags.genre = genre === '' ? [] : [genre];
+  if (genre !== undefined) tags.genre = [...new Set(genresIn(genre))].slice(0, TAG_VALUES_MAX);
   // The album artist was the same as the song's artist, so it changes too.
   if (!album && fields.artist !== undefined && before.albumArtist === before.artist) tags.albumArtist = fields.artist;
   const isMoved =

@@ -3,6 +3,7 @@
 import { GENRE_CHARACTERS_MAX, TAG_VALUES_MAX } from '../../../lib/limits.ts';
 import type { Guessable } from '../../../lib/music/file-details.ts';
 import { isSame } from '../../../lib/music/fold.ts';
+import { genresIn } from '../../../lib/music/genre-list.ts';
 import type { Tags } from '../../../lib/music/song.ts';
 import { isAudiobookGenre } from '../../../lib/playback/resumable.ts';
 import { genreOfSigns, namesOfBook, withAudiobookGenre } from './audiobook-signs.ts';
@@ -112,14 +113,11 @@ function guessNames(said: Omit<Tags, 'genre'>, { name, folder }: FileNames): Gue
 const withoutPlaceholder = (text: string, isPlaceholder: (text: string) => boolean): string => (isPlaceholder(text) ? '' : text);
 const isUnknownAlbum = (name: string): boolean => UNKNOWN_ALBUM.has(keyBeforeBrackets(name));
 
-/** "Folk; Blues", "Folk / Soul" and "Folk, World, & Country" are lists; "Drum & Bass" and "Hip-Hop/Rap" are not. */
-const BETWEEN_GENRES = /(?:[;|]|,(?: *&| and\b)?|\s\/\s|\\\\)(?![^(]*\))/;
-
 export function genresOf(values: readonly unknown[]): string[] {
   const texts = values.slice(0, TAG_VALUES_MAX).filter((value) => typeof value === 'string');
   const lists = texts.flatMap((text) => text.split('\0', TAG_VALUES_MAX)).map((text) => cleanText(text));
-  const genres = lists.flatMap((list) => list.split(BETWEEN_GENRES));
-  return distinct(genres.map((genre) => cleanText(genre.trim(), GENRE_CHARACTERS_MAX)));
+  const genres = lists.flatMap(genresIn);
+  return distinct(genres.map((genre) => cleanText(genre, GENRE_CHARACTERS_MAX)));
 }
 
 export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): TagsShown {

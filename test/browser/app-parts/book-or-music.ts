@@ -34,4 +34,11 @@ appTest('Edit info turns a book into music and back, and Undo reverts that', asy
   t.same(...(await eventually(genres, ['Audiobook', 'Audiobook'])));
   await page.getByRole('button', { name: 'Undo' }).last().click();
   t.same(...(await eventually(genres, ['', ''])));
+
+  await page.locator('.actions').getByRole('button', { name: /^More/ }).click();
+  await page.getByRole('menuitem', { name: 'Edit info' }).click();
+  await page.getByRole('textbox', { name: 'Genre' }).fill('Pop, Latin; Drum & Bass');
+  await page.getByRole('button', { name: 'Save 2 songs' }).click();
+  const names = async (): Promise<unknown> => (await songsOf(peer))[0]?.genre;
+  t.same(...(await eventually(names, ['Pop', 'Latin', 'Drum & Bass'])), 'a list names several genres');
 });

@@ -179,7 +179,10 @@ appTest('taps and focus', async (t, watch) => {
     await page.keyboard.press('Escape');
 
     await button(page, playlists.addDescription).click();
-    await page.keyboard.type('Rain and nothing to do\n');
+    await page.keyboard.type('Rain and nothing to do');
+    // A click beside the dialog must not discard the text.
+    await page.mouse.click(2, 2);
+    await dialog.locator('[type=submit]').click();
     await page.locator('.playlist-head').getByText('Rain and nothing to do').waitFor();
     await page.locator('.playlist-head :focus').waitFor();
 

@@ -33,13 +33,23 @@ export function Sheet({ title, isWide = false, worksOffline, onClose, children }
   const titleId = useId();
   useLayoutEffect(() => show(dialog.current!), []);
   useCloseOnBack(() => dialog.current?.close());
+
+  // People tap beside a dialog to put a phone's keyboard away, which must not discard what they have typed into a form.
+  const isEdited = useRef(false);
+  const noteEdit = ({ target }: Event): void =>
+    void (isEdited.current ||= (target as Element).matches(`form ${TEXT_FIELDS}`));
+  const closeOnBackdrop = ({ target }: Event): void => {
+    if (target === dialog.current && !isEdited.current) dialog.current?.close();
+  };
+
   return (
     <dialog
       class={`sheet ${isWide ? 'wide-sheet' : ''}`}
       ref={dialog}
       aria-labelledby={titleId}
       onClose={() => dialog.current !== null && onClose()}
-      onClick={({ target }) => target === dialog.current && dialog.current?.close()}
+      onInput={noteEdit}
+      onClick={closeOnBackdrop}
     >
       <div class="sheet-body">
         <div class="line">

@@ -202,7 +202,8 @@ appTest('the library’s lists', async (t, watch) => {
     await reads(page, '.best b', ['90s', '90s Forever']);
     await beginsWith(page, '.song-title', '90s');
 
-    await page.locator('.best a').first().click();
+    await page.locator('.search-bar').getByText(common.albumsPage).click();
+    await page.locator('.best a[href="/decades/1990"]').first().click();
     await reads(page, '.tile h3', ['Two Suites', 'Harbour']);
     await press(page, common.play);
     await queueHas(NINETIES);

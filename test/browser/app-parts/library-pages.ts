@@ -88,6 +88,8 @@ appTest('the library has five chips, a list view and a Downloaded filter', async
   t.strictSame(await faultsOf(page), []);
 
   await follow(page, common.playlistsPage);
+  await reads(page, 'main h3', [common.likedPage, 'Car']);
+  await chooseInLibraryMenu(page, common.downloaded);
   await page.getByText(downloads.none).waitFor();
   await follow(page, common.artistsPage);
   await reads(page, 'main h3', [SALT.artist]);

@@ -21,7 +21,6 @@ import { useState } from 'preact/hooks';
 import { Cover } from '../../components/cover.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
 import { containsWords } from '../../components/search-matches.ts';
-import { useDownloadedFilter } from '../../widgets/library/filters.ts';
 import { LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
 
 const isOthers = ({ playlist }: Download): boolean => playlist !== undefined && !isMine(playlist);
@@ -110,7 +109,7 @@ export function Downloads(): VNode {
       <LibraryBar
         title={common.downloadsPage}
         field={{ label: words.filter, value: filter, onInput: setFilter }}
-        filters={[useDownloadedFilter()]}
+        filters={[]}
       />
       <section class="downloads">
         <Content filter={filter} />

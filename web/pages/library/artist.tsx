@@ -185,7 +185,11 @@ export function Artist() {
           <h1 class={headingClass(artist.name)} dir="auto">
             {artist.name}
           </h1>
-          <p>{isAuthor ? books.count(albums.length + appearsOn.length) : words.has(artist.albums, artist.songs)}</p>
+          <p>
+            {isAuthor
+              ? books.count(albums.length + appearsOn.length)
+              : words.has(artist.albums - singles.length, artist.songs)}
+          </p>
         </div>
         {isAuthor ? (
           <div class="line actions">

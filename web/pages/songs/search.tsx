@@ -167,7 +167,7 @@ export function Search() {
   else if (query === '' || error !== undefined) last.current = null;
   const { found: all, of = query } = last.current ?? {};
   const [found, lists] = useNarrowed(of, all, useFoundLists(of, all?.playlists));
-  const decade = useFoundDecade(searchKind.value === 'all' ? of : '');
+  const decade = useFoundDecade(['all', 'songs', 'albums'].includes(searchKind.value) ? of : '');
   const { value: wanted, error: wishlistError } = useWishlist(of === '' ? null : { q: of, limit: WISHLIST_ROWS });
   const mayBeWanted = wanted ? Boolean(wanted.matching) : !wishlistError;
   const { url } = useLocation();

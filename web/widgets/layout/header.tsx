@@ -35,6 +35,7 @@ function LibraryChips({ path }: { readonly path: string }): VNode {
   const firstBook = useQuery('GET /api/albums', { query: { books: 'only', limit: 1 } }).value.value?.albums ?? [];
   const hasBooks = path === '/books' || onlyBooks(firstBook).length > 0;
   const hasDownloads = isDownloadedOnly || downloaded.value.pages.size > 0;
+  const keepsFilter = isDownloadedOnly && path !== ALL_DOWNLOADS;
 
   const chip = (place: string, name: string, query = ''): VNode => (
     <a key={place} class="chip" href={place + query} aria-current={currentIf(path === place)}>
@@ -45,7 +46,7 @@ function LibraryChips({ path }: { readonly path: string }): VNode {
     <nav class="shelves" aria-label={words.library}>
       {Object.entries(LIBRARY_CHIPS)
         .filter(([place]) => hasChip(place) && (place !== '/books' || hasBooks))
-        .map(([place, name]) => chip(place, name, isDownloadedOnly && place !== '/stations' ? '?downloaded=1' : ''))}
+        .map(([place, name]) => chip(place, name, keepsFilter && place !== '/stations' ? '?downloaded=1' : ''))}
       {hasWishlist && chip(WISHLIST, words.wishlist)}
       {hasDownloads && chip(ALL_DOWNLOADS, common.downloadsPage)}
     </nav>

@@ -14,7 +14,7 @@ export const LIBRARY_CHIPS: Readonly<Record<string, string>> = {
 };
 const LAST_LIBRARY_PAGE = 'library-page';
 
-/** Has a chip while something is downloaded. The other chips then lead to their lists with the Downloaded filter on. */
+/** Has a chip while something is downloaded. */
 export const ALL_DOWNLOADS = '/downloads';
 
 /** Has a chip only while something is on it, so the Library link never leads there. */

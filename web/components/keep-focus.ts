@@ -32,7 +32,7 @@ const isOnPage = (target: EventTarget | null): target is Element =>
 
 /** Scrolling gives up the place, because long lists also remove the rows that go out of sight. */
 function forget({ target }: Event): void {
-  if (isOnPage(target)) lastUsed = undefined;
+  if (target === document || isOnPage(target)) lastUsed = undefined;
 }
 
 function remember({ target }: Event): void {
@@ -73,5 +73,5 @@ function restore(): void {
 }
 
 for (const type of ['click', 'contextmenu', 'keydown']) addEventListener(type, remember, { capture: true });
-for (const type of ['wheel', 'touchmove']) addEventListener(type, forget, { passive: true });
+addEventListener('scroll', forget, { capture: true, passive: true });
 new MutationObserver(restore).observe(document.body, { subtree: true, childList: true });

@@ -61,11 +61,14 @@ export class Conversion {
   async run(): Promise<ConversionResult> {
     const names = await readdir(this.#cache).catch(ignoreMissing);
     if (!names) return { neededBytes: 0, error: undefined };
+
     await this.#remove(plan.temporaryFiles(names));
     for (const name of plan.songFiles(names))
       this.#oldNames.set(payloadOfName(name), [...(this.#oldNames.get(payloadOfName(name)) ?? []), name]);
+
     const files = this.#oldNames.size > 0 ? await this.#list() : [];
     const placer = new Placer(this.#bench, files.flat(), async (placement) => this.#supplyOf(placement));
+
     for (;;) {
       const songsBefore = this.#oldNames.size;
       const result = await this.#convert(files, placer);
@@ -85,6 +88,7 @@ export class Conversion {
       const file = await this.#describe(old, library);
       if (file) files.push(file);
     });
+
     const rank = (old: OldPlacement): number => plan.rankOf(old, library.entry(old.song)?.holders.owners.length ?? 0);
     return files.sort(([a], [b]) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1));
   }
@@ -94,12 +98,14 @@ export class Conversion {
     const { catalog, source } = this.#options;
     const layout = old.layout ?? this.#bench.backup.index.songsWith(old.file)[0];
     if (!layout) return undefined;
+
     const { file, payload, prefixBytes, payloadBytes, suffixBytes } = layout;
     const song = library.holders.audiosOf(payload)[0] ?? (old.id as SongId);
     const [planned, ...cueTracks] = old.descriptions;
     const described = planned
       ? { planned, cueTracks }
       : await sourceOf({ audio: song, file, bytes: 0 }, { files: [] }, catalog);
+
     const paths =
       old.names.length > 0
         ? pathsAmong(old.names)
@@ -108,6 +114,7 @@ export class Conversion {
       name,
       names,
     }));
+
     const shared = {
       song,
       layout: { file, payload, prefixBytes, payloadBytes, suffixBytes },
@@ -135,15 +142,18 @@ export class Conversion {
       const [{ layout }] = file;
       this.#bench.signal.throwIfAborted();
       if (this.#readBack.has(layout.file)) continue;
+
       const paths = plan.unplaced(this.#bench.backup.index, layout.file, file);
       const { bavail, bsize } = await statfs(this.#bench.backup.root);
       const bytes = plan.spaceFor(paths, bsize);
       const fits = bytes <= bavail * bsize;
+
       const errors = fits ? [...(await placer.place(paths)).values()] : [];
       if (!fits || errors.some(isDiskFull)) result.neededBytes = Math.max(result.neededBytes, bytes);
       else if (errors.length === 0) await this.#removeIfReadBack(layout);
       else result.error ??= errors.find((error) => codeOf(error) !== 'SONG_UNAVAILABLE');
     }
+
     return result;
   }
 
@@ -158,12 +168,15 @@ export class Conversion {
   /** Removes superseded versions of songs, the covers that were converted, and then the folders if they are empty. */
   async #removeLeftovers(): Promise<void> {
     for (const payload of this.#oldNames.keys()) await this.#removeIfConverted(payload);
+
     const names = await readdir(this.#cache);
     for (const name of plan.spareCompanions(this.#bench.backup.index, names, new Set(this.#oldNames.keys())))
       await this.#remove([name]);
     if (this.#oldNames.size > 0) return;
+
     await this.#remove([USED_FILE]);
     await rmdir(this.#cache).catch(() => undefined);
+
     const folder = dirname(this.#cache);
     await removeNoteIfAlone(folder);
     // The move of the user data also removes this folder once it is empty.

@@ -60,6 +60,7 @@ export class DiskCopies {
     const complete = this.#complete.map((disk) => separationOf(disk, this.#options));
     const best = complete.find(({ separation }) => separation === 'separate') ?? complete[0];
     if (best) return best.drive;
+
     const all = [cacheDisk, ...[...this.#disks].map(({ connection }) => connection.drive)];
     return {
       ids: all.some(({ ids }) => ids.length === 0) ? [] : all.flatMap(({ ids }) => ids),
@@ -88,12 +89,15 @@ export class DiskCopies {
     const { catalog, cache } = this.#options;
     const library = catalog.current;
     if (!library) return;
+
     const isNew = !this.#disks.has(disk);
     if (isNew) this.#add(disk);
+
     const isOrWasShared = disk.isShared || Boolean(this.#sharers.get(disk.reader)?.length);
     this.#sharers.set(disk.reader, disk.sharers);
     for (const { payload } of disk.backup.index.songs)
       if (isNew || isOrWasShared || !this.#announced.has(payload)) this.#announce(payload);
+
     const all = [...cache.chunks.completed(), ...this.payloads];
     const isInLibrary = (payload: PayloadId): boolean =>
       library.holders.audiosOf(payload).some((song) => library.holders.filesOf(song).length > 0);
@@ -109,9 +113,11 @@ export class DiskCopies {
     this.#setComplete(this.#complete.filter((other) => other !== disk));
     storedSongs.backups.delete(disk.reader);
     for (const { payload } of disk.backup.index.songs) this.#announce(payload);
+
     this.#isWithdrawing = true;
     await ownRegisters.settled();
     this.#noteWithdrawal();
+
     this.#disks.delete(disk);
     this.#complete = this.#complete.filter((other) => other !== disk);
     await places.publish();
@@ -178,8 +184,10 @@ export class DiskCopies {
       ownRegisters,
     } = this.#options;
     if (!this.#announced.has(payload) && !catalog.current?.holders.audiosOf(payload).length) return;
+
     const files = this.#stored(payload);
     if (isDeepStrictEqual(files, this.filesOf(payload))) return this.beforeAnnouncing(payload);
+
     if (files.length > 0) this.#announced.set(payload, files);
     else this.#announced.delete(payload);
     if (chunks.complete(payload)) ownRegisters.cached(payload, chunks.filesOf(payload));

@@ -50,11 +50,13 @@ export class DiskFinder {
     const { self, known } = this.#options;
     const identity = await readIdentity(root);
     if (identity) return identity;
+
     const writer = await readWriter(root);
     const birthMs = await birthOf(root);
     const disk = known.lastAt(root).find((one) => birthMs > 0 && one.birthMs === birthMs && one.turn === writer?.turn);
     if (!disk || writer?.computer !== self || (await this.#isClone(disk)) || (await this.#hasMusicFolder(root)))
       return undefined;
+
     await repairIdentity(root, disk);
     return readIdentity(root);
   }
@@ -66,12 +68,14 @@ export class DiskFinder {
     const record = known.get(id);
     if ((record ?? known.here(id))?.isForgotten !== false) return 'left alone';
     if (this.#strangers.has(id) || (await this.#isClone(found))) return 'unrecognised';
+
     if (!record) {
       if (machine.scanning()) return 'left alone';
       if (await hasMostSongsOf(root, this.#options)) return 'ours';
       this.#strangers.add(id);
       return 'unrecognised';
     }
+
     const isUnchanged = (await readWriter(root))?.turn === known.here(id)?.turn;
     return isUnchanged || !(await this.#hasOtherWriter(found)) ? 'ours' : 'left alone';
   }
@@ -79,12 +83,14 @@ export class DiskFinder {
   /** Finds this library's backup in a folder that a person has chosen, or starts one. @throws PeerError EXISTS */
   async choose(folder: string, { beside = false }): Promise<FoundDisk> {
     const { known } = this.#options;
+
     const libraries = await libraryIds(this.#options);
     const roots = await backupRootsIn(folder);
     const backups = await Promise.all(roots.map(async (root) => ({ root, identity: await this.identify(root) })));
     let chosen = backups.find(({ identity }) => identity && known.get(identity.id)?.isForgotten === false);
     chosen ??= backups.find(({ identity }) => identity && libraries.includes(identity.library));
     for (const backup of backups) chosen ??= (await hasMostSongsOf(backup.root, this.#options)) ? backup : undefined;
+
     if (chosen && !chosen.identity && (await this.#hasMusicFolder(chosen.root))) {
       if (!beside)
         throw new PeerError(
@@ -93,6 +99,7 @@ export class DiskFinder {
         );
       chosen = undefined;
     }
+
     const parent = roots[0] === folder ? dirname(folder) : folder;
     const { ours, hasStrangers, expected } = await this.#oldFormat.list(parent);
     const isForeign = !chosen && ours.length === 0 && (roots.length > 0 || hasStrangers);
@@ -129,6 +136,7 @@ export class DiskFinder {
     const claimError: unknown = isShared
       ? undefined
       : await this.#takeTurn({ id, library, root }).catch((error: unknown) => error);
+
     const writer = await readWriter(root);
     const drives = (await machine.listDrives()).filter((drive) => root.startsWith(join(drive, sep)));
     const pathOnDrive = relative(drives.sort().at(-1) ?? dirname(root), root).replaceAll(sep, '/');
@@ -143,6 +151,7 @@ export class DiskFinder {
       house: keys.current.store,
     });
     this.#strangers.delete(id);
+
     const connection = {
       id,
       library,

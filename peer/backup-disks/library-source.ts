@@ -52,11 +52,13 @@ export class LibrarySource {
   ): Promise<Differences> {
     const library = await this.#options.catalog.library();
     const namesOf = await this.#options.names.lookUp(songs.length, signal);
+
     const differences: Differences = { placements: [], surplus: [] };
     await eachOf(songs, async (song) => {
       // Nothing else here may have to wait, and heartbeats need their turn.
       await setImmediate();
       signal.throwIfAborted();
+
       const holdings = liveFilesOf(song, library);
       for (const layout of new Map(holdings.map(({ description }) => [description.file, description])).values()) {
         const owners = holdings.filter(({ description }) => description.file === layout.file);
@@ -64,6 +66,7 @@ export class LibrarySource {
           await this.#compareFile({ song, layout }, (earlier) => namesOf(layout, owners, earlier), index, differences);
       }
     });
+
     differences.placements.sort((a, b) => (a.name < b.name ? -1 : 1));
     return differences;
   }
@@ -82,6 +85,7 @@ export class LibrarySource {
       if (!source) return;
       paths.push({ name: pathText(songPathOf(source.planned, source.cueTracks)), names: [] });
     }
+
     const matches = paths.map(({ name }) => entries.find((entry) => entry.name === name));
     const others = entries.filter((entry) => !matches.includes(entry));
     for (const [i, { name, names }] of paths.entries()) {
@@ -95,6 +99,7 @@ export class LibrarySource {
         hasSidecars(existing, index);
       if (!isUpToDate) placements.push({ song, layout, name, names, existing });
     }
+
     surplus.push(...others.filter(isInMusic));
   }
 
@@ -107,10 +112,12 @@ export class LibrarySource {
     const { self, catalog, sharing, machine, copies } = this.#options;
     const source = await this.#sourceOf(placement);
     if (!source) throw new PeerError('SONG_UNAVAILABLE', 'no computer has this song any more');
+
     const { description: file, providers } = source;
     const reach = copies.reachFor(catalog.current?.entry(placement.song)?.holders ?? { owners: [], copiers: [] }, {
       isFull: true,
     });
+
     const reads: (() => Pieces)[] = (await machine.files.pathsOfFile(file.file)).map(
       ({ path }) =>
         () =>
@@ -121,6 +128,7 @@ export class LibrarySource {
       reads.push(() => this.#download(file, reach, signal));
     if (reads.length === 0 && !placement.existing)
       throw new PeerError('SONG_UNAVAILABLE', 'no computer that has it is online');
+
     const [name] = placement.names.map(withFolder);
     const read = (id: string): Promise<Uint8Array> => sharing.companions.read(id, file, signal, reach);
     return {

@@ -44,8 +44,10 @@ export class OldFormat {
     const { self, known, members, settings } = this.#options;
     const libraries = await libraryIds(this.#options);
     const result = { ours: [] as string[], hasStrangers: false };
+
     for (const cache of (await housesOn(folder)).flatMap(({ folders }) => folders)) {
       if (dirname(dirname(cache)) !== folder || (await this.#isCacheInUse(dirname(cache)))) continue;
+
       const writer =
         (await writerOfNote(dirname(cache))) ??
         (dirname(cache) === settings.copies.formerCopy?.folder ? self : undefined);
@@ -53,6 +55,7 @@ export class OldFormat {
         if (known.isThisHouse(basename(cache))) result.ours.push(cache);
         continue;
       }
+
       // Release 0.4 leaves no note, so only the folder's name tells whose it is.
       const users = writer
         ? [writer]
@@ -62,11 +65,13 @@ export class OldFormat {
               peer !== self && dirname(cache).endsWith(`(${safeName(members.nameOf(peer), '')})`) ? peer : [],
             );
       if (users.some((peer) => this.#isInHouse(peer))) continue;
+
       const payloads = payloadsAmong(await readdir(cache));
       if (libraries.includes(libraryOfCache(cache)) || (await hasMostOf(payloads, this.#options)))
         result.ours.push(cache);
       else result.hasStrangers = true;
     }
+
     const former = settings.copies.formerCopy?.folder ?? '';
     const hasFormer = result.ours.some((cache) => basename(dirname(cache)) === basename(former));
     return { ...result, expected: hasFormer ? this.#expectedFor(former) : undefined };
@@ -81,6 +86,7 @@ export class OldFormat {
       const isInUse =
         writer && writer !== this.#options.self ? this.#isInHouse(writer) : await this.#isCacheInUse(dirname(cache));
       if (isInUse) continue;
+
       const { neededBytes, error } = await new Conversion(cache, bench, this.#options).run();
       total.neededBytes += neededBytes;
       total.error ??= error;
@@ -98,6 +104,7 @@ export class OldFormat {
     const { folder, withData } = settings.copies.formerCopy;
     const expected = this.#expectedFor(folder);
     if (expected?.isForgotten || connected.some(({ root }) => dirname(root) === dirname(folder))) return;
+
     const adopt = async (): Promise<void> => {
       if (!(await skipIfSlow(folder, exists(folder)))) return;
       const found = await this.#adopt(folder, expected);
@@ -113,8 +120,10 @@ export class OldFormat {
     const { known } = this.#options;
     const names = await readdir(folder).catch(ignoreMissing);
     if (!names || (await this.#isCacheInUse(folder))) return undefined;
+
     const caches = names.flatMap((name) => (known.isThisHouse(name) ? join(folder, name) : []));
     if (caches.length === 0 || ![undefined, this.#options.self].includes(await writerOfNote(folder))) return undefined;
+
     let root: string | undefined;
     for (const each of await backupRootsIn(dirname(folder))) {
       const identity = await readIdentity(each);
@@ -125,6 +134,7 @@ export class OldFormat {
       // A power cut may have interrupted the first attempt.
       if (!identity && !(await readWriter(each))) root = each;
     }
+
     const { id, library } = expected ?? { id: randomId(), library: (await libraryIds(this.#options))[0] ?? randomId() };
     const found = { id, library, root: root ?? (await unusedRootIn(dirname(folder))) };
     await setUpBackup(found, caches);

@@ -98,6 +98,7 @@ export class Placer<T extends Placement> {
   constructor(bench: Workbench, all: readonly T[], supplyOf: (placement: T) => Promise<Supply>) {
     this.#bench = bench;
     this.#supplyOf = supplyOf;
+
     const folders = new AlbumFolders((folder) => pathKey(inMusic(folder)));
     for (const entry of all.length > 0 ? bench.backup.index.songs : []) {
       const path = entry.wantedPath ?? entry.path;
@@ -105,6 +106,7 @@ export class Placer<T extends Placement> {
       this.#paths.addAlbum(posix.dirname(path));
       folders.add(entry, posix.dirname(path.slice(MUSIC.length + 1)));
     }
+
     // People's own names get the first choice.
     const rank = ({ names, isDeleted }: T): number => (isDeleted ? 2 : Number(names.length === 0));
     this.#folders = folders.assign(all.toSorted((a, b) => rank(a) - rank(b)));
@@ -116,11 +118,13 @@ export class Placer<T extends Placement> {
     const batch: Batch = { staged: [], moved: [], updated: [], sidecars: new Map() };
     const failures = new Map<T, unknown>();
     await backup.check();
+
     const prepare = async (each: T): Promise<void> => {
       if (!signal.aborted) await this.#prepare(each, batch).catch((error: unknown) => failures.set(each, error));
     };
     await eachAtOnce(placements, prepare, SONGS_AT_ONCE);
     signal.throwIfAborted();
+
     await writer.commit(batch.staged);
     await writer.move(batch.moved);
     await backup.save(batch.updated);
@@ -140,11 +144,13 @@ export class Placer<T extends Placement> {
         ? posix.join(this.#folders.get(placement) ?? '.', posix.basename(path))
         : path;
     const supply = await this.#supplyOf(placement);
+
     try {
       const keys: string[] = [];
       for (const sidecar of supply.sidecars) keys.push(await this.#keyOf(sidecar, inFolder(sidecar.stem), batch));
       // An earlier cover is better than none.
       const sidecars = keys.includes(MISSING) ? [...new Set([...keys, ...(existing?.sidecars ?? [])])] : keys;
+
       const state: IndexedSong['state'] = isDeleted ? 'deleted' : 'current';
       const facts = {
         song,
@@ -155,6 +161,7 @@ export class Placer<T extends Placement> {
         addedMs: existing?.addedMs ?? supply.addedMs,
         sinceMs: isDeleted ? Math.round(this.#bench.clock.wall()) : undefined,
       };
+
       const path = this.#pathOf(inFolder(name), name);
       if (!existing) {
         const { file, payload, prefixBytes, payloadBytes, suffixBytes } = layout;
@@ -197,14 +204,17 @@ export class Placer<T extends Placement> {
   async #stageSidecar(sidecar: Sidecar, stem: string, batch: Batch): Promise<string> {
     const { backup, writer } = this.#bench;
     const { content, extensions, extensionOf } = sidecar;
+
     const folder = pathKey(inMusic(posix.dirname(stem)));
     const isThis = ({ key, name, path }: IndexedSidecar): boolean =>
       extensions.some((extension) => name === `${sidecar.stem}.${extension}`) &&
       (pathKey(posix.dirname(path)) === folder || path.includes(key));
     const existing = backup.index.sidecarsWith(content).find(isThis);
     if (existing) return existing.key;
+
     const bytes = await sidecar.read().catch(() => undefined);
     if (!bytes) return MISSING;
+
     const extension = extensionOf?.(bytes) ?? extensions[0];
     const name = `${sidecar.stem}.${extension}`;
     const entry: IndexedSidecar = {

@@ -99,6 +99,7 @@ export class DiskReports {
       })
       .map((disk) => userData.combine(disk))
       .sort((a, b) => a.name.localeCompare(b.name));
+
     const isNowhere = described.every((disk) => disk.userData === 'off') && !userData.isBesideCache && isOnlyComputer();
     return isNowhere ? described.map((disk) => ({ ...disk, userData: 'nowhere' })) : described;
   }
@@ -114,6 +115,7 @@ export class DiskReports {
   of(id: string): DiskReport {
     const { connected, unusable, members } = this.#options;
     const { seenAtMs = null, completeAtMs = null, separation = 'separate' } = this.inventories.get(id) ?? {};
+
     const report = {
       ...NO_REPORT,
       ...this.#tallies.get(id),
@@ -122,9 +124,11 @@ export class DiskReports {
       mayBeSeparate: separation === 'unknown',
       sharedBy: this.sharersOf(id).map(members.nameOf),
     };
+
     const disk = connected.get(id);
     const userData = this.#options.userData.reportOn(id, disk);
     if (!disk) return { ...report, ...userData, ...this.#unplugged(seenAtMs), ...unusable.get(id) };
+
     const { error, neededBytes, canUnplug } = disk;
     // A count that began during the catch-up doesn't mean that the rest is out of reach.
     const unfinished = this.#isCountPartial ? 'copying' : 'waiting';
@@ -156,6 +160,7 @@ export class DiskReports {
       const isCounted = isRecent(inventory.seenAtMs, clock.wall()) && inventory.separation === 'separate';
       return isCounted ? [{ peer: self, disk: whileAway(id, inventory.drive) }] : [];
     };
+
     let total = 0;
     for (const [ids, songs] of this.#groups.get(holdersKey(holders)) ?? [])
       if (isProtected(holders, places.recent, ids.split(' ').flatMap(placeOf))) total += songs;
@@ -211,6 +216,7 @@ export class DiskReports {
       const startedAt = performance.now();
       const isCopying = [...this.#options.connected.values()].some(({ state }) => state === 'copying');
       if (this.#isCounted || (isCopying && startedAt < this.#restsUntil)) return;
+
       this.#isCounted = true;
       await this.#count();
       this.#isCountPartial = isCopying;
@@ -221,8 +227,10 @@ export class DiskReports {
   async #count(): Promise<void> {
     const { catalog, connected } = this.#options;
     for (const disk of connected.values()) this.list(disk);
+
     const tallies = new Map<string, Tally>();
     for (const id of this.#own) tallies.set(id, this.#beginTally(id, await catalog.library()));
+
     const groups = new Map<string, Map<string, number>>();
     for await (const songs of tallies.size > 0 ? catalog.encodings(() => true) : []) {
       for (const song of songs) {
@@ -239,6 +247,7 @@ export class DiskReports {
         groups.set(holdersKey(song), group.set(ids.join(' '), (group.get(ids.join(' ')) ?? 0) + 1));
       }
     }
+
     [this.#tallies, this.#groups] = [tallies, groups];
     for (const [id, tally] of tallies) this.#estimate(connected.get(id), tally);
   }
@@ -255,6 +264,7 @@ export class DiskReports {
   #beginTally(id: string, { holders }: Library): Tally {
     const { self, catalog, connected } = this.#options;
     const stays = (peer: PeerId): boolean => !catalog.leaves(peer);
+
     let onlyThere = 0;
     for (const payload of (this.inventories.get(id)?.payloads ?? []) as Iterable<PayloadId>) {
       const files = holders.audiosOf(payload).flatMap((song) => holders.filesOf(song));
@@ -262,6 +272,7 @@ export class DiskReports {
       if (!holders.copiesOf(payload).some(({ peer }) => stays(peer) && !(peer === self && connected.has(id))))
         onlyThere += 1;
     }
+
     const held = new Set<SongId>();
     const unknown = new Set<SongId>();
     const inventory = this.inventories.get(id);
@@ -273,6 +284,7 @@ export class DiskReports {
     }
     if (inventory && [...unknown].join() !== (inventory.unknown ?? []).join())
       this.inventories.set(id, { ...inventory, unknown: [...unknown] });
+
     return { songs: 0, songsLeft: 0, bytesLeft: 0, onlyThere: onlyThere + unknown.size, heldSongs: held.size };
   }
 

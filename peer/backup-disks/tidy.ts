@@ -35,20 +35,25 @@ export class Tidier {
     const longerSongs = (entry: IndexedSong): SongId[] => longerSongsOf(entry, library);
     // A song that has grown isn't new to the disk, so it counts against a mass deletion.
     for (const song of this.#index.songs.flatMap(longerSongs)) this.#earlierSongs.add(song);
+
     const nesting = await Nesting.on(backup.root);
     const judge = new DeletionJudge({ index: this.#index, library, trash: this.#trash, nesting });
     const verdicts = new Map(this.#index.songs.map((entry) => [entry, judge.verdictOn(entry)]));
+
     const emptied = [...verdicts.keys()].filter((entry) => verdicts.get(entry) === 'emptied');
     await this.#removeSongs(emptied);
     for (const entry of emptied) verdicts.delete(entry);
+
     const changed = newStates(verdicts, this.#now, (song) => this.#earlierSongs.has(song));
     await backup.save(changed.filter(({ key }) => this.#index.entries.has(key)));
     await backup.save([...plan.sidecarStates(this.#index, this.#now), ...plan.replacedDamage(this.#index, this.#now)]);
+
     // A retagged file leaves before its successor takes its name, so one of them is always at rest.
     await this.#inSteps(plan.misplaced(this.#index, this.#now), (some) => writer.move(some));
     const renamed: IndexEntry[] = [];
     for (const entry of plan.unnumbered(this.#index)) if (!(await backup.statOf(entry.path))) renamed.push(entry);
     await this.#inSteps(renamed, (some) => writer.move(some));
+
     await this.#inSteps(plan.successions(this.#index), (some) => this.#dropAudio(some));
     await this.#inSteps(plan.outgrown(this.#index, longerSongs), (some) => this.#dropAudio(some));
     await writer.remove(plan.duplicateSidecars(this.#index));
@@ -87,6 +92,7 @@ export class Tidier {
     const { backup, writer } = this.#bench;
     const successors = new Set(successions.map(({ successor }) => successor));
     await backup.inspect([...successors], { isThorough: true });
+
     const redundant: IndexedSong[] = [];
     const staged: Staged[] = [];
     for (const { entry, successor } of successions) {
@@ -102,6 +108,7 @@ export class Tidier {
         await backup.inspect([entry], { isThorough: true });
       }
     }
+
     await writer.commit(staged);
     await writer.remove(redundant);
   }

@@ -168,10 +168,12 @@ export class UserDataOnDisks {
           error !== undefined || !backupDisks.connected.some(({ id, withData }) => id === key && withData),
       );
     });
+
     backupDisks.on('progress', () => {
       // Saving a backup is reported as progress too.
       if (!this.#isSaving && [...this.#attempts.values()].some(isWorthRenewing)) this.#renew(isWorthRenewing);
     });
+
     replica.listen({
       prefix: SERIES_KEY.prefix({}),
       changed: (_, winners) => {
@@ -180,15 +182,18 @@ export class UserDataOnDisks {
         if ([...this.#attempts.values()].some(isIncludedNow)) this.#renew(isIncludedNow);
       },
     });
+
     replica.listen({
       prefix: SAVE_PREFIX,
       changed: (_, winners) =>
         this.#renew((attempt, id) => isUnsaved(attempt) && winners.some(({ key }) => key === SAVE_PREFIX + id)),
     });
+
     backupDisks.userData.on('edit', () => {
       for (const attempt of this.#attempts.values()) attempt.isEdited = attempt.isOutdated = true;
       this.#afterEdits.runWithin(saveDelayMs(this.#lastSaveMs));
     });
+
     this.#renew(() => true);
   }
 
@@ -211,6 +216,7 @@ export class UserDataOnDisks {
       const saving = this.#task.exclusive(() => this.#saveAll()).catch(() => undefined);
       await Promise.race([saving, sleep(this.#options.clock, STOP_WAIT_MS, this.#stopping.signal)]);
     }
+
     this.#stopping.abort();
     this.#writing?.destroy();
   }
@@ -234,6 +240,7 @@ export class UserDataOnDisks {
     const withData = shown?.withData ?? this.#savesDataInMovedCache;
     const folder = shown ? join(shown.root, USER_DATA) : backupsFolder(location.chosenFolder);
     if (!withData) return { withData, folder, savedAtMs: null, error: null };
+
     const isConnected = shown ? connected.some(({ id }) => id === shown.id) : !location.isMissing;
     const stored = await this.#storedSeries();
     const folders = stored && isConnected ? [join(folder, seriesName(network, stored.id))] : [];
@@ -261,6 +268,7 @@ export class UserDataOnDisks {
     const disk = backupDisks.connected.find((one) => one.id === id);
     if (!disk)
       throw new PeerError('BAD_USAGE', "that disk isn't connected to this computer", { reason: 'diskNotConnected' });
+
     const check = (): Promise<void> => disk.check();
     try {
       await check();
@@ -288,6 +296,7 @@ export class UserDataOnDisks {
     const lossAtMs = this.#options.health.loss?.noticedAtMs;
     const stored = await this.#storedSeries();
     if (stored && (lossAtMs === undefined || lossAtMs === stored.lossAtMs)) return stored.id;
+
     const id = randomBytes(4).toString('hex');
     await written(this.#options.database, () => this.#rows.put('series', Buffer.from(`${id} ${lossAtMs ?? 0}`)));
     return id;
@@ -299,6 +308,7 @@ export class UserDataOnDisks {
     const { backupDisks } = session;
     const { userData } = backupDisks;
     userData.isBesideCache = this.#savesDataInMovedCache;
+
     for (const disk of backupDisks.connected) {
       if (!userData.latestOn(disk)) this.#due.add(disk.id);
       await this.#attempt(session, disk, (attempt) =>
@@ -309,6 +319,7 @@ export class UserDataOnDisks {
         ),
       );
     }
+
     if (!this.#savesDataInMovedCache || location.isMissing) return;
     const root = location.chosenFolder;
     await this.#attempt(session, { id: root, root, withData: true }, async () => {
@@ -328,12 +339,14 @@ export class UserDataOnDisks {
     const { clock, log, onChange } = this.#options;
     const { people } = session;
     await people.settled();
+
     const summary = JSON.stringify(
       withData && [backupName(clock.wall()), isEmpty(people), accountsOf(people), restrictionsOf(people)],
     );
     const attempt = this.#attempts.get(id) ?? {};
     if (!this.#due.delete(id) && summary === attempt.summary) return;
     this.#attempts.set(id, Object.assign(attempt, { summary, withData, isOutdated: false, isEdited: false }));
+
     this.#isSaving = true;
     const startedAt = performance.now();
     const why = await save(attempt).then(
@@ -342,6 +355,7 @@ export class UserDataOnDisks {
     );
     this.#isSaving = false;
     if (this.#task.isStopped) return;
+
     if (why && why !== attempt.error) log('trouble', { what: FAILURE, why });
     attempt.error = why;
     // Nothing announces that a disk is writable again.
@@ -351,14 +365,17 @@ export class UserDataOnDisks {
 
   async #saveOnDisk(session: DiskSession, disk: ConnectedDisk, attempt: Attempt): Promise<SaveOutcome> {
     const check = (): Promise<void> => disk.check().then(() => this.#stopping.signal.throwIfAborted());
+
     // Backups that can't be moved still restore from where they are, and must not hold up a new one.
     await moveOldSeries(disk.root, check).catch((error: unknown) =>
       this.#options.log('trouble', { what: 'cannot convert earlier backups', why: failureText(error, disk.root) }),
     );
+
     const includes = await includedSeries(session.store);
     if (!disk.savesData) return 'off';
     const data = await this.#dataToSave(session);
     if (!data) return 'saved';
+
     const name = seriesName(session.network, await this.#seriesId());
     const folder = join(disk.root, USER_DATA, name);
     const { rank, outrankedBy } = await standingOn(disk.root, name, includes, async ({ path, seriesName: other }) => {
@@ -368,10 +385,12 @@ export class UserDataOnDisks {
       return true;
     });
     attempt.outrankedBy = outrankedBy;
+
     includes[name] = 1 + Math.max(includes[name] ?? 0, ...(await backupsIn(folder)).map(numberOf));
     await check();
     await session.replica.write([inclusion(name, includes[name])]);
     if (!disk.savesData) return 'off';
+
     await makeSeriesFolder(disk.root, name);
     const path = await this.#write(data, session.network, folder, { name, rank, includes });
     attempt.isSmall = (await stat(path)).size <= SMALL_BYTES_MAX;
@@ -391,6 +410,7 @@ export class UserDataOnDisks {
     const atMs = Math.round(this.#options.clock.wall());
     const number = series?.includes[series.name];
     const name = number ? numbered(backupName(atMs), number) : backupName(atMs);
+
     const startedAt = performance.now();
     this.#writing = encodeBackup(withoutSecrets(data), atMs, { privateHouse: privateHouseOf(network, data), series });
     await saveDated(this.#writing, { folder, name }).finally(() => (this.#writing = undefined));

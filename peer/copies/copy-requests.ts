@@ -53,10 +53,12 @@ export class CopyRequests {
       const missing = machines.leaves(peer) ? await machine.lookForFolders() : machine.folderMissing();
       return { kind: 'value', value: encodeRoom(await this.roomFor(peer, missing)) };
     };
+
     const copy: Handler = async (params, { peer }) => {
       const refused = await this.take(parseCopyParams(params), peer);
       return { kind: 'value', value: encodeRefused(refused) };
     };
+
     return new Map([
       [ROOM_METHOD, room],
       [COPY_METHOD, copy],
@@ -71,14 +73,17 @@ export class CopyRequests {
     const { busy, slots } = copying;
     // Spares give way to any other copy, so no space is set aside for them.
     const jobs = copying.jobs.filter(({ why }) => why !== 'spare');
+
     // Copies that were dropped before the asker's departure was known must be in the log before it relies on that log.
     const isLogCurrent =
       machines.leaves(asker) && !machines.leaves(self) && !ownRegisters.leaving && ownRegisters.isSettled;
+
     const promised = jobs.reduce((sum, { payload, bytes }) => sum + (cache.has(payload) ? 0 : bytes), 0);
     const available = (bytes: number): number => (ownRegisters.leaving || busy ? 0 : Math.max(0, bytes - promised));
     const spareBytes = Math.max(roomFor('trash'), otherStores.roomBytes());
     // These songs have their space already, but still count as lacking.
     const reserved = jobs.reduce((sum, { bytes }) => sum + bytes, 0) - promised;
+
     return {
       roomBytes: available(spareBytes),
       surplusBytes: available(roomFor('redundantTrash')),
@@ -106,10 +111,12 @@ export class CopyRequests {
   async take({ token, songs }: CopyRequest, from: PeerId): Promise<Refused> {
     const { self, catalog, ownRegisters, otherStores, machines, members, copying, director } = this.#options;
     this.#admit(token, from);
+
     const unknown: number[] = [];
     const refused: number[] = [];
     const ids = songs.map(({ song }) => song);
     const encodings = await readEncodings(catalog, ids);
+
     for (const [index, { song: id, file: fileId }] of songs.entries()) {
       const song = encodings[index];
       const file = song?.files.find(({ description }) => description.file === fileId);
@@ -122,6 +129,7 @@ export class CopyRequests {
         refused.push(index);
         continue;
       }
+
       const bytes = sizeOf(file.description);
       if (bytes < otherStores.roomBytes()) continue;
       const { payload } = file.description;
@@ -131,6 +139,7 @@ export class CopyRequests {
       else if (copying.isFull(why)) unknown.push(index);
       else refused.push(index);
     }
+
     copying.whenLow(() => {
       if (from === self) director.low();
       // Releases before 0.4 don't know this request, and hand out more in their next round.

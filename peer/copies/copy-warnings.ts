@@ -47,14 +47,17 @@ export class CopyWarnings {
   async #check(): Promise<void> {
     const { clock, log, trash, copies, onChange } = this.#options;
     await trash.settled();
+
     const deletion = trash.massDeletion;
     if (deletion && deletion.atMs > this.#reportedMs) {
       this.#reportedMs = deletion.atMs;
       log('mass-deletion', { ...deletion });
     }
+
     const shortfall = await copies.shortfall();
     if (shortfall?.bytes !== this.#missingBytes) onChange();
     this.#missingBytes = shortfall?.bytes;
+
     if (!shortfall || this.#task.isStopped || clock.now() - this.#shortfallAt < REPEAT_MS) return;
     this.#shortfallAt = clock.now();
     log('shortfall', { ...shortfall });

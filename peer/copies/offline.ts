@@ -97,11 +97,13 @@ export class Offline {
     const { store, catalog } = this.#options;
     return this.#task.exclusive(async () => {
       await this.#update();
+
       const { contents, audios } = await this.#resolve(asked);
       const id = contents?.id ?? asked.id;
       const pins = this.#resolved.filter(
         (each) => each.collection.kind === asked.kind && (each.contents?.id ?? each.collection.id) === id,
       );
+
       if (!isPinned && pins.length === 0)
         throw new PeerError('NOT_FOUND', "this computer wasn't asked to keep a copy of this");
       if (!isPinned) for (const { collection } of pins) await store.setCollection(collection, false);
@@ -111,6 +113,7 @@ export class Offline {
         this.#checkRoom(audios, await catalog.library());
         await store.setCollection({ kind: asked.kind, id }, true);
       }
+
       await this.#update();
     });
   }
@@ -141,6 +144,7 @@ export class Offline {
     const roomBytes =
       cache.roomFor('wanted') - bytesOf([...this.#kept].filter((audio) => !this.#isHere(audio, library)));
     const neededBytes = bytesOf(added);
+
     if (neededBytes === 0 || neededBytes <= roomBytes || added.every((audio) => this.#isHere(audio, library))) return;
     throw new PeerError(
       'TOO_LARGE',
@@ -170,6 +174,7 @@ export class Offline {
     const roomBytes = online.length > 0 ? cache.roomFor('wanted') : 0;
     const fits = online.some(({ audio, sizeBytes }) => sizeBytes <= roomBytes || this.#requested.has(audio));
     const waiting = online.length === 0 ? 'offline' : fits ? 'downloading' : 'no-space';
+
     return {
       kind: collection.kind,
       id: contents.id,
@@ -196,10 +201,12 @@ export class Offline {
     if (this.#isIdle) return;
     const { self, store, catalog, copying, machines, fullCopy, isPinned } = this.#options;
     await catalog.complete();
+
     const startedAt = performance.now();
     const resolved: Resolved[] = [];
     for (const collection of store.collections) resolved.push(await this.#resolve(collection));
     const library = await catalog.library();
+
     this.#resolved = resolved;
     this.#kept = new Set(resolved.flatMap(({ audios }) => audios));
     for (const [audio, payload] of this.#requested) {
@@ -212,6 +219,7 @@ export class Offline {
     const isOffsite = (holders: Holders): boolean =>
       this.#options.offsiteRate() !== undefined && isDueOffsite(holders, self, machines);
     const isUncopied = (holders: Holders): boolean => isLacking(holders) && !isOffsite(holders);
+
     const pinned = [...this.#kept]
       .flatMap((audio) => library.entry(audio) ?? [])
       .filter(({ audio, holders }) => !this.#isHere(audio, library) && [...machinesOf(holders)].some(machines.lives));
@@ -219,6 +227,7 @@ export class Offline {
     const isCopying = fullCopy() && this.#enqueue('copy', library.encodings(isUncopied));
     const isBackingUp =
       this.#options.offsiteRate() !== undefined && this.#enqueue('offsite', library.encodings(isOffsite));
+
     if (isWaiting || isCopying || isBackingUp) this.#task.runWithin(RETRY_MS);
     this.#task.restAfter(performance.now() - startedAt);
   }
@@ -228,18 +237,21 @@ export class Offline {
     const { cache, copying, machines } = this.#options;
     const queued = copying.jobs.filter((job) => job.why === why && copying.comes(job.payload));
     const unreserved = (job: Job): number => (cache.has(job.payload) ? 0 : job.bytes);
+
     const evict = why === 'pin' ? 'wanted' : 'trash';
     let promisedBytes = queued.reduce((sum, job) => sum + unreserved(job), 0);
     // Only a cache that is nearly full has to judge its songs, and then only once.
     let roomBytes: number | undefined;
     const fits = (bytes: number): boolean =>
       bytes <= cache.unusedBytes || bytes <= (roomBytes ??= cache.roomFor(evict));
+
     let slots = QUEUED_MAX - queued.length;
     let skips = SKIPPED_MAX;
     let isAny = false;
     for (const { id, shown, files, owners } of songs) {
       isAny = true;
       if (slots <= 0 || skips <= 0) break;
+
       const isSource = (peer: PeerId): boolean => machines.lives(peer) && (why !== 'offsite' || owners.includes(peer));
       const { description } = [shown, ...files].find(({ providers }) => providers.some(isSource)) ?? shown;
       const job = { payload: description.payload, song: id, file: description.file, why, bytes: sizeOf(description) };
@@ -248,11 +260,13 @@ export class Offline {
         skips -= 1;
         continue;
       }
+
       if (why === 'pin') this.#requested.set(id, job.payload);
       promisedBytes += unreserved(job);
       slots -= 1;
       copying.want(job);
     }
+
     return isAny;
   }
 }

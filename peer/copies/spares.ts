@@ -62,15 +62,19 @@ export class Spares {
   async #plan(): Promise<void> {
     const { self, catalog, machines, copying, staying, roomOf } = this.#options;
     await this.#yieldToOlderReleases();
+
     const lacking = [...(catalog.holderCounts ?? [])].filter(
       ([holders]) => isCopiedHere(holders, machines) && this.#takersOf(holders, [self]).length > 0,
     );
     if (lacking.length === 0) return;
+
     this.#task.runWithin(RETRY_MS);
     if (copying.jobs.length > QUEUED_MAX / 2) return this.#task.runWithin(REFILL_MS);
+
     const rooms = new Map(await Promise.all(staying().map(async (peer) => [peer, await roomOf(peer)] as const)));
     const ours = lacking.filter(([holders, songs, bytes]) => this.#isOurTurn(holders, bytes / songs, rooms));
     if (ours.length === 0 || this.#task.isStopped) return;
+
     await this.#enqueue(new Set(ours.map(([holders]) => holders)), rooms.get(self)?.surplusBytes ?? 0);
     if (copying.jobs.some(({ why }) => why === 'spare')) this.#task.runWithin(REFILL_MS);
   }
@@ -110,18 +114,22 @@ export class Spares {
     let leftBytes = copying.jobs.reduce((left, { bytes }) => left - bytes - OVERHEAD_BYTES, roomBytes);
     let slots = QUEUED_MAX - underWay.size;
     let skips = SKIPPED_MAX;
+
     for (const { id, shown, files, owners } of library.encodings((holders) => groups.has(holders))) {
       if (slots <= 0 || skips <= 0 || this.#task.isStopped) break;
+
       const { description } =
         [shown, ...files].find((file) =>
           owners.includes(self) ? file.owners.includes(self) : file.providers.some(machines.lives),
         ) ?? shown;
       const { payload, file } = description;
       const bytes = sizeOf(description);
+
       if (underWay.has(payload) || bytes + OVERHEAD_BYTES > leftBytes || !copying.takes(payload, 'copy')) {
         skips -= 1;
         continue;
       }
+
       leftBytes -= bytes + OVERHEAD_BYTES;
       slots -= 1;
       copying.want({ payload, song: id, file, why: 'spare', bytes });

@@ -41,24 +41,29 @@ export async function openMachine(options: PeerOptions, shutdown: Shutdown): Pro
     await saved.close();
     await replaceDatabase(data, saved.network ?? openNetwork(DEFAULT_NETWORK_NAME));
   }
+
   const database = await openDatabase(data);
   shutdown.add(() => database.close());
   await markStarting(data);
   shutdown.add(() => unmarkStarting(data));
   const health = await DatabaseHealth.check({ data, database, clock, log });
   shutdown.add(() => health.close());
+
   const settings = await Settings.open(data);
   shutdown.add(() => settings.close());
   const plan = await planStart(options, settings.start, new FileStore(database));
+
   const isFirstStart = settings.network === undefined;
   const network = await chooseNetwork(options, settings);
   const known = await Known.open(database);
   const former = new FormerNetworks({ database, clock, known, self: () => settings.identity.peer });
   if (!settings.lookedBack) await lookBack(settings, former);
   await settings.saveNetwork(network);
+
   const unicast = await openPort({ wanted: port, remembered: settings.port });
   shutdown.add(() => unicast.close());
   if (port === undefined && settings.port !== unicast.port) await settings.savePort(unicast.port);
+
   if (tagEncoding !== undefined) await settings.saveTagEncoding(tagEncoding === 'auto' ? undefined : tagEncoding);
   const cacheBytes = plan.settings.cacheBytes ?? (await defaultCacheBytes(data));
   const recoveryNote = await readNote(data);

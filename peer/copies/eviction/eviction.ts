@@ -165,12 +165,14 @@ export class Eviction {
     const library = catalog.current;
     const [audio] = library?.holders.audiosOf(payload) ?? [];
     if (!library || !audio) return undefined;
+
     const copiers = library.holders.copiesOf(payload).flatMap(({ peer, files }) => (files.length > 0 ? peer : []));
     const entries = library.entriesOf(audio);
     const tracks = entries.filter((entry) => entry.is('cueTrack'));
     const hasOtherEncoding = (tracks.length > 0 ? tracks : entries).every(({ id }) => library.recordings.playable(id));
     const holders = withoutUnsureCopies({ owners: [], copiers }, this.#roll);
     const isLast = !hasOtherEncoding && holdersAhead(holders, house, { isDeleted: true }) === 0;
+
     return { ageMs: trash.ageOf(payload) ?? 0, isLast, isLiked: favourites.isLikedOrListed(audio) };
   }
 

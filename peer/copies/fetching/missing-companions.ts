@@ -87,12 +87,14 @@ export class MissingCompanions {
     if (next === undefined) return;
     next.due = false;
     this.#task.request();
+
     const { song, file } = next;
     const { sources } = this.#options;
     if (this.#lacks(file)) {
       const letGo = sources.want(song, { lingers: false });
       await this.#bring(file, this.#options.reachOf(song, file.payload), signal).finally(letGo);
     }
+
     // The album may have got another picture meanwhile.
     const latest = this.#missing.peek(file.file);
     if (latest !== undefined && !this.#lacks(latest.file)) this.#missing.delete(file.file);
@@ -101,8 +103,10 @@ export class MissingCompanions {
   async #bring(file: FileDescription, reach: Reach, signal: AbortSignal): Promise<void> {
     const { cache, companions, edges } = this.#options;
     await companions.bring(file, signal, reach);
+
     const hasRoom = cache.fits(SPARE_ROOM_FACTOR * (file.prefixBytes + file.suffixBytes), 'free');
     if (!hasRoom || cache.filesOf(file.payload).includes(file.file)) return;
+
     const read = Promise.all([
       edges.read(file, 'prefix', { signal, reach }),
       edges.read(file, 'suffix', { signal, reach }),

@@ -73,6 +73,7 @@ export class UnreadableFiles {
     const { replica, originals, suspicion, shutdown, tasks } = options;
     const onError = (error: unknown): void => this.#failed(error);
     this.#task = tasks.add('unreadable files', { retryMs: RETRY_MS, onError }, () => this.#update());
+
     replica.listen({
       prefix: UNREADABLE_PREFIX,
       changed: (_, winners) => {
@@ -81,6 +82,7 @@ export class UnreadableFiles {
           this.#announceAgain();
       },
     });
+
     const changed = (): void => this.changed();
     shutdown.addFirst(originals.onChange(changed));
     suspicion.on('change', changed);
@@ -107,32 +109,38 @@ export class UnreadableFiles {
     const folders = this.#options.folders();
     // Until the first look, the registers of the previous run are the best that is known.
     if (!folders || this.#task.isStopped) return;
+
     const truth = new Map<string, Value>();
     // Paths never leave a computer. The names go first, because they start the grace period for making new copies.
     const names = folders.map((folder) => displayPath(basename(folder) || folder));
     if (names.length > 0) truth.set(UNREADABLE_FOLDERS_KEY, UNREADABLE_FOLDERS.encode({ names }));
+
     const groups = new Map<string, string[]>();
     const wasSuspect = this.#options.suspicion.pending;
     const found = await this.#find(new Set(folders));
     // The suspicion is announced before the first damage, and withdrawn after all that its check has found.
     if (wasSuspect || this.#options.suspicion.pending) truth.set(SUSPECT_KEY, SUSPECT_VALUE);
     this.#restMs = Math.floor(found.size * REST_MS_PER_FILE);
+
     for (const [file, song] of found) {
       const key = unreadableKey(song);
       if (!groups.has(key)) groups.set(key, []);
       groups.get(key)?.push(markOf({ song, file }));
     }
     for (const [key, marks] of groups) truth.set(key, UNREADABLE_GROUP.encode({ marks }));
+
     if (!this.#task.isStopped) await this.#announce(truth);
   }
 
   /** A file is readable as long as one of its paths is. */
   async #find(folders: ReadonlySet<string>): Promise<ReadonlyMap<FileId, SongId>> {
     const { files, originals } = this.#options;
+
     const isEvery = async (file: FileId, isBad: (path: string) => boolean): Promise<boolean> => {
       const paths = await files.pathsOfFile(file);
       return paths.length > 0 && paths.every(({ path }) => isBad(path));
     };
+
     const moved = this.#moved;
     this.#moved = new Map();
     const key = JSON.stringify([...folders].sort());
@@ -140,6 +148,7 @@ export class UnreadableFiles {
       this.#away = { folders: key, files: await this.#filesOnlyIn(folders) };
       this.#stubs = new Set();
     }
+
     for await (const { file, song } of this.#updateStubs()) moved.set(file, song);
     const isAway = (path: string): boolean => this.#stubs.has(path) || isInside(path, folders);
     for (const [file, song] of folders.size + this.#stubs.size + this.#away.files.size > 0 ? moved : []) {
@@ -147,6 +156,7 @@ export class UnreadableFiles {
       if (await isEvery(file, isAway)) this.#away.files.set(file, song);
       else this.#away.files.delete(file);
     }
+
     const found = new Map(this.#away.files);
     const damaged = (await originals.damaged(Infinity)).files;
     const damagedPaths = new Set(damaged.map(({ path }) => path));
@@ -169,12 +179,14 @@ export class UnreadableFiles {
   async #filesOnlyIn(folders: ReadonlySet<string>): Promise<Map<FileId, SongId>> {
     const inside = new Map<FileId, SongId>();
     if (folders.size === 0) return inside;
+
     const outside: FileId[] = [];
     for await (const { path, description } of this.#options.files.all()) {
       if (this.#task.isStopped) break;
       if (description && isInside(path, folders)) inside.set(description.file, description.song);
       else if (description) outside.push(description.file);
     }
+
     for (const file of outside) inside.delete(file);
     return inside;
   }
@@ -187,6 +199,7 @@ export class UnreadableFiles {
         for (const { origin, key, value } of operations) if (origin === replica.self && value) own.set(key, value);
       this.#announced = own;
     }
+
     const changes: Change[] = [...new Set([...truth.keys(), ...this.#announced.keys()])]
       .map((key) => ({ key, value: truth.get(key) ?? null }))
       .filter(({ key, value }) => !this.#isAnnounced(key, value));

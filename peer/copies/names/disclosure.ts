@@ -20,11 +20,14 @@ export async function namesToDisclose(
   { asker, catalog, isOnline }: Context,
 ): Promise<readonly FileName[]> {
   if (names.length === 0) return names;
+
   await catalog.complete();
   const { holders } = await catalog.library();
   if (holders.copiesOf(payload).some(({ peer, files }) => peer === asker && files.includes(file))) return names;
+
   const [song] = holders.audiosOf(payload);
   if (song === undefined) return names.filter(({ computer }) => computer === asker);
+
   const originals = (await catalog.holdingsOf(song)).filter(isFile);
   const inPlace = originals.filter(
     ({ origin, description }) =>
@@ -33,6 +36,7 @@ export async function namesToDisclose(
   const disclosed = names.filter(
     ({ computer }) => !inPlace.some(({ origin, description }) => origin === computer && description.file === file),
   );
+
   if (disclosed.length > 0 || inPlace.length < originals.length) return disclosed;
   throw new PeerError('EXISTS', 'the original is still in its place');
 }

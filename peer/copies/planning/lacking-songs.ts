@@ -66,6 +66,7 @@ export class LackingSongs {
     const changed = this.#changed;
     this.#changed = [];
     const library = await this.#catalog.library();
+
     const groups = library.holderCounts.map(([holders]) => holders);
     const keys = new Set(groups.map(holdersKey));
     for (const [key, place] of this.#places) {
@@ -73,6 +74,7 @@ export class LackingSongs {
       else if (changed === 'all') place.smallestBytes = place.smallestOfLapBytes = 0;
     }
     this.#library = library;
+
     for (const key of changed === 'all' ? [] : changed) {
       const payload = parseCopyKey(key);
       for (const audio of payload ? library.holders.audiosOf(payload) : [parseDescriptionKey(key)?.song as SongId]) {
@@ -82,6 +84,7 @@ export class LackingSongs {
       }
       await this.#pace();
     }
+
     return groups;
   }
 
@@ -95,11 +98,13 @@ export class LackingSongs {
     const key = holdersKey(holders);
     const place = this.#places.get(key) ?? new Place();
     this.#places.set(key, place);
+
     const found = new Map<SongId, T>();
     const consider = (song: Song<HeldFile> | undefined): void => {
       const selected = song && select(song);
       if (song && selected) found.set(song.id, selected);
     };
+
     for (const audio of place.offered) if (this.#groupOf(audio) === key) consider(this.#songOf(audio));
     for (let isNewLap = false; this.#library && found.size < count; await this.#pace()) {
       if (!place.cursor) {
@@ -108,6 +113,7 @@ export class LackingSongs {
         place.cursor = this.#library.encodings((each) => holdersKey(each) === key);
         place.smallestOfLapBytes = Infinity;
       }
+
       const { done, value: song } = place.cursor.next();
       if (done) {
         place.cursor = undefined;
@@ -117,6 +123,7 @@ export class LackingSongs {
         consider(song);
       }
     }
+
     place.offered = [...found.keys()];
     return [...found.values()];
   }
@@ -133,6 +140,7 @@ export class LackingSongs {
       if (keys.has(this.#groupOf(favourite[0]))) lacking.push(favourite);
       await this.#pace();
     }
+
     const found: T[] = [];
     for (const [audio] of lacking.sort((a, b) => b[1] - a[1])) {
       const song = this.#songOf(audio);

@@ -31,10 +31,12 @@ export function shortfallOf(
   const left = new Map(spare);
   const computers = new Map<PeerId, { songs: number; bytes: number }>();
   const total = { songs: 0, bytes: 0 };
+
   // Groups with the fewest possible targets choose first.
   for (const { holders, songs, bytes, copies } of groups.toSorted((a, b) => b.holders.size - a.holders.size)) {
     const songBytes = bytes / songs;
     const targets = [...left].filter(([peer]) => !holders.has(peer)).sort(([, a], [, b]) => b - a);
+
     let missing = Math.min(copies, targets.length) * bytes;
     const full: PeerId[] = [];
     for (const [peer, room] of targets) {
@@ -45,6 +47,7 @@ export function shortfallOf(
       if (taken < bytes) full.push(peer);
     }
     if (missing <= 0) continue;
+
     const lacking = Math.min(songs, Math.ceil(missing / songBytes - 1e-9));
     total.songs += lacking;
     total.bytes += Math.round(missing);
@@ -56,5 +59,6 @@ export function shortfallOf(
       });
     }
   }
+
   return total.songs > 0 ? { ...total, computers } : undefined;
 }

@@ -62,11 +62,13 @@ export class Places extends EventEmitter<{ change: [] }> {
     super();
     this.#options = options;
     const { self, clock, replica, catalog, members, shutdown, tasks } = options;
+
     const onError = options.trouble("cannot identify this computer's disks");
     this.#task = tasks.add('disks', { repeatMs: CHECK_MS, mayHang: true, onError }, async (signal) => {
       this.#measured = await options.machine.layout();
       if (!signal.aborted) await this.publish();
     });
+
     const stated: View['layoutOf'] = (peer) => (peer === self && this.#own) || this.#published.get(peer)?.layout;
     const layoutOf: View['layoutOf'] = (peer) => {
       const layout = stated(peer);
@@ -74,9 +76,11 @@ export class Places extends EventEmitter<{ change: [] }> {
       if (!layout || others.length === 0) return layout;
       return { ...layout, spares: { ...layout.spares, ids: [layout.spares, ...others].flatMap(({ ids }) => ids) } };
     };
+
     const wasSeen = (peer: PeerId): boolean => members.isOnline(peer) || isRecent(this.seenAt(peer), clock.wall());
     this.present = { layoutOf, includes: (peer) => members.isOnline(peer) && !catalog.leaves(peer) };
     this.recent = { layoutOf, includes: (peer) => wasSeen(peer) && !catalog.leaves(peer) };
+
     replica.listen({ prefix: LAYOUT_KEY, changed: (_, winners) => this.#take(winners) });
     const stopListening = catalog.onChange(() => {
       if (this.#hasSongs || catalog.counts.songs === 0) return;
@@ -113,11 +117,13 @@ export class Places extends EventEmitter<{ change: [] }> {
   async publish(): Promise<void> {
     const { self, clock, diskOfCopies, replica } = this.#options;
     if (!this.#measured || this.#task.isStopped) return;
+
     const layout = opaque({ ...this.#measured, spares: diskOfCopies(this.#measured.spares) });
     const isFirst = this.#own === undefined;
     const hasChanged = !isDeepStrictEqual(layout, this.#own);
     this.#own = layout;
     if (hasChanged) this.emit('change');
+
     const before = this.#published.get(self);
     const atMs = clock.wall();
     const isCurrent = before && isDeepStrictEqual(layout, before.layout) && Math.abs(atMs - before.atMs) < RENEW_MS;

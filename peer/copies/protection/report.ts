@@ -61,6 +61,7 @@ export function protectionReport(options: ReportOptions): { protected: number; p
   const { catalog, members, places, otherStores } = options;
   const { recent } = places;
   const online = { ...recent, includes: members.isOnline };
+
   const totals = { songs: 0, total: 0, playable: 0, withoutSpare: 0, sameDisk: 0 };
   const offline = new Set<PeerId>();
   let protectedOnline = 0;
@@ -68,19 +69,23 @@ export function protectionReport(options: ReportOptions): { protected: number; p
     const peers = [...machinesOf(holders)];
     const counted = peers.filter(recent.includes);
     const isSafeOnline = isProtected(holders, online);
+
     totals.total += songs;
     if (playersOf(holders).some(members.isOnline)) totals.playable += songs;
     if (isSafeOnline && peers.filter(members.isOnline).length > 1) protectedOnline += songs;
+
     if (isProtected(holders, recent)) {
       totals.songs += songs;
       if (!isSafeOnline) for (const peer of offlineAmong(peers, options)) offline.add(peer);
       continue;
     }
+
     const backedUp = Math.min(songs, otherStores.protectedAmong(holders));
     totals.songs += backedUp;
     if (counted.length > 1)
       totals[holders.copiers.some(recent.includes) ? 'sameDisk' : 'withoutSpare'] += songs - backedUp;
   }
+
   return {
     protected: protectedOnline,
     protection: {

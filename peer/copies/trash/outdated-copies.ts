@@ -70,6 +70,7 @@ export class OutdatedCopies {
       stopWaiting();
       this.#enqueue(() => this.#load());
     });
+
     replica.listen({ changed: (changes) => this.#refresh(changes) });
     members.on('offline', (peer) => this.#reviewOwner(peer));
     cache.listen({
@@ -77,6 +78,7 @@ export class OutdatedCopies {
         if (this.#withdrawn.size > 0) this.#review(catalog.audiosOf(payload));
       },
     });
+
     // This network may not be opened again, and a restore from a former network reads only its registers.
     shutdown.add(() => {
       this.#review([...this.#withdrawn.keys()], { isLastChance: true });
@@ -102,6 +104,7 @@ export class OutdatedCopies {
       if (!withdrawn) remove.push(description);
       else if (!this.#withdrawn.has(withdrawn.song)) this.#withdrawn.set(withdrawn.song, withdrawn);
     }
+
     await this.#saved.update({ remove });
     this.#review([...this.#withdrawn.keys()]);
   }
@@ -133,8 +136,10 @@ export class OutdatedCopies {
       } else if (this.#awaitsDisk(description)) add.push(description);
       if (this.#withdrawn.has(ids.song)) songs.push(ids.song);
     }
+
     if (add.length > 0) this.#enqueue(() => this.#saved.update({ add }));
     this.#review(songs);
+
     const unreadable = changes.filter(({ after }) => after.key.startsWith(UNREADABLE_PREFIX));
     for (const owner of new Set(unreadable.map(({ after }) => after.origin))) this.#reviewOwner(owner);
   }
@@ -163,6 +168,7 @@ export class OutdatedCopies {
     const entry = library.entry(song);
     // Without an entry, the song was deleted and its record is still to come.
     if (!withdrawn || !entry || this.#awaitsDisk(withdrawn)) return undefined;
+
     const live = library.holders.filesOf(song).map(({ description }) => description);
     const gone = library.holders.deletedFilesOf(song);
     const described = [...live, ...gone];
@@ -173,6 +179,7 @@ export class OutdatedCopies {
       !described.some(({ file, payload }) => cache.filesOf(payload).includes(file));
     const isInReach = entry.exists && entry.holders.owners.length > 0 && members.isOnline(withdrawn.owner);
     if (isOutdated && isInReach && !isLastChance) return undefined;
+
     this.#withdrawn.delete(song);
     const value = isOutdated ? recordOf(withdrawn.key, withdrawn.value, clock.wall()) : undefined;
     return value && { key: withdrawn.key + GONE_SUFFIX, value };

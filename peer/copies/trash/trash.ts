@@ -91,6 +91,7 @@ export function massDeletionIn(songs: readonly DeletedSong[], now: WallClock): M
   for (const { vanished, deletedAtMs, isLeftOut, copiers, isUnplugged } of songs) {
     if (now - deletedAtMs > MASS_DELETION_SHOWN_MS) break;
     if (vanished === 0 || isLeftOut) continue;
+
     const isSeparate = previousMs - deletedAtMs > MASS_DELETION_GAP_MS;
     if (isSeparate && group.songs >= MASS_DELETION_SONGS) break;
     if (isSeparate) group = { songs: 0, withoutCopy: 0, atMs: deletedAtMs };
@@ -165,6 +166,7 @@ export class Trash {
         const files = wiped.length > 0 ? wiped : deletionsOf(library, id);
         const times = files.filter((file) => this.isRestorable(file)).map((file) => this.#timeOf(file).atMs);
         if (times.length === 0) return [];
+
         const isUnplugged = files.some(({ payload }) => this.#options.isUnplugged?.(payload));
         const song = { ...describe(library, id, files, Math.max(...times)), ...(isUnplugged && { isUnplugged }) };
         if (this.#leftOut.has(id)) return { ...song, isLeftOut: true };
@@ -306,11 +308,13 @@ export class Trash {
       });
       for (const song of catalog.current?.holders.deletedAudios() ?? []) this.#stale.add(song);
     }
+
     let isChanged = false;
     for (const songs = [...this.#stale]; songs.length > 0; await setImmediate()) {
       const some = songs.splice(-SONGS_PER_TURN);
       // A song that changes from here on is stale again.
       for (const song of some) this.#stale.delete(song);
+
       await catalog.settled();
       const library = catalog.current;
       if (!library) {
@@ -318,10 +322,12 @@ export class Trash {
         this.#isAllStale = true;
         return;
       }
+
       await this.#emptyings.resolve(some, library);
       for (const song of some) isChanged = (await this.#review(library, song)) || isChanged;
       this.#listed = undefined;
     }
+
     if (isChanged) onChange();
   }
 
@@ -333,12 +339,15 @@ export class Trash {
     for (const record of records) this.#notice(record);
     // For a deletion by a release before 0.3, the record is still to be written.
     if (library.entry(song) !== undefined && !this.#stale.has(song)) this.#withdrawn.delete(song);
+
     for (const payload of new Set(records.map((record) => record.payload)))
       if (cache.has(payload) && this.#isEmptied(payload)) await cache.delete(payload);
+
     const exists = library.entry(song)?.exists === true;
     const holdings = records.some((record) => this.isRestorable(record)) ? await catalog.holdingsOf(song) : [];
     if (!exists && wasLeftOut(holdings)) this.#leftOut.add(song);
     else this.#leftOut.delete(song);
+
     const wiped = exists ? wipedFilesIn(holdings) : [];
     const wasWiped = this.#wiped.delete(song);
     if (wiped.length > 0) this.#wiped.set(song, wiped);

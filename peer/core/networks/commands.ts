@@ -106,6 +106,7 @@ export class NetworkApi {
     const generated = open || newKey ? closeNetwork(name) : undefined;
     const closed = passphrase === undefined ? generated : await networkFromText(passphrase, { name });
     const shown = await (closed ? this.#change(closed, { along: true }) : this.show());
+
     if (!restorePrivate || !shown.heldBack) return shown;
     await current.takeAlong(this.#heldBack().map(({ move }) => move));
     return this.show();
@@ -147,6 +148,7 @@ export class NetworkApi {
   async join(code: string | undefined, request: JoinRequest = {}): Promise<NetworkJson> {
     const { current, settings, former, migration } = this.#options;
     const { bring, profile } = request;
+
     const other = code === undefined ? undefined : await this.#apart(code);
     if (request.alone && (other === undefined ? NETWORK_ID_START.test(code ?? '') : !current.key.open))
       throw new PeerError('NOT_FOUND', "no other open house has that ID; 'house show' lists them");
@@ -159,19 +161,23 @@ export class NetworkApi {
       await (await current.session()).merging.merge(other);
       return { ...(await this.show()), united: true };
     }
+
     const { name } = current.key;
     let network = current.key;
     if (other !== undefined) network = await former.openWithId(other, settings.openNetworks(name));
     else if (code !== undefined) network = await networkFromText(code, { name });
     const home = settings.networkBefore;
     const isRetry = home && ![home, current.key].map(storeOf).includes(storeOf(network)) && (await this.#isMistyped());
+
     // A mistyped name must not leave the computer in the other network.
     if (profile !== undefined && storeOf(network) !== storeOf(current.key))
       personIn(isRetry ? (await former.read(storeOf(home))).people : await this.#people(), profile);
+
     const shown =
       code === undefined
         ? await this.show()
         : await this.#change(network, { ...request, along: false, previous: isRetry ? home : undefined });
+
     const from = settings.networkBefore;
     if (!bring || from === undefined) return shown;
     if (code === undefined) migration.came = undefined;
@@ -180,6 +186,7 @@ export class NetworkApi {
 
   async #bring(from: Network, request: JoinRequest): Promise<NetworkJson> {
     const { source, target, arrivals, move, othersPrivate, unprotected } = await this.#planBringing(from, request);
+
     const same: SamePerson[] = [];
     for (const typed of request.same ?? []) {
       const wanted = withBothNames(typed, arrivals, source.people);
@@ -193,17 +200,20 @@ export class NetworkApi {
         throw new PeerError('BAD_USAGE', `nothing was copied, because ${wanted.name} can only be one person here`);
       if (pair) same.push(pair);
     }
+
     // In an open house a name is a person, so someone who is named enters as their namesake.
     const [named] = request.alone && target.network.open && move.only && !request.same ? arrivals : [];
     if (named?.namesake && !named.isKnown) same.push({ from: named.from.profile, to: named.namesake.profile });
     const separate = arrivals.filter((one) => !same.some((pair) => pair.from === one.from.profile));
     const namesakes = namesakesAmong(separate, target.people);
+
     await this.#options.current.takeAlong([{ ...move, same }]);
     if (this.#options.settings.moves.some((pending) => pending.copy && pending.from === move.from))
       throw new PeerError(
         'BUSY',
         'the copy could not be finished, and will continue at the next start; check that the disk has space',
       );
+
     return {
       ...(await this.show()),
       ...(await this.#accountsIn(move.from)),
@@ -219,15 +229,18 @@ export class NetworkApi {
     const to = current.key;
     const isSynced = await firstSync(() => current.session(), this.#switchedAt);
     await migration.settled();
+
     const source = await former.read(storeOf(from));
     const target = await current.session();
     if (storeOf(target.network) !== storeOf(to))
       throw new PeerError('BUSY', 'nothing was copied, because this computer has switched houses again');
     await target.people.settled();
+
     const only = request.profile === undefined ? undefined : personIn(source.people, request.profile);
     // Computers that came along from the previous network know no more about this one than we do.
     const { origins, self } = target.replica;
     const namesKnown = isSynced && [...origins.keys()].some((peer) => peer !== self && !source.others.has(peer));
+
     const isExposing = to.open && !from.open && only === undefined;
     const exposed = isExposing ? exposedBy(request, source.people) : 'everyone';
     const hasOlderComputers = target.household.lacking('renames', target.members.online()).length > 0;
@@ -241,6 +254,7 @@ export class NetworkApi {
       hasOlderComputers,
       ...(to.open && { exposed }),
     };
+
     const othersPrivate = isExposing ? othersWithPrivateData(request, source.people) : [];
     const arrivals = await planArrivals({ source, target }, move);
     const unprotected = to.open ? [] : unprotectedAmong(arrivals, source.people, target.people);
@@ -268,6 +282,7 @@ export class NetworkApi {
   async previewMerge(id: string): Promise<MovePreviewJson> {
     const other = await this.#apart(id);
     if (other === undefined) return NOBODY;
+
     const { current, nameOf } = this.#options;
     const { merging, people, household, replica } = await current.session();
     const names = await merging.sharedNames(other);
@@ -304,15 +319,19 @@ export class NetworkApi {
     const { current, settings, former, migration, leftBehind } = this.#options;
     migration.came = undefined;
     migration.songsCame = 0;
+
     const from = storeOf(current.key);
     const to = storeOf(network);
     if (from === to) return this.show();
+
     await migration.settled();
     const isSeparate = this.#heldBack().some(({ move }) => move.from === to);
     const along = how.along || (settings.areOneHouse(from, to) && !isSeparate);
     const people = this.#wouldExpose(network) ? await this.#people() : undefined;
+
     await current.change(network, { along, previous: how.previous, exposed: people && exposedBy(how, people) });
     this.#switchedAt = performance.now();
+
     const left = how.previous ? storeOf(how.previous) : from;
     const stayed = along ? undefined : await former.made(left);
     const songs = along ? [] : await leftBehind.toBring({ from: left, to });
@@ -335,9 +354,11 @@ export class NetworkApi {
   async #apart(code: string) {
     const session = await this.#options.current.session();
     const start = code.trim().toLowerCase();
+
     if (!NETWORK_ID_START.test(start)) return undefined;
     const [id, another] = session.otherNetworks.met.filter((network) => network.startsWith(start));
     if (id && another) throw new PeerError('BAD_USAGE', `several house IDs start with ${start}; type more of the ID`);
+
     // without a match, a text that is long enough may be a passphrase
     if (id || start.length >= PASSPHRASE_CHARACTERS_MIN) return id;
     const own = [...session.replica.networks].some((network) => network.startsWith(start));

@@ -81,15 +81,18 @@ export class FormerNetworks {
       return this.#mergeWithoutAccounts(move, { exposed, keepsSource: true });
     if (from === open && (await this.#hasAccounts(from)))
       return this.#mergeWithoutAccounts(move, { exposed: 'everyone', keepsSource: false });
+
     const states = [await this.#open(from), await this.#open(to)] as const;
     let [there, here] = states;
     try {
       const made = countUserData((await dataOf(there)).people);
+
       // the smaller state goes into the larger one; mostly the new key has no state yet
       if (weightOf(there) > weightOf(here)) {
         await exchangeStates(this.#options.database, from, to);
         [there, here] = [here, there];
       }
+
       if (there.replica.origins.size > 0) {
         await keepStrictest(here.replica, await privacySettingsIn(here.store), await privacySettingsIn(there.store));
         await unite(here.replica, there.replica);
@@ -116,6 +119,7 @@ export class FormerNetworks {
         exposed,
         household: { people: target.people, arrivals, only },
       });
+
       // This comes first, so that a copy that is repeated after a kill recognises the same people.
       const introductions = arrivals.flatMap(({ introduction }) => introduction ?? []);
       if (introductions.length > 0) await here.replica.write(introductions);
@@ -144,10 +148,12 @@ export class FormerNetworks {
       const [first] = [...networks].sort();
       if (here.replica.networks.size === 0 && first !== undefined) await here.replica.enter(first);
       if ([...networks].some((id) => !here.replica.networks.has(id))) await uniteIds(here.replica, networks);
+
       const source = await dataOf(there);
       const transfer = await Transfer.prepare({ source, exposed });
       await retell(there.store, here, { transfer, copiedBy: this.#options.self() });
       const made = countUserData(source.people, transfer);
+
       await there.replica.close();
       if (!keepsSource) await there.store.clear();
       return made;
@@ -220,6 +226,7 @@ export class FormerNetworks {
    *  @param known the open networks of that name that this computer has been in */
   async openWithId(id: NetworkId, known: readonly [Network, ...Network[]]): Promise<Network> {
     for (const network of known) if ((await this.#look(storeOf(network))).networks.has(id)) return network;
+
     const store = randomBytes(NETWORK_HASH_BYTES).toString('hex');
     const { replica } = await this.#open(store);
     await replica.enter(id).finally(() => replica.close());
@@ -293,6 +300,7 @@ export class FormerNetworks {
       random: seededRandom(1),
       carryOut: () => undefined,
     });
+
     // any task makes the replica finish a merge that a kill interrupted
     await replica.append([]);
     await replica.settled();

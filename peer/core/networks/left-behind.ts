@@ -60,6 +60,7 @@ async function holdingsOf(songs: readonly CacheEntry[], store: OperationStore): 
   const reader = new Holdings(store);
   const found = new Map<PayloadId, Holding[]>();
   const audios = new Set<string>();
+
   for await (const operations of store.registers('holding/')) {
     for (const ids of operations.map(({ key }) => parseDescriptionKey(key))) {
       if (!ids || audios.has(ids.song) || !(wanted.has(ids.song) || wanted.has(ids.file))) continue;
@@ -120,6 +121,7 @@ export class LeftBehind {
     const others = entries.flatMap((entry) =>
       entry.isDirectory() && CACHE_NAME.test(entry.name) && entry.name !== networks.network ? entry.name : [],
     );
+
     const fates = new Map<string, Survey['fates']>();
     const files: (readonly LeftBehindFile[])[] = [];
     for (const other of others) {
@@ -131,6 +133,7 @@ export class LeftBehind {
         this.#caches.log('trouble', { what: 'cannot check the copies of a previous house', why: messageOf(error) });
       }
     }
+
     this.#files = files.flat();
     await sweepNetworkCaches({ ...networks, fates }, this.#caches, now);
   }
@@ -146,6 +149,7 @@ export class LeftBehind {
     const cache = join(cachesFolder(this.#caches), network);
     const songs = await loadFolder(READ_ONLY, cache);
     const store = new OperationStore(database, await stateOf(database, network));
+
     const complete = songs.filter(wasComplete);
     const described = complete.length > 0 ? await holdingsOf(complete, store) : new Map<PayloadId, Holding[]>();
     const departed = await departedIn(store);
@@ -153,12 +157,14 @@ export class LeftBehind {
     const damaged = new Set((await this.#music.originals.damaged(Infinity)).files.map(({ path }) => path));
     const used = await fileSystem.readFile(join(cache, USED_FILE), 'utf8').catch(() => '');
     const confirmed = new Set(used.split('\n').filter(isId) as PeerId[]);
+
     const fates = new Map<PayloadId, Fate>();
     const files: LeftBehindFile[] = [];
     for (const song of songs) {
       const holdings = described.get(song.payload) ?? [];
       const originals = holdings.filter(isFile);
       const readable = originals.filter((holding) => !isUnreadable(holding));
+
       const isComplete = wasComplete(song);
       const isElsewhereHere = isComplete && (await this.#isElsewhereHere(song, originals, { current, damaged }));
       const isElsewhere = isElsewhereHere || readable.some(({ origin }) => confirmed.has(origin));
@@ -166,17 +172,20 @@ export class LeftBehind {
       const { worth } = verdictOn({ kind: 'leftBehind', wasComplete: isComplete, isElsewhere, isDeleted });
       fates.set(song.payload, worth);
       if (worth !== 'last') continue;
+
       const owners = [...new Set(originals.map(({ origin }) => origin))];
       // A copy with earlier tags can be restored, but not brought along, because no computer announces that file.
       const isOutdated = originals.length > 0 && !originals.some(({ description }) => song.edges.has(description.file));
       const departedOwners = !isOutdated && readable.every(({ origin }) => departed.has(origin)) ? owners : [];
       const usable = isOutdated ? holdings.filter(({ description }) => !description.excerpt) : originals;
+
       const stored = new Map<FileId, FileDescription>(usable.map(({ description }) => [description.file, description]));
       for (const [file, description] of stored) {
         const sameFile = holdings.filter((holding) => holding.description.file === file);
         if (song.edges.has(file)) files.push({ network, cache, description, holdings: sameFile, departedOwners });
       }
     }
+
     return { fates, files };
   }
 
@@ -186,6 +195,7 @@ export class LeftBehind {
     { current, damaged }: Here,
   ): Promise<boolean> {
     if (this.#music.suspicion.pending) return false;
+
     for (const { description } of originals) {
       const paths = await this.#ownFiles.pathsOfFile(description.file);
       // A start doesn't wait for a music folder that hangs. The copy is then kept until the next one.
@@ -193,6 +203,7 @@ export class LeftBehind {
         if (!damaged.has(path) && !isStalled(path) && (await unlessStalled(isReachable(pathOnDisk(path)))) === true)
           return true;
     }
+
     const cache = join(cachesFolder(this.#caches), current);
     for (const file of song.edges.keys())
       if (!(await isReachable(join(cache, edgesName(song.payload, file))))) return false;

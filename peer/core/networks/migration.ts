@@ -49,6 +49,7 @@ export class NetworkMigration {
     );
     // a change of networks may have to be undone: the former network must then find its state in place
     const found = before === undefined || before === here ? await this.ofOneNetwork(network) : [];
+
     return takeAlong({
       moves: [...settings.moves, ...found],
       here,
@@ -79,6 +80,7 @@ export class NetworkMigration {
     const here = storeOf(network);
     const openKeys = settings.openNetworks(network.name).map(storeOf);
     const open = openKeys.find((key) => settings.areOneHouse(key, here));
+
     const all = network.open ? [] : await former.ofOneNetwork(here, open);
     const found = all.filter(({ move }) => !pending.has(move.from));
     this.heldBack = found.filter(({ atRisk }) => atRisk.length > 0);
@@ -108,6 +110,7 @@ export class NetworkMigration {
     const songs = move.withoutSongs ? [] : await leftBehind.toBring(move);
     const files = new Set(songs.map(({ description }) => description.file));
     const payloads = new Set(songs.map(({ description }) => description.payload));
+
     const made = await former.copy(move, { files, owners: new Set(songs.flatMap((song) => song.departedOwners)) });
     const folder = cachesFolder(caches);
     if (payloads.size > 0) await shareSongs(join(folder, move.from), join(folder, move.to), payloads);

@@ -54,10 +54,12 @@ type Dependencies = MemberParts &
 export function openCopies(context: SessionContext & Dependencies): CopyParts {
   const { machine, cache, replica, catalog, people, members, neighbours, emit, shutdown, trouble } = context;
   const { chunks } = cache;
+
   const onSpaceChange = (): void => {
     warnings.changed();
     emit('cache');
   };
+
   const isOnDisk = (payload: PayloadId): boolean => backupDisks.copies.filesOf(payload).length > 0;
   const isUnplugged = (payload: PayloadId): boolean => !isOnDisk(payload) && backupDisks.reports.has(payload);
   const otherStores: OtherStores = {
@@ -67,6 +69,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     backedUpAmong: (holders) => backupDisks.reports.backedUpAmong(holders),
     json: () => backupDisks.json,
   };
+
   const trash: Trash = new Trash({
     ...context,
     isUnplugged,
@@ -86,6 +89,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
   replica.listen({ changed: (changes) => trash.refresh(changes) });
   shutdown.addFirst(catalog.onChange(() => trash.catalogChanged()));
   shutdown.add(() => trash.settled());
+
   const outdatedCopies = new OutdatedCopies({
     ...context,
     cache: { filesOf: (payload) => cachedCopies.filesOf(payload), listen: (events) => chunks.listen(events) },
@@ -98,10 +102,13 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     diskOfCopies: (disk) => backupDisks.copies.diskOfCopies(disk),
     sharersUnknownTo: (peer) => backupDisks.sharersUnknownTo(peer),
   });
+
   const storedNames = new StoredNames(context);
   neighbours.serve(storedNames.handlers());
+
   const rollCall: RollCall = new RollCall({ ...context, checkDisks: () => backupDisks.copies.check() });
   neighbours.serve(rollCall.handlers());
+
   const copies: Copies = new Copies({
     ...context,
     rollCall,
@@ -136,8 +143,10 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
   });
   backupDisks.on('room', () => copies.resized());
   backupDisks.on('progress', () => outdatedCopies.resume());
+
   const cachedCopies: CachedCopies = new CachedCopies({ ...context, cache: chunks, disks: backupDisks.copies, copies });
   neighbours.serve(verifyHandlers({ ...machine, cache: cachedCopies }));
+
   const unreadable = new UnreadableFiles({
     ...context,
     files: machine.files,
@@ -153,6 +162,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     nameOf: members.nameOf,
   });
   shutdown.addFirst(() => departureCheck.cancel());
+
   const copiesApi = new CopiesApi({
     ...context,
     copies,
@@ -164,6 +174,7 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     onChange: () => emit('network'),
   });
   const warnings = new CopyWarnings({ ...context, trash, copies: copiesApi, onChange: () => emit('cache') });
+
   return {
     copies,
     places,

@@ -16,9 +16,11 @@ export function openFoundCovers(
   decoder: PictureDecoder,
 ): FoundPictures {
   const { lookup: client, clock, machine, members, neighbours, catalog, shownCovers, shutdown, trouble } = context;
+
   const store = new ThumbnailStore(join(machine.caches.data, 'found-covers'), FOUND_COVERS_STORED_BYTES);
   const misses = new ThumbnailStore(join(machine.caches.data, 'cover-misses'));
   shutdown.add(() => Promise.all([store.close(), misses.close()]));
+
   // Pictures from one network's computers must never show in another network.
   const nameOf = (cover: string): string => `${storeOf(context.network)}-${cover}`;
   const pictures = new FoundPictures({
@@ -29,6 +31,7 @@ export function openFoundCovers(
     links: () => [...members.online()].flatMap((peer) => neighbours.paths.chunkLink(peer) ?? []),
     sourceOf: (cover) => shownCovers.sourceOf(cover),
   });
+
   const search = new CoverSearch({ ...context, client, pictures, misses, onError: trouble('cannot look up a cover') });
   client.onChange(() => search.changed());
   catalog.onChange(() => client.isBackgroundComputer && search.changed());

@@ -23,6 +23,7 @@ export function openMembers(
   later: () => { readonly catalog: Catalog; readonly roles: Duties },
 ): MemberParts {
   const { network, settings, port, replica, lans, emit, shutdown, afterReplica, trouble } = context;
+
   const [openNetwork] = settings.openNetworks(network.name);
   // Deriving these takes three HKDF runs, and `wasOpen` is called every second while this computer is alone.
   const openHash = storeOf(openNetwork);
@@ -36,6 +37,7 @@ export function openMembers(
     wasOpen: () => settings.areOneHouse(openHash, ownHash),
     otherKeyOf: (peer) => neighbours.nearby.networkOf(peer),
   });
+
   const neighbours: Neighbourhood = new Neighbourhood({
     ...context,
     networkName: network.name,
@@ -59,6 +61,7 @@ export function openMembers(
     isKnown: (peer) => household.has(peer),
     mayBeApart: (peer) => members.mayBeApart(peer),
   });
+
   shutdown.addFirst(() => household.addOrigins());
   shutdown.addFirst(() => neighbours.rest());
   shutdown.add(() => neighbours.leave());
@@ -80,5 +83,6 @@ export function openMembers(
   });
   neighbours.serve(sharedTrust.handlers());
   shutdown.addFirst(() => sharedTrust.stop());
+
   return { members, neighbours, household, otherNetworks, sharedTrust };
 }

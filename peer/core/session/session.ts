@@ -93,6 +93,7 @@ function openParts(context: SessionContext): Session {
   const { network, settings, machine, replica, store, cache, emit, shutdown, tasks, trouble } = context;
   // A few parts call back into one that is opened after them.
   const later = (): Session => session;
+
   const ownRegisters = openOwnRegisters(context, later);
   const memberParts = openMembers(context, later);
   const views = openViews({ ...context, ...memberParts }, later);
@@ -106,11 +107,13 @@ function openParts(context: SessionContext): Session {
   const lookupParts = openLookup(base);
   shareComputerNames(base);
   new Successions(base).start();
+
   const suggestions = new Suggestions({ ...base, files: machine.files, isPlaying, onProgress: () => emit('scan') });
   const sharing = openSharing({ ...base, ...lookupParts });
   const unfinishedScans = new FeatureRegister('scan-unfinished', base);
   const copyParts = openCopies({ ...base, sharing, unfinishedScans });
   const streaming = new Streaming({ ...base, sharing, copies: copyParts.copies });
+
   const loudness = new LoudnessMeter({
     ...base,
     ownFiles: machine.files,
@@ -126,6 +129,7 @@ function openParts(context: SessionContext): Session {
     onMeasured: () => emit('catalog'),
     tuning: context.loudnessTuning,
   });
+
   catalog.onChange(() => emit('catalog'));
 
   const verificationOff = new FeatureRegister('verification-off', base);
@@ -172,26 +176,31 @@ function openParts(context: SessionContext): Session {
 
 async function goOnline(session: Session, { log, trouble }: SessionContext): Promise<void> {
   const { replica, neighbours } = session;
+
   await session.backupDisks.load();
   // The announced copies have to match the cache before anybody can ask for them.
   await session.ownRegisters.reconcileCopies().catch(trouble("cannot compare the library with this computer's copies"));
   await session.household.load();
   await session.places.load();
+
   await neighbours.listen();
   session.roles.start();
   neighbours.start();
   session.selfCheck.start();
   session.sharedTrust.start();
+
   if (replica.salvaged) {
     const { missing, kept, dropped } = replica.salvaged;
     log('store-salvaged', { commits: missing.commits, kept, dropped });
   }
+
   replica.feed({ kind: 'started' });
   session.catalog.load();
   session.people.load();
   void session.readLookupSwitch();
   session.unreadable.changed();
   session.trash.load();
+
   session.storedNames.start();
   session.copies.start();
   session.backupDisks.start();

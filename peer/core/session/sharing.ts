@@ -50,12 +50,14 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
   const { guard, stats, sent } = machine;
   const local = new StoredSongs(machine.local);
   const besideOriginals = new CompanionFiles(machine.files);
+
   const beats = new OverdueBeats(clock);
   members.on('beat', (peer, { periodMs }) => beats.heard(peer, periodMs));
   const linkTo = (peer: PeerId): ChunkLink | undefined => {
     const link = neighbours.paths.chunkLink(peer);
     return link && beats.watch(link);
   };
+
   const sources = new Sources({ self, linkTo, songOf: (id) => catalog.song(id) });
   members.on('links', () => sources.changed());
   const onError = trouble('cannot look up which computers have the song being played');
@@ -70,6 +72,7 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
     log('liar', facts);
   };
   const onLiar = (peer: PeerId, file: FileId): void => reportBadData({ peer, file });
+
   const from = { local, cache: cache.chunks, providers: sources, clock };
   const payloads = new PayloadReader({
     ...from,
@@ -89,6 +92,7 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
     onLiar,
     onSent: (bytes) => stats.gaveOthers(bytes),
   });
+
   const tags = new TagReader({ edges: new EdgeReader({ ...from, onLiar, keptBytes: PICTURE_EDGES_BYTES }), payloads });
   const pictures = new Pictures({
     self,
@@ -101,6 +105,7 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
     chosen: (id) => people.corrections.cover(id),
     found: (id) => foundPictures.read(id),
   });
+
   const pictureDecoder = new PictureDecoder();
   const store = new ThumbnailStore(join(machine.caches.data, 'thumbnails'));
   shutdown.add(() => Promise.all([pictureDecoder.close(), store.close()]));
@@ -128,6 +133,7 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
       if (music?.isCopy && catalog.leaves(self)) context.awake.served();
     },
   });
+
   const handlers = new Map<string, Handler>();
   const artwork = [
     [COMPANION_METHOD, companions.handle],
@@ -137,6 +143,7 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
   for (const [method, handler] of [...chunks, ...artwork])
     handlers.set(method, async (params, asker) => ({ kind: 'bytes', ...(await handler(params, asker)) }));
   neighbours.serve(withAudience('connected', handlers));
+
   return {
     storedSongs: local,
     sources,

@@ -52,22 +52,27 @@ export async function openStores(
   const self = identity.peer;
   const keys = new Keyring(network, { wall: () => clock.wall() });
   const { store: hash } = keys.current;
+
   const cache = await NetworkCache.open(hash, machine.caches);
   shutdown.add(() => cache.close());
+
   const afterReplica = shutdown.nested();
   const store = new OperationStore(database, await stateOf(database, hash));
   const bootId = randomId<BootId>();
   const random = seededRandom(Number.parseInt(bootId.slice(0, 12), 16));
   const replica = await Replica.open({ self, store, clock, random, carryOut, isChosen: network.store !== undefined });
   shutdown.add(() => replica.close());
+
   const seenDeletions = await SeenDeletions.open(database, {
     clock: awakeClock(clock),
     onError: (error) => log('trouble', { what: 'cannot save the age of the trash', why: messageOf(error) }),
   });
   afterReplica.add(() => seenDeletions.close());
+
   const claims = new ClaimStore(database, hash);
   const written = await writtenBefore(self, (prefix) => store.registers(prefix));
   const stored = await claims.load();
+
   const trouble: Trouble = (what) => (error) => {
     if (!shutdown.hasBegun) log('trouble', { what, why: messageOf(error) });
   };

@@ -56,9 +56,11 @@ export class Streaming {
     const { clock, cache, catalog, people, sharing, shutdown, trouble } = options;
     const { sources, payloads, files } = sharing;
     const { chunks } = cache;
+
     this.transcoder = new Transcoder(cache.transcoded, options.ffmpeg);
     this.#chosen = new ChosenFiles({ sources, files });
     this.#cueTracks = new CueTracks(files);
+
     const isWithin = (song: Song, reach: Reach): boolean =>
       song.files.some(({ description }) => chunks.complete(description.payload)) ||
       [...machinesOf(song)].some((peer) => sources.reaches(peer, reach));
@@ -73,6 +75,7 @@ export class Streaming {
       isPlayable: async (song) => this.#chosen.canPlay(song) && this.#cueTracks.canDecode(song.shown.description),
       probe: (song, signal) => probeSong(song, signal, this.#prepare(song)),
     });
+
     this.#prefetch = new Prefetch({
       nextOf: async (song) => {
         await people.settled();
@@ -82,6 +85,7 @@ export class Streaming {
       clock,
       onError: trouble('cannot prefetch the next song'),
     });
+
     // Downloads are aborted here, before the copies stop, so that those don't wait for a slow computer.
     shutdown.add(() => payloads.close());
     shutdown.add(() => this.#prefetch.stop());
@@ -98,6 +102,7 @@ export class Streaming {
   async audio(id: SongId, request: AudioRequest): Promise<AudioSource | null> {
     const song = await this.#options.catalog.songStartingWith(id);
     if (!song) return null;
+
     const { file, original, exact = original } = request;
     if (file !== undefined) {
       // The web app also passes an ETag here, which for MP3s and cue tracks names the audio rather than one file.
@@ -107,6 +112,7 @@ export class Streaming {
       return audioOf(named ?? song, asked, this.#prepare(named ?? song));
     }
     if (exact) return audioOf(song, request, this.#prepare(song));
+
     const encoding = await this.#encodings.choose(song, request);
     const source = await audioOf(encoding, { ...request, requested: song.id }, this.#prepare(encoding));
     return this.#encodings.watch(source, { song, encoding });
@@ -163,8 +169,10 @@ export class Streaming {
     } = this.#options;
     // A cached payload doesn't always identify its song.
     this.#options.copies.keeping.note(song);
+
     const readers = { files, chosen: this.#chosen, cueTracks: this.#cueTracks, sources };
     const isOnlyHere = [...machinesOf(song)].every((peer) => peer === self);
+
     const touch = (): void => {
       guard.touch();
       awake.served(song.shown.description.durationMs);
@@ -173,6 +181,7 @@ export class Streaming {
       if (messageOf(cause) !== NO_MACHINE_HAS_IT) throw cause;
       throw new PeerError('SONG_UNAVAILABLE', await this.whyUnavailable(song.id), { cause });
     };
+
     return {
       ...readers,
       explain,

@@ -55,6 +55,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
   const { self, clock, log, machine, store, replica, seenDeletions, members, emit, afterReplica, trouble } = context;
   const { open } = context.network;
   const wall = (): WallClock => clock.wall();
+
   const catalog: Catalog = new Catalog({
     store,
     self,
@@ -70,6 +71,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     },
     onError: trouble('cannot read or save the catalog'),
   });
+
   const privacySupport = new FeatureRegister('privacy', { store, replica, catalog });
   const queueSupport = new FeatureRegister('queues', { store, replica, catalog });
   const playlistDeletions = new DeletionWatcher({
@@ -79,6 +81,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     networkTime: () => replica.announcedTime,
     onError: trouble('cannot record a deleted playlist'),
   });
+
   const people: People = openPeople({
     self,
     network: context.network,
@@ -120,15 +123,18 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
         if (kinds.has(kind)) people[kind].concede().catch(trouble(failure));
       if (kinds.has('queues') && !people.queues.isEmpty)
         queueSupport.announce().catch(trouble('cannot announce support for long queues'));
+
       if ([...kinds].some(isPlaybackState) || kinds.has('privacy') || kinds.has('profiles')) emit('playing');
       if ([...kinds].every(isPlaybackState) && !changes?.length) return;
       if ([...kinds].every((kind) => USER_DATA_KINDS[kind].songLists === 'keep')) return emit('userData', changes);
+
       smartLists.changed();
       songList.userDataChanged();
       if (REGROUPED_KINDS.some((kind) => kinds.has(kind))) regrouping.userDataChanged();
       emit('userData', changes);
     },
   });
+
   const shownCovers = new ShownCovers({ people, catalog });
   const regrouping = new Regrouping({
     ...context,
@@ -141,6 +147,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
   });
   const smartLists = new SmartLists({ people, catalog, wall });
   const songList = new SongList({ catalog, people, isOnline: members.isOnline });
+
   let forgotten = catalog.forgotten;
   catalog.onChange(() => {
     smartLists.changed();
@@ -151,12 +158,14 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     const changes = people.playlists.following.all().map((playlist) => ({ kind: 'playlists', playlist }) as const);
     if (changes.length > 0) emit('userData', changes);
   });
+
   people.playlists.onLateSongsChange(() => {
     smartLists.changed();
     const withLateSongs = people.playlists.all().filter(({ id }) => people.playlists.hasLateSongs(id));
     const changes = withLateSongs.map(({ id }) => ({ kind: 'playlists', playlist: id }) as const);
     emit('userData', changes);
   });
+
   replica.listen({
     changed: (changes, winners) => {
       recordDeletedPlaylists(winners, { people, replica }).catch(trouble('cannot record a deleted playlist'));
@@ -172,6 +181,7 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
       (changes) => void people.plays.completeClearings(changes).catch(trouble('cannot clear a listening history')),
     ),
   );
+
   afterReplica.add(() => playlistDeletions.settled());
   afterReplica.add(() => people.close());
   afterReplica.add(() => catalog.close());

@@ -125,6 +125,7 @@ export class CacheLocation {
     const next = this.#next;
     const fallback = this.defaultFolder;
     this.#next = this.moveProblem = undefined;
+
     const former = this.#held;
     const left = new Set([fallback]);
     try {
@@ -133,11 +134,13 @@ export class CacheLocation {
         await settings.saveCopies({ folder: next === fallback ? undefined : next });
         left.add(this.folder);
       }
+
       this.#held = this.#holdGate();
       const delaysStart = (): boolean => this.#isStarting && isStalled(this.chosenFolder);
       const isConnected = (await unlessStalled(this.isConnected({ thorough: true }), delaysStart)) === true;
       this.#isStarting = false;
       // A mount point without its disk is an empty folder on the system disk, which must not be filled.
+
       this.folder = isConnected ? this.chosenFolder : fallback;
       left.delete(this.folder);
       for (const folder of left) await moveCaches(folder, this.folder);
@@ -145,11 +148,13 @@ export class CacheLocation {
       this.moveProblem = diskProblem('move the copies to', next ?? this.folder, error);
       log('trouble', { what: this.moveProblem });
     }
+
     if (former !== this.#held) former?.release();
     // The cache reports a disk that can't be written to.
     if (this.folder !== fallback) await writeNote(this.folder, settings.identity.peer).catch(() => undefined);
     if (this.isMissing)
       log('trouble', { what: `${this.chosenFolder} is missing; connect its disk to use the copies on it` });
+
     await this.updateLimit();
   }
 

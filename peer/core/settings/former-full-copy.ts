@@ -11,6 +11,7 @@ import type { Settings } from './settings.ts';
 export async function migrateFullCopy(settings: Settings, house: string): Promise<void> {
   const { folder, isFull, savesData: withData } = cacheModeOf(settings.copies);
   if (folder === undefined || !isFull) return;
+
   const { lastDisk, disks = [] } = settings.copies;
   const parent = dirname(folder);
   const known = disks.findLast(({ root, isForgotten }) => dirname(root) === parent && !isForgotten);
@@ -22,6 +23,7 @@ export async function migrateFullCopy(settings: Settings, house: string): Promis
     root: join(parent, BACKUP_ROOT),
     house,
   };
+
   // Unless it was just chosen, a known disk may merely share the mount point, and the consent isn't for it.
   const hasConsent = withData && (!known || known.id === lastDisk);
   const consent = { withData, decidedAtMs: disk.decidedAtMs + 1, decidedIn: house };

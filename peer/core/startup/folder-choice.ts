@@ -46,6 +46,7 @@ export async function chooseFolders(request: FolderRequest): Promise<FolderChoic
   const choice = await chooseStartFolders(request);
   if (request.last.addedFolders === undefined) return choice;
   if (request.reset) return { ...choice, remember: { ...choice.remember, addedFolders: undefined } };
+
   const listed = await inspect(choice.paths, request);
   const added = (await addedFolders(request)).filter(
     (one) => !listed.some(({ realPath }) => realPath === one.realPath),
@@ -67,6 +68,7 @@ async function chooseStartFolders(request: FolderRequest): Promise<FolderChoice>
   const choice = await keepingSongs('remembered', remembered, request);
   const typos = remembered.filter(({ isUnknown }) => isUnknown);
   if (choice.warnings.length > 0 || typos.length === remembered.length) return choice;
+
   const warnings = typos.map(
     ({ path }) => `forgot the folder ${displayPath(path)}, which doesn't exist and has no songs in the library`,
   );
@@ -86,11 +88,13 @@ async function keepingSongs(
 ): Promise<FolderChoice> {
   const unknown = folders.find(({ isUnknown }) => isUnknown);
   if (unknown === undefined) return choiceOf(source, folders, []);
+
   const previous = await inspect(request.last.folders ?? [], request);
   const kept = previous.filter((old) => !old.isUnknown && !folders.some(({ realPath }) => realPath === old.realPath));
   kept.push(...(await inferOutside([...folders, ...kept], await foldersWithFiles(request), request)));
   const warning = `can't find a folder at ${displayPath(unknown.path)}, so the folders shared last time are still shared`;
   if (kept.length > 0) return choiceOf(source, [...folders, ...kept], [warning]);
+
   const sharesNothing = folders.every(({ isUnknown }) => isUnknown) && !request.last.addedFolders?.length;
   const suggestedFolder = sharesNothing ? await request.defaultFolder() : undefined;
   return { ...choiceOf(source, folders, []), suggestedFolder };
@@ -150,6 +154,7 @@ async function inspectOne(path: string, request: FolderRequest): Promise<Folder>
       return { path, realPath: lastRealPath, exists: false, isUnknown: false };
     found = await lookUpFolder(path, { isPatient: true });
   }
+
   const exists = typeof found === 'string';
   const realPath = (await lookUpRealPath(path, { isPatient: true })) ?? lastRealPath;
   return { path, realPath, exists, isUnknown: !exists && !(await known.hasFilesIn(realPath)) };

@@ -67,8 +67,10 @@ export class DatesAdded {
     const record = join(data, 'first-songs', contentId('folder', root));
     const recorded = Number(await readFile(record, 'utf8').catch(() => 0));
     if (recorded > 0) return recorded;
+
     // Releases before 0.6 kept no record.
     for await (const { path, description } of files.all()) if (description && isBelow(root, path)) return 0;
+
     const now = Math.round(clock.wall());
     await makeFolder(dirname(record));
     await saveFile(record, String(now));

@@ -85,6 +85,7 @@ export async function browse(
   const home = homedir();
   const shortcuts = await places(home, music);
   const path = fullPath(typed ?? shortcuts.find(({ kind }) => kind !== 'downloads')?.path ?? home);
+
   const entries = await readFolder(path);
   // The links share their threads, since thousands of them may lead to one share.
   const links = join(path, '*');
@@ -92,6 +93,7 @@ export async function browse(
     entry.isSymbolicLink() ? isFolder(join(path, entry.name), links) : !entry.isFile(),
   );
   const names = folders.map(({ name }) => name).sort(new Intl.Collator(undefined, { numeric: true }).compare);
+
   const [realPath, realHome] = await Promise.all([realPathOf(path), realPathOf(home)]);
   return {
     path,

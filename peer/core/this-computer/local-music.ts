@@ -100,10 +100,12 @@ export class OwnMusic implements MachineMusic {
   constructor(options: OwnMusicOptions) {
     this.#options = options;
     const { folders, data, database, cacheLocation, tagEncoding, cloudFiles, clock, log, latest, onChange } = options;
+
     this.#disks = new OwnDisks(options.diskOf, folders);
     this.graceMs = options.graceMs;
     this.guard = new PlaybackGuard(clock);
     this.background = options.background;
+
     this.files = new FileStore(database);
     this.#announcer = new FileAnnouncer(this.files, clock);
     this.local = new LocalFiles(this.files, this.#openFiles, (path, change) => this.#fileChanged(path, change));
@@ -119,6 +121,7 @@ export class OwnMusic implements MachineMusic {
       files: this.#openFiles,
       log,
     };
+
     const dates = new DatesAdded({
       data,
       clock,
@@ -161,6 +164,7 @@ export class OwnMusic implements MachineMusic {
       onUnfinished: this.scanFailed,
       onTrouble: (line) => log('trouble', { what: line }),
     });
+
     this.#completion = new ScanCompletion({
       tasks: options.tasks,
       pass: () => this.#readFolders(),
@@ -168,15 +172,18 @@ export class OwnMusic implements MachineMusic {
       onChange: () => this.#completionChanged(),
       onError: (error) => this.#cannotRead(error),
     });
+
     this.foldersInBackups = new FoldersInBackups({
       database,
       scanner: this.#scanner,
       onChange: () => latest()?.backupDisks.shared.announce(),
       onError: (error) => this.#cannotRead(error),
     });
+
     this.suspicion = new Suspicion(database, this.files);
     this.originals = new Originals(this.files, this.#scanner);
     this.originals.onChange(() => onChange('scan'));
+
     this.sample = new Sample({
       clock,
       songs: () => latest()?.catalog.counts.songs ?? 0,

@@ -70,11 +70,13 @@ export async function planArrivals(
     const name = profiles.isUsed(from.name) ? unusedName(from.name) : from.name;
     const earlier = names.filter((one) => one !== name && !profiles.isUsed(one));
     const free = hasOlderComputers && earlier.length > 0 ? [name, ...earlier, name] : [...earlier, name];
+
     // A namesake may still turn up, and would share a profile whose id is a plain name.
     const needsOwnId = !namesKnown && from.hasPrivateData;
     const [firstName = name, ...aliases] = needsOwnId
       ? [movedName(from.profile, from.identity.created[0]), unusedName(from.name), ...free]
       : free;
+
     const first = profileNamed(firstName);
     const claims = new Map(aliases.map((one) => [comparable(one), { name: one, claimedAt: LAST_CLAIM }]));
     const introduction =
@@ -88,6 +90,7 @@ export async function planArrivals(
   return leaving.map((from) => {
     const chosen = same.find((pair) => pair.from === from.profile);
     if (chosen) return confirmed(from, chosen.to);
+
     const { match, candidates: restored } = recognitions.get(from.profile) as Recognition;
     const to = (restored.length > 0 ? undefined : match) ?? sharedGuest(from);
     if (to) return { from, to, isKnown: true, introduction: [] };

@@ -83,12 +83,14 @@ export async function confirmSame(
 ): Promise<SamePerson | undefined> {
   const refusal = (code: 'BAD_USAGE' | 'FORBIDDEN', why: string): PeerError =>
     new PeerError(code, `this computer has joined the house, but nothing was copied: ${why}`);
+
   if (arrival === undefined) throw refusal('BAD_USAGE', `${name} is not among the people to copy`);
   const { from, to, isKnown, restored = [] } = arrival;
   if (isKnown && restored.length === 0) {
     if (!profiles.isUsed(as ?? name) || profiles.idOf(as ?? name) === to.profile) return undefined;
     throw refusal('BAD_USAGE', `${from.name} is already here as ${to.name}, and two people cannot be merged`);
   }
+
   // The profile that got a backup has to be named, or a forged one could take the place of the namesake.
   const namesake =
     as === undefined ? arrival.namesake : alternativesOf(arrival).find(({ profile }) => profile === profiles.idOf(as));
@@ -96,6 +98,7 @@ export async function confirmSame(
     throw refusal('BAD_USAGE', `if ${from.name} is ${restored[0].name} in this house, give that name instead`);
   if (namesake === undefined)
     throw refusal('BAD_USAGE', `nobody named ${as ?? from.name} was found here; check that another computer is online`);
+
   const account = accounts.named(namesake.name);
   if (account === undefined && accounts.hadAccount(namesake))
     throw refusal('FORBIDDEN', `${namesake.name} was removed from this house; an owner must add them again first`);
@@ -104,5 +107,6 @@ export async function confirmSame(
       'FORBIDDEN',
       `the password for ${account.name} in this house is missing or wrong; to try again, run: ${command()} house join --bring`,
     );
+
   return { from: from.profile, to: namesake.profile };
 }

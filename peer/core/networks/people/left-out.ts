@@ -25,9 +25,11 @@ export async function peopleAtRisk(former: State, later: readonly State[]): Prom
     const isSeparate = (await accountsIn(state)).length > 0;
     if (!hasNewComputers && !isSeparate) continue;
     if (await hasReturned(former, later)) return [];
+
     const { people } = await readPeople({ store: former.store });
     const { owners } = privateDataOf(people);
     if (!(await wasOpenedAs(former, state, owners))) continue;
+
     const withAccounts = isSeparate ? people.accounts.all().map(({ profile }) => profile) : [];
     return [...new Set([...owners, ...withAccounts])].map(people.profiles.nameOf).sort();
   }

@@ -63,6 +63,7 @@ export class Transfer {
     this.#private = privateDataOf(this.#people);
     this.#settings = settings;
     this.#arrivals = new Map(arrivals.map((arrival) => [arrival.from.profile, arrival]));
+
     this.#newIds =
       target && newPlaylistIds({ source: this.#people, target, newProfile: (profile) => this.#newProfile(profile) });
     this.#destination = this.#describeDestination();
@@ -70,6 +71,7 @@ export class Transfer {
       only === undefined &&
       [...this.#private.owners].every((owner) => this.#exposes(owner)) &&
       arrivals.every(({ from, to }) => from.profile === to.profile);
+
     const { shown, corrections } = this.#people;
     for (const [id, { text }] of shown.playlists.cover) if (this.takesPlaylist(id)) this.#pictures.add(text);
     for (const fields of corrections.all().values()) {
@@ -182,10 +184,12 @@ export class Transfer {
   /** Another household only gets restrictions, so that nothing can lift its own or clear its history. */
   #setting(operation: Operation): Operation | undefined {
     if (!this.#options.household) return operation;
+
     const { key, origin } = operation;
     const setting = this.#settings.get(key);
     if (!setting?.level || setting.chosenOn !== origin) return undefined;
     if (kindOf(key) === 'visibility') return this.#playlist(operation);
+
     const profile = parseProfilePart(subjectOf(operation));
     if (profile === undefined || !this.takesPerson(profile)) return undefined;
     if (kindOf(key) !== 'history') return this.#rekeyed(operation, profile);
@@ -198,8 +202,10 @@ export class Transfer {
     if (profile === undefined || !this.takesListening(profile) || this.#clearedPlays.has(operation.key))
       return undefined;
     if (profile === PARTY.profile) return this.#withinHousehold(operation);
+
     const keepsSecrets = this.#private.playlistOwners.has(profile) && !this.#exposes(profile);
     if (keepsSecrets && NAMING_PLAYLISTS.has(kindOf(operation.key))) return undefined;
+
     const moved = this.#moved(operation);
     return moved && this.#rekeyed(moved, profile);
   }

@@ -94,6 +94,7 @@ export function membersIn(status: StatusJson): Pick<ExamineOptions, 'known' | 'd
 export async function examine(options: ExamineOptions): Promise<Examination> {
   const first = await examineOnce(options);
   if (!first.findings.some(({ id }) => id === 'one-way')) return first;
+
   // A computer that stalls or wakes discards the probes in its queue, which looks like a firewall, but only once.
   // One whose heartbeat came after the last probe hasn't been asked at all.
   const unanswered = first.mesh.flatMap(({ id, name, address, answers }) =>
@@ -110,6 +111,7 @@ async function examineOnce(options: ExamineOptions): Promise<Examination> {
     firewallAdvice({ tcp: [PEER_PORT_DEFAULT, 7_700], udp: [group.port, PEER_PORT_DEFAULT, 5_353] }),
     process.platform === 'win32' ? nodePath().then(blockedNetworks) : [],
   ]);
+
   const arrivedBefore = await multicastsArrived();
   const proberOptions = {
     keys: new Keyring(network, { wall: Date.now }),
@@ -121,20 +123,25 @@ async function examineOnce(options: ExamineOptions): Promise<Examination> {
   };
   const prober = await Prober.open(proberOptions);
   const listensUntil = interfaces.length > 0 ? now() + LISTEN_MS : 0;
+
   try {
     for (const { peer, name, address } of known) prober.know(peer, address, name);
     await callEverybody(prober);
     const arrived = arrivedBefore === undefined ? undefined : ((await multicastsArrived()) ?? 0) - arrivedBefore;
+
     const others = (): ProbedMachine[] => [...prober.machines.values()].filter((machine) => !isHere(machine));
     await Promise.all(others().map((machine) => locate(machine, distant?.has(machine.peer) ?? false)));
+
     // Somebody else's LAN is not ours to scan.
     const isAway = untrusted.length > 0;
     if (!isAway && (others().length === 0 || others().some(({ answers, isDistant }) => !answers && !isDistant)))
       await search(prober, interfaces);
     const isAlone = !others().some((machine) => machine.answers || machine.isHeard);
     const neighbours = isAlone && !isAway && interfaces.length > 0 ? await lookForNeighbours(others()) : undefined;
+
     await measure(prober, others());
     await sleep(Math.max(0, listensUntil - now()));
+
     const machines = others();
     const hosts = [
       ...interfaces.filter((one) => kindOfInterface(one) === 'lan').flatMap(sampleHosts),
@@ -164,6 +171,7 @@ async function examineOnce(options: ExamineOptions): Promise<Examination> {
           ? await lookLong(proberOptions, machines, long)
           : undefined,
     };
+
     return { findings: findingsOf(evidence), mesh: machines.map((machine) => meshRow(machine, prober.calls)) };
   } finally {
     await prober.close();
@@ -223,10 +231,12 @@ function hostsAround({ address, netmask }: Interface): readonly string[] {
 async function lookForNeighbours(missing: readonly ProbedMachine[]): Promise<Evidence['neighbours']> {
   const found = await neighboursByArp();
   if (!found) return undefined;
+
   const wanted = missing.flatMap(({ addresses }) => addresses.map(({ host }) => host));
   const first = [...found]
     .sort((a, b) => Number(wanted.includes(b)) - Number(wanted.includes(a)))
     .slice(0, NEIGHBOURS_MAX);
+
   const reached = await Promise.all(first.map(isReached));
   return { addresses: found, isAnyReached: reached.includes(true) };
 }
@@ -249,6 +259,7 @@ function isReached(host: string): Promise<boolean> {
 async function measure(prober: Prober, machines: readonly ProbedMachine[]): Promise<void> {
   const reached = machines.filter(({ answers }) => answers);
   if (reached.length === 0) return;
+
   for (let i = 0; i < QUESTIONS; i += 1) {
     for (const [at, machine] of reached.entries()) {
       prober.ask(machine);
@@ -259,6 +270,7 @@ async function measure(prober: Prober, machines: readonly ProbedMachine[]): Prom
     }
     await sleep(QUESTION_EVERY_MS);
   }
+
   // Answers that are still crossing a slow link must not count as lost.
   const slowestMs = Math.max(0, ...reached.flatMap(({ isDistant, roundTripsMs }) => (isDistant ? roundTripsMs : [])));
   await sleep(SETTLE_MS + slowestMs);

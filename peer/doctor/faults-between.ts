@@ -35,6 +35,7 @@ export const movedMachine: Rule = ({ machines }) => {
       answersAt && isUnheard && knownAt.size > 0 && ![...knownAt.values()].some(({ host }) => host === answersAt.host),
   );
   if (!moved) return undefined;
+
   const before = [...moved.knownAt.values()].map(({ host }) => host).join(', ');
   return {
     cause: `${moved.label} has a new address, and multicast is not announcing it to this computer.`,
@@ -73,6 +74,7 @@ export const oneWay: Rule = ({ machines, calls }) => {
   const unanswered = machines.filter((machine) => machine.isHeard && !machine.answers);
   const deaf = machines.filter((machine) => machine.answers && machine.isHeard && machine.callsHeard === 0);
   const unheard = machines.filter((machine) => machine.answers && machine.isUnheard && hearsCalls(machine));
+
   const told = (those: readonly ProbedMachine[], cause: string, evidence: string) => ({
     cause,
     evidence,
@@ -80,10 +82,12 @@ export const oneWay: Rule = ({ machines, calls }) => {
   });
   const notHeardBy = (those: readonly ProbedMachine[]): string =>
     `This computer receives traffic from ${machineNames(those)}, but its own traffic does not get through.`;
+
   if (unanswered.length > 0) return told(unanswered, notHeardBy(unanswered), 'Nothing it sends gets a reply.');
   if (deaf.length > 0 && calls >= PROBES_MIN) {
     return told(deaf, notHeardBy(deaf), `None of its ${calls} multicast packets arrived.`);
   }
+
   if (unheard.length === 0) return undefined;
   const cause = `This computer can reach ${machineNames(unheard)}, but receives nothing back.`;
   return told(
@@ -102,6 +106,7 @@ export const multicastBlocked: Rule = ({ machines, calls, interfaces }) => {
   );
   const [first] = cut;
   if (!first) return undefined;
+
   const isEverywhere = !machines.some((machine) => machine.isHeard);
   return {
     cause: isEverywhere
@@ -159,6 +164,7 @@ export const otherLan: Rule = ({ interfaces, machines }) => {
   );
   const [first] = far;
   if (!first || machines.some((machine) => !isSilent(machine))) return undefined;
+
   const own = interfaces.map(({ address }) => address).join(', ');
   return {
     cause: `This computer is on a different subnet from ${machineNames(far)}.`,
@@ -194,6 +200,7 @@ export const otherNetwork: Rule = ({ machines, elsewhere }) => {
 export const nobodyAnswers: Rule = (evidence) => {
   const { machines, neighbours, interfaces, calls } = evidence;
   if (machines.some((machine) => !isSilent(machine))) return undefined;
+
   if (areAllDistant(machines)) {
     return {
       cause: 'No other computer is responding.',
@@ -201,6 +208,7 @@ export const nobodyAnswers: Rule = (evidence) => {
       advice: 'Check that the VPN is connected at both ends, and that spotify-peer is running there.',
     };
   }
+
   const present = machines.filter(({ addresses }) =>
     addresses.some(({ host }) => neighbours?.addresses.includes(host)),
   );

@@ -26,6 +26,7 @@ const SHOW_PORT: Readonly<Partial<Record<NodeJS.Platform, (port: number) => stri
 
 export const portTaken: Rule = ({ portsTaken: [taken], platform }) => {
   if (!taken) return undefined;
+
   const { port, use } = taken;
   const lost =
     use === 'names'
@@ -45,9 +46,11 @@ export const windowsFirewall: Rule = (evidence) => {
   const lan = lanOf(evidence);
   const network = blocked.find(({ name }) => lan.some((own) => own.name === name));
   if (!network || !firewall || machines.some(({ isHeard }) => isHeard)) return undefined;
+
   const { name, isPublic, hasBlockRule } = network;
   // A hotel's Wi-Fi should be a public network.
   if (isPublic && isAbroad(evidence)) return undefined;
+
   const makePrivate = `Set-NetConnectionProfile -InterfaceAlias ${quotePowerShell(name)} -NetworkCategory Private`;
   const allow = commandLine(firewall.line);
   return {
@@ -68,6 +71,7 @@ export const hostFirewall: Rule = (evidence) => {
   const lan = lanOf(evidence).filter(({ address }) => !sendErrors.has(address));
   const isDeaf = calls >= PROBES_MIN && lan.length > 0 && lan.every(({ address }) => !echoes.get(address));
   if (!isDeaf || (arrived !== undefined && arrived < calls / 2)) return undefined;
+
   return {
     cause: 'A firewall on this computer is blocking traffic from other computers.',
     evidence:
@@ -96,6 +100,7 @@ export const sendBlocked: Rule = (evidence) => {
   const { sendErrors, echoes, platform } = evidence;
   // A VPN's kill switch blocks the LAN on purpose.
   if (isAbroad(evidence)) return undefined;
+
   const sends = lanOf(evidence).map(({ name, address }) => ({
     interface: name,
     error: echoes.get(address) ? null : (sendErrors.get(address) ?? null),
@@ -105,6 +110,7 @@ export const sendBlocked: Rule = (evidence) => {
 
 export const blockedSends = (sends: AccessJson['sends'], platform: NodeJS.Platform): Diagnosis | undefined => {
   if (sends.length === 0 || sends.some(({ error }) => error === null)) return undefined;
+
   const failures = sends.map((send) => `${send.interface} (${send.error})`);
   const seen = `Sending failed on ${failures.join(', ')}.`;
   // This is the error that macOS returns to a program without the Local Network permission.
@@ -131,6 +137,7 @@ export const foreignAddress: Rule = (evidence) => {
     ({ isHeard, answers, heardAt }) => isHeard && !answers && heardAt && !interfaceTowards(interfaces, heardAt.host),
   );
   if (!stranger) return undefined;
+
   const own = lanOf(evidence).map(({ address }) => address);
   return {
     cause: `This computer has an address from a different subnet (${own.join(', ')}).`,

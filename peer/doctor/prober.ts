@@ -65,6 +65,7 @@ export class Prober {
     const { keys, group, interfaces } = options;
     this.#sealer = new Sealer({ keys, ...this.#own });
     this.#opener = new Opener({ keys });
+
     this.#unicast = unicast;
     unicast.on('message', (bytes, from) => this.#heard(bytes, from, undefined));
     this.#groups = (['members', 'checks'] as const).map((name) => {
@@ -72,12 +73,14 @@ export class Prober {
       socket.on('message', (bytes, from) => this.#heard(bytes, from, name));
       return socket;
     });
+
     this.#names = new Names({ interfaces });
     this.#names.on('candidate', ({ peer, name, network, version, host, port, addresses }) => {
       if (network !== options.network) {
         this.elsewhere.add(peer);
         return;
       }
+
       const machine = this.#machine(peer);
       if (!machine) return;
       machine.isNamed = true;
@@ -142,6 +145,7 @@ export class Prober {
       for (const { host, port } of addresses.slice(i, i + SEARCH_BATCH)) socket.send(ping(), host, port);
       await sleep(SEARCH_EVERY_MS);
     }
+
     return async () => {
       await Promise.all(sockets.map((socket) => socket.close()));
     };
@@ -154,6 +158,7 @@ export class Prober {
   ): void {
     const { address } = machine;
     if (!address) return;
+
     const share =
       answer !== 'sender' ? machine.multicastReplies[answer] : size ? machine.sizes[size] : machine.questions;
     share.sent += 1;
@@ -181,6 +186,7 @@ export class Prober {
     if (peer === this.#options.self) return undefined;
     const known = this.machines.get(peer);
     if (known || this.machines.size >= MACHINES_MAX) return known;
+
     const machine = new ProbedMachine(peer);
     this.machines.set(peer, machine);
     return machine;
@@ -193,20 +199,24 @@ export class Prober {
       if (opened.reason === 'foreign' && opened.elsewhere) this.elsewhere.add(opened.elsewhere.peer);
       return;
     }
+
     let message: Message | undefined;
     try {
       message = decodeMessage(opened.payload);
     } catch {
       return; // damaged, or of a later version
     }
+
     if (opened.sender === this.#own.peer) {
       this.echoes.set(host, (this.echoes.get(host) ?? 0) + 1);
       return;
     }
+
     // A probe comes from another examination, not from a member.
     if (message?.kind === 'probe') return;
     const machine = this.#machine(opened.sender);
     if (!machine) return;
+
     if (message?.kind === 'probed') this.#answered(machine, message, { host, port }, group);
     else if (message?.kind === 'challenge' && !group) {
       machine.answersAt ??= { host, port };
@@ -227,10 +237,12 @@ export class Prober {
     if (run !== this.#run) return;
     machine.isOlder = false;
     machine.callsHeard = Math.max(machine.callsHeard ?? 0, heard);
+
     if (answer !== 'sender') {
       machine.multicastReplies[answer].arrived += 1;
       return;
     }
+
     const question = this.#questions[number - 1];
     if (!question) return;
     if (group) {
@@ -238,6 +250,7 @@ export class Prober {
       machine.heardAt ??= from;
       return;
     }
+
     machine.answersAt = from;
     machine.answeredFrom.set(from.host, from);
     if (question.machine !== machine) return;

@@ -67,6 +67,7 @@ export class SelfCheck {
     const examination = await examine();
     const finding = warningIn(examination);
     if (place !== this.#place || !isApart() || finding?.id === this.#finding?.id) return examination;
+
     this.#finding = finding;
     if (finding) onFinding(finding);
     else onOver();
@@ -78,6 +79,7 @@ export class SelfCheck {
     const { clock, interfaces, isApart, examine, onFinding, onOver, onMachine, onError } = this.#options;
     const outward = interfaces().filter(({ loopback }) => !loopback);
     const place = outward.map(({ address }) => address).join();
+
     if (!isApart() || place !== this.#place) {
       this.#place = place;
       this.#apartSince = undefined;
@@ -86,10 +88,12 @@ export class SelfCheck {
       this.#finding = undefined;
       if (hadFinding) onOver();
     }
+
     if (!isApart() || outward.length === 0) return;
     this.#apartSince ??= clock.now();
     if (this.#hasLooked || clock.now() - this.#apartSince < APART_MS) return;
     this.#hasLooked = true;
+
     try {
       const examination = await examine(outward);
       if (place !== this.#place) return;

@@ -65,6 +65,7 @@ export class Replacement {
     const { core, settings } = this.#options;
     const peer = await this.subject();
     if (!peer) return null;
+
     const { started } = settings.replacement;
     const { members, people, places } = await core.session();
     return {
@@ -85,9 +86,11 @@ export class Replacement {
         throw new PeerError('BUSY', 'a computer is already being replaced; wait for that to finish', {
           reason: 'alreadyReplacing',
         });
+
       const to = await withTypedFolders([typed], () => writableFolder(typed));
       if (!(await isSharedIn(to, core.folders.paths))) await core.folders.add(to);
       await settings.saveReplacement({ started: { peer, to } });
+
       this.#running = new AbortController();
       void this.#run(peer, to, this.#running.signal)
         .catch((error: unknown) => (this.#progress = { ...STOPPED, error: messageOf(error) }))
@@ -103,9 +106,11 @@ export class Replacement {
       throw new PeerError('BAD_USAGE', "that computer's music has not been restored and verified yet", {
         reason: 'restoreFirst',
       });
+
     const { replica } = await this.#options.core.session();
     if (replica.behind > 0)
       throw new PeerError('BUSY', 'the library is still syncing; try again in a moment', { reason: 'stillSyncing' });
+
     const now = await this.#check(
       peer,
       async ({ path, isDamaged }) => !isDamaged && this.#verifiedPaths.has(path) && isReachable(pathOnDisk(path)),
@@ -126,8 +131,10 @@ export class Replacement {
     const { catalog } = await core.session();
     const { holders } = await catalog.library();
     const { started, answered = [] } = settings.replacement;
+
     if (catalog.isForgotten(peer)) return catalog.currentComputer(peer);
     if (started?.peer === peer) return core.id;
+
     // A computer that has met the old one may simply have the same music.
     if (known.versionOf(peer) || answered.includes(peer)) return undefined;
     const areHere = Array.from(holders.filesOn(peer), ({ audio }) =>
@@ -142,6 +149,7 @@ export class Replacement {
     const { started, answered = [] } = settings.replacement;
     const isStarted = started?.peer === peer;
     if (isStarted) await this.stop();
+
     await settings.saveReplacement({
       answered: [...new Set([...answered, peer])],
       started: isStarted ? undefined : started,
@@ -158,6 +166,7 @@ export class Replacement {
     const { core, music } = this.#options;
     this.#progress = { ...STOPPED, state: 'restoring' };
     this.#verifiedPaths.clear();
+
     const { holders } = await (await core.session()).catalog.library();
     if (holders.fileCounts().get(peer)) {
       await core.storage.noticeDisk();
@@ -167,6 +176,7 @@ export class Replacement {
       const isRefused = restore?.problems.some(({ reason }) => reason === 'unwritable');
       if (restore?.state !== 'done' || isRefused) return void (this.#progress = STOPPED);
     }
+
     this.#progress = { ...STOPPED, state: 'verifying' };
     await core.folders.rescan();
     while (music.hasChangesToScan) await sleep(core.clock, SCAN_POLL_MS, signal);

@@ -84,6 +84,7 @@ export class StorageSettings {
     const isConnected = await location.isConnected();
     const needsLoading = (location.isMissing || location.wasInterrupted) && performance.now() >= this.#reloadAt;
     if (isConnected ? !needsLoading : location.isMissing) return;
+
     await current.restart();
     if (!this.#task.isStopped && location.wasInterrupted && !(await current.session()).cache.chunks.isLoaded)
       this.#reloadAt = performance.now() + RELOAD_MS;
@@ -92,6 +93,7 @@ export class StorageSettings {
   async describe(): Promise<StorageJson> {
     const { location, settings, current } = this.#options;
     const { catalog, copies, places, backupDisks } = await current.session();
+
     const shownDisk = (): ConnectedDisk | undefined =>
       backupDisks.connected.find(({ id }) => id === backupDisks.shown?.id);
     const measured = backupDisks
@@ -104,6 +106,7 @@ export class StorageSettings {
     await Promise.race([Promise.all([measured, places.refresh()]), pause(DISKS_WAIT_MS, undefined, { ref: false })]);
     await backupDisks.reports.count();
     await catalog.complete();
+
     const totals = { songsHere: 0, songsElsewhere: 0, bytesElsewhere: 0 };
     for (const [holders, songs, bytes] of catalog.holderCounts ?? []) {
       const isHere = (location.isChosen || backupDisks.shown ? new Set(holders.copiers) : machinesOf(holders)).has(
@@ -112,6 +115,7 @@ export class StorageSettings {
       totals[isHere ? 'songsHere' : 'songsElsewhere'] += songs;
       if (!isHere) totals.bytesElsewhere += bytes;
     }
+
     return {
       folder: location.chosenFolder,
       isFolderChosen: location.isChosen,
@@ -194,6 +198,7 @@ export class StorageSettings {
     const { location, settings, current } = this.#options;
     const folder = resolve(expandHome(typed));
     const hasCache = location.isChosen && dirname(location.chosenFolder) === folder;
+
     const add = async (): Promise<void> => {
       const { backupDisks } = await current.session();
       const hasBackup = isAbsolute(expandHome(typed)) && (await backupRootsIn(folder)).length > 0;
@@ -207,6 +212,7 @@ export class StorageSettings {
           { reason: 'diskNotConnected' },
         );
       if (!hasBackup) await writableFolder(typed);
+
       if (
         await isWithin(folder, [
           location.folder,
@@ -215,9 +221,12 @@ export class StorageSettings {
         ])
       )
         throw new PeerError('BAD_USAGE', 'this is inside the folder that holds the copies now; choose another folder');
+
       await backupDisks.add(folder, options);
     };
+
     if (!hasCache || !location.isMissing) await withTypedFolders([typed], () => explained(folder, add));
+
     // With `full`, the next session takes the cache back to the data folder, and converts what it leaves on the disk.
     await settings.saveCopies({ full: hasCache || undefined });
     if (hasCache) return current.restart();
@@ -232,6 +241,7 @@ export class StorageSettings {
 
   async #moveCache(typed: string | null): Promise<void> {
     const { location, current } = this.#options;
+
     const move = async (): Promise<void> => {
       await this.#followDisk();
       const folder = typed === null ? location.defaultFolder : await this.#folderIn(typed);
@@ -240,6 +250,7 @@ export class StorageSettings {
         // This is a new disk in the old one's place, and consent was only given for the old one.
         await this.#options.settings.saveCopies({ withDataIn: undefined });
       }
+
       await makeFolder(folder);
       if (folder !== location.folder) {
         if (await isWithin(folder, [location.folder])) return;
@@ -248,12 +259,14 @@ export class StorageSettings {
         // Most of the copying is done first, so that the music only stops for the rest.
         await copyCaches(location.folder, folder);
       }
+
       location.prepareMove(folder);
       await current.restart();
       this.watch();
       if (location.folder !== folder)
         throw new DiskError('DATA_FOLDER_UNUSABLE', location.moveProblem ?? `${folder} was disconnected`);
     };
+
     const target = typed === null ? location.defaultFolder : expandHome(typed);
     await withTypedFolders(typed === null ? [] : [typed], () => explained(target, move));
   }
@@ -269,6 +282,7 @@ export class StorageSettings {
         { reason: 'diskNotConnected' },
       );
     if (isSame && !location.isMissing) return location.chosenFolder;
+
     const parent = await writableFolder(typed);
     if (await isWithin(parent, [location.folder, location.defaultFolder]))
       throw new PeerError('BAD_USAGE', 'this is inside the folder that holds the copies now; choose another folder');
@@ -306,6 +320,7 @@ async function isMountPoint(folder: string): Promise<boolean> {
 async function checkFits(what: string, neededBytes: number, folder: string): Promise<void> {
   const roomBytes = await fullCopyBytes(folder);
   if (neededBytes <= roomBytes) return;
+
   const needed = formatBytes(neededBytes);
   const free = formatBytes(roomBytes);
   const sizes = `${needed} needed, ${free} available`;

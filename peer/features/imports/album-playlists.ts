@@ -19,10 +19,12 @@ const albumFolderOf = (path = ''): string | undefined =>
 /** Whether a file lists the album in its own folder, or whole discs of it, in order. */
 export function repeatsAlbum(file: string, entries: readonly Entry[], library: Library): boolean {
   if (entries.some(({ path }) => albumFolderOf(path) !== albumFolderOf(file))) return false;
+
   const songs = entries.flatMap(({ song }) => (song && library.song(song)) ?? []);
   const album = songs[0]?.album?.of;
   // A few tracks may have been deleted since.
   if (!album || album.isOthers || 2 * songs.length <= entries.length) return false;
+
   const discs = new Set(songs.map(({ disc }) => disc));
   const listed = new Set(songs.map(({ id }) => id));
   const tracks = [...album.songs].filter(({ disc }) => discs.has(disc));

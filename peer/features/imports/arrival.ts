@@ -73,6 +73,7 @@ export class Arrival {
       const { current } = await imports.read(key);
       if (current) await this.#resolve(current, plays);
     }
+
     const changes = Array.from(this.#pending, ([key, value]) => ({ key, value }));
     this.#pending.clear();
     if (changes.length > 0) await imports.writer.write(changes);
@@ -85,6 +86,7 @@ export class Arrival {
   async #resolve(part: CurrentPart, plays: ImportedPlays): Promise<void> {
     const entries = await entriesToRewrite(this.#people, part);
     const added = { ...part.added };
+
     for (const [i, entry] of entries.entries()) {
       if (entry.type === 'waitingLike') {
         const like = await this.#like(entry, part.atMs);
@@ -100,6 +102,7 @@ export class Arrival {
         added.plays += Math.max(0, gain, datedGain);
       }
     }
+
     this.#add([rewrittenPart({ ...part, entries, added })]);
   }
 
@@ -109,12 +112,15 @@ export class Arrival {
     const liked = ids.find((id) => stars.at(this.#profile, id) !== undefined);
     const id = liked ?? ids[0];
     if (id === undefined) return undefined;
+
     const what = waiting.album === undefined ? 'artist' : 'album';
     const name = waiting.album ?? waiting.artist;
     const entry: MarkEntry = { type: 'star', what, id, name, value: importedAt, isOwned: false };
+
     const change = markChange(this.#profile, entry);
     const changedAt = laterAction(await winnersUnder(imports.writer, change.key), MARK.decode)?.at ?? 0;
     if (liked || changedAt > importedAt || this.#pending.has(change.key)) return entry;
+
     // The like has the time of the import, so it loses to a removal that this computer hasn't heard of.
     this.#add(timedChanges(change, importedAt, []));
     return { ...entry, isOwned: true };

@@ -132,6 +132,7 @@ export class Collection {
     checkCount(this.podcasts.size + other.podcasts.size, IMPORT_SONGS_MAX, 'podcasts');
     const fresh = [...other.songs.keys()].filter((key) => !this.songs.has(key)).length;
     this.#check(fresh + other.namedMarks.length, other.#entries, other.playlists.length);
+
     for (const [key, { plays = [], delays = [], mentions, ...facts }] of other.songs) {
       const known: Collected = Object.assign(this.songs.get(key) ?? { mentions: 0 }, facts);
       known.mentions += mentions;
@@ -139,6 +140,7 @@ export class Collection {
       for (const [play, delayMs] of delays) (known.delays ??= new Map()).set(play, delayMs);
       this.songs.set(key, known);
     }
+
     for (const playlist of other.playlists) this.playlists.push(playlist);
     for (const mark of other.namedMarks) this.namedMarks.push(mark);
     for (const name of other.podcasts) this.podcasts.add(name);

@@ -84,6 +84,7 @@ export class FollowedFiles {
     const { music } = this.#options;
     for (let i = 0; i < ARRIVAL.tries && music.hasChangesToScan; i++) await sleep(ARRIVAL.everyMs);
     await unlessStalled(music.scanSettled());
+
     const path = await music.sharedAs(typed);
     if (path !== undefined) return readFolder(path, music, this.#files);
     throw new PeerError('NOT_FOUND', `${typed} is not in this computer's music folders; add it as one first`);
@@ -112,8 +113,10 @@ export class FollowedFiles {
   async follow({ path, copy }: FileRef, request: FollowRequest): Promise<Followed | undefined> {
     const { who, isPrivate } = request;
     const name = request.name === undefined ? null : playlistName(request.name);
+
     const here = (await this.#atPath(path)) ?? (await this.#withContent(copy));
     if (here !== undefined) return this.#start(here, request);
+
     // A path that came with a copy is one of the sender's, and means nothing on other computers.
     const hashes = copy ? { hash: null, copy } : { hash: pathHash(path ?? ''), copy: null };
     const params = { person: who.name, profile: who.profile, name, isPrivate, ...hashes };
@@ -155,6 +158,7 @@ export class FollowedFiles {
   async #atPath(typed: string | undefined): Promise<string | undefined> {
     const folder = typed !== undefined && isAbsolute(typed) && (await lookUpRealPath(dirname(typed)));
     if (!folder) return undefined;
+
     const reader = this.#files.readerOf(join(folder, basename(typed)));
     // An ignore file may have appeared in any folder on the way.
     await this.#files.search(foldersUpFrom(folder));
@@ -206,6 +210,7 @@ export class FollowedFiles {
       throw new PeerError('BAD_USAGE', `cannot read ${basename(path)}; check that its disk is connected`);
     });
     const songs = await this.#options.match(file.entries, dirname(path));
+
     return this.#queue.run(async () => {
       const people = await this.#options.people();
       const imported = (await this.#importedBy(people, request.who.profile)).get(file.name) ?? new Set();
@@ -218,10 +223,12 @@ export class FollowedFiles {
   async #importedBy(people: People, profile: Profile): Promise<ReadonlyMap<string, Set<PlaylistId>>> {
     const key = JSON.stringify([profile, people.imports.all().map(({ id }) => id)]);
     if (this.#imported?.key === key) return this.#imported.byName;
+
     const recorded = recordedPlaylists(people, profile, await people.imports.partsOf(profile)).flat();
     const byName = new Map<string, Set<PlaylistId>>();
     for (const { playlist, entries } of recorded)
       for (const { name } of entries) byName.set(name, (byName.get(name) ?? new Set<PlaylistId>()).add(playlist.id));
+
     this.#imported = { key, byName };
     return byName;
   }

@@ -79,6 +79,7 @@ export class Import {
     const guesses = new Map<string, FormatRecord>();
     const now = Math.round(this.#options.wall());
     let count = 0;
+
     for await (const record of records) {
       file.add(record, now);
       if (['leftOut', 'droppedDate', 'podcast'].includes(record.record.type)) continue;
@@ -87,6 +88,7 @@ export class Import {
       count += 1;
     }
     const guessed = Array.from(guesses, ([inner, { format, headings }]) => ({ name: tidy(inner), format, headings }));
+
     this.#checkIdle();
     this.#collection.merge(file);
     this.#matches = undefined;
@@ -163,6 +165,7 @@ export class Import {
     const scanning = wasScanning || this.#options.isScanning();
     this.#matches = scanning ? undefined : matches;
     this.#leaveOutAlbums(matches, library);
+
     const { profile } = this.who;
     const { files } = this.#status;
     const header = {
@@ -174,19 +177,24 @@ export class Import {
       formats: [...new Set(files.flatMap(({ formats }) => formats))],
       clearedAt: people.plays.historyOf(profile).clearedAt,
     };
+
     const parts = await people.imports.partsOf(profile);
     const plays = await ImportedPlays.read(people, profile, parts);
     const artistsByKey = await artistsByName(library);
+
     const collection = this.#collection;
     const { follow } = this.#options;
     const followed = follows ? await followLists({ people, collection }, { who: this.who, follow }) : [];
     const playlistFiles = collection.playlists.filter(({ file }) => file).length;
+
     const contents = await people.playlists.contents(people.playlists.all(profile));
     const options = { people, contents, library, artistsByKey, header, collection, matches, parts, plays, followed };
     const plan = new Plan(options);
+
     const missing = await readMissingMusic(people, profile, await missingItems(people, profile));
     const steps = addingTo(missing, plan.steps(), header);
     const acknowledged = await (isPreview ? this.#preview(steps) : this.#write(plan, steps, options));
+
     const wishlist = wishlistPage(await missing.rank(), people.wishlist.dismissedBy(profile), { limit: TOP_ALBUMS });
     this.#set({
       state: isPreview ? 'previewed' : 'done',
@@ -202,6 +210,7 @@ export class Import {
       },
       acknowledged,
     });
+
     if (!isPreview) [this.#collection, this.#matches] = [new Collection(), undefined];
   }
 
@@ -221,6 +230,7 @@ export class Import {
     const songSteps = [...collection.songs.values()].reduce((sum, { addedAt }) => sum + (addedAt ? 3 : 2), 0);
     const total = collection.playlists.length + songSteps + collection.namedMarks.length;
     this.#set({ state: 'writing', done: 0, total });
+
     const { writer } = people.imports;
     const pending: Entry[] = [];
     let recorded = importCounts();
@@ -230,8 +240,10 @@ export class Import {
       const added = importCounts((name) => recorded[name] - before[name]);
       return partChanges({ ...header, added }, pending.splice(0));
     });
+
     await batches.add(writer.introduce(this.who));
     await batches.flush();
+
     for (const { changes, entries } of steps) {
       for (const entry of entries) pending.push(entry);
       await batches.add(changes);
@@ -239,6 +251,7 @@ export class Import {
       if (entries[0]?.type === 'playlist') await (changes.length > 0 ? batches.flush() : setImmediate());
       this.#set({ done: Math.min(this.#status.done + 1, total) });
     }
+
     await batches.flush();
     return batches.acknowledged;
   }

@@ -56,6 +56,7 @@ export class LateResolver {
       catalog.onChange(() => task.request());
       task.request();
     }
+
     replica.listen({
       prefix: 'item/',
       changed: (_, winners) => {
@@ -86,6 +87,7 @@ export class LateResolver {
     if (people.imports.changing().length === 0) return;
     // Changes that are still arriving may have resolved or undone an entry already.
     if (replica.behind > 0) return this.#records.request();
+
     const { isLeftToOthers, searchMs } = await this.#entries.resolve(await catalog.library(), signal);
     this.#records.restAfter(searchMs);
     if (isLeftToOthers) this.#records.runWithin(TAKE_OVER_MS);
@@ -94,6 +96,7 @@ export class LateResolver {
   async #resolveLikes(signal: AbortSignal): Promise<void> {
     const { self, people, match, members, replica } = this.#options;
     await people.settled();
+
     // While the computer that stored a like is online, the others leave it alone, so that it is written only once.
     const likes = people.lateLikes
       .waiting()
@@ -101,9 +104,11 @@ export class LateResolver {
     if (likes.length === 0 || signal.aborted) return;
     // Changes that are still arriving may have resolved a like already.
     if (replica.behind > 0) return this.#likes.request();
+
     const startedAt = performance.now();
     const songs = await match(likes.map(({ song }) => song));
     this.#likes.restAfter(performance.now() - startedAt);
+
     const found = likes.flatMap((like, i) => (songs[i] ? { like, song: songs[i] } : []));
     for (const profile of new Set(found.map(({ like }) => like.profile))) {
       if (signal.aborted) return;

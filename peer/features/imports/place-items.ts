@@ -22,6 +22,7 @@ function indexesOf(
       return `${recording} ${count(recording)}`;
     });
   };
+
   const indexes = new Map(keysOf(present, listed).map((key, index) => [key, index]));
   return keysOf(listed, present).map((key) => indexes.get(key));
 }
@@ -33,15 +34,18 @@ export function placeItems(
   contents: PlaylistContents,
 ): { items: SavedItem[]; alreadyThere: Item[] } {
   if (present.length === 0) return { items: [...record.items], alreadyThere: [] };
+
   const indexes = indexesOf(record.items, present, contents);
   const items: SavedItem[] = [];
   const waiting: SavedItem[] = [];
+
   const placeBefore = (index: number): void => {
     const before = present[index - 1]?.position ?? null;
     const after = present[index]?.position ?? null;
     const positions = positionsBetween(before, after, waiting.length);
     items.push(...waiting.splice(0).map((item, i) => ({ ...item, position: positions?.[i] ?? item.position })));
   };
+
   for (const [i, item] of record.items.entries()) {
     const index = indexes[i];
     if (index === undefined) {
@@ -52,6 +56,7 @@ export function placeItems(
     }
   }
   placeBefore(present.length);
+
   const found = new Set(indexes);
   return { items, alreadyThere: present.filter((_, index) => found.has(index)) };
 }

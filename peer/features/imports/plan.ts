@@ -58,6 +58,7 @@ export class Plan {
   *steps(): Generator<Step> {
     const { collection, matches } = this.#options;
     yield* this.#playlists.steps();
+
     const matched: ByRecording = new Map();
     const missingByArtist = new Map<string | undefined, Collected[]>();
     for (const [key, collected] of collection.songs) {
@@ -75,14 +76,17 @@ export class Plan {
       }
       this.#assign(matched, song, collected);
     }
+
     const recordings = yield* this.#amongVersions(matched);
     for (const { song, all } of recordings.values()) {
       const steps = [...this.#marks(song, all), this.#plays(song, all)];
       yield { changes: steps.flatMap(({ changes }) => changes), entries: steps.flatMap(({ entries }) => entries) };
     }
+
     // An artist's songs stay together, so that a new album changes few parts of the record.
     for (const collected of [...missingByArtist.values()].flat())
       yield { changes: [], entries: [...waitingPlayEntries(collected)] };
+
     for (const { title, all } of this.#missing.values()) {
       const entries = all.map((one) => [...playEntries('' as SongId, one)]);
       // Each album's "Intro" has its own play count.
@@ -90,6 +94,7 @@ export class Plan {
       for (const one of songs) this.#tallies.plays.missing += this.#countPlays(one);
       yield NO_STEP;
     }
+
     for (const mark of collection.namedMarks) yield this.#namedMark(mark);
     yield* dateSteps(this.#options, this.#tallies.dates);
   }
@@ -129,6 +134,7 @@ export class Plan {
       times: plays.timesOf(song),
       matched: matched.get(library.recordings.idOf(song))?.all ?? [],
     });
+
     const assigned: ByRecording = new Map();
     for (const { song, all } of matched.values()) {
       const others = library.recordings.variantsOf(song).map(versionOf);
@@ -148,6 +154,7 @@ export class Plan {
     const { album = '', times = 0, all = [] } = this.#missing.get(name) ?? {};
     all.push(collected);
     this.#missing.set(name, { ...called, album: album || called.album, times: times + mentions, all });
+
     const tallies = this.#tallies;
     tallies.likes.missing += Number(likedAt !== undefined);
     tallies.hidden.missing += Number(hiddenAt !== undefined);
@@ -170,6 +177,7 @@ export class Plan {
     const at = whole(likedAt);
     const { key, isWaiting } = people.lateLikes.slotOf(header.profile, tags);
     if (this.#timesMarked(key) > 0) return NO_STEP;
+
     this.#newLateLikes += Number(!isWaiting);
     return {
       changes: isWaiting ? [] : [{ key, value: encodeLateLike({ song: tags, at }) }],
@@ -207,6 +215,7 @@ export class Plan {
       mark.type === 'likeArtist'
         ? (['artist', mark.artist, artistsNamed(mark.artist, options)] as const)
         : (['album', mark.album, albumsNamed(mark, options)] as const);
+
     const marked = all.find(({ id }) => this.#hasMark(type, id));
     const found = marked ?? all.at(0);
     if (found === undefined) {
@@ -214,6 +223,7 @@ export class Plan {
       const names = { artist: labelOf(mark.artist), ...(what === 'album' && { album: labelOf(name) }) };
       return type === 'star' ? { changes: [], entries: [{ type: 'waitingLike', ...names }] } : NO_STEP;
     }
+
     if (this.#timesMarked(`${type} ${found.id}`) > 0) return NO_STEP;
     return this.#mark({ type, what, id: found.id, name, value }, marked !== undefined);
   }
@@ -222,8 +232,10 @@ export class Plan {
     const { plays, header } = this.#options;
     const entries = all.flatMap((one) => [...playEntries(song, one)]);
     if (entries.length === 0) return NO_STEP;
+
     const listed = entries.map((entry) => ({ entry, from: header }));
     const { changes, gain, datedGain } = plays.add(song, listed);
+
     const offered = this.#countPlays(entries);
     // A play that gives a date to one from a play count is new, although the total stays the same.
     const added = Math.min(offered, Math.max(0, gain, datedGain));

@@ -20,13 +20,16 @@ export const playlistFileHandlers = (followedFiles: FollowedFiles): Handlers<typ
   'POST /api/playlists/import': async ({ body, who, core }) => {
     const { path: from, content, name } = body;
     if (body.follow) return follow(followedFiles, { who, path: from, content, name });
+
     const bytes = content === undefined ? await core.playlistFiles.read(from) : Buffer.from(content, 'base64');
     if (/\.nsp$/i.test(from)) return importSmart(core, { who, bytes, name: name ?? '', file: nameOf(from) });
+
     const file = readPlaylistFile(bytes, from, await core.playlistFiles.namesBeside(from));
     const found = await core.playlistFiles.match(file.entries, folderOf(from));
     const entries = file.entries.map((entry, i) => found[i] ?? calledBy(entry));
     if (entries.length === 0)
       throw new PeerError('BAD_USAGE', `${file.name} contains no songs${file.streams > 0 ? ', only URLs' : ''}`);
+
     const wanted = { name: name ?? file.name, songs: entries };
     const created = await core.people(({ playlists }) => playlists.create(who, wanted));
     return {
@@ -46,6 +49,7 @@ export const playlistFileHandlers = (followedFiles: FollowedFiles): Handlers<typ
     const folder = await followedFiles.readFolder(fullPath(body.path));
     if (body.follow)
       return jsonOf(await followedFiles.followFolder(folder, { who, name: body.name, isPrivate: false }));
+
     const wanted = { name: body.name ?? folder.name, songs: folder.songs };
     const { id, acknowledged } = await core.people(({ playlists }) => playlists.create(who, wanted));
     return { id, name: wanted.name, songs: folder.songs.length, missing: [], streams: 0, acknowledged };
@@ -74,6 +78,7 @@ async function follow(followedFiles: FollowedFiles, { who, path, content, name }
       'BAD_USAGE',
       'only M3U, PLS, XSPF, WPL and ZPL files can be followed, or a folder on its own computer',
     );
+
   const copy = content === undefined ? undefined : copyOf(path, Buffer.from(content, 'base64'));
   const followed = await followedFiles.follow({ path, copy }, { who, name, isPrivate: false });
   if (followed === undefined)
@@ -100,6 +105,7 @@ async function importSmart(
   const smart = readNsp(bytes);
   const wanted = { name: name || smart.name || file, rules: smart.rules };
   const { id: playlist, acknowledged: how } = await core.people(({ playlists }) => playlists.create(who, wanted));
+
   const { smartLists } = await core.session();
   return {
     id: playlist,

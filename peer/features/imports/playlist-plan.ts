@@ -71,6 +71,7 @@ export class PlaylistPlan {
     this.#options = options;
     this.arePrivate = people.accounts.all().length > 0;
     this.#takenNames = new Set(people.playlists.all(header.profile).map(({ shownName }) => comparable(shownName)));
+
     const listNames = new Map(
       options.collection.playlists.map(({ name, file }) => [file?.path ? nameHash(file.path) : file?.copy?.name, name]),
     );
@@ -80,6 +81,7 @@ export class PlaylistPlan {
       for (const name of [ownName, ...fileNames])
         if (!this.#following.get(name)?.push(id)) this.#following.set(name, [id]);
     }
+
     for (const { playlist, entries, items } of recordedPlaylists(people, header.profile, parts).flat()) {
       for (const fingerprint of items.keys()) this.#fingerprints.add(playlist.id + fingerprint);
       for (const { name } of entries)
@@ -96,6 +98,7 @@ export class PlaylistPlan {
       if (entry.isOwned) this.lateSongs += missing.length;
       yield { changes: [], entries: [entry] };
     }
+
     const done = new Set(followed.map(({ list }) => list));
     for (const [name, lists] of byName(collection.playlists.filter((list) => !done.has(list))))
       for (const record of yield* this.#playlistsNamed(name, lists)) yield this.#step(name, record);
@@ -113,17 +116,20 @@ export class PlaylistPlan {
     const { people, contents, library } = this.#options;
     const { items, alreadyThere } = placeItems(listed, people.playlists.storedItems(listed.id), contents);
     const record = { ...listed, items: items.map((item) => this.#withOwnFingerprint(listed.id, item)) };
+
     const target = { people, library, idOf: (song: SongId) => song, unknown: new Map() };
     const { changes, isNew } = mergePlaylist(record, target, contents);
     const added = changes.flatMap(({ key, value }) => {
       const id = ITEM_KEY.parse(key)?.item;
       return value && id ? { ...ITEM.decode(value), id } : [];
     });
+
     this.playlists[isNew ? 'added' : 'known'] += 1;
     this.songs.added += added.length;
     this.songs.known += record.items.length - added.length;
     this.songs.missing += record.items.filter(({ tags }) => tags !== undefined).length;
     this.lateSongs += added.filter(calledSongOf).length;
+
     const playlist = record.id;
     const fingerprint = playlistFingerprint({ ...record, createdAt: record.createdAtMs });
     return {
@@ -140,9 +146,11 @@ export class PlaylistPlan {
   #earlier(name: string): { existing: Map<PlaylistId, Playlist>; wasPrivate: boolean; freeId: () => PlaylistId } {
     const { playlists } = this.#options.people;
     const { profile } = this.#options.header;
+
     const idAt = (index: number): PlaylistId => importedId(profile, name, index);
     const isDeleted = (id: PlaylistId): boolean => playlists.currentId(id) !== id;
     const isUsed = (id: PlaylistId): boolean => isDeleted(id) || playlists.find(id) !== undefined;
+
     const ids = new Set([...(this.#recorded.get(name) ?? []), ...(this.#following.get(name) ?? [])]);
     let used = 0;
     let wasPrivate = false;
@@ -151,12 +159,15 @@ export class PlaylistPlan {
       for (; isDeleted(id); id = restoredId(id)) wasPrivate ||= !playlists.wasShared(id);
       ids.add(id);
     }
+
     // After households have merged, a namesake's playlist may have one of these ids.
     const own = [...ids].flatMap((id) => playlists.find(id) ?? []).filter((playlist) => playlist.profile === profile);
+
     const freeId = (): PlaylistId => {
       while (isUsed(idAt(used))) used += 1;
       return idAt(used++);
     };
+
     return { existing: new Map(own.map((playlist) => [playlist.id, playlist])), wasPrivate, freeId };
   }
 
@@ -167,23 +178,29 @@ export class PlaylistPlan {
     const { existing, wasPrivate, freeId } = this.#earlier(name);
     const namesakes = new SameNamePlaylists();
     for (const id of existing.keys()) namesakes.add(id, people.playlists.storedItems(id).map(idsOf));
+
     const isPrivate = this.arePrivate || wasPrivate || lists.some((list) => list.isPrivate);
     const wouldExpose = (id: PlaylistId): boolean =>
       isPrivate && (existing.get(id)?.visibility ?? 'private') !== 'private';
+
     const records = new Map<PlaylistId, PlaylistLine>();
     for (const list of lists) {
       const { description, format } = list;
       const items = this.#items(list);
+
       const lackedBy = (id: PlaylistId): SavedItem[] => items.filter((item) => !namesakes.holds(id, idsOf(item)));
       const mayGrow = (id: PlaylistId): boolean => !wouldExpose(id) && !existing.get(id)?.isFollowing;
       const found = namesakes.find(items.map(idsOf), (id) => mayGrow(id) || lackedBy(id).length === 0);
       const fresh = found === undefined ? items : lackedBy(found);
+
       const earlier = found && records.get(found);
       const listed = new Set(earlier?.items.flatMap(idsOf));
       const more = items.filter((item) => !idsOf(item).some((one) => listed.has(one)));
       const fits = (earlier?.items.length ?? 0) + more.length <= PLAYLIST_ITEMS_MAX;
+
       const id = found !== undefined && fits ? found : freeId();
       namesakes.add(id, (id === found ? fresh : items).map(idsOf));
+
       const playlist = existing.get(id);
       records.set(
         id,
@@ -204,6 +221,7 @@ export class PlaylistPlan {
       );
       yield NO_STEP;
     }
+
     return records.values();
   }
 
@@ -232,6 +250,7 @@ export class PlaylistPlan {
         addedAtMs: datesAdded[i] ?? header.atMs,
         addedBy: header.profile,
       };
+
       const track = matches.get(key);
       if (track === undefined) {
         const tags = calledBy(collection.songs.get(key)?.song ?? {});

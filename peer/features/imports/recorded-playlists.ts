@@ -44,6 +44,7 @@ export function recordedPlaylists(people: People, profile: Profile, parts: reado
   const byId = new Map(own.map((playlist) => [playlist.id, playlist]));
   const withId = (id: PlaylistId): Playlist | undefined => byId.get(people.playlists.currentId(id));
   const byFingerprint = new Map(own.map((playlist) => [playlistFingerprint(playlist), playlist]));
+
   const all = new Map<PlaylistId, Map<string, RecordedPlaylist>>();
   const byRecordedId = new Map<string, RecordedPlaylist>();
   for (const from of parts)
@@ -52,6 +53,7 @@ export function recordedPlaylists(people: People, profile: Profile, parts: reado
       const playlist =
         withId(entry.playlist) ?? withId(copiedId(entry.playlist, profile)) ?? byFingerprint.get(entry.fingerprint);
       if (!playlist) continue;
+
       const byImport = all.get(playlist.id) ?? new Map<string, RecordedPlaylist>();
       const recorded: RecordedPlaylist = byImport.get(from.id) ?? {
         playlist,
@@ -64,6 +66,7 @@ export function recordedPlaylists(people: People, profile: Profile, parts: reado
       all.set(playlist.id, byImport.set(from.id, recorded));
       byRecordedId.set(from.id + entry.playlist, recorded);
     }
+
   for (const { id, entries } of parts)
     for (const entry of entries) {
       if (entry.type !== 'items') continue;
@@ -71,5 +74,6 @@ export function recordedPlaylists(people: People, profile: Profile, parts: reado
       for (const item of entry.ids) itemIds?.add(item);
       for (const item of entry.fingerprints) items?.set(item, items.get(item) || entry.isOwned);
     }
+
   return Array.from(all.values(), (byImport) => [...byImport.values()]);
 }

@@ -42,6 +42,7 @@ async function followerOf({ people, files, file, songs, who }: Start): Promise<P
   const { following } = people.playlists;
   const { reader, place, content } = file.source;
   const own = people.playlists.all(who.profile).filter(({ id }) => following.isOn(id));
+
   const isSameFile = ({ id }: Playlist): boolean =>
     following.sourcesOf(id).some((source) => source.reader === reader || (place !== null && source.place === place));
   const hasFileHere = (id: PlaylistId): boolean =>
@@ -50,11 +51,13 @@ async function followerOf({ people, files, file, songs, who }: Start): Promise<P
     following.sourcesOf(id).some((source) => source.content === content) &&
     !hasFileHere(id) &&
     isExactCopy(people, id, { file, songs });
+
   const isMoved = async ({ id, fileProblem }: Playlist): Promise<boolean> => {
     if (fileProblem !== 'missing' || hasFileHere(id)) return false;
     const hasSameName = following.sourcesOf(id).some(({ name }) => name === file.source.name);
     return isExactCopy(people, id, { file, songs }) || (hasSameName && isEditedCopy(people, id, { file, songs }));
   };
+
   // A folder's hashes leave out its name, so the playlist's name has to tell it from an album with the same songs.
   const alike = own.filter(({ id, name }) => !following.isFolder(id) || comparable(name) === comparable(file.name));
   const same = own.find(isSameFile) ?? alike.find(isSameElsewhere);
@@ -68,6 +71,7 @@ async function earlierImport({ people, file, songs, who, name, imported }: Start
   const { playlists } = people;
   const idOf = (song: SongId): SongId => people.recordings().idOf(song);
   const { reader, name: fileName, content } = file.source;
+
   // Once its computer is forgotten, the same file can only turn up at another path.
   const hasHadFile = (id: PlaylistId): boolean =>
     playlists.following.sourcesOf(id).some((source) => {
@@ -78,15 +82,18 @@ async function earlierImport({ people, file, songs, who, name, imported }: Start
     comparable(playlist.name) === comparable(name ?? file.name) ||
     (name === undefined && imported.has(playlist.id)) ||
     (name === undefined && hasHadFile(playlist.id));
+
   const copies = playlists
     .all(who.profile)
     .filter((playlist) => playlist.rules === null && !playlist.isFollowing && isCandidate(playlist));
+
   const contents = await playlists.contents(copies);
   const candidates = new SameNamePlaylists();
   for (const playlist of copies) {
     const entries = playlists.storedSongs(playlist.id).map((song) => [idOf(song), contents.recordingOf(song)]);
     candidates.add(playlist.id, entries);
   }
+
   const wanted = file.entries.map((entry, i) => [
     calledItem(calledBy(entry)).song,
     ...(songs[i] ? [idOf(songs[i])] : []),
@@ -108,10 +115,12 @@ function freeId({ people: { playlists }, file, who }: Start): PlaylistId {
 function mayUndoEdits(id: PlaylistId, { people, file, songs }: Start): boolean {
   const { playlists } = people;
   const idOf = (song: SongId): SongId => people.recordings().idOf(song);
+
   const named = file.entries.map((entry) => calledItem(calledBy(entry)).song);
   const listed = new Set([...named, ...songs.flatMap((song) => song ?? [])].map(idOf));
   const present = playlists.storedSongs(id).map(idOf);
   if (!present.every((song) => listed.has(song))) return true;
+
   const isDetached = !playlists.following.isOn(id) && playlists.following.sourcesOf(id).length > 0;
   const isInPlace = (song: SongId, i: number): boolean => [named[i], songs[i]].some((one) => one && idOf(one) === song);
   return isDetached && (present.length !== songs.length || !present.every(isInPlace));
@@ -123,6 +132,7 @@ async function trashEarlierVersion(earlier: PlaylistId, start: Start): Promise<v
   const playlist = playlists.playlist(earlier);
   const isUpdatedByFile = playlist.isFollowing && playlist.fileProblem !== 'missing';
   if (isUpdatedByFile || !mayUndoEdits(earlier, start)) return;
+
   const items = playlists.storedItems(earlier);
   const id = randomId<PlaylistId>();
   const createdAt = Math.round(people.imports.writer.wall());
@@ -141,11 +151,13 @@ export const missingIn = ({ playlists }: People, id: PlaylistId): string[] =>
 export async function startFollowing(start: Start): Promise<Followed> {
   const { people, file, songs, who, isPrivate } = start;
   const name = playlistName(start.name ?? file.name);
+
   // The catalog knows which computers are forgotten.
   await people.imports.writer.settledRecordings();
   const existing = (await followerOf(start)) ?? (await earlierImport(start));
   if (existing && file.isPartial && (await lacksSongsOf(people, existing.id, songs)))
     throw new PeerError('BUSY', `${file.name} is still being scanned, or is partly unreadable; try again later`);
+
   const id = existing?.id ?? freeId(start);
   // A private playlist of this name may be an earlier import whose songs have changed too much to recognise it.
   const hasPrivateNamesake = people.playlists
@@ -155,6 +167,7 @@ export async function startFollowing(start: Start): Promise<Followed> {
   const createdAt = Math.round(people.imports.writer.wall());
   const record = { profile: who.profile, name, createdAt, rest: [], visibility, comment: '', cover: '' } as const;
   const created = existing ? undefined : record;
+
   const beforeReplacing = async (): Promise<void> => existing && trashEarlierVersion(id, start);
   const acknowledged = await people.playlists.following.start(id, {
     ...file,
@@ -164,6 +177,7 @@ export async function startFollowing(start: Start): Promise<Followed> {
     beforeReplacing,
   });
   await people.settled();
+
   return {
     id,
     name: people.playlists.playlist(id).shownName,

@@ -63,18 +63,22 @@ export class Undo {
     const { people, past, parts } = this.#options;
     const { id, profile } = past;
     const { writer } = people.imports;
+
     for (const recorded of recordedPlaylists(people, profile, parts)) await this.#playlist(recorded);
     // This takes turns with the person's own likes and ratings.
     for (const type of MARK_TYPES) await writer.inTurn(`${type} ${profile}`, () => this.#marks(type));
+
     for (const { changes, gain } of (await ImportedPlays.read(people, profile, parts)).undo(id)) {
       await this.#batches.add(changes);
       this.#removed.plays += Math.max(0, -gain);
     }
+
     const own = parts.filter((part) => part.id === id);
     for await (const changes of undoneDates(people, own)) {
       await this.#batches.add(changes);
       this.#removed.dates += 1;
     }
+
     await this.#batches.flush();
   }
 
@@ -82,9 +86,11 @@ export class Undo {
     const { people, past, parts } = this.#options;
     const { id, profile } = past;
     await this.removeData();
+
     const own = parts.filter((part) => part.id === id);
     await this.#batches.add(own.map((part) => ({ key: PART_KEY.of(part), value: null })));
     await this.#batches.flush();
+
     return {
       id,
       profile: people.imports.writer.nameOf(profile),
@@ -120,11 +126,13 @@ export class Undo {
     const own = recorded.find(({ from }) => from.id === past.id);
     const playlist = own && people.playlists.find(own.playlist.id);
     if (!own || !playlist) return;
+
     // Imports that didn't know of each other may each have created it.
     const creations = own.entries.filter(({ isOwned }) => isOwned);
     const unchanged = creations.find(({ fingerprint }) => fingerprint === playlistFingerprint(playlist));
     const created = unchanged ?? creations[0];
     if (playlist.isFollowing) return this.#following({ ...own, playlist }, recorded, unchanged);
+
     const present = people.playlists.storedItems(playlist.id);
     let removed = present.filter((item) => own.items.get(itemFingerprint(item)));
     const heirs = recorded.filter((other) => other !== own);
@@ -135,6 +143,7 @@ export class Undo {
       this.#handOver(from, [...(created ? [{ ...created, ...of }] : []), ...itemEntries(of, [...shared])]);
     }
     this.#removed.playlistSongs += removed.length;
+
     if (created && heirs.length === 0) {
       const isSharedSince = created.isPrivate && playlist.visibility !== 'private';
       if (removed.length === present.length && unchanged && !isSharedSince) {
@@ -144,6 +153,7 @@ export class Undo {
       }
       this.#keptPlaylists.push(playlist.shownName);
     }
+
     const ids = removed.map(({ id }) => id);
     if (ids.length > 0) await people.playlists.remove(playlist.id, ids);
   }
@@ -160,6 +170,7 @@ export class Undo {
     const isStarter = entries.some(({ startedFollowing }) => startedFollowing);
     const created = entries.find(({ isOwned }) => isOwned);
     const laterHeirs = heirs.filter((heir) => heir.from.atMs > from.atMs);
+
     if (laterHeirs.length > 0) {
       // A playlist that was converted since is no longer the import's own.
       for (const heir of isStarter ? laterHeirs : []) this.#handOver(heir.from, entries);
@@ -177,13 +188,16 @@ export class Undo {
     const { people, past } = this.#options;
     const marks = await readMarks(people.imports.writer, past.profile, [type]);
     const all = [...this.#entries(type), ...(type === 'star' ? await this.#arrivedLikes(marks) : [])];
+
     const thingOf = ({ what, id }: MarkEntry): string =>
       what === 'song' ? people.recordings().idOf(id as SongId) : (people.imports.writer.albumOrArtist(id)?.id ?? id);
+
     const done = new Set<string>();
     const removed = new Set<string>();
     for (const { entry, from, heir } of this.#withHeirs<MarkEntry>(all, thingOf)) {
       if (done.has(entry.id) || !isStillOwned(entry, from.lamport, marks)) continue;
       done.add(entry.id);
+
       // A like keeps its place in the list, but a rating becomes the other import's.
       const next = heir && type === 'rating' ? { ...entry, value: heir.entry.value } : entry;
       const change = markChange(past.profile, next);
@@ -195,6 +209,7 @@ export class Undo {
         await this.#batches.add([{ key: change.key, value: null }]);
       }
     }
+
     this.#removed[MARK_COUNTS[type]] += removed.size;
     if (type === 'star') await this.#waitingLikes();
     await this.#batches.flush();
@@ -206,10 +221,12 @@ export class Undo {
     const late = this.#entries('lateLike');
     if (late.length === 0) return [];
     const songs = await match(late.map(({ entry }) => entry.tags));
+
     // A late like's star is written directly after its deletion. Any later one is the person's own.
     const deletions = new Set<string>();
     for await (const operations of people.imports.writer.registers(`late-like/${profilePart(past.profile)}/`))
       for (const { key, value, lamport } of operations) if (value === null) deletions.add(`${key} ${lamport}`);
+
     return late.flatMap(({ entry: { tags, at, isOwned }, from }, i) =>
       (songs[i] ? people.recordings().storedIds(songs[i]) : []).map((id) => {
         const entry = { type: 'star', what: 'song', id, name: '', value: at, isOwned } as const;

@@ -33,12 +33,14 @@ export class WaitingEntries {
     for (const profile of new Set(imports.changing().map((part) => part.profile))) {
       await imports.inTurn(profile, async () => {
         await this.#takeBackOverruled(profile);
+
         const waiting = imports.changing().filter((part) => part.profile === profile && part.isWaiting);
         // A person's imports are all resolved by one computer, so that a play in several of them is written once.
         const writers = new Set(waiting.flatMap(({ origins }) => origins));
         const [first = self] = [...writers].filter((peer) => peer === self || isOnline(peer)).sort();
         isLeftToOthers ||= first !== self;
         if (first !== self) return;
+
         const startedAt = performance.now();
         const found = await this.#search.find(waiting, library, signal);
         searchMs += performance.now() - startedAt;
@@ -52,6 +54,7 @@ export class WaitingEntries {
   async #takeBackOverruled(profile: Profile): Promise<void> {
     const { people, match } = this.#options;
     const { imports } = people;
+
     const undone = new Map<string, StoredPart>();
     for (const part of imports.changing()) {
       if (part.profile !== profile || !part.contested.includes(imports.writer.self) || this.#agreed.has(part)) continue;
@@ -59,10 +62,13 @@ export class WaitingEntries {
       if (overruled) undone.set(part.key, { ...overruled, id: 'overruled' });
       else this.#agreed.add(part);
     }
+
     const [past] = undone.values();
     if (past === undefined) return;
+
     const parts = [...(await imports.partsOf(profile)), ...undone.values()];
     await new Undo({ people, match, past, parts }).removeData();
+
     const batches = new Batches(imports.writer);
     for (const key of undone.keys()) {
       const { current } = await imports.read(key);

@@ -97,6 +97,7 @@ export class StationRelay implements StationSource {
     const { clock } = this.#options;
     yield* first.audio;
     if (!signal.aborted) this.#dropouts.set(id, (this.#dropouts.get(id) ?? 0) + 1);
+
     // An Ogg stream can't be continued by another one, so its player has to start again.
     if (first.format.suffix === 'ogg') return;
     for (let lostAt = clock.now(); clock.now() - lostAt < STATION_OUTAGE_MS_MAX;) {
@@ -116,10 +117,12 @@ export class StationRelay implements StationSource {
     if (this.#connections >= STATION_STREAMS_MAX)
       throw new PeerError('BUSY', `this computer is already relaying ${STATION_STREAMS_MAX} radio streams`);
     signal.throwIfAborted();
+
     const end = new AbortController();
     this.#connections += 1;
     end.signal.addEventListener('abort', () => void (this.#connections -= 1));
     signal.addEventListener('abort', () => end.abort(), { signal: end.signal });
+
     const report = (status: NowPlayingJson): unknown =>
       this.#statuses.set(id, { status, at: this.#options.clock.now() });
     const fail = (error: unknown): unknown => {
@@ -127,17 +130,20 @@ export class StationRelay implements StationSource {
       end.abort();
       return error;
     };
+
     let { title } = this.localStatusOf(id);
     const onTitle = (text: string): void => void (title = text || null);
     try {
       const { format, audio } = await connectTo(station, { ...this.#options, onTitle, signal: end.signal });
       const parts = audio[Symbol.asyncIterator]();
+
       const read = async (): Promise<Buffer> => {
         const { done, value } = await parts.next();
         if (done) throw failure(new URL(station.url), "isn't sending audio");
         report({ title, problem: null });
         return value;
       };
+
       const { onAudio } = this.#options;
       async function* from(part: Buffer | undefined): AsyncIterable<Buffer> {
         for (; part; part = await read().catch((error: unknown) => void fail(error))) {
@@ -145,6 +151,7 @@ export class StationRelay implements StationSource {
           yield part;
         }
       }
+
       return { format, audio: from(await read()) };
     } catch (error) {
       throw fail(error);

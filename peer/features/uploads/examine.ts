@@ -41,10 +41,12 @@ async function examineOne(file: StagedFile, pool: ScanPool, tagEncoding: CodePag
     const bytes = await readUpTo(staged, PICTURE_BYTES_MAX);
     return { ...file, kind, companion: bytes && idOf(bytes) };
   }
+
   // For untagged songs, an archive's name says as much as a folder's, unless it has folders of its own.
   const name = path.replace(/\.zip(?=\/[^/]*$)/i, '').replace(/^.*\.zip\//i, '');
   const [scanned] = (await pool.run([{ path: staged, name, tagEncoding }])).results;
   if (scanned && 'error' in scanned && scanned.error === AWAY.error) throw inboxMissing();
+
   if (scanned && 'description' in scanned)
     return { ...file, kind: 'song', audio: { description: scanned.description, tracks: scanned.cue?.tracks ?? [] } };
   const isAudio = isAudioExtension(extname(staged).slice(1)) || unsupportedFormatOf(staged) !== undefined;
@@ -75,6 +77,7 @@ export async function examine(
   } finally {
     await pool.close();
   }
+
   const songs = examined.filter(isSong);
   for (const [i, file] of examined.entries())
     if (file.kind === 'cue') examined[i] = { ...file, songs: await songsOfSheet(file, songs, tagEncoding) };

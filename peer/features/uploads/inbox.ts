@@ -62,6 +62,7 @@ export class Inbox {
     return this.#changes.run(async () => {
       const { setting, records } = await this.#saved.load();
       this.#use(setting);
+
       for (const record of records) {
         this.records.set(record.id, record);
         if (setting.path === null || record.state === 'done' || record.state === 'failed') continue;
@@ -74,6 +75,7 @@ export class Inbox {
           await this.#end(record, uploadError(error));
         }
       }
+
       await this.#sweep().catch(this.#options.onError);
     });
   }
@@ -97,6 +99,7 @@ export class Inbox {
       if (path !== null && path !== setting.path)
         await Promise.all([...this.#open.keys()].map((one) => this.cancel(one)));
       await this.#sweep();
+
       await this.#saved.save(setting);
       if (path !== null && path !== setting.path) await rmdir(join(path, STAGING)).catch(() => undefined);
       this.#use(setting);
@@ -107,11 +110,13 @@ export class Inbox {
   async space(): Promise<{ usedBytes: number; quotaLeft: number; diskLeft: number; isMissing: boolean }> {
     const { path, quotaBytes } = this.setting;
     if (path === null) return { usedBytes: 0, quotaLeft: 0, diskLeft: 0, isMissing: false };
+
     const open = [...this.#open.values()];
     const atMs = this.#options.clock.now();
     if (!this.#measured || atMs - this.#measured.atMs > MEASURED_MS) this.#measured = { atMs, bytes: bytesBelow(path) };
     const usedBytes = open.reduce((sum, { reservedBytes }) => sum + reservedBytes, await this.#measured.bytes);
     const diskLeft = open.reduce((left, { missingBytes }) => left - missingBytes, await freeBytesAt(path));
+
     const isMissing = (await problemOf(path)) !== undefined;
     if (isMissing) this.#measured = undefined;
     return { usedBytes, quotaLeft: quotaBytes - usedBytes, diskLeft, isMissing };
@@ -131,17 +136,22 @@ export class Inbox {
   create(offer: Offer): Promise<UploadRecord> {
     return this.#changes.run(async () => {
       if (this.setting.path === null) throw new PeerError('NO_INBOX', 'that computer does not accept uploads');
+
       await this.#sweep();
       const same = this.unfinished(offer);
       if (same) return same;
+
       const large = offer.files.find(({ path, bytes }) => bytes > UPLOAD_FILE_BYTES_MAX && !/\.zip$/i.test(path));
       if (large)
         throw new PeerError('TOO_LARGE', `${large.path} is larger than 4 GB; copy it to a music folder instead`);
+
       const record: UploadRecord = { ...offer, atMs: this.#now(), state: 'receiving', error: null, results: [] };
       const staging = new Staging(this.setting.path, record);
       await this.#checkRoom({ quota: staging.reservedBytes, disk: staging.reservedBytes });
+
       const [stalest] = [...this.#open.keys()].sort((a, b) => a.atMs - b.atMs);
       if (stalest && this.#open.size >= UPLOADS_OPEN_MAX) await this.cancel(stalest);
+
       try {
         await staging.open();
         await this.#saved.save(record);
@@ -149,6 +159,7 @@ export class Inbox {
         await this.#discard(staging);
         throw uploadError(error);
       }
+
       this.records.set(record.id, record);
       this.#open.set(record, staging);
       return record;
@@ -165,8 +176,10 @@ export class Inbox {
   async append(record: UploadRecord, piece: Piece): Promise<number> {
     if (record.error?.code === 'CANCELLED') throw new PeerError('NOT_FOUND', record.error.message);
     if (record.error) throw new PeerError(record.error.code as PeerError['code'], record.error.message);
+
     const staging = this.#open.get(record);
     if (!staging || record.state !== 'receiving') return this.receivedBytes(record, piece.index);
+
     record.atMs = this.#now();
     try {
       return await staging.append(piece);
@@ -231,6 +244,7 @@ export class Inbox {
       staging.reservedBytes += unpacked - packed;
       await this.#checkRoom({ quota: 0, disk: unpacked });
     };
+
     record.state = 'checking';
     void this.#storing.run(async () => {
       try {
@@ -248,6 +262,7 @@ export class Inbox {
           record.root = root;
           await this.#saved.save(record);
         }
+
         const problem = await problemOf(root);
         if (problem) throw problem;
         await carryOut(root, record.results);
@@ -264,9 +279,11 @@ export class Inbox {
   async #end(record: UploadRecord, error?: PeerError): Promise<void> {
     const staging = this.#open.get(record);
     if (!staging) return;
+
     this.#open.delete(record);
     this.#measured = undefined;
     await this.#discard(staging);
+
     const ending: Partial<UploadRecord> = error
       ? { state: 'failed', error: { code: error.code, message: error.message }, results: [] }
       : { state: 'done', atMs: this.#now() };
@@ -284,8 +301,10 @@ export class Inbox {
     const { onError } = this.#options;
     if (this.setting.path === null) return;
     this.#sweeping.runWithin(SWEEP_MS);
+
     for (const record of this.#open.keys())
       if (record.state === 'receiving' && this.#now() - record.atMs > UPLOAD_IDLE_MS) await this.cancel(record);
+
     const ended = [...this.records.values()].filter((record) => !this.#open.has(record));
     for (const { id, results } of ended.sort((a, b) => b.atMs - a.atMs).slice(UPLOADS_KEPT_MAX)) {
       // An undo may be about to record files in the trash.
@@ -293,6 +312,7 @@ export class Inbox {
       this.records.delete(id);
       await this.#saved.remove(id);
     }
+
     if (this.#isClean) return;
     this.#isClean = true;
     const folder = join(this.setting.path, STAGING);

@@ -72,6 +72,7 @@ export class LocalReceiver implements Receiver {
     const { core } = this.#context;
     const inbox = await this.#inbox();
     const network = await this.#network();
+
     const recent: UploadsJson['recent'][number][] = [];
     for (const { id, person, atMs, results, ...record } of inbox.records.values()) {
       if (record.state !== 'done' || !this.#context.areOneHouse(record.network, network)) continue;
@@ -81,6 +82,7 @@ export class LocalReceiver implements Receiver {
       const canUndo = record.root !== undefined;
       if (songs > 0) recent.push({ id, profile: (await core.person(person)).name, atMs, songs, albums, canUndo });
     }
+
     if (!(await this.accepts())) return { inboxes: [], recent };
     const { quotaLeft, diskLeft, isMissing } = await inbox.space();
     const freeBytes = isMissing ? 0 : Math.max(0, Math.floor(Math.min(quotaLeft, diskLeft)));
@@ -105,6 +107,7 @@ export class LocalReceiver implements Receiver {
       files,
       undoKey: hex(randomBytes(ID_BYTES)),
     };
+
     const record = mayCreate ? await inbox.create(offer) : inbox.unfinished(offer);
     // The undo key is safe to return: resuming requires the files' exact times, which only the uploader knows.
     return record ? { ...(await this.#toJson(record)), ...(record.undoKey && { undoKey: record.undoKey }) } : null;
@@ -138,6 +141,7 @@ export class LocalReceiver implements Receiver {
   async undo(id: string, { isOwner, profile, undoKey }: Undoer): Promise<Outcome> {
     const { core } = this.#context;
     const record = await this.#find({ id, caller: null });
+
     const isUploader =
       profile === (await core.person(record.person)).profile ||
       (undoKey !== null && record.undoKey !== undefined && isSameKey(undoKey, record.undoKey));
@@ -148,6 +152,7 @@ export class LocalReceiver implements Receiver {
           ? "only the browser that uploaded it, or a computer's login, can undo an upload"
           : 'only the person who uploaded it, or an owner, can undo an upload',
       );
+
     const known = await this.#options.knownElsewhere(record.person, record.atMs);
     return this.#options.undone.undo(record, known).catch((error: unknown) => stoppedBy(error, core.name));
   }
@@ -183,14 +188,17 @@ export class LocalReceiver implements Receiver {
     const { core, music } = this.#context;
     const pace = (): void => this.#signal.throwIfAborted();
     pace();
+
     const { neighbours, cachedCopies } = await core.session();
     const isHere = peer === core.id;
+
     if (companion)
       return (isHere ? this : remoteReceiver(peer, neighbours.paths)).hasCompanion(
         companion,
         description.file,
         !isOriginal,
       );
+
     const stores = { files: music.files, originals: music.originals, cache: cachedCopies };
     const answer = isHere
       ? verifyHere(stores, { payload: description.payload, file: description.file, isCopy: !isOriginal }, pace)
@@ -203,16 +211,19 @@ export class LocalReceiver implements Receiver {
     const inbox = await this.#inbox();
     const session = await core.session();
     const { catalog, members } = session;
+
     const { id, state, error } = record;
     const files = record.files.map(({ path, bytes }, i) => ({
       path,
       bytes,
       receivedBytes: inbox.receivedBytes(record, i),
     }));
+
     const results = state === 'done' ? record.results : [];
     const safety =
       this.#safeties.get(results) ?? new Safety({ clock, nameOf: core.nameOf, verify: (check) => this.verify(check) });
     if (state === 'done') this.#safeties.set(results, safety);
+
     const computers = new Set([core.id, ...members.online()].filter((peer) => !catalog.leaves(peer)));
     const report = await safety.report(results, {
       catalog,
@@ -223,6 +234,7 @@ export class LocalReceiver implements Receiver {
       keepsCopies: session.copies.wanted > 1,
       verifiesCompanions: (peer) => peer === core.id || members.supports(peer, 'verification'),
     });
+
     return {
       id,
       profile: (await core.person(record.person)).name,

@@ -80,6 +80,7 @@ export class Safety {
     const now = this.#options.clock.now();
     if (now - this.#askedAt > FRESH_MS) [this.#intact, this.#progressAt] = [new Set(), now];
     this.#askedAt = now;
+
     // The songs of an album may be copied to different computers, and each takes the cover along.
     const held = new Map<FileId | string | undefined, (SongFile & Holders)[]>();
     for (const { audio } of results) {
@@ -93,6 +94,7 @@ export class Safety {
         held.get(id)?.push({ ...file, copiers });
       }
     }
+
     const rows = results.map(({ json, audio, companion }) => {
       const files = held.get(audio?.file ?? companion) ?? [];
       const checks = [...computers].flatMap((peer): Check[] => {
@@ -110,6 +112,7 @@ export class Safety {
       );
       return { json, audio, checks, passed, isSafe: isProtected(holdersOf(passed), present) };
     });
+
     // A file that a computer has lost and fetched again has to be read again.
     const current = new Set(rows.flatMap(({ checks }) => checks.map(keyOf)));
     for (const key of this.#intact) if (!current.has(key)) this.#intact.delete(key);
@@ -124,6 +127,7 @@ export class Safety {
       owners.length === 0 ? takers.length > 0 : isProtected({ owners, copiers: takers }, present);
     const mayImprove = ({ audio, checks, isSafe }: (typeof rows)[number]): boolean =>
       !isSafe && (isProtected(holdersOf(checks), present) || (audio !== undefined && expectsSpare(holdersOf(checks))));
+
     return {
       results: rows.map(({ json, passed, isSafe }) => ({
         ...json,
@@ -146,12 +150,14 @@ export class Safety {
   async #verify(checks: readonly Check[]): Promise<void> {
     if (this.#isWorking) return;
     this.#isWorking = true;
+
     const intact = this.#intact;
     for (const check of checks) {
       if (intact.has(keyOf(check)) || !(await this.#options.verify(check).catch(() => false))) continue;
       intact.add(keyOf(check));
       this.#progressAt = this.#options.clock.now();
     }
+
     this.#isWorking = false;
   }
 }

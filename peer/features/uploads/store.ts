@@ -60,12 +60,14 @@ async function isLibraryFile({ audio, modifiedMs = 0 }: Song, catalog: Catalog):
 
 export async function plan(uploaded: readonly StagedFile[], options: PlanOptions): Promise<Result[]> {
   const { root, staging, tagEncoding, catalog, isOnline, verify, signal } = options;
+
   const unpacked: StagedFile[] = [];
   for (const [i, file] of uploaded.filter(({ path }) => !isSystemFile(path)).entries()) {
     const zipOptions = { ...options, to: join(staging, `zip${i}`), filesMax: UPLOAD_FILES_MAX - unpacked.length };
     unpacked.push(...(isArchive(file) ? await unzip(file, zipOptions) : [file]));
   }
   const files = await examine(unpacked, tagEncoding, signal);
+
   await catalog.complete();
   const known = new Set<Examined>();
   for (const song of files.filter(isSong)) {
@@ -78,14 +80,17 @@ export async function plan(uploaded: readonly StagedFile[], options: PlanOptions
       if (!known.has(song) && (await verify(original).catch(() => false))) known.add(song);
     }
   }
+
   const inLibrary = new Set<Examined>();
   for (const song of [...known].filter(isSong)) if (await isLibraryFile(song, catalog)) inLibrary.add(song);
+
   const places = await layOut(root, files, known);
   const contents = new Map<Examined, Pick<Result, 'sha256' | 'bytes'>>();
   for (const [file, { exists }] of places) {
     await syncFile(file.staged);
     if (!exists) contents.set(file, { sha256: await hashOfFile(file.staged), bytes: (await lstat(file.staged)).size });
   }
+
   const library = await catalog.library();
   return files.map((file): Result => {
     const { path, staged, kind, refusal, audio, companion } = file;
@@ -127,6 +132,7 @@ export async function carryOut(root: string, results: readonly Result[]): Promis
   const added = results.filter(({ json }) => json.outcome === 'added');
   const stored: string[] = [];
   const created: string[] = [];
+
   try {
     for (const { staged, json } of [...added.filter(({ audio }) => !audio), ...added.filter(({ audio }) => audio)]) {
       const names = (json.storedAs as string).split('/');
@@ -141,6 +147,7 @@ export async function carryOut(root: string, results: readonly Result[]): Promis
         created.unshift(folder);
         await syncFolder(dirname(folder));
       }
+
       const target = join(root, ...names);
       const isMoved = (await statsOf(staged)) ? await areSameFiles(staged, target) : await statsOf(target);
       if (isMoved) continue;

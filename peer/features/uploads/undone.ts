@@ -91,17 +91,21 @@ export class UndoneUploads {
     const { context, signal, onChange } = this.#options;
     if (upload.state !== 'done') throw new PeerError('NOT_FOUND', 'that upload has not added any songs');
     if (!isStored(upload)) throw new Obstacle('old-release');
+
     const undo = async (inbox: Inbox): Promise<Outcome> => {
       await this.#rollBack(upload);
       if (!hasSongs(upload)) throw new PeerError('NOT_FOUND', 'that upload added no songs, or was already undone');
       await this.#checkFolder(upload, []);
+
       const added = upload.results.filter(isAdded).length;
       const files = await filesToRemove(upload, { records: [...inbox.records.values()], knownElsewhere });
       if (songsAmong(files).length === 0) return done(0, added);
       await this.#checkFolder(upload, files);
+
       await this.#files.keep(upload, files, signal);
       const atMs = Math.floor(context.clock.wall());
       const leaving = await this.#mark(upload, files, { state: 'leaving', atMs });
+
       try {
         const times = new Map<Result, number>();
         for (const file of leaving) {
@@ -111,12 +115,14 @@ export class UndoneUploads {
         }
         const removed = [...times.keys()];
         await tidyUp(upload, removed);
+
         await inbox.rewrite(upload, (file) => {
           if (!leaving.includes(file)) return file;
           const changedMs = times.get(file);
           if (changedMs === undefined) return { ...file, undone: undefined };
           return { ...file, changedMs, undone: { state: 'kept', atMs } };
         });
+
         const songs = removed.reduce((sum, { audio }) => sum + (audio?.tracks ?? 0), 0);
         return done(songs, added - removed.length);
       } catch (error) {
@@ -126,6 +132,7 @@ export class UndoneUploads {
         onChange();
       }
     };
+
     const outcome = await this.#change((inbox) => withGate(upload.root, () => undo(inbox)));
     // This starts the 30 days.
     await this.dropOverdue().catch(context.onError);
@@ -135,6 +142,7 @@ export class UndoneUploads {
   /** Checks that nothing is in the way. @returns the work itself @throws Obstacle, and the system's errors */
   async preparePutBack(songs: readonly SongId[]): Promise<() => Promise<Outcome>> {
     if (songs.length === 0) return async () => done(0, 0);
+
     const chosen = new Set(songs);
     const filesOf = (upload: UploadRecord): Result[] => {
       const kept = upload.results.filter(isKept);
@@ -142,6 +150,7 @@ export class UndoneUploads {
       if (returning.length === songsAmong(kept).length) return kept;
       return kept.filter((file) => (file.audio ? returning.includes(file) : belongsTo(file, returning, upload)));
     };
+
     const forEach = (work: (upload: StoredUpload, files: Result[]) => Promise<void>): Promise<void> =>
       this.#change(async () => {
         for (const upload of await this.#uploads()) {
@@ -149,11 +158,13 @@ export class UndoneUploads {
           if (songsAmong(files).length > 0) await withGate(upload.root, () => work(upload, files));
         }
       });
+
     const damaged = new Set<Result>();
     await forEach(async (upload, files) => {
       await this.#checkFolder(upload, files);
       for (const file of files) if (!(await this.#files.isIntact(upload, file))) damaged.add(file);
     });
+
     return async () => {
       // Several undone uploads may have the same song.
       const tracks = new Map<SongId, number>();
@@ -162,6 +173,7 @@ export class UndoneUploads {
         await this.#restore(upload, intact);
         for (const { audio } of intact) if (audio) tracks.set(audio.song, audio.tracks);
       }).finally(this.#options.onChange);
+
       if (damaged.size > 0) throw new Obstacle('damaged');
       const count = [...tracks.values()].reduce((sum, each) => sum + each, 0);
       return done(count, 0);
@@ -223,11 +235,13 @@ export class UndoneUploads {
   async #drop(isChosen: (song: Result) => boolean): Promise<void> {
     const goes = (file: Result): boolean => file.undone?.state === 'kept' && isChosen(file);
     if (!(await this.#uploads()).some(({ results }) => results.some(goes))) return;
+
     await this.#change(async () => {
       for (const upload of await this.#uploads()) {
         const kept = upload.results.filter(({ undone }) => undone?.state === 'kept');
         const going = kept.filter(goes);
         if (going.length === 0) continue;
+
         const staying = songsAmong(kept).filter((song) => !going.includes(song));
         const isOrphan = (file: Result): boolean =>
           staying.length === 0 || (belongsTo(file, going, upload) && !belongsTo(file, staying, upload));

@@ -65,6 +65,7 @@ export async function unzip(
 ): Promise<StagedFile[]> {
   const tooLarge = (why: string): PeerError =>
     new PeerError('ZIP_TOO_LARGE', `${archive.path} ${why}; unpack it and upload the music in it`);
+
   const file = await open(archive.staged);
   let zip: ZipFile | undefined;
   try {
@@ -72,25 +73,30 @@ export async function unzip(
       autoClose: false,
       decodeStrings: false,
     });
+
     // Folders and system files are entries too.
     if (zip.entryCount > 4 * UPLOAD_FILES_MAX) throw tooLarge('has too many files');
     const entries = (await namedEntriesOf(zip))
       .map(({ path, entry }) => ({ path: path.slice(-UPLOAD_PATH_CHARACTERS_MAX), entry }))
       .filter(({ path }) => !path.endsWith('/') && !isSystemFile(path));
     if (entries.length > filesMax) throw tooLarge('has too many files');
+
     if (entries.some(({ entry }) => entry.isEncrypted()))
       throw new PeerError('BAD_ZIP', `${archive.path} is protected by a password; unpack it and upload the files`);
     for (const { entry } of entries) checkCompression(archive, entry.compressionMethod);
+
     // The declared sizes can be trusted, because yauzl stops an entry that grows beyond its size.
     const sizes = entries.map(({ entry }) => entry.uncompressedSize);
     const unpacked = sizes.reduce((sum, bytes) => sum + bytes, 0);
     if (unpacked > Math.max(HARMLESS_BYTES, zip.fileSize * UPLOAD_ZIP_RATIO_MAX)) throw tooLarge('expands too far');
     if (sizes.some((bytes) => bytes > UPLOAD_FILE_BYTES_MAX)) throw tooLarge('has a file of more than 4 GB');
+
     await rm(to, { recursive: true, force: true });
     await reserve({ packed: zip.fileSize, unpacked });
     await mkdir(to);
     const paths = stagedPaths(entries.map(({ path }) => path)).map((path) => join(to, path));
     for (const folder of new Set(paths.map(dirname))) await mkdir(folder);
+
     const files: StagedFile[] = [];
     for (const [i, { path, entry }] of entries.entries()) {
       const staged = paths[i] as string;

@@ -59,6 +59,7 @@ function isPodcast(songs: readonly (readonly Mention[])[]): boolean {
     }
     lengths.push(longest);
   }
+
   const episodes = lengths.filter((ms) => ms >= EPISODE_MS);
   return episodes.length >= songs.length / 3 && episodes.some((ms) => ms >= LONG_EPISODE_MS);
 }
@@ -114,12 +115,14 @@ export class MissingMusic {
       ownedPlays += playTimes(listed).length;
       if (++songs % SONGS_PER_TURN === 0) await setImmediate();
     }
+
     const artistOf = (mentions: Mention[]): string => mentions.map(({ tags }) => tags.artist).reduce(plainer);
     const music = [...groupBy(this.#missing.values(), artistOf).values()].filter((all) => !isPodcast(all));
     for (const mentions of music.flat()) {
       missingPlays += this.#assign(mentions);
       if (++songs % SONGS_PER_TURN === 0) await setImmediate();
     }
+
     return { plays: ownedPlays + missingPlays, ownedPlays, albums: groupByAlbum(this.#releases.byKey.values()) };
   }
 
@@ -143,6 +146,7 @@ export class MissingMusic {
     const keyOn = remembering(({ artistKey, album }: Release) =>
       [artistKey, this.#titleKey(title), isLiveAlbum(album) || isGenericTitle(title) ? album : ''].join('\n'),
     );
+
     const listed: Listed[] = [];
     const elsewhere = new Map<WallClock, Release>();
     for (const { tags, reason } of mentions) {
@@ -155,6 +159,7 @@ export class MissingMusic {
         if (release !== usual) for (const at of startsIn(reason.entry)) elsewhere.set(at, release);
       }
     }
+
     const times = playTimes(listed);
     for (const at of times) {
       const release = elsewhere.get(at) ?? usual;

@@ -74,9 +74,11 @@ export class JoinAttempts {
   #admit(id: string, address: string): Attempt {
     const now = this.#clock.now();
     for (const [earlier, { endsAt }] of this.#attempts) if (endsAt <= now) this.#attempts.delete(earlier);
+
     const own = [...this.#attempts.values()].filter((one) => one.address === address);
     if (own.length >= JOIN_ATTEMPTS.perAddress || this.#attempts.size >= JOIN_ATTEMPTS.total)
       throw new PeerError('BUSY', 'too many attempts; wait a minute, or use the join code');
+
     const attempt = { address, endsAt: now + JOIN_ATTEMPTS.lifeMs };
     this.#attempts.set(id, attempt);
     return attempt;
@@ -87,11 +89,13 @@ export class JoinAttempts {
     if (!attempt?.pending || attempt.endsAt <= this.#clock.now()) throw new PeerError('FORBIDDEN', 'no such attempt');
     const { owner, serverSetup, serverLoginState } = attempt.pending;
     delete attempt.pending;
+
     const { sessionKey } = await opaque('finishServer', { serverLoginState, finishLoginRequest });
     const { code } = await this.#core.network.show();
     const record = await this.#core.people(({ accounts }) => accounts.joinRecordOf(owner.id));
     if (code === null || record?.serverSetup !== serverSetup)
       throw new PeerError('FORBIDDEN', 'the owner, the password or the key has just changed');
+
     this.#attempts.delete(id);
     socket.write('HTTP/1.1 200 OK\r\n\r\n');
     const secure = serverSide(socket, { find: () => ({ psk: Buffer.from(sessionKey, 'base64url') }) });

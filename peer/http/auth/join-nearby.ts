@@ -50,6 +50,7 @@ async function startAttempt(address: Address, body: object): Promise<JoinAttempt
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(body),
   });
+
   const json = JSON.parse(await readText(response.body));
   if (response.status === 404)
     throw needsCode("that computer runs an older version, which can't check a password without receiving it");
@@ -78,6 +79,7 @@ export async function fetchCode(address: Address, { name, password }: OwnerLogin
     signal,
   });
   const [, socket] = await once(tunnel.end(), 'connect');
+
   const psk = Buffer.from(proof.sessionKey, 'base64url');
   const secure = addAbortSignal(signal, connect({ socket, ...clientOptions({ hash: id, psk }) }));
   await once(secure, 'secureConnect');
@@ -97,9 +99,11 @@ async function bringOwnData(core: Core, { name, password }: OwnerLogin): Promise
  *  @throws PeerError BAD_USAGE, BUSY, FORBIDDEN, NOT_FOUND, UNSUPPORTED */
 export async function joinNearby(core: Core, peer: PeerId, owner: OwnerLogin): Promise<NetworkJson> {
   if (!core.open) throw new PeerError('BAD_USAGE', 'this computer is already in a private house; use a join code');
+
   const found = (await core.session()).neighbours.nearby.find(peer);
   if (found === undefined || !['here', 'trusted'].includes(core.lans.locate(found.host)))
     throw new PeerError('NOT_FOUND', 'that computer was not found on a trusted network; check that it is switched on');
+
   const { name, host, httpPort: port, networkHash } = found;
   const code =
     port === 0
@@ -107,13 +111,16 @@ export async function joinNearby(core: Core, peer: PeerId, owner: OwnerLogin): P
       : await fetchCode({ host, port }, owner).catch((error: unknown) =>
           error instanceof PeerError ? Promise.reject(error) : undefined,
         );
+
   const { name: house } = await core.network.show();
   const network = code && (await networkFromText(code, { name: house }).catch(() => undefined));
   if (!network || storeOf(network) !== networkHash) throw needsCode(`${name} did not let this computer in`);
+
   const joined = await core.network.join(code);
   const hasAccount = (): Promise<boolean> => core.people(({ accounts }) => accounts.called(owner.name).length > 0);
   const end = performance.now() + ACCOUNTS_MS;
   while (performance.now() < end && !(await hasAccount())) await sleep(POLL_MS);
+
   // The computer has joined even if there is nothing to copy, or the copy fails. `stayed` then offers it again.
   return (joined.stayed && (await bringOwnData(core, owner).catch(() => undefined))) ?? joined;
 }

@@ -30,12 +30,14 @@ export class Outsiders {
   async refusalOf(request: FastifyRequest): Promise<RefusalReason | undefined> {
     const { open, lans } = this.#core;
     if (!open || this.#isFromHere(request)) return undefined;
+
     const { remoteAddress = '', localAddress } = request.socket;
     await lans.settled(localAddress);
     const locations = [
       lans.locate(remoteAddress, localAddress),
       ...forwardedAddresses(request).map((address) => lans.locate(address)),
     ];
+
     if (locations.includes('internet') && lans.publicHost === undefined) return 'internet';
     if (isRelayed(request) && !lans.trustsTailscale) return 'tunnel';
     if (!locations.includes('untrusted')) return undefined;

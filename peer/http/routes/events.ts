@@ -19,9 +19,11 @@ export const eventHandlers: Handlers<typeof eventRoutes> = {
     const name = account?.name ?? profile;
     const person =
       name === undefined ? '' : await core.people(({ profiles }) => profiles.permanentName(profiles.named(name).name));
+
     // Claiming another device's id would let a person control it, or read the queue that is playing on it.
     const isTaken =
       device !== undefined && account !== undefined && (await isSomeoneElses(core, device, account.profile));
+
     if (request.raw.socket.destroyed) return;
     events.follow(reply, identityOfVisitor(visitor));
     if (device === undefined || isTaken) return;

@@ -61,6 +61,7 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
   'GET /api/hidden': async (call) => {
     const { query, core } = call;
     const who = await readableProfile(call, query.profile);
+
     const shown: HiddenJson['hidden'][number][] = [];
     const viewer = await viewerOf(call);
     const things = await songData(core, () => viewer.hiddenBy(who));
@@ -71,6 +72,7 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
       const title = what === 'song' ? (found ?? recordings.missing(thing as SongId))?.title : undefined;
       shown.push({ what, id: thing, name: title ?? (await currentName(mark, core)), hiddenAtMs: at, song: found });
     }
+
     const explicitOff = await core.people(({ privacy }) => privacy.avoidsExplicit(who));
     const songs = [...(await songsHiddenBy(core, who))];
     return { hidden: shown, songs, ...(await leftOutFor(core, who, viewer)), ...(explicitOff && { explicitOff }) };
@@ -86,6 +88,7 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
     const sources = [...thingsOf('computer', body.computers), ...thingsOf('playlist', body.playlists)];
     if (things.length + sources.length === 0)
       throw new PeerError('BAD_USAGE', 'specify a song, artist, album, genre, computer or playlist');
+
     if (!body.hidden) return written(core.people(({ hidden }) => hidden.unhide(who, [...things, ...sources])));
     await checkCanHide(sources, core, who.profile);
     const named = await withNames(core, things);
@@ -116,6 +119,7 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
 
   'POST /api/explicit/check': async ({ body, who, core }) => {
     if (!(await songData(core, ({ privacy }) => privacy.avoidsExplicit(who.profile)))) return [];
+
     const { recordings } = (await core.session()).catalog;
     const found = [];
     for (const id of new Set(body.songs)) {

@@ -55,13 +55,16 @@ export class FolderFollower {
     const { following } = people.playlists;
     const ids = following.all().filter((id) => following.isFolder(id));
     if (ids.length === 0) return;
+
     await music.scanSettled();
     if (!(await isUpToDate()) || music.hasChangesToScan) return this.task.request();
     await people.settled();
+
     const self = this.#options.self();
     const compared = this.#compared;
     const before = this.#paths;
     let searched = before ? undefined : await this.search();
+
     for (const id of ids) {
       const revision = people.playlists.revisionOf(id);
       const status = following.statusOn(id, self);
@@ -69,21 +72,25 @@ export class FolderFollower {
       const last = compared.get(id);
       const isSame = last?.revision === revision && last.isOrphaned === isOrphaned;
       if (isSame && (status?.problem || !following.problemOf(id))) continue;
+
       let path = await this.#knownPath(people, id);
       if (path === undefined && (status || !following.isFollowed(id))) {
         searched ??= await this.search();
         path = (await this.#knownPath(people, id)) ?? (await this.#movedPath(people, id, before));
       }
+
       let found = path === undefined ? 'missing' : await this.#read(path);
       if (signal.aborted || compared !== this.#compared || music.hasChangesToScan) {
         // The folders that have appeared must still count as new in the next attempt.
         if (searched === this.#paths) this.#paths = before;
         return this.task.request();
       }
+
       if (typeof found !== 'string' && found.isPartial && (await lacksSongsOf(people, id, found.songs)))
         found = 'unreadable';
       if (typeof found !== 'string') await following.update(id, found);
       await people.settled();
+
       const reader = typeof found === 'string' ? status?.reader : found.source.reader;
       if (reader) await following.report(id, self, { reader, problem: typeof found === 'string' ? found : null });
       compared.set(id, { revision, isOrphaned });
@@ -108,17 +115,20 @@ export class FolderFollower {
     const items = await playlists.items(id);
     const sample = items.filter((_, i, { length }) => i % Math.ceil(length / SAMPLE_SONGS) === 0);
     const paths = (await Promise.all(sample.map(({ track }) => this.#options.pathsOf(track)))).flat();
+
     const copies = [];
     for (const path of new Set(paths.map(dirname).flatMap(foldersUpFrom))) {
       const file = this.pathOf(this.#options.files.readerOf(path)) ? await this.#read(path) : 'missing';
       if (typeof file === 'string') continue;
       const { reader, place, content } = file.source;
       if (place !== null && sources.some((source) => source.place === place)) return path;
+
       const isCopy = playlists.following.isFollowed(id)
         ? before?.has(reader) === false
         : playlists.following.acceptsCopy(id) && content === sources[0]?.content;
       if (isCopy) copies.push({ file, songs: file.songs });
     }
+
     const namesakes = copies.filter(({ file }) => file.name === playlists.find(id)?.name);
     return (await movedFile(people, id, namesakes)) ?? movedFile(people, id, copies);
   }

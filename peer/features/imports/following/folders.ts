@@ -84,12 +84,15 @@ export async function readFolder(path: string, music: ScannedMusic, files: Follo
     const most = PLAYLIST_ITEMS_MAX.toLocaleString('en');
     throw new PeerError('TOO_LARGE', `${name} has more than ${most} songs; choose a smaller folder`);
   }
+
   if (count === 0)
     throw new PeerError('NOT_FOUND', `${name} has no scanned songs; choose a folder inside your music folders`);
+
   const songs = inNaturalOrder([...byPath.keys()]).flatMap((file) => byPath.get(file) ?? []);
   // Songs stand in for paths, so that nobody can confirm a guessed file name from a hash or an item's id.
   const entries = songs.map((song) => ({ path: song }));
   const bytes = Buffer.from(songs.join());
+
   const place = await placeOf(path, ANY_FOLDER).catch(() => null);
   const source = { reader: files.readerOf(path), name: ANY_FOLDER, place, content: contentId(ANY_FOLDER, bytes) };
   const isPartial = mayLackSongs(path, music);

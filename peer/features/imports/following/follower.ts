@@ -93,12 +93,15 @@ export class Follower {
       return;
     }
     if (!(await this.#options.isUpToDate())) return this.check();
+
     const looked = this.#looked;
     this.#looked = new Set();
     await people.settled();
+
     const self = this.#options.self();
     await this.#findFiles(people, looked);
     await this.#findMovedFiles(people, self);
+
     const sourcesBefore = new Map(Array.from(this.#paths.keys(), (id) => [id, following.sourcesOf(id)]));
     await this.#readFiles(people, looked, signal);
     await this.#compare(people, sourcesBefore, signal);
@@ -108,26 +111,31 @@ export class Follower {
   async #findFiles(people: People, looked: Looked): Promise<void> {
     const { following } = people.playlists;
     const { files } = this.#options;
+
     // The whole tree is walked only as often as the scanner walks it. The folders of followed files are always listed,
     // so that both ends of a move are seen at once.
     const followed = [...this.#paths.values()].flatMap((path) => (path ? dirname(path) : []));
     if (looked === 'all') await files.search();
     else if (looked.size > 0) await files.search([...new Set([...looked, ...followed])]);
+
     const ids = following.all().filter((id) => !following.isFolder(id));
     const before = this.#paths;
     const shared = new Set(files.paths);
     const known = (id: PlaylistId): string | undefined =>
       following.sourcesOf(id).flatMap(({ reader }) => files.pathOf(reader) ?? [])[0] ??
       [before.get(id)].find((path) => path !== undefined && shared.has(path));
+
     const lacking = ids.filter((id) => known(id) === undefined);
     const acceptingCopy = new Set(lacking.filter((id) => following.acceptsCopy(id)));
     const isAnyNew = lacking.some((id) => !before.has(id) || (acceptingCopy.has(id) && !this.#acceptingCopy.has(id)));
     const isSearched = lacking.length > 0 && (isAnyNew || looked === 'all' || looked.size > 0);
+
     const paths = new Map(ids.map((id) => [id, known(id)]));
     const sought = isSearched ? ids.filter((id) => paths.get(id) === undefined) : [];
     const names = new Set(sought.flatMap((id) => following.sourcesOf(id).map(({ name }) => name)));
     const isCandidate = (path: string): boolean =>
       (isAnyNew || looked === 'all' || looked.has(dirname(path))) && names.has(nameHash(path));
+
     const byHash = new Map<string | null, ReadFile[]>();
     for (const path of names.size > 0 ? files.paths.filter(isCandidate) : []) {
       const file = await files.tryRead(path);
@@ -135,6 +143,7 @@ export class Follower {
       for (const hash of [file.source.place, file.source.content])
         if (hash) byHash.set(hash, [...(byHash.get(hash) ?? []), file]);
     }
+
     for (const id of sought) {
       const sources = following.sourcesOf(id);
       const [original] = sources.flatMap(({ place }) => byHash.get(place) ?? []);
@@ -142,6 +151,7 @@ export class Follower {
       const copies = acceptingCopy.has(id) ? byHash.get(sources[0]?.content ?? null) : undefined;
       paths.set(id, original?.path ?? (await this.#exactCopy(people, id, copies ?? [])));
     }
+
     this.#paths = paths;
     this.#acceptingCopy = acceptingCopy;
   }
@@ -162,6 +172,7 @@ export class Follower {
     this.#listed = new Set(files.paths);
     // After a start every file looks new, so only an exact copy counts, and only if the original can't be offline.
     if (!listed && files.isAnyFolderAway) return;
+
     const lost = [...this.#paths].flatMap(([id, path]) => {
       const status = path === undefined && following.statusOn(id, self);
       if (!status) return [];
@@ -169,6 +180,7 @@ export class Follower {
       return listed || isRecent ? { id, mayDiffer: listed && isRecent, candidates: [] as Candidate[] } : [];
     });
     if (lost.length === 0) return;
+
     const taken = new Set(this.#paths.values());
     for (const path of files.paths.filter((one) => !listed?.has(one) && !taken.has(one))) {
       const file = await files.tryRead(path);
@@ -179,6 +191,7 @@ export class Follower {
       const songs = await match(file.entries.map((entry) => resolvedIn(dirname(path), entry)));
       for (const { candidates } of seekers) candidates.push({ file, songs });
     }
+
     for (const { id, candidates } of lost) this.#paths.set(id, await movedFile(people, id, candidates));
   }
 
@@ -198,8 +211,10 @@ export class Follower {
     const read = new Map<string, ReadFile>();
     const changed = new Map<string, ReadFile>();
     this.#problems.clear();
+
     const tryRead = (path: string): Promise<ReadFile | undefined> =>
       files.read(path).catch((error: unknown) => void this.#problems.set(path, problemFrom(error)));
+
     for (const [id, path] of this.#paths) {
       if (path === undefined || read.has(path) || changed.has(path)) continue;
       const kept = this.#read.get(path);
@@ -208,12 +223,14 @@ export class Follower {
       const file = isKept ? kept : await tryRead(path);
       if (file) (following.isNews(id, file.source) ? changed : read).set(path, file);
     }
+
     if (changed.size > 0) await sleep(clock, SETTLE_MS, signal);
     for (const [path, { source, mtimeMs }] of changed) {
       const file = await tryRead(path);
       if (file?.source.content === source.content && file.mtimeMs === mtimeMs) read.set(path, file);
       else if (file) this.foldersChanged([dirname(path)]);
     }
+
     this.#read = read;
   }
 
@@ -225,10 +242,12 @@ export class Follower {
     const { following } = playlists;
     const hasLibraryChanged = this.#hasLibraryChanged;
     this.#hasLibraryChanged = false;
+
     const compared = new Map<PlaylistId, Compared>();
     const due = [...this.#paths].flatMap(([id, path]) => {
       const file = path === undefined ? undefined : this.#read.get(path);
       if (!file) return [];
+
       const last = this.#compared.get(id);
       const revision = playlists.revisionOf(id);
       const isSame = last?.revision === revision && last.content === file.source.content;
@@ -236,16 +255,19 @@ export class Follower {
         compared.set(id, last);
         return [];
       }
+
       // Computers may match an entry differently, so an unchanged file only gains songs.
       const present = following.isNews(id, file.source) ? [] : following.songsOf(id, file.entries);
       return { id, file, revision, present };
     });
+
     const wanted = due.flatMap(({ file: { entries, path }, present }) =>
       entries.filter((_, i) => !present[i]).map((entry) => resolvedIn(dirname(path), entry)),
     );
     const startedAt = performance.now();
     const found = (wanted.length === 0 ? [] : await this.#options.match(wanted)).values();
     this.#task.restAfter(performance.now() - startedAt);
+
     for (const { id, file, revision, present } of due) {
       if (signal.aborted) return;
       const songs = file.entries.map((_, i) => (present[i] ? undefined : found.next().value));
@@ -253,6 +275,7 @@ export class Follower {
       const lacksSongs = songs.some((song, i) => !song && !present[i]);
       compared.set(id, { revision, content: file.source.content, lacksSongs });
     }
+
     this.#compared = compared;
   }
 }

@@ -36,6 +36,7 @@ export async function* plistEntries(source: Source): AsyncGenerator<PlistEntry> 
   let entryCharacters = 0;
   let entryValues = 0;
   let lastTagAt = 0;
+
   const add = (value: unknown): void => {
     entryValues = open.length > ENTRY_DEPTH ? entryValues + 1 : 0;
     if (entryValues > PARSED_VALUES_MAX) throw entryTooLarge();
@@ -44,6 +45,7 @@ export async function* plistEntries(source: Source): AsyncGenerator<PlistEntry> 
     else if (Array.isArray(parent?.value)) parent.value.push(value);
     else if (parent && open.length > ENTRY_DEPTH) parent.value[parent.key] = value;
   };
+
   // oxlint-disable-next-line unicorn/prefer-add-event-listener
   parser.onerror = () => {
     throw new Error(`the XML is invalid at line ${parser.line + 1}`);
@@ -63,6 +65,7 @@ export async function* plistEntries(source: Source): AsyncGenerator<PlistEntry> 
     else add(name === 'true' || name === 'false' ? name === 'true' : text);
     text = '';
   };
+
   for await (const piece of textIn(source)) {
     parser.write(piece);
     entryCharacters = entries.length > 0 ? 0 : entryCharacters + piece.length;
@@ -71,6 +74,7 @@ export async function* plistEntries(source: Source): AsyncGenerator<PlistEntry> 
       throw entryTooLarge();
     yield* entries.splice(0);
   }
+
   if (depth > 0) throw new Error('it ends too early');
   parser.close();
 }

@@ -49,6 +49,7 @@ function playOf(song: ImportedSong, row: Record<'time' | 'clock' | 'end' | 'list
   if (isSmallNumber(row.time)) throw unclearTime(row.time);
   const time = playTimeField(`${row.time} ${row.clock}`);
   if (!time || !row.listenedMs) return playRecord(song, time);
+
   const listenedMs = countField(row.listenedMs.replace(/ms$/, ''));
   if (listenedMs < PLAY_MIN_MS) return leftOut('short');
   return { type: 'play', song, at: row.end ? time - listenedMs : time, listenedMs };
@@ -62,19 +63,23 @@ export const songTable: Reader = tableReader({
     const find = (field: keyof typeof HEADINGS, fits = (_column: number) => true): number =>
       HEADINGS[field].map((name) => headings.findIndex((one) => name.test(one))).find((at) => at >= 0 && fits(at)) ??
       -1;
+
     // "Track" may also head the track numbers.
     const title = find('title', (at) => headings[at] !== 'track' || following.length === 0 || has(at, /[^\d/]/));
     const artist = find('artist');
     if (title < 0 || artist < 0) return undefined;
+
     // A date alone may be that of a release, and a time alone the length of a song.
     const clock = headings.indexOf('time');
     // Before a date, "Time" usually heads the lengths, so it takes more to be read as the time of day.
     const isSurelyClock = has(clock, /^(?:1[2-9]|2\d):|[ap]/i) && !has(clock, /^\d:\d\d$/);
     const hasClock = (at: number): boolean =>
       (clock === at + 1 || (clock === at - 1 && isSurelyClock)) && !has(at, MOMENT) && has(clock, CLOCK);
+
     const end = find('end', (at) => has(at, MOMENT));
     const time =
       [end, find('start'), find('date', (at) => has(at, MOMENT) || hasClock(at))].find((at) => at >= 0) ?? -1;
+
     const times = { time, end, clock: time >= 0 && hasClock(time) ? clock : -1, listenedMs: find('listenedMs') };
     const others = { list: find('list'), isPrivate: headings.indexOf('incognitomode'), surplus: row.length };
     const columns = { title, artist, album: find('album'), addedAt: find('addedAt'), ...times, ...others };
@@ -89,6 +94,7 @@ export const songTable: Reader = tableReader({
         const problem = `the row of "${textField(row.title).slice(0, 40)}" has more cells than there are headings`;
         throw new PeerError('BAD_FILE', `${problem}; put quotes around names that contain commas`);
       }
+
       const song = withDateAdded(songOf({ ...row, artist: creditField(row.artist) }), row.addedAt);
       if (!song?.artist) yield leftOut('incomplete');
       else if (/^(?:true|1)$/i.test(row.isPrivate)) yield leftOut('private');
@@ -100,6 +106,7 @@ export const songTable: Reader = tableReader({
         if (!playlists.get(name)?.push(song)) playlists.set(name, [song]);
       }
     }
+
     for (const [name, songs] of playlists) {
       if (!LIKED.test(name.replaceAll('_', ' '))) yield { type: 'playlist', name, songs };
       else for (const { addedAt, ...song } of songs) yield { type: 'like', song, at: addedAt };

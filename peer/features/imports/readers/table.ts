@@ -94,6 +94,7 @@ async function* rowsOf<Field extends string>(
   const columns = Object.entries<number>(found.columns);
   let endsWithLine = false;
   const parser = parse(optionsFor(found.delimiter));
+
   async function* texts(): AsyncGenerator<string> {
     let rows = 0;
     let rowCharacters = 0;
@@ -106,8 +107,10 @@ async function* rowsOf<Field extends string>(
       yield text;
     }
   }
+
   // A failure of the source also ends the loop below, so the callback has nothing to do.
   pipeline(Readable.from(texts(), { highWaterMark: 1 }), parser, () => {});
+
   let index = -1;
   let isShort = false;
   let first: Row = [];
@@ -124,6 +127,7 @@ async function* rowsOf<Field extends string>(
   } catch (error) {
     throw error instanceof CsvError ? new Error('a quote is never closed') : error;
   }
+
   // People leave out empty cells and the final line break, but in an export that means an interrupted download.
   if (isShort && !endsWithLine && !found.mayBeTyped) throw new Error('its last row is cut off');
 }

@@ -44,6 +44,7 @@ function declaredPathOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: Ent
 export async function namedEntriesOf(zip: ZipFile): Promise<NamedEntry[]> {
   const entries: Entry[] = [];
   for await (const entry of zip.eachEntry()) entries.push(entry);
+
   const undeclared = entries.filter((entry) => declaredPathOf(entry) === undefined);
   const detected = decodeZipPaths(undeclared.map(({ fileNameRaw }) => fileNameRaw)).values();
   return entries.map((entry) => {
@@ -62,17 +63,21 @@ export function compressionProblemOf(method: number): string | undefined {
 async function entriesOf(zip: ZipFile): Promise<NamedEntry[]> {
   if (zip.entryCount > IMPORT_ZIP_FILES_MAX)
     throw new PeerError('TOO_LARGE', `it has more than ${IMPORT_ZIP_FILES_MAX.toLocaleString('en')} files`);
+
   const entries = (await namedEntriesOf(zip)).filter(
     ({ path }) => TEXT_FILE.test(path) && path.split('/')[0] !== '__MACOSX',
   );
+
   if (entries.some(({ entry }) => entry.isEncrypted()))
     throw new PeerError('UNSUPPORTED', 'it is protected by a password; unpack it and import the files');
   const problem = entries.map(({ entry }) => compressionProblemOf(entry.compressionMethod)).find(Boolean);
   if (problem) throw new PeerError('BAD_FILE', `it ${problem}; unpack it and import the files`);
+
   const bytes = entries.reduce((sum, { entry }) => sum + entry.uncompressedSize, 0);
   const plausibleBytes = Math.max(IMPORT_ITEM_CHARACTERS_MAX, zip.fileSize * IMPORT_ZIP_RATIO_MAX);
   if (bytes > Math.min(plausibleBytes, IMPORT_UNPACKED_BYTES_MAX))
     throw new PeerError('TOO_LARGE', 'it is too large when unpacked; unpack it and import the files you need');
+
   // ListenBrainz's feedback has to be known before the listens that name its songs.
   const rank = ({ path }: NamedEntry): number => (/feedback/i.test(path) ? 0 : 1);
   return entries.sort((a, b) => rank(a) - rank(b));

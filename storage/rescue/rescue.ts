@@ -39,6 +39,7 @@ export async function isDamaged(database: Database): Promise<boolean> {
     const table = await contentsOf(join(database.location, `${number.padStart(6, '0')}.ldb`)).catch(() => undefined);
     if (table && blocksOfTable(table).includes(undefined)) return true;
   }
+
   try {
     for (const name of await stateNames(database)) {
       const store = new OperationStore(database, name);
@@ -60,6 +61,7 @@ async function intactRows(folder: string): Promise<Map<string, Buffer>> {
       if (isWanted && row.sequence > (latest.get(row.key)?.sequence ?? 0)) latest.set(row.key, row);
     }
   }
+
   const rows = new Map<string, Buffer>();
   for (const [key, { value }] of latest) if (value) rows.set(key, value);
   for (const [key, hex] of await readHouseRows(folder)) rows.set(key, Buffer.from(hex, 'hex'));
@@ -81,6 +83,7 @@ function* intactFiles(rows: ReadonlyMap<string, Buffer>): Generator<FileWrite> {
     const path = key.slice('!files!'.length);
     const { file, hasCue } = ifReadable(() => decodeFile(path, row)) ?? {};
     if (!file?.description) continue;
+
     const { description } = file;
     const manifest = rows.get(`!manifests!${description.payload}`);
     const cueRow = rows.get(`!cues!${path}`);
@@ -96,7 +99,9 @@ export async function rescue(folder: string, target: Database, network: Network)
   const states = new Map([[current, storedState(rows, current)]]);
   // User data without its house's id would keep this computer apart from the others.
   const mustRejoin = states.get(current)?.network === null && rows.has(`!members!${storeOf(network)}`);
+
   await new FileStore(target).write([...intactFiles(rows)]);
+
   const batch = target.batch();
   let hadAccounts = false;
   for (const [key, value] of rows) {
@@ -105,6 +110,7 @@ export async function rescue(folder: string, target: Database, network: Network)
       if (COPIED.test(key)) batch.put(key, value);
       continue;
     }
+
     const state = states.get(name) ?? storedState(rows, name);
     const operation = readable(register, value);
     if (!operation || Number(generation) !== state.generation) continue;
@@ -112,8 +118,10 @@ export async function rescue(folder: string, target: Database, network: Network)
     if (name === current && LOGIN.test(register)) hadAccounts = true;
     else if (!(name === current && mustRejoin) && !register.startsWith(INCLUDED_SERIES)) batch.put(key, value);
   }
+
   for (const [name, state] of states) batch.put(`!replication@${name}!state`, encodeState(state));
   await written(target, () => batch.write({ sync: true }));
+
   for (const [name, { generation }] of states) {
     const sections = operationSections(target, name, generation);
     const commits = new CommitLog(target, name);
@@ -122,5 +130,6 @@ export async function rescue(folder: string, target: Database, network: Network)
     await commits.load();
     await salvage({ sections, commits, missing: { first: 0, commits: 0 }, epoch: randomEpochId() });
   }
+
   return { hadAccounts };
 }

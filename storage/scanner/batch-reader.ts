@@ -61,6 +61,7 @@ export class BatchReader {
   async read(files: readonly SeenFile[]): Promise<{ readonly isDiskBound: boolean }> {
     for (const file of files) this.#reading.set(file.path, file);
     const { results, isDiskBound } = await this.#run(files.map((file) => this.#requestFor(file)));
+
     const previous = this.#known.settled;
     for (const [i, file] of files.entries()) if (this.#finish(file)) this.#takeResult(file, results[i] as ScanResult);
     await previous;
@@ -70,6 +71,7 @@ export class BatchReader {
   /** Reads the tags of known songs again. They stay songs whatever the result, because a disk may fail for a moment. */
   async reread(files: readonly SeenFile[]): Promise<void> {
     for (const file of files) this.#reading.set(file.path, file);
+
     const records = await this.#known.getMany(files.map(({ path }) => path)).catch(() => []);
     const songs = files.flatMap((file, i) => {
       const before = records[i];
@@ -77,8 +79,10 @@ export class BatchReader {
       // The audio of a damaged file is read too, because it may have been replaced from a backup with the same time.
       return { file, before, request: this.#requestFor(file, before.isDamaged ? undefined : before) };
     });
+
     const { results } = await this.#run(songs.map(({ request }) => request));
     const wanted = new Set(files.filter((file) => this.#finish(file)));
+
     for (const [i, { file, before }] of songs.entries()) {
       const result = results[i] as ScanResult;
       if (!wanted.has(file) || this.#known.index.get(file.path) === undefined) continue;
@@ -89,6 +93,7 @@ export class BatchReader {
       } else if (isLasting(result.error)) this.#known.leave(before, file);
       else if (result.error.code === 'FILE_CHANGED') this.#options.onUnsettled(dirname(file.path));
     }
+
     await this.#known.settled;
   }
 
@@ -97,12 +102,15 @@ export class BatchReader {
     const { size: sizeBytes, mtimeMs, ctimeMs, ino: inode, dev: device } = await stat(pathOnDisk(path));
     const stamp = { path, sizeBytes, mtimeMs, ctimeMs, inode, device, disk, companionStamp, isPlaceholder: false };
     const file = sheetStamp === undefined ? stamp : { ...stamp, sheetStamp };
+
     const request = { ...this.#requestFor(file), artistFiles: await this.#artistFilesOf(path) };
     const result = (await this.#run([request])).results[0] as ScanResult;
     if (this.#closing.signal.aborted) throw new PeerError('CLOSED', 'spotify-peer is stopping');
+
     if (!('error' in result)) this.#known.learn(file, result, how);
     else if (isLasting(result.error)) this.#known.refuse(file, messageOf(result.error), how);
     else throw result.error;
+
     // A batch on another worker may have read the file earlier or later, so a new look has to decide.
     if (this.#reading.delete(path)) this.#options.onUnsettled(dirname(path));
     await this.#known.settled;
@@ -121,6 +129,7 @@ export class BatchReader {
   /** A file is only blamed for an error if its place is there. To a parser, a failing disk can look like a bad file. */
   async #run(requests: readonly ScanRequest[]): Promise<BatchResult> {
     const batch = await this.#options.pool.run(requests);
+
     const results = [...batch.results];
     const presence = new Map<string, boolean | undefined>();
     for (const [i, result] of results.entries()) {
@@ -174,12 +183,14 @@ export class BatchReader {
     // Its music folder may have been removed while the file was being read.
     if (this.#rootOf(path) === undefined) return;
     if (!('error' in result)) return this.#known.learn(file, result);
+
     const { error } = result;
     if (error === AWAY.error) return this.#options.onUnsettled(dirname(path));
     // A song that can't be read at the moment has not been deleted.
     if (['UNREADABLE', 'TIMED_OUT'].includes(error.code) && this.#known.index.get(path)?.song)
       return void this.#known.problems.set(path, messageOf(error));
     if (isLasting(error)) return this.#known.refuse(file, messageOf(error));
+
     if (error.code === 'FILE_CHANGED' || error.code === 'NOT_FOUND') {
       this.#options.onUnsettled(dirname(path));
       // A known song stays, so that the next scan can tell an edit from damage, and a deletion from an unplugged disk.

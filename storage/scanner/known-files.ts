@@ -222,6 +222,7 @@ export class KnownFiles {
           withHistoryOfHeir(deleted.description, description),
           cue && tracks && { ...cue, tracks },
         );
+
         if (isDescribedAlike(heir, file)) return [];
         return { paths: [path], writes: [{ path, file }], announce: () => this.#announce(heir, file, null) };
       });
@@ -235,27 +236,32 @@ export class KnownFiles {
     this.#refusedPictures.delete(path);
     if (problem === undefined) this.problems.delete(path);
     else this.problems.set(path, problem);
+
     const announce = async (before: KnownFile): Promise<void> => {
       if (!before.description) return;
       this.#lost.set(before.description.song, before.description);
       await this.#options.listener.onLost(before, cause);
     };
+
     const plan = (before: KnownFile | undefined): Plan => {
       if (isOriginal(before)) this.#lostFiles.set(identityOf(before), before);
       return before ? { writes: [{ path }], announce: () => announce(before) } : NO_CHANGE;
     };
+
     this.#changes.add({ paths: [path], plan });
   }
 
   move(from: string, { path, disk }: SeenFile): void {
     const stamp = this.index.get(from);
     const problem = this.problems.get(from);
+
     this.index.delete(from);
     this.problems.delete(from);
     this.#cueProblems.delete(from);
     this.#refusedPictures.delete(from);
     if (problem !== undefined) this.problems.set(path, problem);
     if (stamp !== undefined) this.index.set(path, { ...stamp, disk });
+
     const plan = (before: KnownFile | undefined): Plan => {
       if (before === undefined) return NO_CHANGE;
       // Sidecars usually move with their song. The stamp makes sure that this is checked, even after a restart.
@@ -265,11 +271,13 @@ export class KnownFiles {
         announce: () => (before.description ? this.#options.listener.onChanged(before, after, null) : undefined),
       };
     };
+
     this.#changes.add({ paths: [from, path], plan });
   }
 
   #keep(found: KnownFile, manifest: Uint8Array | null, { isAccepted = false }: Acceptance = {}): void {
     this.#remember(found);
+
     const plan = async (before: KnownFile | undefined): Promise<Plan> => {
       const { store, flawOf } = this.#options;
       const problem = !isOriginal(before) && isOriginal(found) && (await flawOf?.(found));
@@ -279,6 +287,7 @@ export class KnownFiles {
         if (this.index.get(path)) this.#remember(refused);
         return { writes: [{ path, file: refused }] };
       }
+
       const file = await withKeptId(isOriginal(before) ? found : await this.#dated(found), before, this.#options);
       // Growth is checked first, because `recordToKeep` discards the scan if the file has changed again meanwhile.
       const fragment = await this.#fragmentOf(file, before);
@@ -287,6 +296,7 @@ export class KnownFiles {
       if (this.index.get(file.path)) this.#remember(kept);
       return { writes: [{ path: file.path, file: kept }] };
     };
+
     this.#changes.add({ paths: [found.path], song: found.audioHash ?? found.description?.song, plan });
   }
 
@@ -332,8 +342,10 @@ export class KnownFiles {
     const song = description !== null;
     const companionStamp = song ? companionStampOf(file, description) : undefined;
     const guestStamp = song && otherArtists(description).length > 0 ? (file.guestStamp ?? NO_COMPANIONS) : undefined;
+
     const stamps = { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, companionStamp, guestStamp };
     this.index.set(path, { ...stamps, song, sidecarPaths: Object.values(file.sidecars ?? {}).join('\0') });
+
     if (file.refusedPictures) this.#refusedPictures.set(path, file.refusedPictures);
     else this.#refusedPictures.delete(path);
     if (cue?.problems.length) this.#cueProblems.set(path, cue.problems);

@@ -36,6 +36,7 @@ function planFor(rate: number): Plan {
   const samples = Math.round(rate * WINDOW_SECONDS);
   const hann = (i: number): number => (1 - Math.cos((2 * Math.PI * (i + 0.5)) / samples)) / samples;
   const window = Float64Array.from({ length: samples }, (_, i) => hann(i));
+
   const step = (melOf(HIGH_HZ) - melOf(LOW_HZ)) / (BANDS + 1);
   const bands = Array.from({ length: BANDS }, (_, i) => {
     const middle = melOf(LOW_HZ) + (i + 1) * step;
@@ -49,6 +50,7 @@ function planFor(rate: number): Plan {
     }
     return { first, weights: Float64Array.from(weights) };
   });
+
   return { hop: rate / HOPS_PER_SECOND, window, bands };
 }
 
@@ -74,14 +76,17 @@ export class BandPowers {
   /** Calls `onFrame` with the 40 powers of each frame. The array is the same each time. */
   read({ channels, samplesPerSecond }: Samples, onFrame: (powers: Float64Array) => void): void {
     if (samplesPerSecond < RATE_MIN) return;
+
     let count = this.#mix(channels);
     let rate = samplesPerSecond;
     for (; rate > RATE_MAX; rate /= 2) count = halve(this.#samples, count);
+
     const { hop, window, bands } = this.#planFor(rate);
     const samples = this.#samples;
     const input = this.#input;
     // The window of the last song may have been longer.
     input.fill(0);
+
     for (let frame = 0; ; frame++) {
       const start = Math.round(frame * hop);
       if (start + window.length > count) return;
@@ -96,6 +101,7 @@ export class BandPowers {
   #mix(channels: Samples['channels']): number {
     const count = channels[0]?.length ?? 0;
     if (this.#samples.length < count) this.#samples = new Float32Array(count);
+
     const samples = this.#samples;
     samples.set(channels[0] ?? []);
     // Their sum does as well as their mean: only the loudness of one part against another counts.

@@ -33,6 +33,7 @@ function options({ file }: SongBytes): string[] {
   const seconds = whole ? WHOLE_SECONDS_MAX : PIECE_SECONDS;
   const startOf = (piece: number): number => (((piece + 0.5) / PIECES) * file.durationMs) / 1000 - PIECE_SECONDS / 2;
   const starts = whole ? [0] : Array.from({ length: PIECES }, (_, piece) => startOf(piece));
+
   const guard = ['-protocol_whitelist', 'file', '-format_whitelist', DEMUXERS];
   const inputs = starts.flatMap((start) => [...guard, '-ss', start.toFixed(3), '-t', String(seconds), '-i', input]);
   const joined = `${starts.map((_, i) => `[${i}:a:0]`).join('')}concat=n=${starts.length}:v=0:a=1`;
@@ -48,6 +49,7 @@ export async function* decodeByFfmpeg(song: SongBytes): AsyncGenerator<Samples> 
     throw codeOf(error) === 'ENOENT' ? new Unsupported() : error;
   });
   ended.catch(() => undefined); // told below
+
   let said = '';
   const { stdout, stderr } = child as ChildProcessByStdio<null, Readable, Readable>;
   stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-4_096)));
@@ -56,8 +58,10 @@ export async function* decodeByFfmpeg(song: SongBytes): AsyncGenerator<Samples> 
     song.onProgress('decoding');
     parts.push(part as Buffer);
   }
+
   await ended;
   if (parts.length === 0 && NO_DECODER.test(said)) throw new Unsupported();
+
   const bytes = new Uint8Array(Buffer.concat(parts));
   const samples = new Float32Array(bytes.buffer, 0, Math.floor(bytes.byteLength / SAMPLE_BYTES));
   const length = RATE * (isReadWhole(song.file) ? WHOLE_SECONDS_MAX : PIECE_SECONDS);

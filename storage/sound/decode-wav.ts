@@ -35,6 +35,7 @@ export function wavFields(
     at += 8 + size + (size % 2);
   }
   if (at + 24 > prefix.byteLength) return undefined;
+
   const told = prefix.readUInt16LE(at + 8);
   const format = told === EXTENSIBLE && at + 34 <= prefix.byteLength ? prefix.readUInt16LE(at + 32) : told;
   const channels = prefix.readUInt16LE(at + 10);

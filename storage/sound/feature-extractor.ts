@@ -59,11 +59,13 @@ export class FeatureExtractor {
   #describe(frames: number, reference: number): Int16Array | undefined {
     const levels = new Moments(COEFFICIENTS);
     const changes = new Moments(CHANGING);
+
     const logs = new Float64Array(BANDS);
     const change = new Float64Array(CHANGING);
     let now = new Float64Array(COEFFICIENTS);
     let before = new Float64Array(COEFFICIENTS);
     let follows = false;
+
     for (let frame = 0; frame < frames; frame++) {
       const powers = this.#powers.subarray(frame * BANDS, (frame + 1) * BANDS);
       if (this.#begins[frame] === 1) follows = false;
@@ -78,6 +80,7 @@ export class FeatureExtractor {
       }
       follows = !isSilent;
     }
+
     if (levels.count < FRAMES_MIN) return undefined;
     const numbers = Array.from(levels.mean(), (value) => MEAN_WEIGHT * value);
     appendFactor(numbers, levels.covariance(), COEFFICIENTS);

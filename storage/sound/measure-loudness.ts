@@ -47,30 +47,36 @@ async function run(input: readonly string[], { descriptor, onProgress }: RunOpti
     windowsHide: true,
   });
   const { stdout, stderr } = child as ChildProcessByStdio<null, Readable, Readable>;
+
   const counts = new Map<number, number>();
   let blocks = 0;
   let peak = 0;
   let said = '';
   stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-4_096)));
+
   createInterface({ input: stdout }).on('line', (line) => {
     const [, name, text] = REPORTED.exec(line) ?? [];
     const value = Number(text);
     if (name !== 'M') return void (value > peak && (peak = value));
+
     if (++blocks % BLOCKS_PER_PROGRESS === 0) onProgress();
     if (!(value >= ABSOLUTE_GATE_LUFS)) return;
     const step = Math.round(Math.min(value, LUFS_MAX) * STEPS_PER_LU);
     counts.set(step, (counts.get(step) ?? 0) + 1);
   });
+
   try {
     await once(child, 'close');
   } catch (error) {
     if (codeOf(error) === 'ENOENT') return { answer: UNSUPPORTED, decodedMs: 0 };
     throw error;
   }
+
   // ffmpeg exits with 255 when it is asked to stop.
   if (child.exitCode === 255 || (child.exitCode === null && !CRASHES.includes(child.signalCode)))
     throw new PeerError('CANCELLED', 'ffmpeg was stopped');
   if (blocks === 0 && NO_DECODER.test(said)) return { answer: UNSUPPORTED, decodedMs: 0 };
+
   const levels = Array.from(counts, ([step, count]) => ({ lufs: step / STEPS_PER_LU, blocks: count }));
   const measurement = toMeasurement(levels, peak + PEAK_STEP);
   return { answer: { kind: 'measured', measurement }, decodedMs: blocks * BLOCK_STEP_MS };
@@ -98,6 +104,7 @@ export async function measureLoudness(
   const measure = (): Promise<Run> => run(inputOptions(request), { descriptor: song?.descriptor, onProgress });
   const { answer, decodedMs } = await measure();
   if (answer.kind === 'unsupported' || decodedMs > Math.max(0, request.durationMs - MISSING_MS)) return answer;
+
   // The song is only to blame if this ffmpeg can measure at all, and the disk delivers the whole file.
   if (decodedMs === 0 && (await run(SILENCE, { onProgress })).decodedMs === 0) return UNSUPPORTED;
   if (!song) return answer;

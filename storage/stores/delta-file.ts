@@ -70,6 +70,7 @@ async function readRecord(file: FileHandle, position: number): Promise<FileRecor
   await file.read(header, 0, HEADER_BYTES, position);
   const length = header.readUInt32BE();
   if (length === 0 || length > RECORD_BYTES_MAX) return undefined;
+
   const content = Buffer.alloc(length);
   const { bytesRead } = await file.read(content, 0, length, position + HEADER_BYTES);
   if (bytesRead < length || crc32(content) !== header.readUInt32BE(4)) return undefined;
@@ -85,12 +86,14 @@ export async function readDownload(path: string): Promise<SavedDownload | undefi
     if (codeOf(error) !== 'ENOENT') throw error;
   });
   if (!file) return undefined;
+
   try {
     const start = await readRecord(file, 0);
     if (start?.type !== START) return undefined;
     const [id, tuples] = listIn(start);
     const base = vectorFromTuples(tuples);
     const network = id === null ? null : check.id<NetworkId>(id);
+
     const runs: number[] = [];
     let saved: SavedDownload | undefined;
     for (let position = start.end; ;) {
@@ -99,6 +102,7 @@ export async function readDownload(path: string): Promise<SavedDownload | undefi
       if (record.type === RUN) runs.push(position);
       position = record.end;
       if (record.type !== CHECKPOINT) continue;
+
       const [operations, reached, target] = listIn(record);
       saved = {
         network,
@@ -126,12 +130,15 @@ export async function appendDownload(
 ): Promise<SavedDownload> {
   const { network, base, reached, target } = download;
   const records = before ? [] : [recordOf(START, [network && idToBytes(network), vectorToTuples(base)])];
+
   const position = before?.bytes ?? 0;
   const runs = [...(before?.runs ?? [])];
   if (operations.length > 0) runs.push(position + (records[0]?.byteLength ?? 0));
+
   const sorted = [...operations].sort(byKey);
   for (let i = 0; i < sorted.length; i += OPERATIONS_PER_FRAME)
     records.push(recordOf(i === 0 ? RUN : MORE, sorted.slice(i, i + OPERATIONS_PER_FRAME).map(toTuple)));
+
   const moved = [ahead(reached, before?.reached ?? base), ahead(target, before?.target ?? EMPTY_VECTOR)];
   records.push(recordOf(CHECKPOINT, [operations.length, ...moved.map(vectorToTuples)]));
   const bytes = Buffer.concat(records);
@@ -146,6 +153,7 @@ export async function appendDownload(
     await file.close();
   }
   if (!before) for (const folder of [dirname(path), dirname(dirname(path))]) await syncFolder(folder);
+
   const total = (before?.operations ?? 0) + operations.length;
   return { network, base, reached, target, operations: total, bytes: position + bytes.byteLength, runs };
 }
@@ -164,8 +172,10 @@ export async function* inKeyOrder(path: string, origin: PeerId, saved: SavedDown
         if (record.type === run.type) run.waiting = listIn(record).map((tuple) => fromTuple(origin, tuple));
         Object.assign(run, { position: record.end, type: MORE });
       }
+
       runs = runs.filter(({ waiting }) => waiting.length > 0);
       if (runs.length === 0) return;
+
       // No unread record holds a key below the least of the last keys in memory.
       const bound = runs.map(({ waiting }) => (waiting.at(-1) as Operation).key).reduce((a, b) => (a < b ? a : b));
       const ready = runs.flatMap(({ waiting }) => {

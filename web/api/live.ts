@@ -52,6 +52,7 @@ function countChange({ kind, profile: whose, playlist }: UserDataChange): void {
   const isOwn = whose === undefined || whose === comparable(folded(permanentName.peek()));
   const ownTopic = OWN.get(kind);
   if (isOwn && ownTopic) changes[ownTopic].value += 1;
+
   if (kind !== 'playlists' && kind !== 'smartSongs') return;
   for (const [id, count] of playlistChanges) if (id === (playlist ?? id)) count.value += 1;
 }
@@ -91,6 +92,7 @@ function apply(update: StreamUpdate): void {
     else changes[update.kind].value += 1;
     return;
   }
+
   if (isConnected.peek() === (update === 'unreachable')) void connection.check();
   if (update === 'connected') refresh();
   // The network was made private, or the login has expired, so the page has to show the login form.
@@ -110,6 +112,7 @@ function followOtherTabs(): void {
     if (needsEvents.peek()) apply(update);
     else missed = typeof update === 'object' ? 'connected' : update;
   });
+
   needsEvents.subscribe((isNeeded) => {
     if (isNeeded && missed !== undefined) apply(missed);
     missed = undefined;
@@ -138,12 +141,14 @@ async function nextStream(): Promise<string> {
 async function follow(answer: Response, url: string): Promise<void> {
   const reader = answer.body?.pipeThrough(new TextDecoderStream()).getReader();
   if (reader === undefined) return;
+
   const stop = (): void => void reader.cancel().catch(() => undefined);
   const wasAtOwnAddress = isAtOwnAddress.peek();
   const end = effect(() => {
     const hasReturned = isAtOwnAddress.value && !wasAtOwnAddress;
     if (wantedStream.value !== url || isUnreachable.value || hasReturned) stop();
   });
+
   let text = '';
   let kind: ApiEventKind | undefined;
   try {
@@ -157,9 +162,11 @@ async function follow(answer: Response, url: string): Promise<void> {
         stopExpecting();
       });
       if (done) return;
+
       // After a sleep, this may be old data from a network that the device has left.
       if (!connection.hasSlept) connection.hear();
       relay();
+
       const lines = (text + value).split('\n');
       text = lines.pop() ?? '';
       for (const line of lines) {
@@ -190,8 +197,10 @@ export async function listen(): Promise<never> {
   refreshOnReturn(isConnected);
   // The session and the status describe the computer that answered, also in a tab that holds no stream.
   refreshOnReturn(isAtOwnAddress);
+
   followOtherTabs();
   await playerTabChosen;
+
   for (;;) {
     const url = await nextStream();
     relay();

@@ -67,6 +67,7 @@ export class RequestTracker {
     { signal, isStream = false, isLast = false, onResponse, ...question }: Asked,
   ): Promise<Response> {
     signal?.throwIfAborted();
+
     const waiting = this.#machines.get(url) ?? new Waiting();
     this.#machines.set(url, waiting);
     const end = new AbortController();
@@ -74,12 +75,14 @@ export class RequestTracker {
     // AbortSignal.any is missing in browsers of 2023.
     signal?.addEventListener('abort', stop, { once: true });
     waiting.open.set(end, isLast ? SIGNS_OF_LAST : 1);
+
     const askedAt = performance.now();
     const watch = setInterval(() => {
       const now = performance.now();
       if (now - askedAt > ANSWER_MS) end.abort(silence());
       else if (now - Math.max(askedAt, waiting.heardAt) > PATIENCE_MS) void this.#check(url, waiting);
     }, PATIENCE_MS);
+
     try {
       const answer = await fetch(url === location.origin ? path : url + path, { ...question, signal: end.signal });
       // The caller judges the response to a probe, which may be a redirect that can't be read.
@@ -89,6 +92,7 @@ export class RequestTracker {
         end.abort(answer.status === GATEWAY_TIMEOUT ? silence() : new Error('a proxy or a login page responded'));
         throw end.signal.reason;
       }
+
       waiting.hear();
       if (!mayBeCached(answer)) onResponse?.(performance.now() - askedAt);
       if (isStream) return answer;
@@ -108,6 +112,7 @@ export class RequestTracker {
   /** Probes a computer. A response to any other request also counts as success. */
   async #check(url: string, waiting: Waiting): Promise<void> {
     if (waiting.isChecked) return;
+
     waiting.isChecked = true;
     const from = performance.now();
     const isAlive = await fetch(url + SIGN, {
@@ -119,6 +124,7 @@ export class RequestTracker {
       () => false,
     );
     waiting.isChecked = false;
+
     if (isAlive) {
       waiting.hear();
       this.#onAlive(url);

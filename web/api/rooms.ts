@@ -42,15 +42,18 @@ export interface Wire {
 export const rooms = computed<readonly Room[]>(() => {
   const now = status.value;
   if (now === undefined) return [];
+
   const activities = new Map(activity.value.map((machine) => [machine.id, machine]));
   const held = new Map(now.copies?.machines?.map((machine) => [machine.id, machine] as const));
   const members = new Map(now.members.map((member) => [member.id, member]));
   const holderOf = (job: Job): string | null =>
     job === 'coordinator' ? (now.coordinator?.id ?? null) : now.roles[job];
+
   const unreachable = new Map(now.unreachable?.map((member) => [member.id, member]));
   const unmet = [...unreachable.values()]
     .filter(({ id }) => !computers.value.some((computer) => computer.id === id))
     .map(({ id, name }) => ({ id, name, isOnline: false, isLocal: false }));
+
   return [...computers.value, ...unmet].map((computer) => ({
     ...computer,
     isRemote: members.get(computer.id)?.distant === true,

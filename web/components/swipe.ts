@@ -31,6 +31,7 @@ export function followSwipe(start: PointerEvent, actions: Partial<Record<Directi
   const isAtEdge = Math.min(start.clientX, innerWidth - start.clientX) < EDGE_PIXELS;
   const isZoomed = (visualViewport?.scale ?? 1) > 1.01;
   if (start.pointerType !== 'touch' || !start.isPrimary || isAtEdge || isZoomed) return;
+
   const element = start.currentTarget as HTMLElement;
   const hint = document.createElement('span');
   const listening = new AbortController();
@@ -43,25 +44,30 @@ export function followSwipe(start: PointerEvent, actions: Partial<Record<Directi
     element.style.translate = '';
     element.toggleAttribute('data-swiping', false);
   };
+
   const move = ({ touches }: TouchEvent): void => {
     const touch = touches[0];
     if (!touch || touches.length > 1 || isMenuOpen()) return stop();
+
     const x = touch.clientX - start.clientX;
     const y = touch.clientY - start.clientY;
     if (!direction && Math.hypot(x, y) < START_PIXELS) return;
     direction ??= Math.abs(x) > 2 * Math.abs(y) ? (x < 0 ? 'left' : 'right') : y < 0 ? 'up' : 'down';
     const action = actions[direction];
     if (!action) return stop();
+
     distance = { left: -x, right: x, up: -y, down: y }[direction];
     drawHint(hint, action.icon, direction, distance);
     element.append(hint);
     element.toggleAttribute('data-swiping', true);
     element.style.translate = direction === 'left' || direction === 'right' ? `${x}px` : `0 ${y}px`;
   };
+
   const lift = (): void => {
     stop();
     if (direction && distance >= SWIPE_PIXELS) actions[direction]?.act();
   };
+
   // Touch events stay with their first target, even if a new song removes it from the page.
   const target = start.target as HTMLElement;
   const options = { signal: listening.signal, passive: true };

@@ -77,15 +77,19 @@ export function describeRow(
   const { tags, details, excerpt } = shown;
   const { album, disc } = splitDisc(tags.album);
   const others = shown === original ? entry.others : [original, ...entry.others];
+
   cells.fill(0);
   writeId(COLUMN.id, entry.id);
   writeId(COLUMN.audio, shown.song);
   writeId(COLUMN.recording, mergeKeyOf(shown.recording) || details.musicBrainz.recording, 2);
+
   const isOriginalVague = isVague(original);
   if (!isOriginalVague) writeMatch(original);
+
   const sizeBytes = excerpt ? Math.round((shown.bitrate * shown.durationMs) / 8_000) : sizeOf(shown);
   cells[COLUMN.sizeBytes] = sizeBytes % 2 ** 32;
   cells[COLUMN.sizeBytes + 1] = Math.floor(sizeBytes / 2 ** 32);
+
   cells[COLUMN.flags] =
     (entry.state === 'gone' ? 0 : FLAG[entry.state]) |
     (excerpt ? FLAG.cueTrack : entry.id === shown.song ? 0 : FLAG.reissue) |
@@ -94,35 +98,43 @@ export function describeRow(
     (details.trackVersion === '' ? 0 : FLAG.versioned) |
     (titleWithoutGuests(tags.title) === tags.title ? 0 : FLAG.guestInTitle) |
     ((shown === original ? isOriginalVague : isVague(shown)) ? FLAG.vague : 0);
+
   cells[COLUMN.titleHash] = hashOf(plainName(tags.title));
   cells[COLUMN.artistHash] = hashOf(leadArtist(tags.artist));
+
   // "Live (Disc 2)" is often the only sign of the disc, while the disc tag says 1.
   cells[COLUMN.disc] = Math.min(disc || tags.disc, CELL_MAX);
   cells[COLUMN.track] = Math.min(tags.track, CELL_MAX);
   cells[COLUMN.year] = Math.min(tags.year, CELL_MAX);
   cells[COLUMN.durationMs] = shown.durationMs;
+
   cells[COLUMN.addedSeconds] = Math.min(Math.floor(details.addedMs / 1_000), CELL_MAX);
   const firstAddedMs = others.reduce(
     (first, other) => Math.min(first, other.details.addedMs || first),
     details.addedMs,
   );
   cells[COLUMN.firstAddedSeconds] = Math.min(Math.floor(firstAddedMs / 1_000), CELL_MAX);
+
   cells[COLUMN.quality] = qualityOf(shown);
   cells[COLUMN.addedBy] = columns.peers.numberOf(owners[0] ?? '');
   cells[COLUMN.credit] = columns.credits.numberOf(creditOf(shown));
   cells[COLUMN.albumTags] = columns.albumTags.numberOf(albumTagsOf(shown));
   cells[COLUMN.taggedAlbumCredit] = columns.credits.numberOf(albumCreditOf(shown));
   cells[COLUMN.genres] = columns.genres.numberOf(tags.genre);
+
   const cover = details.cover ?? others.find((other) => other.details.cover)?.details.cover;
   cells[COLUMN.cover] = columns.covers.numberOf(cover?.id ?? '');
   const [artistPicture, picturedArtist] = pictureTextsOf([shown, ...others]);
   cells[COLUMN.artistPicture] = columns.covers.numberOf(artistPicture);
   cells[COLUMN.picturedArtist] = columns.texts.numberOf(picturedArtist);
+
   const guest = guestPictureOf([shown, ...others]);
   cells[COLUMN.guestPicture] = columns.covers.numberOf(guest?.id ?? '');
   cells[COLUMN.picturedGuest] = columns.texts.numberOf(guest ? pictureKeyOf(guest.artist, 'guest') : '');
+
   cells[COLUMN.keywords] = columns.texts.numberOf(keywordsOf(shown, others));
   cells[COLUMN.successor] = columns.successors.numberOf(entry.successor ?? '');
+
   cells[COLUMN.fileAlbum] = entry.album;
   const isInFolder = album !== '' && details.folder !== '' && entry.state !== 'image';
   cells[COLUMN.folder] = isInFolder ? columns.texts.numberOf(`${details.folder} ${plainName(album)}`) : 0;
@@ -130,8 +142,10 @@ export function describeRow(
     cells[COLUMN.albumAndYear] = hashOf(`${plainName(album)} ${tags.year}`) || 1;
     cells[COLUMN.trackTotal] = Math.min(details.tracks, CELL_MAX);
   }
+
   cells[COLUMN.nameNumbers] = columns.texts.numberOf(entry.places.nameNumbers);
   cells[COLUMN.allFolders] = columns.texts.numberOf(entry.places.folders);
+
   cells[COLUMN.format] = columns.formats.numberOf(formatOf(shown));
   cells[COLUMN.bitrate] = Math.min(shown.bitrate, CELL_MAX);
   cells[COLUMN.taggedDisc] = Math.min(tags.disc, CELL_MAX);
@@ -139,5 +153,6 @@ export function describeRow(
   cells[COLUMN.shownFile] = cellOf(shown.file);
   cells[COLUMN.startFrames] = Math.min(excerpt?.startFrames ?? 0, CELL_MAX);
   cells[COLUMN.endFrames] = Math.min(excerpt?.endFrames ?? 0, CELL_MAX);
+
   return { cells, title: Buffer.from(tags.title), details: encodeKept(details) };
 }

@@ -63,6 +63,7 @@ export class HolderTable {
       this.#grewInto.delete(row);
       cells.removeRow(row);
     }
+
     const keptAtMs = Math.max(
       ...holdings.map(({ description: { isKept, goneAtMs = -1 } }) => (isKept ? goneAtMs : -1)),
     );
@@ -71,13 +72,16 @@ export class HolderTable {
       cells.setId(row, HOLDING.audio, audio);
       cells.setId(row, HOLDING.file, description.file);
       cells.setId(row, HOLDING.payload, description.payload);
+
       cells.set(row, HOLDING.origin, this.#peers.numberOf(origin));
       cells.set(row, HOLDING.part, 2 * (description.excerpt?.index ?? 0) + Number(description.goneAtMs !== undefined));
       cells.set(row, HOLDING.prefixBytes, description.prefixBytes);
       cells.set(row, HOLDING.suffixBytes, description.suffixBytes);
       cells.set(row, HOLDING.payloadBytes, description.payloadBytes % 2 ** 32);
       cells.set(row, HOLDING.payloadBytes + 1, Math.floor(description.payloadBytes / 2 ** 32));
+
       for (const index of [this.#byAudio, this.#byPayload]) index.add(row);
+
       const { goneAtMs = -1, excerpt } = description;
       if (goneAtMs > keptAtMs && !excerpt) this.#goneAt.set(row, goneAtMs);
       if (description.hasGrown && description.successor) this.#grewInto.set(row, description.successor);
@@ -165,6 +169,7 @@ export class HolderTable {
       this.#copiesByPayload.remove(row);
       cells.removeRow(row);
     }
+
     // A copy that can give no file whole still gets a row.
     for (const file of files?.length === 0 ? [undefined] : (files ?? [])) {
       const row = cells.addRow();

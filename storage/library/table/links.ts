@@ -30,12 +30,14 @@ export class Links {
     const known = this.#byFrom.rowsWith(from).find((link) => cells.get(link, LINK.to) === to);
     const link = known ?? cells.addRow();
     cells.set(link, LINK.value, cells.get(link, LINK.value) + amount);
+
     if (known === undefined) {
       cells.set(link, LINK.from, from);
       cells.set(link, LINK.to, to);
       for (const index of [this.#byFrom, this.#byTo]) index.add(link);
       return 1;
     }
+
     if (cells.get(link, LINK.value) > 0) return 0;
     for (const index of [this.#byFrom, this.#byTo]) index.remove(link);
     cells.removeRow(link);

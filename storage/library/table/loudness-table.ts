@@ -41,8 +41,10 @@ export class LoudnessTable {
     const id = parseLoudnessKey(key);
     const measurement = value && decodeMeasurement(value);
     if (!id || !measurement) return;
+
     const known = this.get(id);
     if (known && Buffer.compare(known, measurement) >= 0) return;
+
     const row = this.#rowOf(id) ?? this.#add(id);
     const cells = new Uint32Array(new Uint8Array(measurement).buffer);
     for (const [i, cell] of cells.entries()) this.#cells.set(row, ID_CELLS + i, cell);

@@ -49,12 +49,14 @@ export class RowIndex {
   remove(row: number): void {
     const key = this.#keyOf(row);
     if (key === 0) return;
+
     const chain = this.#chainOf(key);
     const previous = this.#before(row, chain);
     const next = this.#next.get(row);
     if (previous === 0) this.#heads.set(chain, next);
     else this.#next.set(previous, next);
     if (this.#previous.get(next) !== 0) this.#previous.set(next, previous);
+
     // An outdated hint must not find this row linked.
     this.#next.set(row, 0);
     this.#size -= 1;
@@ -91,6 +93,7 @@ export class RowIndex {
   #split(): void {
     const chain = this.#chains - (1 << (31 - Math.clz32(this.#chains)));
     this.#chains += 1;
+
     let row = this.#heads.get(chain);
     if (row !== 0) this.#heads.set(chain, 0);
     while (row !== 0) {

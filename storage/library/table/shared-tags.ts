@@ -114,11 +114,14 @@ export function keywordsOf({ tags, details }: FileDescription, others: readonly 
   const shown = [tags.title, tags.artist, tags.album, tags.albumArtist];
   const texts: string[] = [];
   for (const { tags: other } of others) texts.push(other.title, other.artist, other.album, other.albumArtist);
+
   for (const field of ['title', 'artist', 'album', 'albumArtist'] as const)
     texts.push(latinSpelling(tags[field], details.sort[field]));
   texts.push(latinSpelling(tags.artist, details.artistSorts.join(' ')), details.albumVersion);
+
   texts.push(...details.composers, ...details.works);
   for (const { role, name } of details.contributors) if (role === 'conductor' || role === 'performer') texts.push(name);
   texts.push(...tags.genre, tags.year > 0 ? String(tags.year) : '');
+
   return [...new Set(texts)].filter((text) => text !== '' && !shown.includes(text)).join('\n');
 }

@@ -38,9 +38,11 @@ function sampleOffsets(table: Tables): number[] {
   const [, ...chunks] = table('stco');
   const [, ...halves] = table('co64');
   for (let i = 0; i < halves.length; i += 2) chunks.push((halves[i] ?? 0) * 2 ** 32 + (halves[i + 1] ?? 0));
+
   const [commonSize, count = 0, ...sizes] = table('stsz');
   // Each run has three numbers: its first chunk, the samples in each chunk, and their format.
   const [, ...runs] = table('stsc');
+
   const offsets: number[] = [];
   let run = 0;
   for (const [index, start] of chunks.entries()) {
@@ -59,6 +61,7 @@ function titleAt(source: ByteSource, offset: number): string {
 function trackChapters(source: ByteSource, movie: Range): Chapter[] {
   const ids = numbersIn(readBox(source, movie, 'trak/tref/chap'));
   if (ids.length === 0) return [];
+
   // The ids may also name a track with a picture for each chapter.
   const track = bodiesAt(source, movie, ['trak']).find(
     (each) =>
@@ -66,6 +69,7 @@ function trackChapters(source: ByteSource, movie: Range): Chapter[] {
       /text|sbtl/.test(readBox(source, each, 'mdia/hdlr').toString('latin1', 8, 12)),
   );
   if (track === undefined) return [];
+
   const table: Tables = (name) => numbersIn(readBox(source, track, `mdia/minf/stbl/${name}`)).slice(1);
   const unitsPerMs = numberAfterDates(readBox(source, track, 'mdia/mdhd')) / 1_000;
   const times = sampleTimes(table);

@@ -27,10 +27,12 @@ export interface AlbumOfFile {
 async function albumIn(source: ByteSource): Promise<AlbumOfFile | undefined> {
   const layout = findLayout(source);
   if (layout === undefined) return undefined;
+
   const start = leadingTags(source).end;
   const stream = layout.container === 'ogg' ? oggStreamAt(source, start) : undefined;
   const options = { start, id3v2: readId3v2(source), decode: readPlainText };
   const { common } = await parseTags({ source, layout, stream }, options);
+
   const artist = common.albumartist ?? common.artist ?? '';
   const credits = plainName([artist, common.artist, ...(common.artists ?? []), common.title].join(' '));
   return { album: wordsOf(common.album ?? ''), artist: wordsOf(artist), lead: leadArtist(artist), credits };

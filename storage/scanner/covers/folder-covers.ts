@@ -79,6 +79,7 @@ class Pictures {
       // A folder called "Covers" with music in it is an album of its own.
       if (!names.some(isSong)) artwork.push(new Pictures(folder, names));
     }
+
     const folderName = wordsOf(basename(this.#folder));
     return [
       ...this.#labelledFronts(),
@@ -152,6 +153,7 @@ export class FolderCovers {
         if (picture !== undefined) yield picture;
       }
     };
+
     yield* read(this.#candidates(song));
     yield* read(this.#pictures.formerChoices());
   }
@@ -187,12 +189,14 @@ export class FolderCovers {
   /** Compares the tags of a few songs, spread over the folder. */
   async #sampleAgrees(): Promise<boolean> {
     if (this.#songs.length <= 1) return true;
+
     const step = Math.ceil(this.#songs.length / COVER_SAMPLE_FILES);
     const sample: AlbumOfFile[] = [];
     for (const name of this.#songs.filter((_, index) => index % step === 0)) {
       const album = await albumOfFile(join(this.#folder, name));
       if (album !== undefined) sample.push(album);
     }
+
     const albums = new Set(sample.map(({ album }) => album.replace(/ (cd|dis[ck]) ?\d+.*/, '')));
     // An album may have a stray untagged file. In a folder such as Downloads, nothing relates that file to the rest.
     if (isGeneralFolder(this.#folder)) return albums.size === 1 && !albums.has('');

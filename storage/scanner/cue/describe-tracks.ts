@@ -59,6 +59,7 @@ function tagsOf(track: CueTrack, whole: FileDescription, fileName: string): { ta
   const text = (field: 'artist' | 'albumArtist' | 'album'): string =>
     details.guessed.includes(field) ? '' : file[field];
   const number = (field: 'disc' | 'year'): number => (details.guessed.includes(field) ? 0 : file[field]);
+
   const performer = textIn(album['PERFORMER'], isUnknownArtist);
   const stated = {
     title: titleOf(track),
@@ -69,6 +70,7 @@ function tagsOf(track: CueTrack, whole: FileDescription, fileName: string): { ta
     disc: numberIn(album['DISCNUMBER'], 999) || number('disc'),
     year: numberIn(/\d{4}/.exec(album['DATE'] ?? fields['DATE'] ?? '')?.[0], 9_999) || number('year'),
   };
+
   const genre = genresOf([(fields['GENRE'] ?? album['GENRE'])?.normalize('NFC')]);
   const tags = {
     title: stated.title || `Track ${String(track.number).padStart(2, '0')}`,
@@ -80,6 +82,7 @@ function tagsOf(track: CueTrack, whole: FileDescription, fileName: string): { ta
     year: stated.year || file.year,
     genre: genre.length > 0 ? withAudiobookGenre(genre, file.genre.findLast(isAudiobookGenre)) : file.genre,
   };
+
   return { tags, guessed: GUESSABLE.filter((field) => tags[field] !== stated[field]) };
 }
 
@@ -92,6 +95,7 @@ function detailsOf({ fields, album }: CueTrack, tags: Tags, whole: FileDescripti
   const isSameArtist = tags.artist === whole.tags.artist;
   const isSameAlbumArtist = tags.albumArtist === (whole.tags.albumArtist || whole.tags.artist);
   const composer = cleanText(fields['SONGWRITER'] ?? fields['COMPOSER'] ?? album['SONGWRITER'] ?? album['COMPOSER']);
+
   return {
     ...NO_DETAILS,
     ...{ addedMs, changedMs, compilation, samplesPerSecond, channels, bitsPerSample, cover, folder },

@@ -30,6 +30,7 @@ function findCueBlock(source: ByteSource, flacAt: number): Buffer | undefined {
   for (let i = 0; i < CONTAINER_PARTS_MAX; i++) {
     const header = source.read(offset, 4);
     if (header.byteLength < 4) return undefined;
+
     const type = header.readUInt8(0);
     const length = header.readUIntBE(1, 3);
     if ((type & ~LAST_BLOCK) === CUE_BLOCK) return source.read(offset + 4, Math.min(length, CUE_SHEET_BYTES_MAX));
@@ -52,6 +53,7 @@ export function sheetInFlacBlock(
   if (block === undefined || flac.samplesPerSecond === 0) return undefined;
   const damaged = (): PeerError => new PeerError('BAD_FILE', 'its FLAC cue block is damaged');
   if (block.byteLength < HEADER_BYTES) throw damaged();
+
   const tracks: CueTrack[] = [];
   let startsWithData = false;
   // The last entry is the lead-out, which only marks the end of the disc.
@@ -61,15 +63,18 @@ export function sheetInFlacBlock(
     const track = block.subarray(at, at + TRACK_BYTES + indexes * INDEX_BYTES);
     at += track.byteLength;
     if (indexes === 0 || track.byteLength < TRACK_BYTES + indexes * INDEX_BYTES) throw damaged();
+
     if (track.readUInt8(21) & DATA_TRACK) {
       startsWithData ||= i === 0;
       continue;
     }
+
     const hasPause = indexes > 1 && track.readUInt8(TRACK_BYTES + 8) === 0;
     const samples = track.readBigUInt64BE(0) + track.readBigUInt64BE(TRACK_BYTES + (hasPause ? INDEX_BYTES : 0));
     const startFrames = Math.round((Number(samples) * CUE_FRAMES_PER_SECOND) / flac.samplesPerSecond);
     if (startFrames <= (tracks.at(-1)?.startFrames ?? -1)) throw damaged();
     tracks.push({ number: track.readUInt8(8), startFrames, fields: {}, album: {} });
   }
+
   return tracks.length === 0 ? undefined : { files: [{ name: '', tracks, startsWithData }], skipped: [] };
 }

@@ -76,6 +76,7 @@ function readEntries(text: string): Entry[] {
   let album: CueFields = {};
   let file = { name: '' };
   let entry: Entry | undefined;
+
   for (const [i, written] of text.split(/\r{0,2}\n|\r/).entries()) {
     // DOS editors end a file with Ctrl+Z, and some rippers pad it with zeros.
     const line = written.slice(0, CUE_LINE_CHARACTERS_MAX).replaceAll('\x1a', '').replaceAll('\0', '').trim();
@@ -104,6 +105,7 @@ function readEntries(text: string): Entry[] {
       else album = { ...album, [name]: unquote(value) };
     }
   }
+
   return entries;
 }
 
@@ -111,6 +113,7 @@ function readEntries(text: string): Entry[] {
 export function parseCueSheet(text: string): CueSheet {
   const entries = readEntries(text);
   const isNumberedInOrder = entries.every(({ number }, i) => number > (entries[i - 1]?.number ?? -1));
+
   const files = new Map<Position['file'], CueFile & { readonly tracks: CueTrack[] }>();
   const skipped: number[] = [];
   for (const [i, { isAudio, fields, album, ...entry }] of entries.entries()) {
@@ -120,15 +123,18 @@ export function parseCueSheet(text: string): CueSheet {
       if (isAudio) skipped.push(number);
       continue;
     }
+
     const file = files.get(start.file) ?? { name: start.file.name, tracks: [], startsWithData: !isAudio };
     files.set(start.file, file);
     if (!isAudio) continue;
+
     const previous = file.tracks.at(-1);
     if (previous && start.frames <= previous.startFrames) {
       throw broken(`track ${number} does not start after track ${previous.number}`);
     }
     file.tracks.push({ number, startFrames: start.frames, fields, album });
   }
+
   const withAudio = [...files.values()].filter(({ tracks }) => tracks.length > 0);
   if (withAudio.length > 0) return { files: withAudio, skipped };
   throw broken(skipped.length > 0 ? 'its tracks have no start times' : 'it has no audio tracks');

@@ -38,12 +38,14 @@ export class FolderLister {
   async list(place: Place): Promise<Listing> {
     const entries = this.#entries > ENTRIES_WITHOUT_WORKER ? undefined : await entriesOf(place.path);
     this.#entries += entries?.length ?? 0;
+
     const listing = this.#entries > ENTRIES_WITHOUT_WORKER ? await this.#ask(place).catch(() => undefined) : undefined;
     const { gates } = this.#options;
     if (listing) {
       for (const { path, link } of listing.folders) if (link) await gates?.addLink(path);
       return listing;
     }
+
     // Any failure in the worker is repeated here, so that a broken worker never looks like a missing folder.
     const all = entries ?? (await entriesOf(place.path));
     const links = all.filter((entry) => entry.isSymbolicLink() && isMusic(entry) && !isAudioName(entry.name));
@@ -61,6 +63,7 @@ export class FolderLister {
   #ask(place: Place): Promise<Listing | undefined> {
     return new Promise((resolve) => {
       if (this.#hasEnded || this.#onReply || blockedWorkers > 0 || isAway(place.path)) return resolve(undefined);
+
       (this.#worker ??= this.#start()).postMessage(place);
       const timer = setTimeout(() => resolve(undefined), this.#options.patienceMs ?? PATIENCE_MS);
       this.#onReply = (listing) => {
@@ -76,6 +79,7 @@ export class FolderLister {
       this.#hasEnded = true;
       this.#onReply?.(undefined);
     };
+
     return new Worker(new URL('./list-worker.js', import.meta.url), { resourceLimits: { maxYoungGenerationSizeMb: 4 } })
       .on('message', (listing: Listing | undefined) => this.#onReply?.(listing))
       .on('error', ended)

@@ -24,6 +24,7 @@ export function elementAt(source: ByteSource, start: number): Element | undefine
   const first = header[idBytes] ?? 0;
   const sizeBytes = vintBytes(first);
   if (idBytes > ID_BYTES_MAX || sizeBytes > SIZE_BYTES_MAX || idBytes + sizeBytes > header.byteLength) return undefined;
+
   const mask = 0xff >> sizeBytes;
   const rest = header.subarray(idBytes + 1, idBytes + sizeBytes);
   const isUnknown = (first & mask) === mask && rest.every((byte) => byte === 0xff);

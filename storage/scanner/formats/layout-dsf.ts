@@ -27,14 +27,17 @@ export function readDsfHead(source: ByteSource, at: number): DsfHead | undefined
   const longAt = (offset: number): number => Number(head.readBigUInt64LE(offset));
   if (head.byteLength < HEAD_BYTES || nameAt(DSD_CHUNK_BYTES) !== 'fmt ' || nameAt(DATA_CHUNK_AT) !== 'data')
     return undefined;
+
   const channels = head.readUInt32LE(52);
   const samplesPerSecond = head.readUInt32LE(56);
   const samples = longAt(64);
   const tagAt = longAt(20) === 0 ? undefined : at + longAt(20);
+
   const start = at + HEAD_BYTES;
   const declaredEnd = at + DATA_CHUNK_AT + longAt(DATA_CHUNK_AT + 4);
   // Some rippers count a few bytes too many, which would put the start of the tag into the audio.
   const end = tagAt !== undefined && tagAt > start ? Math.min(tagAt, declaredEnd) : declaredEnd;
+
   if (channels === 0 || samplesPerSecond === 0 || end <= start) return undefined;
   return { channels, samplesPerSecond, samples, audio: { start, end }, tagAt };
 }

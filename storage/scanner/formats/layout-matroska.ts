@@ -27,11 +27,13 @@ function findClusters(source: ByteSource, { body, clustersAt }: Segment): Range 
       if (isLive && at + ELEMENT_HEADER_BYTES_MAX > segmentEnd) break;
       throw damaged('part of its audio is unreadable');
     }
+
     const isCluster = element.id === ID.cluster;
     at = isCluster && element.body.end === Infinity ? endOfOpenCluster(source, element) : element.body.end;
     if (at > segmentEnd && !isLive) throw damaged('part of its audio is unreadable');
     if (isCluster) end = Math.min(at, segmentEnd);
   }
+
   if (end === clustersAt) throw new PeerError('BAD_FILE', 'has tags but no audio');
   return { start: clustersAt, end };
 }
@@ -51,14 +53,17 @@ export function findMatroskaAudio(
     const headerEnd = elementAt(source, at)?.body.end ?? at;
     throw headerEnd + ELEMENT_HEADER_BYTES_MAX > source.size ? truncated() : damaged('its Matroska header is invalid');
   }
+
   // This comes first so that a film of many gigabytes is refused after one read.
   if (tracksOf(segment, TRACK_TYPE.video).length > 0) throw video();
   if (segment.body.end > source.size && segment.body.end !== Infinity) throw truncated();
   const payload = findClusters(source, segment);
+
   // mkvpropedit moves a track list that has outgrown its place to the end of the file.
   const whole = readSegment(source, { at, clustersEnd: payload.end }) ?? segment;
   if (tracksOf(whole, TRACK_TYPE.video).length > 0) throw video();
   if (tracksOf(whole, TRACK_TYPE.audio).length === 0) throw damaged('it has no audio track');
   if (isEncrypted(whole)) throw new PeerError('NOT_AUDIO', PROTECTED);
+
   return { container: segment.isWebm ? 'webm' : 'matroska', payload };
 }

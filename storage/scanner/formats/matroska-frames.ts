@@ -16,11 +16,13 @@ function readBlock(source: ByteSource, { body }: Element): { readonly ticks: num
     if (offset >= body.end) throw damaged('part of its audio is unreadable');
     return source.read(offset, 1)[0] ?? 0;
   };
+
   // A block begins with its track number, a signed 16-bit time and flags.
   let at = body.start + vintBytes(byteAt(body.start));
   const ticks = ((byteAt(at) << 24) >> 16) | byteAt(at + 1);
   const lacing = byteAt(at + 2) & LACING.mask;
   at += 3;
+
   let sizes = lacing === LACING.none ? 0 : byteAt(at++);
   if (lacing === LACING.ebml) for (; sizes > 0; sizes--) at += vintBytes(byteAt(at));
   if (lacing === LACING.xiph) while (sizes > 0) if (byteAt(at++) < 0xff) sizes--;
@@ -35,6 +37,7 @@ function readBlock(source: ByteSource, { body }: Element): { readonly ticks: num
 export function readMatroskaFrames(source: ByteSource, payload: Range, each: (bytes: Buffer) => void): number {
   const segment = readSegment(source, { at: leadingTags(source).end, clustersEnd: payload.end });
   if (segment === undefined) throw damaged('its Matroska header is invalid');
+
   let clusterTicks = 0;
   let firstTicks = Infinity;
   let lastTicks = 0;
@@ -45,14 +48,17 @@ export function readMatroskaFrames(source: ByteSource, payload: Range, each: (by
       if (segment.body.end === Infinity) break;
       throw damaged('part of its audio is unreadable');
     }
+
     at = isParent ? element.body.start : element.body.end;
     if (element.id === ID.timestamp) clusterTicks = new Fields(source, [element]).integer(ID.timestamp) ?? 0;
     if (element.id !== ID.simpleBlock && element.id !== ID.block) continue;
+
     const { ticks, framesAt } = readBlock(source, element);
     firstTicks = Math.min(firstTicks, clusterTicks + ticks);
     lastTicks = Math.max(lastTicks, clusterTicks + ticks);
     for (let from = framesAt; from < at; from += CHUNK_BYTES) each(source.read(from, Math.min(CHUNK_BYTES, at - from)));
   }
+
   if (firstTicks === Infinity) throw damaged('it contains no audio');
   return (segment.metadata.first(ID.info).float(ID.duration) || lastTicks - firstTicks) * tickMs(segment);
 }

@@ -103,6 +103,7 @@ let readers: readonly Reader[] | undefined;
 /** Trains the language models on first use, because most libraries have no such tags. */
 function allReaders(): readonly Reader[] {
   if (readers) return readers;
+
   const known = SAMPLES.map(({ pages, text }) => ({
     pages,
     language: new Language(text, everydayCharacters(pages[0] as AnyPage)),
@@ -157,12 +158,15 @@ function detect<Page extends AnyPage>(texts: Iterable<Uint8Array>, candidates: C
     const head = headOf(text);
     if (!isAscii(head)) distinct.set(Buffer.from(head).toString('latin1'), head);
   }
+
   const sums = new Map<Page, number>();
   for (const text of distinct.values()) {
     for (const [page, cost] of costsOf(text, candidates)) sums.set(page, (sums.get(page) ?? leadBits[page]) + cost);
   }
+
   const ofNamed = named && sums.get(named);
   if (named && ofNamed !== undefined) sums.set(named, ofNamed - leadBits[named] - NAMED_BITS);
+
   const ofWestern = sums.get(western) ?? 0;
   sums.delete(western);
   const [best, second] = [...sums].sort(([, a], [, b]) => a - b);
@@ -173,6 +177,7 @@ function detect<Page extends AnyPage>(texts: Iterable<Uint8Array>, candidates: C
 
 function decode(bytes: Uint8Array, page: AnyPage, western: Candidates<AnyPage>['western']): string {
   if (isAscii(bytes)) return readByTable(western, bytes);
+
   const head = headOf(bytes);
   const costs = new Map<AnyPage, number>();
   for (const reader of allReaders()) {
@@ -180,6 +185,7 @@ function decode(bytes: Uint8Array, page: AnyPage, western: Candidates<AnyPage>['
     else if (reader.page === 'utf-8' || reader.page === western)
       costs.set(reader.page, costIn(reader, head) + OUTLIER_BITS);
   }
+
   const [best] = [...costs].sort(([, a], [, b]) => a - b);
   return readIn(best?.[0] ?? page, bytes)?.text ?? readByTable(western, bytes);
 }

@@ -61,6 +61,7 @@ export interface CreditTags {
 function splitSlashed(list: string, { shown, ids }: CreditTags): string[] {
   const parts = list.split('/');
   if (parts.length === ids) return parts;
+
   const names: string[] = [];
   for (const part of parts) {
     const last = names.at(-1);
@@ -78,10 +79,12 @@ function namesOf(tags: CreditTags): string[] {
   const list = distinct(isSlashed && texts.length === 1 ? splitSlashed(texts[0] as string, tags) : texts);
   const credited = splitCredits(credits);
   if (list.length > 1) return list.length >= credits.length ? list : credited;
+
   // A list that repeats the credit says that it is one name, however it looks: "dot;dash".
   const [only = ''] = list;
   if (credits.length === 1 && credits[0] === only && ids <= 1 && !only.includes('; '))
     return distinct(withGuests(only));
+
   const split = splitCredits(list);
   return split.length > credited.length ? split : credited;
 }
@@ -109,6 +112,7 @@ export function creditOf(tags: CreditTags): Credit {
   const names = namesOf(tags).filter((name) => !isUnknownArtist(name));
   // Without a list the catalog cuts a name at "feat", so "Little Feat" needs one.
   if (names.length <= 1) return { names: names[0] === shown && !GUEST_WORD.test(shown) ? [] : names, sorts: [] };
+
   const main = names.find((name) => shown.startsWith(name));
   if (main === undefined || main === names[0]) return { names, sorts: sortNamesOf(tags.sorts, names.length) };
   // Nothing says which of the two orders the sort names follow.

@@ -84,6 +84,7 @@ function creditIn(
   const { native } = texts;
   const { frames, list, sorts } = CREDIT_NAMES[field];
   const parsed = texts.all(field);
+
   // The parser splits ID3v2.3 names at every '/', and drops the spaces that distinguish "A / B" from "AC/DC".
   const written = (parsed.joint === '/' ? native.find(frames) : parsed).texts.filter((text) => !isUnknownArtist(text));
   const isSeveral = written.length > 1 || written[0]?.includes('/') === true;
@@ -107,15 +108,18 @@ export function detailsOf(
 ): Omit<FileDetails, 'guessed' | 'addedMs' | 'changedMs' | 'folder' | 'formerAlbums' | 'formerArtists' | 'chapters'> {
   const { common, format } = parsed;
   const { native } = texts;
+
   const musicBrainz = musicBrainzIds(parsed);
   const artists = creditIn(texts, 'artist', { shown: shown.artist, ids: musicBrainz.artists.length });
   const albumArtists = creditIn(texts, 'albumartist', {
     shown: shown.albumArtist,
     ids: musicBrainz.albumArtists.length,
   });
+
   const extended = extendedTagsOf(native);
   const side = sideOf(native);
   const sortName = (field: keyof typeof SORT_NAMES): string => texts.first(field) || native.first(SORT_NAMES[field]);
+
   return {
     compilation: common.compilation === true,
     // V8 is many times slower at adding fields to a literal that begins with a spread.

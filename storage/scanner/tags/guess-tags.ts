@@ -144,6 +144,7 @@ function placeOf(path: readonly string[]): Place {
     year = Number(yearFound ?? year);
     return (discFound ?? yearFound) !== undefined;
   };
+
   const names = path.map((name) => clean(name, isFileAnnotation)).filter((name) => name !== '');
   if (discIn(names.at(-1) ?? '')) takeNumber(names.pop() as string);
   const folders = names
@@ -152,6 +153,7 @@ function placeOf(path: readonly string[]): Place {
   const last = folders.pop();
   if (last === undefined || UNKNOWN_ARTIST.has(last.key) || VARIOUS.has(last.key))
     return { artist: '', album: '', disc, year, says: LOOSE };
+
   // Skips category folders, as in "Rock/Artist", "2003/Artist" and "A/Artist".
   const above = folders.findLast(
     ({ key }) => !GENRES.has(key) && !YEAR.test(key) && !(key.length === 1 && last.key.startsWith(key)),
@@ -168,6 +170,7 @@ function placeOf(path: readonly string[]): Place {
   const album = parts.length === 1 ? parts : parts.filter((part, i) => (i === 1 && isYearAlbum) || !takeNumber(part));
   const named =
     album.length > 1 && (artist === '' || isSame(album[0] as string, artist)) ? (album.shift() as string) : artist;
+
   const isAlbum = named !== '' || above !== undefined || disc > 0 || year > 0;
   return { artist: named, album: album.join(' - ') || last.name, disc, year, says: isAlbum ? ON_ALBUM : IN_FOLDER };
 }
@@ -193,6 +196,7 @@ function aroundNumber(name: string, numbers: ReadonlySet<string>): Names | undef
   const isTitle = /^[12]\d /.test(part) && !isAmongOthers(part, numbers);
   const { track, title } = isTitle ? { track: 0, title: part } : (NUMBER_INSIDE.exec(part)?.groups ?? {});
   const titles = [title, ...parts.slice(at + 1)].filter((text) => text !== undefined);
+
   if (track === undefined || titles.length === 0) return undefined;
   return {
     artist: parts[0] as string,
@@ -209,8 +213,10 @@ function namesIn(text: string, { artist, album }: Place): Names {
   const last = parts.at(-1) as string;
   const whole = { artist: '', album: '', title: text, track: 0 };
   const isArtist = isBy(first, artist);
+
   if (parts.length === 1) return whole;
   if (!isArtist && isSame(last, artist)) return { ...whole, artist: last, title: parts.slice(0, -1).join(' - ') };
+
   // "Love - Hate" isn't split unless the folder calls for artists before titles. "22 - Over Soon" isn't split either.
   const hasArtists = (artist === '' && album === '') || VARIOUS.has(keyOf(artist));
   if (!isArtist && (!hasArtists || VERSION.test(last) || /^\d\d?$/.test(first))) return whole;
@@ -226,6 +232,7 @@ function readName(name: string, place: Place, numbers: ReadonlySet<string>): Nam
     ([, needs, pattern]) =>
       pattern.test(name) && (needs === AMONG_OTHERS ? isAmongOthers(name, numbers) : says >= needs),
   );
+
   const { title: text = name, track = 0, disc = 0, side } = fitting?.[2].exec(name)?.groups ?? {};
   const names = (fitting === undefined ? aroundNumber(name, numbers) : undefined) ?? namesIn(text, place);
   return {
@@ -254,6 +261,7 @@ export function folderNamesOf(files: readonly string[]): FolderNames {
   );
   // A single "01" in the folder mustn't turn "21 Guns" into track 21.
   const numbers = new Set(written.filter(({ length }) => length > 0).length > names.length / 2 ? written.flat() : []);
+
   const songs = names.map((name) =>
     readName(name, { artist: '', album: '', disc: 0, year: 0, says: IN_FOLDER }, numbers),
   );
@@ -261,6 +269,7 @@ export function folderNamesOf(files: readonly string[]): FolderNames {
   const hosts = credits.map(withoutGuests);
   // "Simon & Garfunkel" is one artist unless a song is by Simon alone.
   const [ofAll] = [credits, hosts].find((each) => new Set(each.map(keyOf)).size === 1) ?? [];
+
   return {
     numbers,
     isNumbered: areEnough(songs.filter(({ track }) => track > 0).length, songs.length),

@@ -34,6 +34,7 @@ class FrameText {
       end += width;
     const text = this.#bytes.subarray(this.#at, Math.min(end, this.#bytes.byteLength));
     this.#at = end + width;
+
     if (width === 1) return readPlainText(text);
     const isBigEndian = text[0] === 0xfe && text[1] === 0xff ? true : this.#encoding === 2;
     return new TextDecoder(isBigEndian ? 'utf-16be' : 'utf-16le').decode(text);
@@ -61,10 +62,12 @@ function lineOf(syllables: readonly TimedText[]): LyricsLine & { readonly startM
 
 function synced(content: Buffer): Lyrics | undefined {
   if (!SUNG_KINDS.includes(content[5] ?? 0)) return undefined;
+
   const frame = new FrameText(content, 6);
   frame.text();
   const parts: TimedText[] = [];
   while (!frame.isOver) parts.push({ text: frame.text(), startMs: frame.timeMs() });
+
   // If line breaks are marked, a part without one is the next syllable of the current line.
   const areSyllables = parts.slice(1).some(({ text }) => /^[\r\n]/.test(text));
   const lines: TimedText[][] = [];
@@ -73,6 +76,7 @@ function synced(content: Buffer): Lyrics | undefined {
     if (areSyllables && last !== undefined && !/^[\r\n]/.test(part.text)) last.push(part);
     else lines.push([part]);
   }
+
   const sung = lines.map(lineOf).sort((a, b) => a.startMs - b.startMs);
   const plain = parseLyrics(sung.map(({ text }) => text).join('\n'), content.toString('latin1', 1, 4));
   return plain && content[4] === MILLISECONDS ? { ...plain, synced: true, lines: sung } : plain;

@@ -21,12 +21,14 @@ const UTF_16LE = new TextDecoder('utf-16le');
 
 function valuesOf(bytes: Buffer, encoding: number | undefined, decode: (bytes: Uint8Array) => string): string[] {
   if (encoding === 3) return bytes.toString().split('\0');
+
   if (encoding === 1 || encoding === 2) {
     const isBigEndian =
       encoding === 2 || (bytes.includes('\xfe\xff', 0, 'latin1') && !bytes.includes('\xff\xfe', 0, 'latin1'));
     // Each value may have its own byte order mark.
     return (isBigEndian ? UTF_16BE : UTF_16LE).decode(bytes).replaceAll('\ufeff', '').split('\0');
   }
+
   const values = bytes.toString('latin1').split('\0');
   return values.map((value) => (/[\x80-\xff]/.test(value) ? decode(Buffer.from(value, 'latin1')) : value));
 }
@@ -35,9 +37,11 @@ function valuesOf(bytes: Buffer, encoding: number | undefined, decode: (bytes: U
 export function textsOfFrame({ id, content }: Frame, decode: (bytes: Uint8Array) => string): TagText[] {
   const isComment = COMMENT.test(id);
   if (!isComment && !PLAIN.test(id) && !PEOPLE.test(id)) return [];
+
   const bytes = content();
   const start = 1 + (isComment ? LANGUAGE_BYTES : 0);
   const values = valuesOf(bytes.subarray(start, start + FRAME_BYTES_MAX), bytes[0], decode);
+
   if (PEOPLE.test(id))
     return values.flatMap((value, i) => (i % 2 === 1 ? { id: `${id}:${values[i - 1]}`, value } : []));
   if (!isComment && !DESCRIBED.test(id)) return values.map((value) => ({ id, value }));

@@ -49,6 +49,7 @@ export function wordsOf(pieces: readonly TimedText[]): LyricsWord[] {
     if (text.trim() !== '') words.push({ startMs: timeMs, text: text.trimStart() });
     else if (last) last.endMs ??= timeMs;
   }
+
   const last = words.at(-1);
   if (last) last.text = last.text.trimEnd();
   return words;
@@ -59,13 +60,16 @@ export function parseLrcLine(line: string): LrcLine {
   const startsMs = (times.match(ANY_TIME) ?? []).map(timeOf);
   const rest = line.slice(times.length).trim();
   if (startsMs.length === 0 && !WORD_TIME.test(rest)) return { startsMs, text: rest, words: [] };
+
   const sung = rest.replace(VOICE, '').replace(BACKING_VOCALS, ' $1').trim();
   const [lead = '', ...timesAndTexts] = sung.split(startsMs.length > 0 ? WORD_TIME_IN_TIMED_LINE : WORD_TIME);
   const pieces = timesAndTexts.flatMap((time, i) =>
     i % 2 === 0 ? [{ startMs: timeOf(time), text: timesAndTexts[i + 1] ?? '' }] : [],
   );
+
   const startMs = startsMs[0] ?? pieces[0]?.startMs ?? 0;
   const words = wordsOf([{ startMs, text: lead }, ...pieces]);
+
   // A time after the last word only ends the line.
   const hasWordTiming = pieces.some(({ text }) => text.trim() !== '');
   return {

@@ -63,6 +63,7 @@ function commentsIn({ metadata }: Segment, track: Fields | undefined): Comment[]
     .all(ID.tags)
     .flatMap((list) => list.all(ID.tag))
     .filter((tag) => target(tag, ID.tagChapterUid) === 0 && target(tag, ID.tagAttachmentUid) === 0);
+
   const at = (level: number): Fields[] =>
     tags.filter((tag) => (target(tag, ID.targetTypeValue) || LEVEL.album) === level);
   const song = commentsOf(at(LEVEL.track), SONG_NAMES);
@@ -74,6 +75,7 @@ function commentsIn({ metadata }: Segment, track: Fields | undefined): Comment[]
   );
   // ffmpeg turns the title of an Ogg file into the track's name. Without an artist, that name is more like "Stereo".
   const trackName = stream.some(([name]) => name === 'ARTIST') ? (track?.text(ID.name) ?? '') : '';
+
   return merged([
     song,
     album,
@@ -88,11 +90,13 @@ function commentsIn({ metadata }: Segment, track: Fields | undefined): Comment[]
 function asFlacHead(comments: readonly Comment[]): Buffer {
   const LAST_COMMENT_BLOCK = 0x84;
   const BLOCK_BYTES_MAX = 0xff_ffff;
+
   const uint32 = (value: number): Buffer => {
     const bytes = Buffer.alloc(4);
     bytes.writeUInt32LE(value);
     return bytes;
   };
+
   const entries: Buffer[] = [];
   // The block begins with an empty vendor string and the number of comments.
   let blockBytes = 8;
@@ -102,6 +106,7 @@ function asFlacHead(comments: readonly Comment[]): Buffer {
     entries.push(Buffer.concat([uint32(text.byteLength), text]));
     blockBytes += 4 + text.byteLength;
   }
+
   const header = Buffer.from([LAST_COMMENT_BLOCK, 0, 0, 0]);
   header.writeUIntBE(blockBytes, 1, 3);
   return Buffer.concat([Buffer.from('fLaC'), header, uint32(0), uint32(entries.length), ...entries]);

@@ -61,6 +61,7 @@ async function parse(
       partial = metadata as unknown as ParsedTags;
     },
   };
+
   try {
     return await parseBlob(blobOf(source, { start, type: CONTAINERS[container].parser }), options);
   } catch {
@@ -87,6 +88,7 @@ const genreNames = new Map<string, Promise<string | undefined>>();
 function genreOfCode(code: string): Promise<string | undefined> {
   const known = genreNames.get(code);
   if (known) return known;
+
   const tag = writeTag(3, [{ id: 'TCON', content: Buffer.from(`\0(${code})`) }]);
   const name = parse(bufferSource(tag), { container: 'mp3', start: 0 }).then(({ common }) => common.genre?.[0]);
   genreNames.set(code, name);
@@ -103,10 +105,12 @@ async function withId3v2(parsed: ParsedTags, id3v2: Id3v2, decode: ParseOptions[
 async function parseDsf({ source, layout }: ParsedFile, { start, decode }: ParseOptions): Promise<ParsedTags> {
   const head = readDsfHead(source, start);
   if (head === undefined) return { format: {}, common: {}, native: {} };
+
   const tail = replaceStart(source, Buffer.alloc(0), Math.max(head.tagAt ?? 0, head.audio.end));
   const id3v2 = readId3v2(tail);
   const asMp3: ParsedFile = { source: tail, layout: { ...layout, container: 'mp3' }, stream: undefined };
   const parsed = await parseTags(asMp3, { start: 0, id3v2, decode });
+
   const { channels, samplesPerSecond: sampleRate, samples } = head;
   const format = { numberOfChannels: channels, sampleRate, bitsPerSample: 1, duration: samples / sampleRate };
   return { ...parsed, format, lyricsFrames: id3v2?.lyrics ?? [] };
@@ -134,16 +138,19 @@ export async function parseTags(
     return parse(bufferSource(flacHeadOf(source, { start, end: payload.start })), { container: 'flac', start: 0 });
   if (container === 'dsf') return parseDsf({ source, layout, stream }, { start, id3v2, decode });
   if (isMatroska(container)) return parseMatroska({ source, layout, stream }, start);
+
   if (container === 'asf') {
     const parsed = await parse(source, { container, start });
     return { ...parsed, common: { ...parsed.common, picture: asfPictures(source, start) } };
   }
+
   if (container === 'wav' || container === 'aiff') {
     const parsed = await parse(source, { container, start });
     const tagAt = findId3Chunk(source, start);
     const inner = tagAt === undefined ? undefined : readId3v2(replaceStart(source, Buffer.alloc(0), tagAt));
     return inner ? withId3v2(parsed, inner, readPlainText) : parsed;
   }
+
   // Only these parsers can handle a leading ID3v2 tag.
   if (container !== 'mp3' && container !== 'aac' && container !== 'flac') return parse(source, { container, start });
   if (id3v2 === undefined) return parse(source, { container, start: 0 });

@@ -23,6 +23,7 @@ function silenceOfMp3(source: ByteSource, payload: Range): Silence {
     .map((mark) => frame.indexOf(mark))
     .find((place) => place >= 0 && place <= SIDE_INFO_END_MAX);
   if (at === undefined || frame.byteLength < at + 8) return NONE;
+
   const flags = frame.readUInt32BE(at + 4);
   const fields = [4, 4, 100, 4].filter((_, i) => (flags & (1 << i)) !== 0);
   const encoder = at + 8 + fields.reduce((sum, bytes) => sum + bytes, 0);
@@ -31,6 +32,7 @@ function silenceOfMp3(source: ByteSource, payload: Range): Silence {
     frame.byteLength < encoder + 24
   )
     return NONE;
+
   const both = frame.readUIntBE(encoder + 21, 3);
   return { encoderDelay: both >> 12, encoderPadding: both & 0xfff };
 }
@@ -80,18 +82,21 @@ function silenceOfMp4(source: ByteSource): Silence {
   const media = track && find(source, track, ['mdia', 'mdhd']);
   const movie = moov && find(source, moov, ['mvhd']);
   if (!edits || !media || !movie) return NONE;
+
   // The header has version and flags, creation and modification times, the time scale, and the duration.
   const scaleOf = (header: Range): number => {
     const bytes = source.read(header.start, 24);
     const at = bytes[0] === 1 ? 20 : 12;
     return bytes.byteLength < at + 4 ? 0 : bytes.readUInt32BE(at);
   };
+
   const samplesPerSecond = scaleOf(media);
   const movieScale = scaleOf(movie);
   const samples = timeAt(source, media, { short: 16, long: 24 });
   const edited = timeAt(source, edits, { short: 8, long: 8 });
   const delay = timeAt(source, edits, { short: 12, long: 16 });
   const padding = movieScale > 0 ? samples - delay - Math.round((edited * samplesPerSecond) / movieScale) : 0;
+
   // An edit that skips more than a second isn't encoder delay or padding.
   const isSane = (value: number): boolean => value >= 0 && value < samplesPerSecond;
   return isSane(delay) && delay > 0 ? { encoderDelay: delay, encoderPadding: isSane(padding) ? padding : 0 } : NONE;

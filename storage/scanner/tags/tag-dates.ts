@@ -37,8 +37,10 @@ export function parseDate(text: string): string | undefined {
   const first = YEAR_FIRST.exec(text);
   if (first !== null)
     return dateOf(first[1] as string, Number(first[2] ?? first[4] ?? 0), Number(first[3] ?? first[5] ?? 0));
+
   const last = YEAR_LAST.exec(text);
   if (last === null) return parseWords(text);
+
   const a = Number(last[1]);
   const b = Number(last[3]);
   const year = last[4] as string;
@@ -60,8 +62,10 @@ export function datesOf(tags: NativeTags): Dates {
   let date = tags.parse(DATE, parseDate) ?? '';
   const [, day, month] = /^(\d\d)(\d\d)$/.exec(tags.first(DAY_AND_MONTH)) ?? [];
   if (date.length === 4 && day !== undefined) date = dateOf(date, Number(month), Number(day));
+
   const release = tags.parse(RELEASE_DATE, parseDate) ?? date;
   const original = tags.parse(ORIGINAL_DATE, parseDate) ?? '';
+
   const years = [original, date || release].map(yearOf).filter((each) => each > 0);
   const year = years.length > 0 ? Math.min(...years) : 0;
   return {

@@ -51,6 +51,7 @@ export function useVisibleRows(
     },
     [rowPixels],
   );
+
   useLayoutEffect(look, [look]);
   // Measuring straight after each render would add the browser's layout to the same task.
   useEffect(look);
@@ -62,6 +63,7 @@ export function useVisibleRows(
       removeEventListener('resize', look);
     };
   }, [look]);
+
   return seen.value;
 }
 
@@ -69,18 +71,22 @@ export function useVisibleRows(
 export function LongList<T>({ pages, top, rowPixels, role = 'grid', label, row }: LongListProps<T>) {
   const box = useRef<HTMLDivElement>(null);
   const { first, last } = useVisibleRows(box, rowPixels, { topRow: top });
+
   const version = pages.version.value;
   const total = Math.min(pages.total.value, Math.floor(PIXELS_MAX / rowPixels));
   const end = Math.min(last, total - 1);
   useEffect(() => pages.want(first, Math.max(first, end)), [pages, first, end, version]);
+
   const rows = Array.from({ length: Math.max(0, end - first + 1) }, (_, i) => row(pages.at(first + i), first + i));
   const keys = rows.map(({ key }): unknown => key);
   const slots = useRef<Slot[]>([]);
   slots.current = assignSlots(slots.current, keys);
+
   const touch = ({ currentTarget, target }: Event): void => {
     const index = [...(currentTarget as Element).children].findIndex((child) => child.contains(target as Node));
     if (slots.current[index]) slots.current[index].isTouched = true;
   };
+
   const transform = `translateY(${first * rowPixels}px)`;
   return (
     <div

@@ -41,6 +41,7 @@ export function LongTiles<T>({ items, label, arePeople = false, tile }: LongTile
   const { columns, rowPixels } = size.value;
   const { first, last } = useVisibleRows(box, rowPixels, { marginRows: MARGIN_ROWS });
   useRowKeys(list, true);
+
   useLayoutEffect(() => {
     // The style sheet says how many tiles stand in a row, and how high they are.
     const measure = (): void => {
@@ -51,17 +52,20 @@ export function LongTiles<T>({ items, label, arePeople = false, tile }: LongTile
       const before = size.peek();
       if (now.columns !== before.columns || now.rowPixels !== before.rowPixels) size.value = now;
     };
+
     const observer = new ResizeObserver(measure);
     if (list.current !== null) observer.observe(list.current);
     measure();
     return () => observer.disconnect();
   }, []);
+
   const total = items.isWaiting ? WAITING : items.total.value;
   const rows = Math.ceil(total / columns);
   const firstRow = Math.min(first, Math.max(0, rows - 1));
   const start = firstRow * columns;
   const end = Math.min((last + 1) * columns, total);
   useEffect(() => items.want(start, Math.max(start, end - 1)));
+
   return (
     <div class="long-tiles" ref={box} style={{ height: `${rows * rowPixels}px` }}>
       <ul

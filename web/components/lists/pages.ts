@@ -71,11 +71,13 @@ export class Pages<T> {
       if (source !== sourceChanges.peek()) return await this.#fetch(page);
       // Responses may arrive out of order.
       if (turn < (this.#turns.get(page) ?? 0)) return;
+
       if (source !== this.#source) {
         for (const other of this.#pages.keys()) if (other !== page) this.#asked.delete(other);
         this.#pages.clear();
         this.#source = source;
       }
+
       this.#turns.set(page, turn);
       this.#pages.set(page, items);
       this.total.value = total;

@@ -43,23 +43,29 @@ export function useRowKeys(ref: RefObject<HTMLElement | null>, areTiles = false)
     if (list !== null)
       stopAt(list, [...list.children].find((row) => row.contains(document.activeElement)) ?? firstSeen(list));
   });
+
   useEffect(() => {
     const list = ref.current;
     if (list === null) return;
+
     const rowOf = (target: EventTarget | null): Element | undefined =>
       [...list.children].find((row) => row.contains(target as Node));
+
     const press = (event: KeyboardEvent): void => {
       const step = (areTiles ? tileSteps(columnsOf(list)) : STEPS)[event.key];
       const row = rowOf(event.target);
       if (step === undefined || row === undefined || event.altKey || event.ctrlKey || event.shiftKey) return;
+
       const rows = [...list.children];
       const next = rows[step(rows.indexOf(row), rows.length - 1)];
       if (next === undefined) return;
+
       event.preventDefault();
       event.stopPropagation();
       const control = controlsOf(next)[controlsOf(row).indexOf(event.target as HTMLElement)] ?? controlsOf(next)[0];
       control?.focus();
     };
+
     const enter = ({ target }: FocusEvent): void => stopAt(list, rowOf(target));
     list.addEventListener('keydown', press);
     list.addEventListener('focusin', enter);

@@ -35,17 +35,20 @@ export function usePages<T>(question: string, load: ConstructorParameters<typeof
   const pages = wanted.pages as Pages<T>;
   const shown = useMemo(() => ({ current: pages }), [ownerChanges.value]);
   if (!pages.isWaiting || pages.error.value !== undefined) shown.current = pages;
+
   const change = changes.catalog.value;
   useEffect(() => {
     if (wanted.change !== change) pages.refresh();
     wanted.change = change;
     pages.want(0, 0);
   }, [wanted, change]);
+
   const { total, version } = pages;
   useEffect(() => {
     // One answer after the other, since covers have to come too.
     for (let at = 0; at < Math.min(total.peek(), AHEAD); at += PAGE)
       if (pages.at(at) === undefined) return pages.want(at, at);
   }, [pages, version.value]);
+
   return shown.current;
 }

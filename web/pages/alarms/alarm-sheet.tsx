@@ -48,6 +48,7 @@ function useMusic(q: string): readonly Choice[] {
   const stations = useQuery('GET /api/stations', {}).value.value ?? [];
   const mixes = useQuery('GET /api/mixes', { query: { profile: profile.value } }).value.value?.mixes ?? [];
   const albums = useQuery('GET /api/albums', { query: { limit: 50, ...(q && { q }) } }).value.value?.albums ?? [];
+
   const others = [
     ...inLibraryOrder(playlists).map(({ id, name }): Choice => [`playlist:${id}`, `${words.playlist}: ${name}`]),
     ...stations.map(({ id, name }): Choice => [`station:${id}`, `${words.station}: ${name}`]),
@@ -66,23 +67,28 @@ export function AlarmSheet({ alarm }: { readonly alarm?: AlarmJson }) {
   const musicName = useSignal(alarm?.musicName ?? words.library);
   const choices = useMusic(search.value.trim());
   const { isBusy, attempt, fault } = useAttempt();
+
   const devices = useQuery('GET /api/devices', {}, ['playing', 'members']).value.value;
   const speakers =
     devices?.filter(({ type }) => type === 'speaker').map((one): Choice => [one.id, nameOfDevice(one)]) ?? [];
+
   const { time, timeZone, days, music, volume, fadeSeconds } = draft.value;
   const device = draft.value.device || (speakers[0]?.[0] ?? '');
   const fallback = draft.value.fallback === device ? null : draft.value.fallback;
   const fallbacks: Choice[] = [['', words.nothing], ...speakers.filter(([id]) => id !== device)];
+
   const set = (change: Partial<Draft>): void => void (draft.value = { ...draft.value, ...change });
   const toggle = (day: number) =>
     set({ days: days.includes(day) ? days.filter((one) => one !== day) : [...days, day] });
   const fade = (seconds: number): Choice => [`${seconds}`, seconds > 0 ? `${seconds} s` : words.nothing];
+
   const submit = (event: Event): void => {
     event.preventDefault();
     void attempt(() => saveAlarm({ ...draft.value, device, fallback, isOn: true }).then(closeSheet));
   };
   const remove = (id: string) =>
     api('POST /api/alarms/remove', { body: { profile: profile.value, id } }).then(closeSheet);
+
   return (
     <Sheet title={alarm ? words.alarm : words.add} onClose={closeSheet}>
       <form class="setting-form alarm-form" onSubmit={submit}>

@@ -36,6 +36,7 @@ function Result({ job }: { readonly job: VerifyJson }): VNode {
     unreadable > 0 && words.unreadable(unreadable),
     ...failures,
   ];
+
   return (
     <div role="status">
       {lines.filter(Boolean).map((line, i) => (
@@ -57,6 +58,7 @@ function Controls({
   const show = (job: VerifyJson | null): void => void (latest.value = job);
   const job = latest.value;
   const isRunning = job?.state === 'running';
+
   useEffect(() => {
     // The computer may be restarting, and the next poll tells.
     const poll = (): void => void apiHere('GET /api/verify').then(show, console.warn);
@@ -75,6 +77,7 @@ function Controls({
       </>
     );
   }
+
   const repair = (): void =>
     askToConfirm({
       title: words.repairTitle(damaged),
@@ -82,6 +85,7 @@ function Controls({
       action: words.repair,
       act: () => apiHere('POST /api/verify/repair', { body: { knownOnly: true } }).then(show),
     });
+
   return (
     <>
       {job && <Result job={job} />}
@@ -105,10 +109,12 @@ export function DamagedFiles(): VNode | null {
   const latest = useSignal<VerifyJson | null>(null);
   const { peer, verification } = status.value ?? {};
   if (!peer || !verification) return null;
+
   const { verifiedAtMs, damaged, damagedSongs } = verification;
   const mayRepair = session.value?.machine === true;
   const mayTurnOn = verification.state === 'off' && session.value?.owner === true;
   if (!mayRepair && !mayTurnOn && damaged === 0) return null;
+
   const about = verifiedAtMs === null ? words.notChecked(peer.name) : words.checked(peer.name, date(verifiedAtMs));
   const accept = (id: string, title: string): void =>
     askToConfirm({
@@ -117,6 +123,7 @@ export function DamagedFiles(): VNode | null {
       action: words.accept,
       act: async () => (latest.value = await apiHere('POST /api/verify/accept', { body: { songs: [id] } })),
     });
+
   return (
     <CollapsedSection id="damaged" title={words.title} about={about} isExpanded={damaged > 0}>
       {damaged > 0 && (

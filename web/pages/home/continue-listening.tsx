@@ -59,6 +59,7 @@ const resumeLabel = (song: SongJson, seconds: number): string =>
 function stoppedHere(): Stopped | undefined {
   const song = current.value;
   if (song === undefined) return undefined;
+
   const { entries, index } = queue.value;
   const source = isFromSource(entries[index], queue.value.source) ? queue.value.source : undefined;
   const then = entries.slice(index + 1, index + 1 + FOLLOWING).map((entry) => entry.song);
@@ -66,6 +67,7 @@ function stoppedHere(): Stopped | undefined {
     seek(0);
     if (!isPlaying.value) toggle();
   };
+
   if (isPlaying.value && !playsHere.value) {
     const goOn = (): void => transferPlayback([device]);
     return {
@@ -78,6 +80,7 @@ function stoppedHere(): Stopped | undefined {
       restart,
     };
   }
+
   // The button tells the seconds while the music stands still.
   if (isPlaying.value) return { song, source, then, told: words.playing, button: common.pause, goOn: toggle, restart };
   return { song, source, then, told: words.stopped, button: resumeLabel(song, position.value), goOn: toggle, restart };
@@ -128,19 +131,23 @@ function TimeLeft({ albumId }: { readonly albumId: string }) {
 export function ContinueListening({ recent }: { readonly recent: readonly RecentSourceJson[] }) {
   const elsewhere = useComputed(latestElsewhere).value;
   const context = useSignal<Context>({ then: [] });
+
   /** Music that begins later must not push the page down under the finger that began it. */
   const isShown = useRef(current.peek() !== undefined);
   // A page with nothing to play switches to the listener's queue on another device, which is then no longer `elsewhere`.
   const isFromElsewhere = shown.value.id !== device && isMine(shown.value);
   if (elsewhere !== undefined || isFromElsewhere) isShown.current = true;
+
   useEffect(() => {
     if (elsewhere) contextOf(elsewhere).then((found) => (context.value = found), console.warn);
   }, [elsewhere?.savedAtMs, elsewhere?.index]);
+
   const there = elsewhere && stoppedElsewhere(elsewhere, context.value);
   const here = isShown.current ? stoppedHere() : undefined;
   // A playing queue takes priority over a paused one.
   const stopped = elsewhere?.playing && !isPlaying.value ? there : (here ?? there);
   if (stopped === undefined) return null;
+
   const { song, source, told, button, goOn, restart } = stopped;
   // The queue has the name from when it was started, which may have changed since.
   const known = recent.find((one) => one.href === source?.href.split('?')[0]);
@@ -152,6 +159,7 @@ export function ContinueListening({ recent }: { readonly recent: readonly Recent
   const isBook = isAudiobook(song);
   const { name, href } =
     song.isStation || isBook ? album : known ? { ...known, name: nameOfSource(known) } : isChosen ? source : album;
+
   return (
     <section class="go-on">
       <a href={href} aria-label={name} tabIndex={-1}>

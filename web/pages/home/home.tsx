@@ -100,16 +100,19 @@ export function Home() {
   const recent = history.value;
   const played = recent ? withAlbums(recent).slice(0, ALBUMS) : [];
   const playedAlbums = (recent ?? history.error) && played.flatMap(({ album }) => album ?? []);
+
   const newest = useShelf({ order: 'newest', limit: 2 * ALBUMS }, playedAlbums);
   const random = useShelf(
     { order: 'random', seed: seedOfDay(), limit: (notSuggested.value.size > 0 ? 12 : 3) * ALBUMS },
     newest && playedAlbums?.concat(newest),
     notSuggested.value,
   );
+
   const openedAt = useRef(performance.now());
   /** Music that begins later must not push the page down under a finger, so it shows further below. */
   const soundsOnTop = useRef(false);
   if (othersListening.value.length > 0 && performance.now() - openedAt.current < OPENING_MS) soundsOnTop.current = true;
+
   if (!isFromDownloads.value && (status.value === undefined || status.value.catalog.indexingPercent != null))
     return null;
   if (isFirstRun.value && !isFromDownloads.value)
@@ -118,6 +121,7 @@ export function Home() {
         <Welcome />
       </ErrorBoundary>
     );
+
   return (
     <>
       <ErrorBoundary>{session.value?.machine && <RestoreCard />}</ErrorBoundary>

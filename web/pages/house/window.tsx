@@ -24,6 +24,7 @@ function Rate({ id, wires }: { readonly id: string; readonly wires: readonly Wir
   const [first] = goes;
   const [source] = comes;
   if (first === undefined && source === undefined) return null;
+
   const isSending = sum(goes) >= sum(comes);
   const others = new Set(goes.map(({ to }) => to));
   const where = isSending
@@ -31,6 +32,7 @@ function Rate({ id, wires }: { readonly id: string; readonly wires: readonly Wir
       ? words.toMany(others.size)
       : words.toOne(nameOf(first?.to ?? '') ?? '')
     : (source?.isCopy ? words.copiesFrom : words.fromOne)(nameOf(source?.from ?? '') ?? '');
+
   return (
     <span class="window-rate number">
       <b>{transferRate(isSending ? sum(goes) : sum(comes))}</b>
@@ -83,6 +85,7 @@ export function RoomWindow({ room, wires, share, isSmall, showsVersion }: Window
   const isHere = isThisComputer(room);
   const state = stateOf(room) || (isSmall && light === 'idle' && !isHere ? words.quiet : '');
   const notes = [isHere && thisComputer.title, state, version].filter(Boolean);
+
   return (
     <a class={`window ${light}`} href={pageOf(room.id)}>
       <span class="window-sign">

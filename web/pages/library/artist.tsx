@@ -160,8 +160,10 @@ export function Artist() {
       <NotFound error={error} title={words.gone} text={words.goneMore} href="/artists" others={words.allArtists} />
     );
   if (page === undefined) return <Waiting />;
+
   const { artist, albums, appearsOn } = page;
   const source = { name: artist.name, href: `/artists/${id}` };
+
   // An author's page lists only the books, whose own pages play them.
   const all = tracks?.songs ?? [];
   const isAuthor = isBook(all) && all.every(({ albumId }) => albumId) && onlyBooks(albums).length === albums.length;
@@ -177,6 +179,7 @@ export function Artist() {
   const listed = isAuthor ? albums : albums.toReversed().sort((a, b) => b.year - a.year);
   const singles = listed.filter((album) => isSingleOrEp(album) && onlyBooks([album]).length === 0);
   const longer = listed.filter((album) => !singles.includes(album));
+
   return (
     <>
       <section class="artist-head" style={{ '--light': coverColor(coverOf(artist), artist.name) }}>

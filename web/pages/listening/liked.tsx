@@ -25,10 +25,13 @@ const source = { name: common.likedPage, href: '/liked' };
 export function Liked() {
   const { value, error } = useLikedSongs();
   const waiting = useWishlist({ limit: 1 }).value?.likes ?? 0;
+
   const [filter, setFilter] = useState('');
   const [sort, setSort] = useRememberedChoice('order', ['added', ...(Object.keys(playlists.sorts) as PlaylistSort[])]);
   const shown = useMemo(() => viewOfLiked(value?.songs ?? [], filter, sort), [value, filter, sort]);
+
   if (value === undefined) return error === undefined ? <Waiting /> : <LoadError error={error} />;
+
   const { songs, missing } = value;
   const durationMs = songs.reduce((sum, song) => sum + song.durationMs, 0);
   return (

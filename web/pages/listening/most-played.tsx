@@ -76,18 +76,22 @@ const Lists = ({ top: { songs, artists, albums }, period }: { readonly top: TopJ
 /** `since` and `latest` are the times of the person's first and last play. The page opens on the month of the last. */
 export function MostPlayed({ since, latest }: { readonly since: number; readonly latest: number }) {
   const { query, route } = useLocation();
+
   const sinceThen = (length: number, periodOf: (ago: number) => Period): readonly Period[] =>
     Array.from({ length }, (_, ago) => periodOf(ago)).filter(({ to }, ago) => ago === 0 || to > since);
   const allTime = { name: words.allTime, from: 0, to: yearsAgo(0).to };
   const months = sinceThen(MONTHS_MAX, monthsAgo);
   const years = [allTime, ...sinceThen(YEARS_MAX, yearsAgo)];
+
   const initial = months.find(({ from }) => from <= latest) ?? allTime;
   const period = [...months, ...years].find(({ name }) => name === query['period']) ?? initial;
+
   const { value: top, error } = useQuery(
     'GET /api/history/top',
     { query: { profile: profile.value, from: period.from, to: period.to, limit: TOP } },
     ['catalog', 'ownPlays'],
   ).value;
+
   return (
     <>
       <div class="line wrap">

@@ -81,6 +81,7 @@ export class LogEvents {
       const known = this.#events;
       const [latest] = known;
       const unsettled = latest && placeAt(Math.min(this.#settled, latest.lamport));
+
       const news: EventJson[] = [];
       let end: string | null = null;
       for (let answers = 0; answers < ANSWERS_MAX; answers += 1) {
@@ -90,10 +91,12 @@ export class LogEvents {
         if (answers === 0) this.#settled = answer.settled;
         if (end === null || unsettled === undefined || end < unsettled) break;
       }
+
       const begins = end ?? '';
       const isJoined = latest !== undefined && begins <= placeOf(latest);
       const older = isJoined ? known.filter((event) => placeOf(event) < begins) : [];
       const left = older.filter((event) => !news.some((one) => isSameThing(one, event)));
+
       const places = new Set([...news, ...left].map(placeOf));
       for (const event of known) if (!places.has(placeOf(event))) this.#former.set(event.key, event);
       if (left.length === 0) this.#end = end;

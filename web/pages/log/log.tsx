@@ -57,6 +57,7 @@ function useEvents({ kind, person, computer }: Chosen): LogEvents {
   const question = urlOf('GET /api/log', { query: filter });
   const network = status.value?.network.id;
   const events = useMemo(() => keptFor(question, filter, network), [question, network]);
+
   const refresh = useMemo(() => oneAtATime(() => events.refresh()), [events]);
   const current = useSignal(refresh);
   current.value = refresh;
@@ -64,6 +65,7 @@ function useEvents({ kind, person, computer }: Chosen): LogEvents {
     void [changes.userData.value, changes.members.value, reconnections.value];
     current.value();
   });
+
   return events;
 }
 
@@ -73,6 +75,7 @@ function useStillRows(events: LogEvents, rowPixels: number) {
   const box = useRef<HTMLDivElement>(null);
   const read = useRef<{ readonly events: LogEvents; readonly place: string; readonly row: number }>(undefined);
   const version = events.version.value;
+
   useLayoutEffect(() => {
     if (read.current?.events !== events) return;
     const { place, row } = read.current;
@@ -80,10 +83,12 @@ function useStillRows(events: LogEvents, rowPixels: number) {
     const isRead = scrollY > 0 || box.current?.matches(':hover, :focus-within');
     if (now >= 0 && isRead) scrollBy({ top: (now - row) * rowPixels, behavior: 'instant' });
   }, [events, version]);
+
   useLayoutEffect(() => {
     const entry = events.at(top.value);
     read.current = entry && { events, place: entry.place, row: top.value };
   }, [events, version, top.value]);
+
   return { top, box };
 }
 
@@ -135,11 +140,13 @@ export function Log() {
   const { path, query, route } = useLocation();
   const chosen = query as Chosen;
   const choose = (change: Chosen): void => route(withQuery(path, { ...chosen, ...change }), true);
+
   const events = useEvents(chosen);
   const rowPixels = isNarrow.value ? PHONE_ROW_PIXELS : ROW_PIXELS;
   const { top, box } = useStillRows(events, rowPixels);
   const isEmpty = events.total.value === 0;
   const isNarrowed = [chosen.kind, chosen.person, chosen.computer].some((choice) => choice !== undefined);
+
   return (
     <>
       <a class="link" href="/house">

@@ -52,9 +52,11 @@ function GuestView() {
     addEventListener('hashchange', () => location.reload());
     return pollWhileVisible(() => isLetIn.peek() && look(), LOOK_MS);
   }, []);
+
   const wasIn = useRef(false);
   wasIn.current ||= isLetIn.value === true;
   const link = location.hash.slice(1);
+
   if (isLetIn.value === undefined) return null;
   if (isLetIn.value && !hasEnded.value) return <PartyPage />;
   if (link !== '' && !wasIn.current) return <NamePrompt onEnter={(name) => enter(name, link)} />;

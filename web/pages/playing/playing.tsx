@@ -152,12 +152,14 @@ function Origin(): ComponentChildren {
 export function Playing() {
   const firstView = useLocation().query['view'] === 'queue' ? 'queue' : 'cover';
   const [chosen, setView] = useState<View>(firstView);
+
   const song = current.value;
   const chapters = useChapters(song);
   const mayHaveLyrics = !song?.isStation && !isBook.value;
   const lyricsLabel = chapters ? words.chapters : mayHaveLyrics ? words.lyrics : undefined;
   // The layout stays as it is while the next song's lyrics load, so that the cover doesn't jump back and forth.
   const [hasLyrics, setHasLyrics] = useState(false);
+
   if (song === undefined) {
     return (
       <section>
@@ -168,15 +170,18 @@ export function Playing() {
       </section>
     );
   }
+
   const view = !lyricsLabel && chosen === 'lyrics' ? 'cover' : chosen;
   const areLyricsOpen = view === 'lyrics' || (view === 'cover' && !isPhone.value);
   const light = coverColor(song.cover, song.album || song.title);
   const isCentred = !lyricsLabel || !(chapters || hasLyrics);
+
   function close(): void {
     // Going back would otherwise close only the lyrics.
     setView(firstView);
     goBack();
   }
+
   return (
     <div class={isCentred ? 'playing-page centred' : 'playing-page'} data-view={view} style={{ '--light': light }}>
       {view !== 'cover' && view !== firstView && <CloseOnBack close={() => setView(firstView)} />}

@@ -47,9 +47,11 @@ export function SongLyrics({ song, isOpen, onLoad }: SongLyricsProps): VNode {
   wasSeen.current ||= isOpen && isVisible.value;
   const mayLookUp = wasSeen.current && status.value?.lookup === true;
   const fetched = useQuery('GET /api/songs/:id/lyrics', lyricsRequest(song.id, { mayLookUp }), []).value;
+
   const [requested, setRequested] = useState<QueryResult<LyricsJson>>();
   const [isRejected, setRejected] = useState(false);
   const { value: lyrics, error } = requested ?? fetched;
+
   // A cached response may hold lyrics that someone has rejected since.
   const hasLyrics = !!lyrics && !isRejected && !(lyrics.source && isNotFound(error));
   useLayoutEffect(() => {

@@ -63,6 +63,7 @@ function OnePlaylist({ id }: { readonly id: string }) {
   const error = playlist.error.value;
   if (error !== undefined && (about === undefined || isNotFound(error))) return <NoPlaylist error={error} />;
   if (about === undefined) return <Waiting />;
+
   return (
     <>
       <Head about={about} onView={(view) => playlist.show(view)} />
@@ -83,6 +84,7 @@ function OnePlaylist({ id }: { readonly id: string }) {
 
 function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onView: (view: View) => void }) {
   usePageTint(about.cover ?? about.covers?.[0]);
+
   const { id, name, owner, rules, songs, durationMs, comment, visibility = 'collaborative' } = about;
   const { inLibrary = songs, view } = about;
   const count = inLibrary < songs ? words.inLibrary(number(inLibrary), common.songs(songs)) : common.songs(songs);
@@ -90,14 +92,17 @@ function Head({ about, onView }: { readonly about: ViewedPlaylist; readonly onVi
   const isSmart = rules !== undefined;
   const access =
     canEdit(about) && !((isSmart || about.isFollowing) && visibility === 'collaborative') && words.access[visibility];
+
   const editDetails = (): void => openSheet(detailsSheet(about));
   const addDescription = (): void => openSheet(detailsSheet(about, 'description'));
+
   const picture =
     about.cover === undefined ? (
       <ArchedWindow covers={about.covers ?? []} name={name} />
     ) : (
       <Cover id={about.cover} name={name} pixels={800} />
     );
+
   return (
     <section class="playlist-head">
       {canEdit(about) ? (

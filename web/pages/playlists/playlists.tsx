@@ -95,6 +95,7 @@ function YourLibrary({ all, filter }: { readonly all: readonly PlaylistJson[]; r
   const isListed = (href: string): boolean => !isDownloadedOnly || downloadStateOf(href) !== undefined;
   const listed = all.filter(({ id }) => isListed(`/playlists/${id}`));
   const { pinned, folders, loose, hidden } = arranged(listed, filter);
+
   const liked = { href: '/liked', name: common.likedPage, detail: home.kinds.playlist, icon: 'heart' } as const;
   const hasLiked =
     !isGuest.value && isListed(liked.href) && (filter.trim() === '' || containsWords(liked.name, filter));
@@ -105,9 +106,11 @@ function YourLibrary({ all, filter }: { readonly all: readonly PlaylistJson[]; r
         </li>,
       ]
     : [];
+
   const isEmpty = [builtIn, pinned, folders, loose, hidden].every(({ length }) => length === 0);
   if (isEmpty && filter !== '') return <NoMatches text={filter} />;
   if (isEmpty && isDownloadedOnly) return <NoDownloads />;
+
   return (
     <section>
       <h2 class="unseen">{words.yoursAndShared}</h2>

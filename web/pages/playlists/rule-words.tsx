@@ -24,6 +24,7 @@ function clauseOf(rule: Rule, who: Who): string {
     const joint = jointOf(rule);
     return inner.length === 1 ? (inner[0] as string) : smartRules.together[joint](lists[joint].format(inner));
   }
+
   const { fields, operators, units, days } = smartRules;
   const unit = rule.op === 'inTheLast' || rule.op === 'notInTheLast' ? days : units[rule.field];
   const value = [valuesOf(rule).join(smartRules.and), unit].filter(Boolean).join(' ');
@@ -36,12 +37,14 @@ const capital = (text: string): string => text.charAt(0).toLocaleUpperCase(langu
 /** Description of a smart playlist, in a sentence or two. */
 export function inWords(rules: Rules, who: Who): VNode {
   const clauses = lists[jointOf(rules)].format(rulesIn(rules).map((rule) => clauseOf(rule, who)));
+
   const name = orderName(rules.order);
   const order = name === undefined ? '' : smartRules.orders[name];
   const { limit } = rules;
   const most = limit == null ? undefined : 'songs' in limit ? number(limit.songs) : `${limit.percent} %`;
   const all = order === '' ? '' : `${capital(order)}.`;
   const rest = most === undefined ? all : smartRules.atMost(most, order).replace(', .', '.');
+
   const parts = `${smartRules.songs} ${clauses}. ${rest}`.split(STRONG);
   return <>{parts.map((part, i) => (i % 2 === 1 ? <b key={i}>{part}</b> : part))}</>;
 }

@@ -47,6 +47,7 @@ export function SmartEditor({ id }: { readonly id?: string }) {
   const input: Input<'GET /api/playlists/:id'> | null =
     id === undefined ? null : { params: { id }, query: { limit: 1 } };
   const { value: known, error } = useQuery('GET /api/playlists/:id', input, ['playlists']).value;
+
   if (id === undefined) return <Editor />;
   if (known?.rules !== undefined) return <Editor known={known} />;
   if (known === undefined && error === undefined) return <Waiting />;
@@ -60,6 +61,7 @@ function Editor({ known }: { readonly known?: PlaylistPageJson }) {
   const owner = known?.owner ?? profile.value;
   const draft = rules.value;
   const found = usePreview(draft, owner);
+
   const change = (part: Partial<Rules>): void => void (rules.value = { ...rules.value, ...part });
   const regroup = (group: Group): void => {
     const { order, limit } = rules.value;
@@ -77,12 +79,14 @@ function Editor({ known }: { readonly known?: PlaylistPageJson }) {
     // The way back leads past the editor.
     if (known === undefined)
       return route(`/playlists/${await createPlaylist({ name: name.value, rules: draft })}`, true);
+
     const write = (wanted: object): Promise<unknown> =>
       api('POST /api/playlists/:id/rules', { params: { id: known.id }, body: { rules: wanted } });
     await write(draft);
     navigate(home);
     showToast(words.saved(name.value), () => write(known.rules ?? FIRST));
   };
+
   const sentence = whole(draft);
   return (
     <form
@@ -205,6 +209,7 @@ const TRIED = 1_000;
 function Found({ preview, rules, name, href, owner }: FoundProps) {
   if (preview === undefined) return <div class="preview" aria-busy="true" />;
   const songs = preview.songs.filter((song) => song !== null);
+
   const play = (at: number): Promise<void> => {
     // The last preview stays on screen while the rules are incomplete. The server then rejects this request.
     const coming = api('POST /api/playlists/preview', {
@@ -213,6 +218,7 @@ function Found({ preview, rules, name, href, owner }: FoundProps) {
     const source = { name, href };
     return playWhenLoaded(coming.then((all) => ({ songs: all.songs.filter((song) => song !== null), at, source })));
   };
+
   return (
     <div class="preview">
       <p class="preview-count">
@@ -252,10 +258,12 @@ function usePreview(rules: Rules, owner: string) {
   const latest = useRef(rules);
   const asking = useRef(false);
   latest.current = rules;
+
   const ask = async (): Promise<void> => {
     const asked = latest.current;
     const wanted = whole(asked);
     if (asking.current || wanted === undefined) return;
+
     asking.current = true;
     try {
       const preview = await api('POST /api/playlists/preview', {
@@ -268,11 +276,14 @@ function usePreview(rules: Rules, owner: string) {
     } finally {
       asking.current = false;
     }
+
     if (latest.current !== asked) await ask();
   };
+
   useEffect(() => {
     const timer = setTimeout(() => void ask(), PAUSE_MS);
     return () => clearTimeout(timer);
   }, [rules]);
+
   return found;
 }

@@ -23,6 +23,7 @@ function readCache(path: string): Map<string, Uint8Array> {
     const { uid, mode } = fstatSync(file);
     // Anyone who can write the file could run code as this user.
     if (process.geteuid && (uid !== process.geteuid() || mode & WRITABLE_BY_OTHERS)) return new Map();
+
     const bytes = readFileSync(file);
     const body = bytes.subarray(CHECKSUM_BYTES);
     return bytes.readUInt32BE() === checksumOf(body) ? (deserialize(body) as Map<string, Uint8Array>) : new Map();
@@ -48,10 +49,12 @@ export class CodeCache {
   load(file: string): unknown {
     const loaded = this.#modules.get(file);
     if (loaded) return loaded.exports;
+
     const run = this.#compile(file).runInThisContext() as (...parameters: unknown[]) => void;
     const requirePackage = createRequire(file);
     const require = (id: string): unknown =>
       id.startsWith('./') ? this.load(join(dirname(file), id)) : requirePackage(id);
+
     const module = { exports: {} };
     this.#modules.set(file, module);
     try {
@@ -78,9 +81,11 @@ export class CodeCache {
     this.#saved.clear();
     const [main] = this.#scripts.values();
     if (main?.cachedDataRejected === false) return;
+
     const body = serialize(new Map([...this.#scripts].map(([key, script]) => [key, script.createCachedData()])));
     const bytes = Buffer.concat([Buffer.alloc(CHECKSUM_BYTES), body]);
     bytes.writeUInt32BE(checksumOf(body));
+
     try {
       rmSync(this.#path, { force: true });
       const { bavail, bsize } = statfsSync(dirname(this.#path));

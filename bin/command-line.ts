@@ -34,17 +34,21 @@ export function createCommandLine(): Command {
 
   declareGettingStarted(program);
   declareService(program);
+
   declareBrowseAndPlay(program);
   declareStations(program);
   declareDevices(program);
   declareAlarms(program);
   declareScrobbling(program);
+
   declarePlaylists(program);
   declareYourLibrary(program);
   declareBackupDisks(program);
   declareCopiesAndRecovery(program);
+
   declareHouse(program);
   declarePeople(program);
+
   declareTroubleshooting(program);
   declareHelp(program);
   program
@@ -52,6 +56,7 @@ export function createCommandLine(): Command {
     .description('Show the version number')
     .addHelpText('after', examples('version'))
     .action(() => void process.stdout.write(`${version}\n`));
+
   program.addHelpText('beforeAll', ({ error, command }) => {
     // Commander answers `playlist help sing` with the whole help. Parsing the unknown word alone gives one line instead.
     const [first, word] = command.args;

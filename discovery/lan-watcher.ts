@@ -138,6 +138,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
     const hasSlept = this.#hasSleptBy(wall);
     this.#polledAt = wall;
     this.#listedAt = wall;
+
     const subnets = this.#system.subnets();
     if (hasSlept || signatureOf(subnets) !== signatureOf(this.#subnets)) {
       const hasStayed = (lan: Lan): boolean => !hasSlept && subnets.some((subnet) => isSameSubnet(subnet, lan));
@@ -146,6 +147,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
       this.#subnets = subnets;
       this.#move += 1;
     }
+
     const isDue = Math.abs(this.#polledAt - this.#identifiedAt) >= (this.#system.tablesEveryMs ?? 0);
     if (isDue || this.#identifiedMove !== this.#move) void this.#identifySoon();
   }
@@ -160,10 +162,12 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
     const tables = await this.#resolveRouters(subnets);
     const upnpIds = await this.#askHiddenRouters(subnets, tables);
     if (move !== this.#move) return this.#identify();
+
     const before = this.#lans;
     this.#lans = subnets.map((subnet, i) => this.#lanOf(subnet, tables, upnpIds[i] ?? []));
     this.#continuing = this.#lans;
     this.#identifiedAt = this.#system.wall();
+
     const hasChanged =
       move !== this.#identifiedMove || this.#lans.map(identityOf).join() !== before.map(identityOf).join();
     this.#identifiedMove = move;
@@ -174,6 +178,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
     const { gateways, isArpReliable = false } = tables;
     if (kindOfInterface({ name: subnet.interface }) !== 'lan')
       return { ...subnet, router: null, hasRouter: false, isArpReliable, upnpIds };
+
     // If the router can't be identified, a new lease may be the only sign of a move.
     const last = this.#continuing.find(
       (lan) => isSameSubnet(lan, subnet) && (isArpReliable || lan.lease === subnet.lease),
@@ -216,6 +221,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
         return router && router.mac === undefined ? [{ name: subnet.interface, address: router.address }] : [];
       });
       for (const { address } of missing) this.#system.probe(address);
+
       const waitMs = PROBE_WAITS_MS[attempt];
       if (waitMs === undefined || missing.every(({ name }) => this.#silent.has(name))) {
         this.#silent = new Set(missing.map(({ name }) => name));

@@ -26,6 +26,7 @@ export function probeRouter(address: string): void {
  *  @param from this computer's address on the router's LAN. */
 export async function askUpnpIds(address: string, { from }: { readonly from: string }): Promise<readonly string[]> {
   if (!mayProbe()) return [];
+
   const search = [
     'M-SEARCH * HTTP/1.1',
     `HOST: ${address}:${SSDP_PORT}`,
@@ -34,6 +35,7 @@ export async function askUpnpIds(address: string, { from }: { readonly from: str
     'ST: urn:schemas-upnp-org:device:InternetGatewayDevice:1',
     '\r\n',
   ].join('\r\n');
+
   const ids = new Set<string>();
   const socket = createSocket('udp4');
   socket.on('error', () => undefined);
@@ -41,6 +43,7 @@ export async function askUpnpIds(address: string, { from }: { readonly from: str
     const id = DEVICE_ID.exec(bytes.toString('latin1'))?.[1];
     if (id && sender.address === address && ids.size < IDS_MAX) ids.add(id.toLowerCase());
   });
+
   const isBound = await new Promise((resolve) => {
     socket.once('error', () => resolve(false)).bind(0, from, () => resolve(true));
   });
@@ -48,6 +51,7 @@ export async function askUpnpIds(address: string, { from }: { readonly from: str
     socket.send(search, SSDP_PORT, address);
     await sleep(SEARCH_EVERY_MS);
   }
+
   socket.close();
   return [...ids].sort();
 }

@@ -52,11 +52,13 @@ function subnetOf(name: string, kind: InterfaceKind, entries: readonly NetworkIn
   const ipv4 = usable.filter(({ family }) => family === 'IPv4');
   const primary = ipv4.find(({ address }) => !isLinkLocal(address)) ?? ipv4[0] ?? usable[0];
   if (primary === undefined) return [];
+
   // Subnets are listed every second, and most of these lists are only compared with the previous one.
   let prefixes: BlockList | undefined;
   // Every datagram is checked, and a BlockList allocates a native object each time, so IPv4 is compared as numbers.
   const contains = (host: string): boolean =>
     isIPv4(host) ? ipv4.some((entry) => isOnLink(entry, host)) : (prefixes ??= prefixesOf(usable)).check(host, 'ipv6');
+
   const { address, mac } = primary;
   const addresses = entries.map((entry) => entry.address);
   return [{ interface: name, kind, cidr: cidrOf(primary), addresses, address, lease: `${address} ${mac}`, contains }];

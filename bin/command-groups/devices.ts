@@ -17,12 +17,14 @@ export function declareDevices(program: Command): void {
     .command('devices')
     .description('List, rename and hide playback devices')
     .addHelpText('after', examples('devices', `devices name "Anna's phone" Kitchen`));
+
   devices
     .command('list', { isDefault: true })
     .description('List online devices and what they are playing')
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('devices --json'))
     .action(async (options) => (await devicesFile()).listDevices(all(options)));
+
   devices
     .command('name')
     .description('Rename a device')
@@ -30,6 +32,7 @@ export function declareDevices(program: Command): void {
     .argument('<name...>', 'New name')
     .addHelpText('after', examples('devices name 3fa8 Kitchen radio'))
     .action(async (device, name, options) => (await devicesFile()).nameDevice(device, name, all(options)));
+
   const hiding = [
     ['hide', 'Hide a UPnP or Cast speaker from everyone'],
     ['unhide', 'Show a hidden speaker again'],
@@ -43,12 +46,14 @@ export function declareDevices(program: Command): void {
       .addHelpText('after', examples(`devices ${name} Bedroom TV`))
       .action(async (device, options) => (await speakersFile())[name](device, all(options)));
   }
+
   devices
     .command('hidden')
     .description('List the hidden speakers that are online')
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('devices hidden'))
     .action(async (options) => (await speakersFile()).listHidden(all(options)));
+
   devices
     .command('discovery')
     .description('Show or set whether your computers look for UPnP/DLNA and Google Cast speakers')
@@ -61,6 +66,7 @@ export function declareDevices(program: Command): void {
     .command('control')
     .description('Control playback on a device')
     .addHelpText('after', examples('control pause --on kitchen', 'control volume 40 --on kitchen'));
+
   const simple = [
     ['pause', 'Pause playback', 'pause'],
     ['play', 'Resume playback', 'resume'],
@@ -81,6 +87,7 @@ export function declareDevices(program: Command): void {
       .addHelpText('after', examples(`${act} --on kitchen`))
       .action(async (options) => (await controlFile())[act](all(options)));
   }
+
   const seek = control
     .command('seek')
     .description('Jump to a position in the current song')
@@ -88,6 +95,7 @@ export function declareDevices(program: Command): void {
     .option('--on <device...>', ON)
     .addHelpText('after', examples('control seek 1:30 --on kitchen'));
   actionWithDevice(seek, async (words, options) => (await controlFile()).seek(words.join(' '), all(options)));
+
   const volume = control
     .command('volume')
     .description('Set the volume')
@@ -95,6 +103,7 @@ export function declareDevices(program: Command): void {
     .option('--on <device...>', ON)
     .addHelpText('after', examples('control volume 40 --on kitchen'));
   actionWithDevice(volume, async (words, options) => (await controlFile()).volume(words.join(' '), all(options)));
+
   const sleep = control
     .command('sleep')
     .description('Set or turn off the sleep timer')

@@ -15,12 +15,14 @@ export function declareHouse(program: Command): void {
     .alias('network')
     .description('Manage who can join your house, and which networks it trusts')
     .addHelpText('after', examples('house show'));
+
   house
     .command('show', { isDefault: true })
     .description('Show the house, its join code and any other houses with the same name')
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('house show'))
     .action(async (options) => (await import('../commands/network.ts')).show(all(options)));
+
   house
     .command('close')
     .description('Make the house private, so that computers need a code to join')
@@ -33,6 +35,7 @@ export function declareHouse(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('house close'))
     .action(async (options) => (await import('../commands/network.ts')).close(all(options)));
+
   house
     .command('open')
     .description('Open the house to everyone on the local network')
@@ -41,6 +44,7 @@ export function declareHouse(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('house open'))
     .action(async (options) => (await import('../commands/network.ts')).open(all(options)));
+
   house
     .command('trust')
     .description('Trust the local network that this computer is on, so that other devices on it can use your library')
@@ -49,6 +53,7 @@ export function declareHouse(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('house trust', 'house trust --interface eth1'))
     .action(async (options) => (await import('../commands/trust.ts')).trust(all(options)));
+
   house
     .command('untrust')
     .description('Stop trusting the local network that this computer is on')
@@ -56,6 +61,7 @@ export function declareHouse(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('house untrust'))
     .action(async (options) => (await import('../commands/trust.ts')).untrust(all(options)));
+
   house
     .command('back')
     .description('Switch back to the previous house')
@@ -64,6 +70,7 @@ export function declareHouse(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('house back'))
     .action(async (options) => (await import('../commands/network.ts')).back(all(options)));
+
   house
     .command('set')
     .description('Change a setting for all computers')
@@ -72,6 +79,7 @@ export function declareHouse(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('house set copies 3', 'house set lookup on'))
     .action(async (what, value, options) => (await import('../commands/network.ts')).set(what, value, all(options)));
+
   house
     .command('join')
     .description('Move this computer and its music to another house')

@@ -16,6 +16,7 @@ export function declarePeople(program: Command): void {
     .command('user')
     .description('Invite and manage the people of a private house')
     .addHelpText('after', examples('user invite Ben --as Anna', 'user app-password Anna Phone'));
+
   /** A command that a person may give. */
   const change = (name: string): Command =>
     user
@@ -23,12 +24,14 @@ export function declarePeople(program: Command): void {
       .option('--as <name>', AS)
       .option('--password-stdin', FROM_STDIN)
       .option('--json', 'Output as JSON');
+
   user
     .command('list', { isDefault: true })
     .description('List people and their music apps')
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('user list'))
     .action(async (options) => (await commands()).list(all(options)));
+
   change('invite')
     .description('Print a link with which a person chooses their own password')
     .argument('<name>', 'Their name')
@@ -39,17 +42,20 @@ export function declarePeople(program: Command): void {
     .addHelpText('after', '\nThe link works once, for 7 days. It replaces any earlier link for that person.')
     .addHelpText('after', examples('user invite Ben --as Anna', 'user invite Gil --guest --days 3 --as Anna'))
     .action(async (name, options) => (await invitations()).invite(name, all(options)));
+
   user
     .command('invitations')
     .description('List the pending invitations')
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('user invitations'))
     .action(async (options) => (await invitations()).list(all(options)));
+
   change('uninvite')
     .description('Revoke an invitation')
     .argument('<name>', 'Name of the invited person')
     .addHelpText('after', examples('user uninvite Ben --as Anna'))
     .action(async (name, options) => (await invitations()).revoke(name, all(options)));
+
   change('add')
     .description('Add a person with a password that you choose')
     .argument('<name>', 'Their name')
@@ -58,6 +64,7 @@ export function declarePeople(program: Command): void {
     .option('--days <n>', 'Number of days for which a guest can listen')
     .addHelpText('after', examples('user add Anna --owner', 'user add Gil --guest --days 3 --as Anna'))
     .action(async (name, options) => (await commands()).add(name, all(options)));
+
   change('password')
     .description('Change a password and log the person out; their music apps keep working')
     .argument('<name>', 'Their name')
@@ -68,29 +75,34 @@ export function declarePeople(program: Command): void {
     )
     .addHelpText('after', examples('user password Ben', 'user password Ben --as Ben'))
     .action(async (name, options) => (await commands()).password(name, all(options)));
+
   change('rename')
     .description('Rename a person, keeping their data and passwords')
     .argument('<old>', 'Current name')
     .argument('<new>', 'New name')
     .addHelpText('after', examples('user rename Ana Anna', 'user rename Ben Benjamin --as Ben'))
     .action(async (from, to, options) => (await commands()).rename(from, to, all(options)));
+
   change('explicit')
     .description('Turn explicit songs off for a person or guest, who cannot undo it')
     .argument('<name>', 'Their name')
     .addArgument(new Argument('<setting>', 'New setting; on leaves the choice to them').choices(['on', 'off']))
     .addHelpText('after', examples('user explicit Ben off --as Anna'))
     .action(async (name, wanted, options) => (await commands()).explicit(name, wanted, all(options)));
+
   change('remove')
     .description("Remove a person's account but keep their data, or remove an unused name from an open house")
     .argument('<name>', 'Their name')
     .addHelpText('after', examples('user remove Ben --as Anna'))
     .action(async (name, options) => (await commands()).remove(name, all(options)));
+
   change('app-password')
     .description('Create a password for a music app')
     .argument('<name>', 'Their name')
     .argument('<label>', 'Name of the app or device')
     .addHelpText('after', examples('user app-password Ben Phone --as Ben'))
     .action(async (name, label, options) => (await commands()).appPassword(name, label, all(options)));
+
   change('app-remove')
     .description("Revoke a music app's password")
     .argument('<name>', 'Their name')

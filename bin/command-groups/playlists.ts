@@ -17,6 +17,7 @@ export function declarePlaylists(program: Command): void {
       'after',
       examples('playlist create Road trip', 'playlist add Road trip please hold', 'playlist show Road trip'),
     );
+
   playlist
     .command('list', { isDefault: true })
     .description('List your playlists')
@@ -26,6 +27,7 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist list --all'))
     .action(async (options) => (await commands()).list(all(options)));
+
   playlist
     .command('show')
     .description('Show the songs in a playlist')
@@ -34,6 +36,7 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist show Road trip'))
     .action(async (playlist, options) => (await commands()).show(playlist, all(options)));
+
   const play = playlist
     .command('play')
     .description('Play a playlist')
@@ -45,6 +48,7 @@ export function declarePlaylists(program: Command): void {
     .option('--profile <name>', PROFILE)
     .addHelpText('after', examples('playlist play Road trip', 'playlist play Road trip --shuffle --on kitchen'));
   actionWithDevice(play, async (name, options) => (await commands()).play(name, all(options)));
+
   playlist
     .command('create')
     .description('Create a playlist, or a smart playlist with --rule')
@@ -68,6 +72,7 @@ export function declarePlaylists(program: Command): void {
       ),
     )
     .action(async (words, options) => (await commands()).create(words, all(options)));
+
   playlist
     .command('import')
     .description('Import M3U, PLS, XSPF, WPL, ZPL or NSP playlists, or the songs in a folder')
@@ -80,6 +85,7 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist import ~/Music/road.m3u', 'playlist import ~/Music/Wedding --follow'))
     .action(async (files, options) => (await fileCommands()).importFiles(files, all(options)));
+
   playlist
     .command('detach')
     .description('Stop a playlist from following its file or folder, and keep its songs')
@@ -88,6 +94,7 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist detach Road trip'))
     .action(async (playlist, options) => (await fileCommands()).detach(playlist, all(options)));
+
   playlist
     .command('export')
     .description('Export a playlist as M3U8 for other players')
@@ -100,6 +107,7 @@ export function declarePlaylists(program: Command): void {
     .option('--profile <name>', PROFILE)
     .addHelpText('after', examples('playlist export Road trip --output road.m3u8'))
     .action(async (playlist, options) => (await fileCommands()).exportFile(playlist, all(options)));
+
   playlist
     .command('add')
     .description('Add songs to the end of a playlist')
@@ -112,6 +120,7 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist add Road trip please hold', 'playlist add Road trip --album salt roads'))
     .action(async (playlist, words, options) => (await commands()).add([playlist, ...words], all(options)));
+
   playlist
     .command('remove')
     .description('Remove songs from a playlist')
@@ -121,6 +130,7 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples("playlist remove 'Road trip' 3 5"))
     .action(async (playlist, numbers, options) => (await commands()).remove(playlist, numbers, all(options)));
+
   playlist
     .command('move')
     .description('Move a song within a playlist')
@@ -131,6 +141,7 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples("playlist move 'Road trip' 7 1"))
     .action(async (playlist, from, to, options) => (await commands()).move(playlist, from, to, all(options)));
+
   playlist
     .command('rename')
     .description('Rename a playlist')
@@ -140,6 +151,7 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples("playlist rename 'Road trip' Autumn drive"))
     .action(async (playlist, words, options) => (await commands()).rename(playlist, words, all(options)));
+
   playlist
     .command('visibility')
     .description('Choose who can see and edit one of your playlists (requires a private house)')
@@ -155,6 +167,7 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples("playlist visibility 'Road trip' private"))
     .action(async (playlist, wanted, options) => (await commands()).setVisibility(playlist, wanted, all(options)));
+
   playlist
     .command('describe')
     .description("Set a playlist's description")
@@ -164,6 +177,7 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples("playlist describe 'Road trip' For long drives"))
     .action(async (playlist, words, options) => (await commands()).describe(playlist, words, all(options)));
+
   playlist
     .command('delete')
     .description('Delete a playlist for everyone, but keep its songs in the library')
@@ -172,6 +186,7 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist delete Road trip'))
     .action(async (playlist, options) => (await commands()).deletePlaylist(playlist, all(options)));
+
   playlist
     .command('restore')
     .description('Restore a playlist that was deleted in the last 30 days')

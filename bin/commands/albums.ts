@@ -33,6 +33,7 @@ export async function albums(words: readonly string[], options: AlbumsOptions): 
   const limit = limitOf(options);
   // All pages use the same seed, or an album could appear on two of them.
   const seed = options.seed === undefined ? Math.floor(Math.random() * SEEDS) : wholeNumber('--seed', options.seed, 0);
+
   const client = await Client.any(dataFolder(options));
   const found = isIdOf('albums', asked)
     ? { total: 1, items: [await findOne(client, 'albums', asked, 'read')] }
@@ -42,9 +43,11 @@ export async function albums(words: readonly string[], options: AlbumsOptions): 
         { q: asked, ...(await narrowed(client, options)), ...orderOf(options, seed) },
         limit,
       );
+
   const [album] = found.items;
   if (asked === '' || found.total > 1 || album === undefined)
     return show(client, 'albums', found, albumTable, { asked, ...options });
+
   const page = await client.api('GET /api/albums/:id', { params: { id: album.id } });
   const withSongs = { ...page.album, tracks: page.tracks };
   process.stdout.write(`${options.json ? JSON.stringify([withSongs]) : albumText(page, lookOf(process.stdout))}\n`);
@@ -108,6 +111,7 @@ async function show<Kind extends keyof Lists>(
     const message = asked ? printable(`no ${SINGULAR[kind]} matches '${asked}'`) : `no ${kind} found`;
     throw new PeerError('NOT_FOUND', message + (await emptyLibraryHint(client)));
   }
+
   if (!json) process.stdout.write(`${tableOf(found, lookOf(process.stdout))}\n`);
   await noteIfIncomplete(client);
 }

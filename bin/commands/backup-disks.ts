@@ -70,6 +70,7 @@ async function chooseWithData(client: Client): Promise<boolean> {
 export async function add(typed: string, options: Options): Promise<void> {
   if (typed === '')
     throw new PeerError('BAD_USAGE', 'the folder name is empty; check that any variable you used is set');
+
   const folder = resolve(typed);
   const client = await Client.local(dataFolder(options));
   const before = await diskIn(folder, await fetchDisks(client));
@@ -84,6 +85,7 @@ export async function add(typed: string, options: Options): Promise<void> {
     note(`The playlists, likes and history could not be saved (${data.error}).`);
     process.exitCode = FAILED;
   }
+
   if (options.json) return print(JSON.stringify(disk));
   await printDisks(client, [disk]);
   // A mistyped path, or that of a share which isn't mounted, leads to the computer's own disk.
@@ -102,10 +104,12 @@ export async function addDisk(client: Client, folder: string, { withData, yes }:
     return await client.api('POST /api/storage/disks', { body: { folder, withData } });
   } catch (cause) {
     if (codeOf(cause) !== 'EXISTS') throw cause;
+
     note(`${folder} already has a backup of another library.`);
     note(`To restore it, run: ${program} restore --from ${quoted(folder)} --to DIR`);
     if (!yes && !(await agrees('Start a second backup beside it?')))
       throw new PeerError('EXISTS', 'nothing was changed; to start a second backup beside it, add --yes', { cause });
+
     const disk = await client.api('POST /api/storage/disks', { body: { folder, withData, beside: true } });
     note('Started a second backup beside it.');
     return disk;
@@ -125,6 +129,7 @@ async function findDisk(client: Client, asked: string): Promise<DiskJson> {
   const disks = await fetchDisks(client);
   const [disk, another] = disks.filter((one) => isMeant(one, asked));
   if (disk && !another) return disk;
+
   const names = disks.map(({ id, name }) => `${printable(name)} (${shortId(id)})`).join(', ');
   const named = `backup disk is named '${printable(asked)}'`;
   if (another) throw new PeerError('BAD_USAGE', `more than one ${named}; use an ID instead: ${names}`);
@@ -147,8 +152,10 @@ async function askAboutData(client: Client, { id, name }: DiskJson, { yes }: Ans
     );
     return false;
   }
+
   for (const folder of data.otherFolders) note(`Another backup on that disk has ${what}, which stay in ${folder}`);
   if (data.backups === 0) return false;
+
   const people = data.people.join(', ');
   note(`${name} has ${what}${people && ` (${people})`} in ${data.folder}`);
   if (data.hasUnrestored) note('This includes backups that this house never restored, which may be the only copy.');
@@ -158,6 +165,7 @@ async function askAboutData(client: Client, { id, name }: DiskJson, { yes }: Ans
 export async function forgetDiskNamed(client: Client, asked: string, answers: Answers): Promise<void> {
   const disk = await findDisk(client, asked);
   const { id, name, onlyThere } = disk;
+
   const list = await client.api('GET /api/restore/disks', { query: {} }).catch(() => undefined);
   const missing = list?.disks.find((one) => one.id === id)?.missing;
   if (missing && missingText(missing)) note(`${name} has ${missingText(missing)} that this library lacks.`);
@@ -165,9 +173,11 @@ export async function forgetDiskNamed(client: Client, asked: string, answers: An
     note(onlyThereText(onlyThere, name));
     await confirm('Forget it anyway?', answers);
   }
+
   const deletesData = await askAboutData(client, disk, answers);
   if (deletesData) await client.api('POST /api/storage/disks/data/delete', { body: { id } });
   await client.api('POST /api/storage/disks/forget', { body: { id } });
+
   const outcome = deletesData
     ? 'Its user data was deleted, and its music was left alone.'
     : 'Its files were left alone.';

@@ -39,6 +39,7 @@ export async function correct(
   };
   const given = Object.entries(fields).filter(([, value]) => value !== undefined);
   const client = await Client.any(dataFolder(options));
+
   const isEmpty = given.length === 0;
   if (words.length === 0 && (undo || !isEmpty))
     throw new PeerError(
@@ -53,6 +54,7 @@ export async function correct(
         ? "--undo reverts all your edits and can't be combined with new ones"
         : `specify what to change, for example: ${program} edit ${words.join(' ')} --title …`,
     );
+
   const { songs } = await selectSongs(client, { words, album: undefined, artist: undefined, all: false }, 'change');
   if (songs.length > HTTP_SONGS_MAX)
     throw new PeerError(
@@ -64,6 +66,7 @@ export async function correct(
       'BAD_USAGE',
       `${songs.length} songs were selected, but the ${title ? 'title' : 'track number'} can only be set for one; use more search terms or a song ID`,
     );
+
   const ids = songs.map(({ id }) => id);
   if (undo) {
     const undone = await client.api('POST /api/corrections/undo', {
@@ -71,10 +74,12 @@ export async function correct(
     });
     return tellWritten(options, undone, `Undid ${plural(undone.undone, 'edit')} to ${named(songs)}`);
   }
+
   await hintAtNewProfile(client, options);
   const written = await client.api('POST /api/corrections', {
     body: { profile: profileOf(options), songs: ids, ...fields },
   });
+
   const what = given.map(([field, value]) =>
     field === 'cover' ? 'new cover' : printable(`${field} ${value === '' ? 'none' : String(value)}`),
   );
@@ -103,6 +108,7 @@ async function list(client: Client, { json }: ProfileOptions): Promise<void> {
     return void process.stdout.write(
       `No songs have been edited yet. To edit one, run: ${program} edit SONG --title …\n`,
     );
+
   for (const { songId, fields, song } of corrections) {
     const what = fields.map(({ field, value }) => (field === 'cover' ? 'cover' : `${field} ${value}`)).join(', ');
     process.stdout.write(`${printable(`${titleOrId(song, songId)}: ${what}`)}\n`);

@@ -36,8 +36,10 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
   const settings = await existingSettings(folder);
   const network = settings?.network ?? openNetwork(DEFAULT_NETWORK_NAME);
   const self = settings?.identity.peer ?? randomId<PeerId>();
+
   const say = (text: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`));
   say('Checking the network...');
+
   let busy: string | undefined;
   const client = await Client.local(folder).catch((error: unknown) => {
     if (codeOf(error) === 'TIMED_OUT') busy = `spotify-peer is ${messageOf(error)}.`;
@@ -48,6 +50,7 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
     if (reportFile === undefined) throw error;
     return undefined;
   });
+
   const usesTrust = network.open && interfaces.some(({ loopback }) => !loopback);
   const lans = usesTrust ? await currentLans(settings?.lans, names) : [];
   const { findings, mesh } = await examine({
@@ -63,6 +66,7 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
         say(`Checking whether multicast keeps arriving (${plural(Math.ceil(leftMs / 60_000), 'minute')} left)...`),
     }),
   }).finally(() => say(''));
+
   // The peer has to check for itself before it drops a warning, because a service may lack this terminal's permissions.
   const warning = status?.network.finding;
   if (warning && !findings.some(({ id }) => id === warning.id)) {
@@ -71,6 +75,7 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
     await client?.api('POST /api/diagnostics/network').catch(() => undefined);
     say('');
   }
+
   const running = client && {
     status: () => client.status(),
     computer: () => client.api('GET /api/computer'),
@@ -79,8 +84,10 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
   };
   if (reportFile)
     await writeReport(reportFile, { findings, mesh, interfaces, version, running, status, isBusy: busy !== undefined });
+
   const [first] = findings;
   if (first) process.exitCode = EXIT_CODES[first.id];
+
   const hints = [
     busy ? [busy] : [],
     ...lans.flatMap(recognitionNotices),
@@ -92,6 +99,7 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
     process.stdout.write(`${JSON.stringify(output)}\n`);
     return;
   }
+
   const look = lookOf(process.stdout);
   const where = interfaces.map(({ name, address }) => `${name} (${address})`).join(', ');
   const verdict = first ? findingLines(findings, look) : healthLines(mesh, look);

@@ -53,6 +53,7 @@ export async function add(typed: string, options: FolderOptions): Promise<void> 
   const { label, containsHome } = await client.api('POST /api/folders/browse', { body });
   if (containsHome)
     await confirm('This shares every audio file in your home folder, including private recordings. Continue?', options);
+
   const folders = await client.api('POST /api/folders/add', { body });
   if (options.json) return print(JSON.stringify(folders));
   print(`Added ${printable(label)}. ${SCANNING}`);
@@ -64,6 +65,7 @@ export async function remove(typed: string, options: FolderOptions): Promise<voi
   const client = await Client.local(dataFolder(options));
   const before = await client.api('GET /api/folders');
   const folders = await client.api('POST /api/folders/remove', { body: { path } });
+
   if (options.json) return print(JSON.stringify(folders));
   print(`Stopped sharing ${printable(path)}. Its files were not deleted.`);
   const removed = before.find((folder) => !folders.some((other) => other.path === folder.path));
@@ -95,6 +97,7 @@ export async function inbox(
   if (off && typed !== undefined) throw new PeerError('BAD_USAGE', 'use either a folder or --off');
   if (quota?.includes('%')) throw new PeerError('BAD_USAGE', 'the quota must be a size, such as 100GB');
   const quotaBytes = quota === undefined ? undefined : parseSize(quota, 0);
+
   const client = await Client.local(dataFolder(options));
   let setting = await client.api('GET /api/inbox');
   if (setting.isMissing && quota !== undefined && typed === undefined && !off)
@@ -103,6 +106,7 @@ export async function inbox(
     const path = off ? null : typed === undefined ? setting.path : pathOf(typed);
     setting = await client.api('POST /api/inbox', { body: { path, quotaBytes } });
   }
+
   if (options.json) return print(JSON.stringify(setting));
   if (setting.path === null)
     return print(`This computer doesn't accept uploads. To accept them, run: ${program} folders inbox DIR`);

@@ -41,6 +41,7 @@ export async function hide(words: readonly string[], options: HideOptions): Prom
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   if (words.length === 0) return list(await hiddenBy(client, profile), profile, options);
+
   const found: { readonly ids: Ids; readonly name: string } = kind
     ? await find(client, kind, words.join(' '), profile).then(({ id, name }) => ({
         ids: { [`${kind}s`]: [id] },
@@ -50,6 +51,7 @@ export async function hide(words: readonly string[], options: HideOptions): Prom
         ids: { songs: songs.map(({ id }) => id) },
         name: songs.map(titleOf).join(', '),
       }));
+
   await hintAtNewProfile(client, options);
   const hidden = await client.api('POST /api/hidden', { body: { profile, ...found.ids, hidden: true } });
   tellWritten(options, { ...hidden, ...found.ids }, `Hid ${found.name} for ${profile}`);
@@ -59,6 +61,7 @@ export async function unhide(words: readonly string[], options: HideOptions): Pr
   const kind = kindIn(options);
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+
   const asked = words.join(' ');
   const things = matchNamed(await hiddenBy(client, profile, kind), asked, nameOf);
   const [one, ...others] = things;
@@ -72,6 +75,7 @@ export async function unhide(words: readonly string[], options: HideOptions): Pr
       'BAD_USAGE',
       printable(`'${asked}' matches ${things.map(nameOf).join(', ')}; use more search terms or an ID`),
     );
+
   const ids: Ids = { [`${one.what}s`]: [one.id] };
   const shown = await client.api('POST /api/hidden', { body: { profile, ...ids, hidden: false } });
   tellWritten(options, { ...shown, ...ids }, `Unhid ${nameOf(one)} for ${profile}`);
@@ -87,6 +91,7 @@ function list(hidden: readonly Hidden[], profile: string, { json }: ProfileOptio
   if (json) return void process.stdout.write(`${JSON.stringify(hidden)}\n`);
   if (hidden.length === 0)
     return void process.stdout.write(`${profile} hasn't hidden anything. To hide a song, run: ${program} hide SONG\n`);
+
   const look = lookOf(process.stdout);
   const columns = [
     { name: 'HIDDEN', share: 3, paint: look.colors.bold },

@@ -21,6 +21,7 @@ export async function star(words: readonly string[], options: ProfileOptions): P
   const client = await Client.any(dataFolder(options));
   const found = await chooseSongs(client, words, { all: false });
   const songs = found.map(({ id }) => id);
+
   await hintAtNewProfile(client, options);
   const starred = await client.api('POST /api/stars', { body: { profile, songs, starred: true } });
   tellWritten(options, { ...starred, songs }, `Liked ${found.map(titleOf).join(', ')}`);
@@ -37,6 +38,7 @@ export async function unstar(words: readonly string[], options: ProfileOptions):
       printable(`${profile} has no liked song matching '${words.join(' ')}'; see: ${program} stars`),
     );
   }
+
   const songs = gone.map(({ songId }) => songId);
   const unstarred = await client.api('POST /api/stars', { body: { profile, songs, starred: false } });
   tellWritten(options, { ...unstarred, songs }, `Unliked ${titlesOf(gone)}`);
@@ -66,6 +68,7 @@ export async function rate(
       `specify a rating from 1 to 5 (or 0 to remove it) and a song, for example: ${program} rate 4 please hold`,
     );
   }
+
   const rating = RATINGS[Number(typed)] ?? null;
   const client = await Client.any(dataFolder(options));
   const found =
@@ -78,6 +81,7 @@ export async function rate(
       printable(`${profile} has no rated song matching '${words.join(' ')}'; see: ${program} rate`),
     );
   }
+
   const songs = found.map(({ songId }) => songId);
   await hintAtNewProfile(client, options);
   let acknowledged: WrittenJson['acknowledged'] = 'replicated';
@@ -85,6 +89,7 @@ export async function rate(
     const rated = await client.api('POST /api/ratings', { body: { profile, song, rating } });
     if (rated.acknowledged === 'local only') acknowledged = 'local only';
   }
+
   const line =
     rating === null ? `Removed the rating from ${titlesOf(found)}` : `Rated ${titlesOf(found)} ${rating} out of 5`;
   tellWritten(options, { acknowledged, songs, rating }, line);
@@ -119,6 +124,7 @@ async function findMarked<Mark extends StarJson | RatingJson>(
     );
     if (byId.every((found) => found.length === 1)) return byId.flat();
   }
+
   const song = await songNamed(client, words.join(' '), new Set(marks.map(({ songId }) => songId)));
   return marks.filter(({ songId }) => songId === (song?.recordingId ?? song?.id));
 }

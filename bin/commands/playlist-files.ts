@@ -28,6 +28,7 @@ export async function importFiles(
 ): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+
   if (paths.length === 0 && name)
     throw new PeerError('BAD_USAGE', `specify a file, for example: ${program} playlist import FILE --name …`);
   if (paths.length === 0 && follow)
@@ -35,6 +36,7 @@ export async function importFiles(
   if (paths.length === 0) return listPlaylistFiles(client, options);
   if (name && paths.length > 1)
     throw new PeerError('BAD_USAGE', '--name can only be used when importing a single file');
+
   await hintAtNewProfile(client, options);
   const imported: ImportedJson[] = [];
   for (const path of paths) {
@@ -52,6 +54,7 @@ export async function importFiles(
       process.exitCode = FAILED;
     }
   }
+
   if (options.json) process.stdout.write(`${JSON.stringify(imported)}\n`);
 }
 
@@ -84,6 +87,7 @@ function describe(
   const lines = [isConverted ? `Updated ${name}, which now has ${count}` : `Imported ${name} with ${count}`];
   if (follow)
     lines.push(`It follows its ${source}. To edit its songs here, run: ${program} playlist detach ${quoted(name)}`);
+
   if (missing.length > 0) {
     const many = missing.length === songs ? 'All' : missing.length;
     lines.push(
@@ -94,6 +98,7 @@ function describe(
     lines.push(...missing.slice(0, LISTED_MAX).map((song) => `  ${song}`));
     if (missing.length > LISTED_MAX) lines.push(`  and ${missing.length - LISTED_MAX} more`);
   }
+
   if (usesTagPath)
     lines.push(
       'This playlist uses file paths, which differ between computers. Paths made from tags (Artist/Album/01 - Title.flac) are used instead, so check its songs.',
@@ -106,6 +111,7 @@ function describe(
 async function listPlaylistFiles(client: Client, options: ProfileOptions): Promise<void> {
   const paths = await client.api('GET /api/playlists/files');
   if (options.json) return void process.stdout.write(`${JSON.stringify(paths)}\n`);
+
   // Release 0.6 lacks this route.
   const mixes = await client.api('GET /api/folders/mixes', { query: { profile: profileOf(options) } }).catch(() => []);
   for (const { path } of mixes) process.stdout.write(`${printable(path)}\n`);
@@ -113,6 +119,7 @@ async function listPlaylistFiles(client: Client, options: ProfileOptions): Promi
     process.stdout.write(
       `These folders look like mixes. To follow one, run: ${program} playlist import DIR --follow\n\n`,
     );
+
   if (paths.length === 0)
     return void process.stdout.write(
       `No playlist files found in your music folders. To import one from elsewhere, run: ${program} playlist import FILE\n`,
@@ -138,12 +145,15 @@ export async function exportFile(
     client,
     playlist.items.map(({ songId }) => songId),
   );
+
   const { text: m3u8, skipped } = exportPlaylist(playlist, paths);
   const isSmart = playlist.rules !== undefined && output?.toLowerCase().endsWith('.nsp');
   const text = isSmart ? toNsp(decodeRules(playlist.rules), playlist.name) : m3u8;
+
   if (output === undefined || output === '-') return void process.stdout.write(Buffer.from(text));
   const suggest = async (): Promise<string> => `${playlist.name.replaceAll('/', '_')}.m3u8`;
   if (!(await writeOutput(output, { open: async () => Readable.from([text]), suggest }))) return;
+
   if (isSmart)
     return void process.stdout.write(`${printable(`Exported the rules for ${playlist.name} to ${output}`)}\n`);
   const note = skipped > 0 ? `. Other players will skip ${plural(skipped, 'song')} not stored on this computer.` : '';

@@ -104,6 +104,7 @@ async function moveCopies(client: Client, current: StorageJson, options: Storage
     process.stderr.write(`${onlyThereText(current.backupDisk.onlyThere)} ${remedy}\n`);
   }
   if (isCache && current.isFolderMissing) await confirm('Switch to another folder without it?', options);
+
   const before = current.isFolderChosen ? await dataOnDisk(client) : undefined;
   // With full copy still on, the folder would become a backup disk.
   if (folder && fullCopy === false && current.backupDisks)
@@ -135,12 +136,14 @@ export async function storage(options: StorageOptions): Promise<void> {
   if (cache !== undefined && parseSize(cache, 0) > 0 && /^[\d.\s]+$/.test(cache))
     throw new PeerError('BAD_USAGE', `add a unit to the size, as in ${cache.trim()}GB`);
   const offsiteBytesPerSecond = offsiteLimit === undefined ? undefined : parseRate(offsiteLimit, OFFSITE_RATE);
+
   const client = await Client.local(dataFolder(options));
   let current = await client.api('GET /api/storage');
   if (withData && !(folder ?? current.isFolderChosen))
     throw new PeerError('BAD_USAGE', '--with-data needs a backup disk; add --folder DIR');
   if (mayEvictTrash(current, options))
     await confirm('This may permanently remove the last copies of songs in the trash. Continue?', options);
+
   if (forgetDisk !== undefined) await forgetDiskNamed(client, forgetDisk, options);
   // Release 0.5 and earlier make a backup disk by moving the copies.
   const isAddingDisk = folder && (fullCopy ?? current.fullCopy) && current.backupDisks;
@@ -148,16 +151,19 @@ export async function storage(options: StorageOptions): Promise<void> {
   else if (folder !== undefined) current = await moveCopies(client, current, options);
   if (separate !== undefined) await confirmSeparate(client, separate);
   if (isAddingDisk || (forgetDisk ?? separate) !== undefined) current = await client.api('GET /api/storage');
+
   if ([cache, fullCopy, offsite, offsiteLimit, verify].some((option) => option !== undefined)) {
     const cacheBytes = typedLimit(current, cache);
     current = await client.api('POST /api/storage', {
       body: { cacheBytes, fullCopy, offsite, offsiteBytesPerSecond, verify },
     });
   }
+
   const mayAsk = current.fullCopy && (folder ?? fullCopy) !== undefined && !options.yes;
   const data = current.isFolderChosen ? await chooseDataOnDisk(client, { withData, mayAsk }) : undefined;
   if (current.diskId && (mayAsk || withData !== undefined)) current = await client.api('GET /api/storage');
   if (withData && data?.error) process.exitCode = FAILED;
+
   if (json) return void process.stdout.write(`${JSON.stringify({ ...current, data })}\n`);
   const { peer, catalog } = await client.status();
   process.stdout.write(`${storageText(current, data, peer.id)}\n`);

@@ -27,15 +27,18 @@ export async function verify(
     throw new PeerError('BAD_USAGE', 'specify only one of --repair, --accept and --cancel');
   if (accept && words.length === 0 && !all)
     throw new PeerError('BAD_USAGE', 'name the songs whose changes you want to keep, or add --all');
+
   const client = await Client.local(dataFolder(options));
   if (cancel) {
     const wasRunning = (await client.api('GET /api/verify'))?.state === 'running';
     const stopped = await client.api('POST /api/verify/cancel');
     return print(json ? JSON.stringify(stopped) : wasRunning ? 'Stopped verifying.' : 'Nothing is being verified.');
   }
+
   const songs = words.length > 0 ? (await chooseSongs(client, words, { all: true })).map(({ id }) => id) : undefined;
   if (songs && songs.length >= SONGS_MAX)
     throw new PeerError('BAD_USAGE', 'too many songs match; add search terms, or use --all');
+
   const started = accept
     ? await client.api('POST /api/verify/accept', { body: { songs, all } })
     : await client.api(repair ? 'POST /api/verify/repair' : 'POST /api/verify', { body: { songs } });
@@ -45,6 +48,7 @@ export async function verify(
     textOf: verifyingText,
     isQuiet: json === true,
   });
+
   const isDiskMissing = !json && result.damaged > 0 && (await client.status()).copiesDiskMissing === true;
   print(json ? JSON.stringify(result) : verifiedText(result, { isDiskMissing }));
   if (result.state !== 'done' || result.damaged + result.unreadable > 0) process.exitCode = FAILED;

@@ -22,12 +22,15 @@ const nameOf = ({ artist, album }: Choice): string => printable([artist, album].
 export async function list(options: ProfileOptions & { readonly csv?: boolean }): Promise<void> {
   const { json, csv } = options;
   if (json && csv) throw new PeerError('BAD_USAGE', "--json can't be combined with --csv");
+
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   const query = json || csv ? { profile } : { profile, limit: ALBUMS_SHOWN };
   const wishlist = await client.api('GET /api/wishlist', { query });
+
   if (json) return void process.stdout.write(`${JSON.stringify(wishlist)}\n`);
   if (csv) return void process.stdout.write(Buffer.from(wishlistCsv(wishlist.albums)));
+
   const lines =
     wishlist.total > 0
       ? wishlistLines(wishlist, lookOf(process.stdout))
@@ -50,6 +53,7 @@ export async function dismiss(
   const profile = profileOf(options);
   const asked = words.join(' ').trim();
   if (asked === '') throw new PeerError('BAD_USAGE', 'specify an album or artist');
+
   const client = await Client.any(dataFolder(options));
   const listed = async (dismissed: boolean): Promise<readonly WishlistAlbumJson[]> =>
     (await client.api('GET /api/wishlist', { query: { profile, dismissed } })).albums;
@@ -62,6 +66,7 @@ export async function dismiss(
     id: row.otherIds?.find((id) => id.startsWith(asked)) ?? row.id,
     name: row.album || row.artist,
   }));
+
   const found = matchNamed(rows, asked, nameOf);
   const [one, another] = found;
   if (!one) {
@@ -75,6 +80,7 @@ export async function dismiss(
     const matches = `'${printable(asked)}' matches ${found.length} ${kind}, including ${names.join(', ')}`;
     throw new PeerError('BAD_USAGE', `${matches}; use more search terms or an ID${hint}`);
   }
+
   const { id } = one;
   const written = await client.api('POST /api/wishlist/dismiss', { body: { profile, id, dismissed: !undo } });
   const done = undo ? `Put ${nameOf(one)} back on` : `Removed ${nameOf(one)} from`;

@@ -43,11 +43,13 @@ export class DemoComputer implements Switchable {
 
   async start(): Promise<void> {
     if (this.#hasEnded) throw new PeerError('CLOSED', 'the demo has ended');
+
     const { network, control, onEvent } = this.#options;
     // A restarted computer reuses its port, so that the pages it served can be reloaded.
     const http = this.http ? new URL(this.http).port : '0';
     const options = Object.entries({ data: this.data, name: this.name, network, port: '0', http });
     const args = ['start', this.music, ...options.flatMap(([option, value]) => [`--${option}`, value]), '--json'];
+
     const child = spawn(process.execPath, [process.argv[1] as string, ...args], {
       env: { ...process.env, SPOTIFY_PEER_SIMULATED_COMPUTER: '1', [DEMO_VARIABLE]: '1' },
       stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
@@ -56,6 +58,7 @@ export class DemoComputer implements Switchable {
     });
     this.#child = child;
     answerRequests(child, control);
+
     const lines = createInterface({ input: child.stdout as Readable });
     await new Promise<void>((resolve, reject) => {
       lines.on('close', () => reject(new PeerError('NO_PEER', `the demo computer '${this.name}' failed to start`)));

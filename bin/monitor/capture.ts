@@ -77,10 +77,12 @@ function* pcapng(file: FileBytes): Generator<Packet> {
       numbers = orderOf(head, file);
       devices = [];
     }
+
     const length = checkedLength(numbers.u32(head, 0), file);
     if (length < BLOCK_BYTES_LEAST || devices.length > DEVICES_MAX) damaged(file);
     const rest = file.take(length - type.byteLength - head.byteLength);
     if (!rest) return;
+
     const body = rest.subarray(0, -4); // the length once more
     const kind = numbers.u32(type, 0);
     if (kind === INTERFACE) devices.push(deviceOf(body, numbers, file));

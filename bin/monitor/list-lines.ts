@@ -28,6 +28,7 @@ export function listLines(view: View, options: ListOptions): readonly string[] {
     if (lines.length === 0) return emptyLines(view, look);
     return [head, ...window(lines, view, rows - 1)];
   }
+
   const { everything, messages, duties } = view.lists;
   const entries = view.tab === 'elections' ? duties : view.all ? everything : messages;
   const lines: string[] = [];
@@ -68,6 +69,7 @@ function entryLines(
   const news = entry.news.map((one) => clusterEventText(one, names.of)).join('; ');
   const text = news || entryText(entry, names.of, true);
   if (!has(`${who} ${text}`, view)) return [];
+
   const isWide = width >= WIDE;
   const time = clockText(entry.at, isWide ? 1 : 0);
   const head = `${colors.dim(time)} ${colors.bold(fit(who, WHO_COLUMNS))} `;
@@ -79,6 +81,7 @@ function entryLines(
       : rejectionReason(entry.content)
         ? colors.yellow
         : String;
+
   // Beats come too fast to be read whole, unless the list stands still.
   const most = view.all && !view.frozen ? 1 : WRAPPED_MAX;
   const lines = wrap(text, { width: width - (isWide ? indent : 2), most });

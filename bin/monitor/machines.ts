@@ -54,6 +54,7 @@ export class Machine {
   hearPulse(pulse: Pulse, at: WallClock): void {
     const before = this.pulse?.number;
     if (before !== undefined && pulse.number <= before) return;
+
     if (before !== undefined && this.periodMs > 0) {
       const missing = pulse.number - before - 1;
       const intervalMs = at - this.#pulseAt;
@@ -62,6 +63,7 @@ export class Machine {
       const lateMs = Math.max(0, intervalMs - DRIFT * this.periodMs);
       if (missing === 0) keep(this.#lateMs, lateMs);
     }
+
     this.#pulseAt = at;
     this.pulse = pulse;
   }
@@ -106,12 +108,15 @@ export class Machines {
     const before = this.#known.get(sender.peer);
     const machine = before?.bootId === sender.bootId ? before : new Machine(sender);
     if (machine !== before) this.#known.set(sender.peer, machine);
+
     machine.address = from;
     machine.heardAt = at;
     if (message.kind === 'goodbye') machine.hasLeft = true;
+
     if (message.kind !== 'beat' && message.kind !== 'pulse') return [];
     // A capture can include the slow heartbeats between LANs, which describe another LAN's roles and pace.
     if (message.kind === 'beat' && message.distant) return [];
+
     const last = before?.pulse;
     machine.hearPulse(message.pulse, at);
     if (message.kind === 'beat') {
@@ -127,6 +132,7 @@ export class Machines {
     if (!pulse || pulse === last) return [];
     const isNew = coordinates && last !== undefined && (last.coordinator !== peer || last.term !== pulse.term);
     const news: ClusterEvent[] = isNew ? [{ kind: 'coordinates', peer, term: pulse.term }] : [];
+
     for (const role of roles) {
       if (last?.claims.some((claim) => claim.role === role)) continue;
       const from = this.#holders.get(role);

@@ -38,8 +38,10 @@ export function recordingHead(): Buffer {
   section.writeUInt32LE(BYTE_ORDER, 0);
   section.writeUInt16LE(1, 4);
   section.writeUInt16LE(0, 6);
+
   const device = Buffer.alloc(8);
   device.writeUInt16LE(RAW, 0);
+
   return Buffer.concat([block(SECTION, section), block(INTERFACE, device)]);
 }
 
@@ -53,12 +55,14 @@ export function recorded(datagram: Datagram): Buffer {
   const length = HEAD_BYTES + Math.ceil(packetBytes / 4) * 4 + TAIL_BYTES;
   const bytes = Buffer.alloc(length);
   const time = Math.round(datagram.at * 1_000);
+
   bytes.writeUInt32LE(PACKET, 0);
   bytes.writeUInt32LE(length, 4);
   bytes.writeUInt32LE(Math.floor(time / 2 ** 32), 12);
   bytes.writeUInt32LE(time % 2 ** 32, 16);
   bytes.writeUInt32LE(packetBytes, 20);
   bytes.writeUInt32LE(packetBytes, 24);
+
   writePacket(bytes.subarray(HEAD_BYTES, HEAD_BYTES + packetBytes), datagram);
   bytes.writeUInt32LE(length, length - TAIL_BYTES);
   return bytes;
@@ -66,12 +70,14 @@ export function recorded(datagram: Datagram): Buffer {
 
 function writePacket(packet: Buffer, { from, fromPort, to, toPort, bytes }: Datagram): void {
   const udpBytes = UDP_BYTES + bytes.byteLength;
+
   packet.writeUInt8(0x45, 0); // version 4, header of five words
   packet.writeUInt16BE(packet.byteLength, 2);
   packet.writeUInt8(to === MDNS_ADDRESS ? MDNS_TTL : TTL, 8);
   packet.writeUInt8(UDP, 9);
   packet.set([...from.split('.'), ...to.split('.')].map(Number), 12);
   packet.writeUInt16BE(checksum(packet.subarray(0, IPV4_BYTES)), 10);
+
   packet.writeUInt16BE(fromPort, IPV4_BYTES);
   packet.writeUInt16BE(toPort, IPV4_BYTES + 2);
   packet.writeUInt16BE(udpBytes, IPV4_BYTES + 4);

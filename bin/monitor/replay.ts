@@ -43,6 +43,7 @@ async function onScreen(path: string, heard: TrafficLog, view: View): Promise<bo
   const status = (): string => `${state}  ${clockText(heard.at, 0)}`;
   const screen = new FullScreen({ heard, view, title: () => basename(path), status, now: () => heard.at });
   void screen.quit.then(() => (hasQuit = true));
+
   let count = 0;
   try {
     for (const datagram of readCapture(path)) {
@@ -56,6 +57,7 @@ async function onScreen(path: string, heard: TrafficLog, view: View): Promise<bo
     failure = error;
     state = 'corrupt';
   }
+
   const isWhole = !hasQuit;
   if (heard.count > 0) await screen.quit;
   screen.close();

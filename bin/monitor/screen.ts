@@ -57,6 +57,7 @@ function machineLines(heard: TrafficLog, { width, height, colors, now }: ScreenO
   const all = heard.machines.all.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
   const most = machinesMax(height);
   const shown = all.length > most ? all.slice(0, most - 1) : all;
+
   const hasPace = width >= PACE_WIDTH;
   const areNamesWhole = isWide && shown.every((machine) => widthOf(nameOf(machine)) <= SHORT_NAME);
   const columns: Column[] = [
@@ -72,6 +73,7 @@ function machineLines(heard: TrafficLog, { width, height, colors, now }: ScreenO
       paint: (text) => (/^(silent|left)/.test(text) ? colors.yellow(text) : colors.green(text)),
     },
   ];
+
   const rows = shown.map((machine) => [
     nameOf(machine),
     ...(isWide ? [machine.address] : []),
@@ -81,6 +83,7 @@ function machineLines(heard: TrafficLog, { width, height, colors, now }: ScreenO
     ...(hasPace ? [paceText(machine, now)] : []),
     dutiesText(machine, now),
   ]);
+
   const more = all.length - shown.length;
   return [
     ...(all.length > 0 ? table(columns, rows, { width, colors }) : [colors.dim('No computers seen yet')]),
@@ -119,6 +122,7 @@ function tabLine({ tab, frozen, all, find, lists }: View, { width, colors }: Scr
     if (name === tab) return colors.inverse(text);
     return name === 'trouble' && lists.rejections.length > 0 ? colors.yellow(text) : text;
   });
+
   const notes = [
     ...(frozen ? ['paused'] : []),
     ...(all && tab === 'messages' ? ['all'] : []),

@@ -33,9 +33,11 @@ export class Terminal {
   constructor(options: TerminalOptions) {
     const { input, output } = options;
     this.#options = options;
+
     process.once('exit', this.#leave);
     output.write(ENTER);
     output.on('resize', this.#resize);
+
     if (!input.isTTY) return;
     emitKeypressEvents(input);
     input.setRawMode(true);

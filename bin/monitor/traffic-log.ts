@@ -101,10 +101,12 @@ export class TrafficLog {
     const { reader, isWanted } = this.#options;
     const reading = reader.read(datagram);
     if (!reading) return undefined;
+
     this.count += 1;
     this.at = reading.at;
     const entry = this.#learn(reading);
     if (!isWanted(reading)) return undefined;
+
     this.#everything.add(entry);
     if (!isBackground(entry)) this.#messages.add(entry);
     if (isDuty(entry)) this.#duties.add(entry);

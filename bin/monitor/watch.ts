@@ -35,6 +35,7 @@ export async function watch({
   record,
 }: WatchOptions): Promise<void> {
   if (record !== undefined && !(await mayWrite(record, async () => 'evening.pcapng'))) return;
+
   const recording = record === undefined ? undefined : new Recording(record);
   const lines = json || !supportsFullScreen() ? new LineWriter(process.stdout, toLines) : undefined;
   let missed = 0;
@@ -51,8 +52,10 @@ export async function watch({
       lines?.missed(count);
     },
   });
+
   if (lines && !json)
     process.stdout.write(`Monitoring house ${network} on ${listening.where()}. Press Ctrl-C to stop.\n`);
+
   const status = (rate: number): string => {
     const notes = [
       ...(missed > 0 ? [`missed ${missed.toLocaleString('en')}`] : []),
@@ -62,6 +65,7 @@ export async function watch({
   };
   const title = (): string => `House ${network} on ${listening.where()}`;
   const screen = lines ? undefined : new FullScreen({ heard, view, title, status, now: Date.now });
+
   const ended = screen?.quit ?? new Promise<void>(onStopSignal);
   try {
     await Promise.race([ended, ...(recording ? [recording.failed] : [])]);
@@ -70,6 +74,7 @@ export async function watch({
     await listening.close();
   }
   await recording?.close();
+
   const lost = lines?.missedInAll ?? missed;
   if (lost > 0) process.stderr.write(`The monitor fell behind and missed ${plural(lost, 'datagram')}\n`);
   if (!recording) return;

@@ -64,10 +64,12 @@ export function albumText({ album, tracks }: AlbumPageJson, look: Look): string 
     formatDuration(track.durationMs),
     shortId(track.id),
   ]);
+
   const facts = [album.artist, album.year || '', plural(album.songs, 'song'), formatDuration(album.durationMs)].filter(
     Boolean,
   );
   const head = `${look.colors.bold(printable(album.name))}, ${printable(facts.join(', '))}`;
+
   const [columnNames, ...lines] = table(columns, rows, look);
   const works = worksOf(tracks);
   const grouped = lines.flatMap((line, i) => {

@@ -14,8 +14,10 @@ export function protectionLines(report: Report, colors?: Colors): string[] {
   const { status, problems, headline } = report;
   const protection = status.copies?.protection;
   if (!protection) return [];
+
   const { songs, total, playable, withoutSpare, sameDisk, offline } = protection;
   if (total === 0) return backupDiskLines(protection, status.peer.id, colors?.yellow, problems);
+
   const needsOtherDisk = problems.some(({ kind }) => kind === 'disk-full' || kind === 'disk-not-separate');
   const isPartial = headline === 'not-restored' || (headline === 'counting' && songs === total);
   const count = isPartial

@@ -136,6 +136,7 @@ export function mergedText(merged: Merged): string {
   );
   if (counts.length === 0 && addedOther)
     counts.push(plural(addedOther, 'name, cover or other detail', 'names, covers or other details'));
+
   const backup = `the backup of ${new Date(createdAtMs).toLocaleDateString('en-GB', { dateStyle: 'long' })}`;
   const nothing = hadEverything
     ? `Your library already has everything in ${backup}.`
@@ -145,6 +146,7 @@ export function mergedText(merged: Merged): string {
     ...skippedLines(merged),
     ...peopleLines(merged),
   ];
+
   if (unknownSongs > 0)
     lines.push(
       `${plural(unknownSongs, 'song')} in the backup ${unknownSongs === 1 ? 'is' : 'are'} not in your library. ` +

@@ -18,6 +18,7 @@ export async function ffplayFailure(stderr: Readable): Promise<string | undefine
     else if (line.trim() !== '' && !STATISTICS.test(line)) hasComplained = true;
     isBrokenOff ||= line.includes(BROKEN_OFF);
   };
+
   let rest = '';
   for await (const bytes of stderr) {
     process.stderr.write(bytes);
@@ -26,6 +27,7 @@ export async function ffplayFailure(stderr: Readable): Promise<string | undefine
     lines.forEach(hear);
   }
   hear(rest);
+
   if (hasComplained && !hasSounded) return "couldn't play this song";
   return isBrokenOff ? "couldn't play this song to the end" : undefined;
 }

@@ -29,6 +29,7 @@ export async function listen(client: Client, songs: readonly SongJson[], options
   const wanted = options.shuffle ? shuffle(heard) : heard;
   // The chosen file doesn't belong to a clean version that plays instead.
   const file = wanted[0]?.id === songs[0]?.id ? options.file : undefined;
+
   const recorder = new PlayRecorder(client, profile);
   try {
     await playSongs(client, wanted, { player, file, recorder });
@@ -50,6 +51,7 @@ export async function heardSongs(
   const playable = songs.filter(({ id }) => !hidden.has(id));
   const wanted = songsToShuffle(playable, ({ id }) => leftOut.has(id), source?.href);
   const left = songs.length - wanted.length;
+
   const [only] = songs;
   if (!only) throw new PeerError('NOT_FOUND', 'no songs to play');
   if (wanted.length === 0) {
@@ -59,6 +61,7 @@ export async function heardSongs(
       printable(`${profile} has hidden ${what}, or the artist; see: ${program} hide --profile ${profile}`),
     );
   }
+
   if (left > 0) process.stderr.write(printable(`Skipping ${plural(left, 'song')} hidden by ${profile}`).concat('\n'));
   return explicitOff ? withoutExplicit(client, wanted, profile) : wanted;
 }
@@ -76,6 +79,7 @@ async function withoutExplicit(client: Client, songs: readonly SongJson[], profi
         `explicit songs are turned off for ${profile}, and there is no clean version; see: ${program} explicit --help`,
       ),
     );
+
   if (allowed.length < songs.length)
     process.stderr.write(`Skipping ${plural(songs.length - allowed.length, 'explicit song')}\n`);
   return allowed;

@@ -25,6 +25,7 @@ export async function followMpv(
   if (!socket) return;
   socket.unref(); // our process may end before the socket closes
   socket.on('error', () => undefined); // mpv may close the socket before it has read everything
+
   let isIdle = true;
   let speed = 1;
   const mpv = new MpvSocket(socket, (news) => {
@@ -37,6 +38,7 @@ export async function followMpv(
     else speed = Number(data);
     listening.playsAt(isIdle ? 0 : speed);
   });
+
   ['core-idle', 'speed'].forEach((name, id) => mpv.send(['observe_property', id + 1, name]));
   const playlist = findNext && new MpvPlaylist(mpv, findNext);
   await new Promise((resolve) => socket.once('close', resolve));

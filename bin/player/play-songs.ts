@@ -34,15 +34,18 @@ export async function playSongs(
 ): Promise<void> {
   let failures = 0;
   let hasPlayed = false;
+
   const leaveOut = (song: SongJson, why: string): void => {
     process.stderr.write(`spotify-peer: ${titleOf(song)}: ${why}\n`);
     process.exitCode = FAILED;
   };
+
   const addressOf = async (song: SongJson, next: SongJson | undefined) => {
     const body = { song: song.id, file: file || undefined, next: next?.id };
     const { url, expiresMs } = await client.api('POST /api/play', { body });
     return { url: new URL(url, client.url).href, title: titleOf(song), expiresAt: systemClock.wall() + expiresMs };
   };
+
   const upcoming = new Upcoming(songs);
   const leveller = new Leveller(client);
   for await (const first of upcoming) {
@@ -50,6 +53,7 @@ export async function playSongs(
       leaveOut(first, NO_MACHINE_HAS_IT);
       continue;
     }
+
     const second = await upcoming.peek(0);
     let address;
     try {
@@ -59,11 +63,13 @@ export async function playSongs(
       leaveOut(first, messageOf(error));
       continue;
     }
+
     const player = await choosePlayer({ asked, codec: first.codec });
     const firstGainDb = await leveller.gainOf(first, second);
     leveller.started(first);
     const current = new SongInPlayer(first, recorder);
     let hadExpired = false;
+
     // A song that cannot be queued gets its own turn in this loop, which tries again and reports why it fails.
     const findNext: FindNext = async () => {
       try {
@@ -84,6 +90,7 @@ export async function playSongs(
         return undefined;
       }
     };
+
     try {
       const code = await play(player, { ...address, gainDb: firstGainDb }, current, findNext);
       if (code !== 0) {
@@ -105,6 +112,7 @@ export async function playSongs(
         leaveOut(song, NO_MACHINE_HAS_IT);
         continue;
       }
+
       failures += 1;
       const isLast = failures === FAILURES_MAX || (!hasPlayed && (await upcoming.peek(0)) === undefined);
       const reason = await whyUnreadable(client, song);

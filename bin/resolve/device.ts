@@ -45,6 +45,7 @@ export async function findOnlineDevice(client: Client, asked: string): Promise<N
     const online = [peer, ...members.filter(({ state }) => state === 'alive')];
     const [computer, namesake] = online.filter((one) => isMeantComputer(one, asked));
     if (codeOf(error) !== 'NOT_FOUND' || !computer || namesake) throw error;
+
     const speaker = devices.find((device) => isOwnSpeaker(device, computer.id));
     if (speaker) return speaker;
     const advice = 'restart it with --speaker, which needs mpv';
@@ -66,6 +67,7 @@ export function findDevice<Device extends Pick<NamedDevice, 'called' | 'id'>>(
     ({ called }) => comparable(asked) !== '' && comparable(called).startsWith(comparable(asked)),
   );
   const found = [named, devices.filter(isMeant)].find(({ length }) => length > 0) ?? begun;
+
   const [device, another] = found;
   if (device === undefined) throw new PeerError('NOT_FOUND', printable(notFound));
   if (another && found === begun) {

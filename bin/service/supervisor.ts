@@ -33,6 +33,7 @@ export async function runPeer({ command, data, args, path }: Job, stop: AbortSig
   makeLogFolder(data);
   await clearFailure(data);
   if (stop.aborted) return 0;
+
   note(data, 'starting');
   const [node = '', ...script] = command;
   const child = spawn(node, [...script, 'start', `--data=${data}`, ...args], {
@@ -40,9 +41,11 @@ export async function runPeer({ command, data, args, path }: Job, stop: AbortSig
     stdio: ['ignore', 'pipe', 'pipe'],
     windowsHide: true,
   });
+
   let errors = '';
   for (const output of [child.stdout, child.stderr]) output.on('data', (bytes: Buffer) => appendToLog(data, bytes));
   child.stderr.on('data', (bytes: Buffer) => (errors = (errors + bytes).slice(-ERROR_CHARACTERS_MAX)));
+
   const terminate = (): void => void child.kill();
   stop.addEventListener('abort', terminate);
   const closed = once(child, 'close').catch(() => undefined);
@@ -57,6 +60,7 @@ export async function runPeer({ command, data, args, path }: Job, stop: AbortSig
     note(data, 'stopped');
     return 0;
   }
+
   const ending = signal ? `it was killed by ${signal}` : `it exited with code ${code}`;
   note(data, `failed: ${ending}`);
   await saveFailure(data, reasonIn(errors) ?? ending);
@@ -70,9 +74,11 @@ export async function supervise(job: Job, stop: AbortSignal): Promise<void> {
       await pause(DATA_POLL_MS, stop);
       continue;
     }
+
     const startedAt = performance.now();
     const code = await runPeer(job, stop).catch(() => FAILED);
     if (code === 0 || (code === USAGE && !needsAddress(job.args))) return;
+
     delayMs = nextDelayMs({ lastDelayMs: delayMs, ranMs: performance.now() - startedAt });
     note(job.data, `restarting in ${delayMs / 1_000} s`);
     await pause(delayMs, stop);

@@ -110,10 +110,12 @@ export class Task {
   async #run(signal: AbortSignal): Promise<void> {
     const { background, kind, retryMs, repeatMs, onError } = this.#options;
     if (signal.aborted) return;
+
     this.#clearTimer();
     this.#queued = undefined;
     this.#isRequested = false;
     this.#state = 'held';
+
     const work = (): Promise<void> => this.#whileRunning(async () => this.#work(signal));
     try {
       await (kind ? background.run(kind, work, signal) : work());
@@ -123,6 +125,7 @@ export class Task {
       if (retryMs !== undefined) this.runWithin(retryMs);
       onError(error);
     }
+
     if (repeatMs !== undefined && !signal.aborted) this.runWithin(repeatMs);
   }
 

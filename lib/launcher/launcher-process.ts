@@ -16,16 +16,20 @@ function relay(socket: Duplex, pipe: RelayedPipe): RelayedPipe {
 function start({ id, program, args, options }: Message & { kind: 'start' }): void {
   const send = (news: News): void => void process.send?.({ ...news, id }, ignore);
   const fail = (error: unknown): void => send({ kind: 'error', message: messageOf(error), code: codeOf(error) });
+
   try {
     const child = spawn(program, args, options).on('error', fail);
     if (child.pid === undefined) return;
     send({ kind: 'spawn', pid: child.pid });
+
     const pipes = child.stdio.map((socket, fd) =>
       socket ? relay(socket as Duplex, new RelayedPipe(fd, send)) : undefined,
     );
     children.set(id, { child, pipes });
+
     child.on('message', (message) => send({ kind: 'message', message }));
     child.on('exit', (code, signal) => send({ kind: 'exit', code, signal }));
+
     const ends = [child, ...pipes].map((part) => part && new Promise((resolve) => part.once('close', resolve)));
     void Promise.all(ends).then(() => children.delete(id));
   } catch (error) {

@@ -16,6 +16,7 @@ const launched = new Map<number, LaunchedProcess>();
 /** Call this before opening a file on a share. */
 export function startLauncher(): void {
   if (launcher) return;
+
   launcher = fork(fileURLToPath(new URL('./launcher-process.js', import.meta.url)), {
     execArgv: ['--max-semi-space-size=1'],
     env: { ...process.env, NODE_OPTIONS: '' },
@@ -24,6 +25,7 @@ export function startLauncher(): void {
     // Ctrl-C is for the peer, which then ends its programs.
     detached: true,
   });
+
   launcher.on('message', (news: Message) => launched.get(news.id)?.receive(news));
   // 'close' follows an error too.
   launcher.on('error', () => undefined);
@@ -33,6 +35,7 @@ export function startLauncher(): void {
       child.receive({ kind: 'error', message: 'its launcher has ended', code: 'EPIPE' });
     launched.clear();
   });
+
   launcher.unref();
   launcher.channel?.unref();
 }
@@ -40,12 +43,14 @@ export function startLauncher(): void {
 /** Like Node's `spawn`, with `stdio` as a list of 'pipe', 'ignore' and 'ipc'. */
 export const spawn = ((program: string, args: readonly string[], options: SpawnOptions & { stdio: unknown[] }) => {
   if (!launcher?.connected) return spawnHere(program, args, options);
+
   const id = ++lastId;
   const send = (news: News): void => void (launcher?.connected && launcher.send({ ...news, id }, () => undefined));
   const { signal, ...rest } = options;
   const child = new LaunchedProcess(options.stdio, send);
   launched.set(id, child);
   send({ kind: 'start', program, args, options: rest });
+
   const aborting = signal && addAbortListener(signal, () => child.kill(options.killSignal));
   return child.once('close', () => {
     launched.delete(id);

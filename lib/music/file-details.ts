@@ -211,6 +211,7 @@ export function encodeDetails(details: FileDetails): unknown[] {
     details.formerArtists.map(encodeId),
     ...encodeExtendedTags(details),
   ];
+
   const isEmpty = (value: unknown): boolean =>
     value === 0 || value === null || value === '' || (Array.isArray(value) && value.every(isEmpty));
   return groups
@@ -252,9 +253,11 @@ function decodeGroups(groups: readonly unknown[]): FileDetails {
   const [trackLoudness, albumLoudness] = group(3);
   const [cover, isBeside, hasLyrics, lyricsFile, artistPicture, artistPlace, guestPicture, guest, unused] = group(4);
   const place = ARTIST_PICTURE_PLACES[count(artistPlace)];
+
   const [recording, track, release, releaseGroup, artists, albumArtists] = group(7);
   const [title, artist, album, albumArtist] = group(8).map(text);
   const [folder, ...formerAlbums] = ids(groups[10]);
+
   return {
     guessed: GUESSABLE.filter((_, i) => ((bits ?? 0) & (2 ** i)) !== 0),
     addedMs: addedMs ?? 0,

@@ -91,8 +91,10 @@ export function toMeasurement(levels: readonly Level[], peak: number): Measureme
   const measurement = new Uint8Array(MEASUREMENT_BYTES);
   const view = viewOf(measurement);
   view.setUint16(OFFSET.peak, within(Math.round(peak * STEPS_OF_PEAK), 0, 0xffff), true);
+
   const lufs = integrated(levels);
   if (Number.isNaN(lufs)) return measurement;
+
   const bins = Array.from({ length: BINS }, () => 0);
   for (const level of levels)
     (bins[within(CENTRE_BIN + Math.round(level.lufs - lufs), 0, BINS - 1)] as number) += level.blocks;
@@ -102,6 +104,7 @@ export function toMeasurement(levels: readonly Level[], peak: number): Measureme
     bins.map((blocks) => Math.round(BIN_MAX * Math.sqrt(blocks / fullest))),
     OFFSET.bins,
   );
+
   view.setUint32(
     OFFSET.blocks,
     bins.reduce((sum, blocks) => sum + blocks),
@@ -132,6 +135,7 @@ export function levelsOf(measurement: Measurement): readonly Level[] {
     if (root > 0) bins.push({ lufs: bin, blocks: root ** 2 });
     total += root ** 2;
   }
+
   const shift = lufsOf(measurement) - integrated(bins);
   const scale = blocksOf(measurement) / total;
   return bins.map(({ lufs, blocks }) => ({ lufs: lufs + shift, blocks: blocks * scale }));

@@ -41,15 +41,18 @@ export function snapshotOf(queue: Queue): { readonly updates: readonly Update[];
   const index = queue.index - from;
   const [first] = entries;
   if (first === undefined) return { updates: [{ songs: [], playing: false }], index };
+
   const { name, href, isShuffled, isLibrary, radio } = queue.source;
   const source = { name, href, isLibrary, ...(radio && { radio: radio.from }) };
   // Releases before 0.5 count up from this id, and must stay clear of the rest of a list that is still loading.
   const spareId = first.id + (isShuffled ? QUEUE_SONGS_MAX : 0);
+
   const insert = (start: number, end: number, isAdded: boolean): Update[] => {
     const some = entries.slice(start, end);
     const ids = { songs: some.map(({ song }) => song.id), entries: some.map(({ id }) => id) };
     return some.length === 0 ? [] : [{ insert: { ...ids, firstEntry: spareId + start, place: 'next', isAdded } }];
   };
+
   const afterAdded = index + 1 + nextInQueue({ entries, index }).length;
   const firstAdded = entries[index]?.isAdded ? Math.max(1, index) : index + 1;
   const updates = [

@@ -51,12 +51,15 @@ function jumped<Entry extends Listed>(
   const { entries } = list;
   const index = entry === undefined ? asked : edits.indexOfEntry(entries, entry);
   if (index === undefined) return list;
+
   if (song === undefined) {
     if (index < 0) throw new PeerError('NOT_FOUND', 'that song is no longer in the queue');
     checkIndex(index, entries.length);
     return { entries, index };
   }
+
   if (entries[index] && context.songOf(entries[index]) === song) return { entries, index };
+
   const near = index < 0 ? list.index : index;
   // A song that has not played yet is more likely to be meant than the same song earlier on.
   const distance = (at: number): number => Math.abs(at - near) + (at < list.index && at !== index ? entries.length : 0);
@@ -64,6 +67,7 @@ function jumped<Entry extends Listed>(
     .flatMap((one, at) => (context.songOf(one) === song ? [at] : []))
     .sort((a, b) => distance(a) - distance(b));
   if (found !== undefined) return { entries, index: found };
+
   const missing = entriesOf({ songs: [song], firstEntry: index < 0 ? entry : undefined, isAdded: false }, context);
   const longer = edits.inserted(list, missing, { place: 'next' });
   return { entries: longer.entries, index: Math.min(list.index + 1, longer.entries.length - 1) };
@@ -81,6 +85,7 @@ export function updatedList<Entry extends Listed>(
     const fresh = context.first ?? replaced(before, update, context);
     list = keepAdded ? edits.started(before, fresh) : fresh;
   }
+
   if (update.clear) list = edits.cleared(list);
   if (insert) {
     const { place = 'queue', after, isAdded = true } = insert;
@@ -91,6 +96,7 @@ export function updatedList<Entry extends Listed>(
   if (move) list = edits.moved(list, move.entry, move.after);
   if (remove) list = edits.removed(list, new Set(remove));
   if (shuffle !== context.isShuffled) list = shuffle ? edits.shuffled(list) : edits.unshuffled(list);
+
   const { entries, index } = songs ? list : jumped(list, update, context);
   const takesAdded = keepAdded && index !== list.index;
   return takesAdded ? edits.jumpedWithAdded({ entries, index: list.index }, index) : { entries, index };

@@ -29,10 +29,12 @@ export function diskProblems(disk: DiskJson, hasUnsafeSongs: boolean): Detected<
 function whyNoCopy(songs: number, copies: NonNullable<StatusJson['copies']>, protection: ProtectionJson): Detected[] {
   const { backupDisks: disks = [], isOnlyComputer } = protection;
   if (disks.some(({ state }) => state === 'copying')) return [{ kind: 'copying', songs }];
+
   // The disk's own problem says what would help.
   if (disks.some((disk) => [...obstaclesOf(disk, true)].length > 0)) return [];
   // Release 0.5 and earlier report too little about their disk to tell what it lacks.
   if (!protection.backupDisks && protection.backupDisk) return [];
+
   if (isOnlyComputer && disks.length === 0) return [{ kind: 'no-backup', songs }];
   if (protection.sameDisk >= songs) return [{ kind: 'copies-on-same-disk', songs }];
   if (copies.wanted === 1 && !isOnlyComputer) return [{ kind: 'copies-off', songs }];
@@ -54,12 +56,14 @@ export function* backupProblems({ peer, copies, copyOnly, copiesDiskMissing }: S
   );
   if (copiesDiskMissing && !isListedDisk) yield { kind: 'copies-disk-missing' };
   if (shortfall) yield { kind: 'no-space', shortfall, computer: shortfall.computers[0] };
+
   if (!copies || !protection) return;
   const unsafe = protection.total - protection.songs;
   const disks = protection.backupDisks ?? [];
   const hasFullBackup = unsafe === 0 && disks.some(isFullBackup);
   for (const problem of disks.flatMap((disk) => diskProblems(disk, unsafe > 0)))
     if (!hasFullBackup || !SOLVED_BY_ANOTHER_DISK.includes(problem.kind)) yield problem;
+
   // A song that has lost its original needs restoring, rather than another disk.
   const withoutCopy = unsafe - (copyOnly?.songs ?? 0);
   if (withoutCopy > 0 && !shortfall) yield* whyNoCopy(withoutCopy, copies, protection);

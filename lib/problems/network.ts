@@ -22,8 +22,10 @@ export function* exposureProblems(network: Exposure, members: readonly Named[] =
     if (!lan.trusted && !away) yield { kind: 'untrusted-network', lan };
     if (lan.assumed) yield { kind: 'assumed-network', lan };
   }
+
   if (publicHost) yield { kind: 'exposed', host: publicHost };
   if (privateNearby.length > 0) yield { kind: 'private-nearby', nearby: privateNearby };
+
   const waiting = joining.filter(({ state }) => state !== 'joined');
   // An open computer that is listed as a member had joined, and has been made open on purpose since.
   const stillOpen = waiting.filter(({ state, peer }) => state === 'open' && !members.some(({ id }) => id === peer));
@@ -34,14 +36,17 @@ export function* exposureProblems(network: Exposure, members: readonly Named[] =
 export function* networkProblems(status: StatusJson): Iterable<Detected> {
   const { network, members, offline = [], unreachable = [], replication } = status;
   const known = (id: string): Named | undefined => [...members, ...offline].find((one) => one.id === id);
+
   // To a house with several computers, a private house of unknown computers is a neighbour's.
   const privateNearby = network.privateNearby?.filter(({ peer }) => members.length === 0 || known(peer));
   yield* exposureProblems({ ...network, privateNearby }, members);
+
   if (status.peer.leaving) yield { kind: 'leaving' };
   if (network.finding) yield { kind: 'network-trouble', finding: network.finding };
   for (const member of unreachable) yield { kind: 'unreachable', member };
   for (const { peer, ...failure } of replication.failures ?? [])
     yield { kind: 'sync-failing', other: named(known(peer) ?? { id: peer, name: '' }), ...failure };
+
   for (const other of network.otherVersions ?? [])
     yield { kind: 'other-version', other, ownVersion: network.version ?? 0 };
   for (const { id, peer, name } of network.apart ?? [])

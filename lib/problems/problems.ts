@@ -35,6 +35,7 @@ function* dataProblems({ database, disk = 'ok', trash, trashAtRisk }: StatusJson
 function* fileProblems({ peer, members, copies, copyOnly, verification }: StatusJson): Iterable<Detected> {
   const { damaged = 0, damagedSongs = [], notVerifying = [] } = verification ?? {};
   if (damaged > 0) yield { kind: 'damaged-files', songs: damaged, examples: damagedSongs };
+
   let repairable = damaged;
   for (const { songs, folders, folderNames, ...computer } of copies?.unreadable ?? []) {
     const canRestore = songs > 0 && Boolean(copyOnly?.songs);
@@ -44,11 +45,13 @@ function* fileProblems({ peer, members, copies, copyOnly, verification }: Status
     else continue;
     repairable += Math.max(0, songs - damagedThere);
   }
+
   // Files that are restored on a retiring computer would be erased with it.
   const staying = peer.leaving ? members.find(({ state, leaving }) => state === 'alive' && !leaving) : peer;
   // Damaged and unplugged songs also exist only as copies, but their own problems have better remedies.
   if (copyOnly && copyOnly.songs > repairable) yield { kind: 'copy-only', songs: copyOnly.songs, computer: staying };
   if (copyOnly?.leftBehind) yield { kind: 'left-behind', songs: copyOnly.leftBehind };
+
   for (const { reason, ...computer } of notVerifying) yield { kind: 'not-verifying', computer, reason };
 }
 
@@ -70,6 +73,7 @@ export function problemsOf(status: StatusJson, { backups, profiles = [] }: Extra
   const detected = CHECKS.flatMap((check) => [...check(status)]);
   for (const offer of backups?.disks ?? []) if (offer.offered) detected.push({ kind: 'restore-offer', offer });
   for (const person of profiles) if (person.locked) detected.push({ kind: 'locked-out', person });
+
   detected.sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
   return detected.map((problem) => {
     const [severity, remedy] = KINDS[problem.kind];
@@ -83,10 +87,12 @@ export function headlineOf(status: StatusJson, { backups }: Extras = {}): Headli
   const problems = problemsOf(status, { backups });
   const isRestoring = backups?.isBusy && backups.disks.some(({ missing }) => missing.songs > 0);
   if (isRestoring || problems.some(({ kind }) => kind === 'restore-offer')) return 'not-restored';
+
   // A retiring computer doesn't count its own disks, and has a separate verdict on whether it may be erased.
   if (status.peer.leaving) return 'retiring';
   // Files that the scan hasn't reached are missing from the total.
   if (!copies?.protection || catalog.scanning || catalog.indexingPercent != null) return 'counting';
+
   const { songs, total } = copies.protection;
   if (songs < total) return songs === 0 ? 'none-safe' : 'some-safe';
   if (problems.some(({ severity }) => severity === 'critical')) return 'attention';

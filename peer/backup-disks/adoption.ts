@@ -50,6 +50,7 @@ export class Adoption {
     const { backup, writer, signal } = this.#bench;
     const live = placements.filter(({ existing }) => !existing);
     this.#missing = groupBy([...live, ...(await this.#deletedSongs())], ({ layout }) => layout.file);
+
     const paths: string[] = [];
     for await (const path of pathsIn(backup.root)) {
       signal.throwIfAborted();
@@ -57,14 +58,17 @@ export class Adoption {
       if (SIDECAR.test(path)) await this.#readSidecar(path);
       else paths.push(path);
     }
+
     const byPath = groupBy(paths.length > 0 ? live : [], ({ name }) => pathKey(inMusic(name)));
     const elsewhere: string[] = [];
     for (const path of paths) if (!(await this.#adopt(path, byPath.get(pathKey(path))))) elsewhere.push(path);
+
     for (const folder of this.#likeliestFirst(await this.#identify(elsewhere))) {
       // One duplicate shows that a person made the folder, so its other songs stay too.
       if (!isInDeleted(folder[0].path) && folder.some(({ file }) => this.#waitingFor(file).length === 0)) continue;
       for (const { path, file } of folder) await this.#adopt(path, this.#waitingFor(file));
     }
+
     await writer.commit(this.#staged);
     return placements.map((placement) => {
       const existing = backup.index.entries.get(this.#adopted.get(placement) ?? '');
@@ -103,6 +107,7 @@ export class Adoption {
     const known = new Set(layouts.map(({ file }) => file));
     const shapes = new Map(layouts.map((one) => [`${one.prefixBytes} ${one.payloadBytes} ${one.suffixBytes}`, one]));
     const bySize = groupBy([...shapes.values()], sizeOf);
+
     const strays: Stray[] = [];
     for (const path of paths) {
       signal.throwIfAborted();
@@ -140,14 +145,17 @@ export class Adoption {
       const facts = this.#factsOf(path);
       // Emptying the trash would remove the file, which may be a person's copy, or one that release 0.6 nested.
       if (isDeleted && (!isInDeleted(path) || repeatedStepIn(facts.name))) continue;
+
       const { file, payload, prefixBytes, payloadBytes, suffixBytes } = placement.layout;
       const layout = { kind: 'song', file, payload, prefixBytes, payloadBytes, suffixBytes } as const;
       const hashes = await backup.hash(path, layout);
       if (!hashes) continue;
+
       const naming = pathKey(path) === pathKey(inMusic(name)) ? { name, names } : { names: [] };
       // Only the placer knows whether the song has more sidecars than the adopted ones.
       const sidecars = [...(await this.#adoptSidecars(placement, posix.dirname(path))), MISSING];
       const entry: IndexedSong = { ...facts, ...layout, ...naming, song, sidecars, hashesAt: 0 };
+
       this.#adopted.set(placement, entry.key);
       this.#staged.push({ entry, hashes, temporary: undefined });
       if (this.#staged.length >= FILES_PER_COMMIT) await writer.commit(this.#staged.splice(0));

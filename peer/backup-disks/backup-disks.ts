@@ -122,17 +122,21 @@ export class BackupDisks extends EventEmitter<Events> {
     super();
     this.#options = options;
     const { tasks, trouble, shutdown } = options;
+
     const onChange = (): void => {
       this.#looking.request();
       this.#changed();
     };
+
     const known = new KnownDisks(options, onChange);
     const shared = new SharedBackups(options, onChange);
     const names = new KnownNames(options);
     const userData = new UserDataStates(options.replica);
+
     this.userData = userData;
     this.known = known;
     this.shared = shared;
+
     this.copies = new DiskCopies({ ...options, known });
     this.reports = new DiskReports({
       ...options,
@@ -142,14 +146,17 @@ export class BackupDisks extends EventEmitter<Events> {
       connected: this.#connected,
       unusable: this.#unusable,
     });
+
     this.#source = new LibrarySource({ ...options, names });
     this.#oldFormat = new OldFormat({ ...options, known, shared, source: this.#source });
     this.#finder = new DiskFinder({ ...options, known, shared }, this.#oldFormat);
+
     const onError = trouble('cannot keep track of the backup disks');
     this.#looking = tasks.add('looking for disks', { retryMs: LOOK_MS, mayHang: true, onError }, () => this.#look());
     this.#publishing = tasks.add('disk reports', { delayMs: PUBLISH_DELAY_MS, mayHang: true, onError }, () =>
       this.#publish(),
     );
+
     this.#listen(names);
     shutdown.add(async () => {
       for (const disk of this.connected) this.reports.list(disk);
@@ -242,14 +249,17 @@ export class BackupDisks extends EventEmitter<Events> {
     return this.#looking.exclusive(async () => {
       await this.#dropMissing();
       const found = await this.#finder.choose(folder, options);
+
       const before = this.#connected.get(found.id);
       if (before && (before.root !== found.root || before.connection.claimError)) await this.#disconnect(before);
       if (this.known.get(found.id)?.isForgotten) {
         await this.known.save(found.id, { separateFrom: '' });
         await this.known.decide(found.id, { withData: false, isForgotten: false });
       }
+
       await this.#options.settings.saveCopies(choiceAfter('added', found.id, this.known.settings));
       if (!this.#connected.has(found.id)) await this.#connect(found);
+
       this.#looking.runWithin(LOOK_MS);
       this.#reviewAll();
       return found.id;
@@ -275,6 +285,7 @@ export class BackupDisks extends EventEmitter<Events> {
       throw new PeerError('BAD_USAGE', "that backup is on the music's own disk; choose another disk", {
         reason: 'sameDisk',
       });
+
     await this.known.save(id, { separateFrom: places.measured?.folders?.join('\0') ?? '' });
     await this.#looking.runNow();
   }
@@ -303,6 +314,7 @@ export class BackupDisks extends EventEmitter<Events> {
     const { replica, catalog, members, machine, storedNames, shutdown } = this.#options;
     const retry = (): void => this.connected.forEach((disk) => disk.retry());
     const audioChanged = (payload: PayloadId): void => this.songsChanged(catalog.audiosOf(payload));
+
     replica.listen({
       changed: (_, winners) => {
         if (this.#connected.size === 0) return;
@@ -316,14 +328,17 @@ export class BackupDisks extends EventEmitter<Events> {
         }
       },
     });
+
     members.on('links', retry);
     this.userData.on('change', () => {
       if (!this.#isStarted || !this.known.all.some(({ withData }) => withData)) return;
       this.#options.onReport();
       this.#publishing.request();
     });
+
     shutdown.addFirst(machine.guard.onChange((isPlaying) => isPlaying || retry()));
     shutdown.addFirst(catalog.onChange(() => this.#changed()));
+
     storedNames.addKeeper({
       changed: audioChanged,
       reviewAll: () => this.#reviewAll(),
@@ -363,9 +378,11 @@ export class BackupDisks extends EventEmitter<Events> {
     // A claim that succeeds now changes the disk's writer, so the disk is dropped and connected again below.
     await this.#repair();
     await this.#dropMissing();
+
     const sharers = this.connected.flatMap((disk) => disk.sharers.map((peer) => `${disk.id} ${peer}`)).join();
     if (sharers !== this.#sharers && this.#isStarted) this.#reviewAll();
     this.#sharers = sharers;
+
     const unusable = new Map<string, Partial<DiskReport>>();
     const failure = await this.#oldFormat.connectFormerCopy(this.connected, async (found, withData) => {
       await this.#connect(found);
@@ -374,9 +391,11 @@ export class BackupDisks extends EventEmitter<Events> {
     if (failure) unusable.set(failure.id, { state: 'failing', error: reasonOf(failure.error) ?? null });
     for (const root of await this.#finder.places(this.connected))
       await withGate(root, () => this.#lookAt(root, unusable));
+
     if (!isDeepStrictEqual(unusable, this.#unusable)) this.#changed();
     this.#unusable.clear();
     for (const [id, report] of unusable) this.#unusable.set(id, report);
+
     const wanted = [...this.known.stored, ...this.known.all].filter(({ isForgotten }) => !isForgotten);
     const isPluggedIn = ({ id }: { readonly id: string }): boolean =>
       this.#connected.get(id)?.connection.drive.isShare === false;
@@ -392,6 +411,7 @@ export class BackupDisks extends EventEmitter<Events> {
         unusable.set(id, { state: 'failing', error: 'its ID is missing; add the disk again' });
       if (!identity || this.#connected.has(identity.id)) return;
       id = identity.id;
+
       const verdict = await this.#finder.judge({ ...identity, root });
       if (verdict === 'ours') await this.#connect({ ...identity, root });
       if (verdict === 'unrecognised') unusable.set(id, { state: verdict });
@@ -417,6 +437,7 @@ export class BackupDisks extends EventEmitter<Events> {
     const before = this.reports.inventories.get(disk.id)?.separation;
     if (connection.drive.ids.length === 0 && !connection.drive.isShare)
       connection.drive = await machine.diskOf(disk.root).catch(() => connection.drive);
+
     this.reports.saw(disk);
     if (before === this.reports.inventories.get(disk.id)?.separation) return;
     void places.publish();
@@ -426,6 +447,7 @@ export class BackupDisks extends EventEmitter<Events> {
   async #connect(found: FoundDisk): Promise<void> {
     const { settings, shutdown } = this.#options;
     if (shutdown.hasBegun) return;
+
     const onProgress = (): void => {
       if (this.#connected.get(found.id) !== disk || shutdown.hasBegun) return;
       this.copies.update(disk);
@@ -433,10 +455,12 @@ export class BackupDisks extends EventEmitter<Events> {
       this.emit('progress');
       this.#changed();
     };
+
     const onAway = (): void => {
       this.#looking.request();
       this.#changed();
     };
+
     await this.#options.machine.foldersInBackups.checkAll();
     const connection = await this.#finder.claim(found);
     const disk: ConnectedDisk = new ConnectedDisk(connection, {
@@ -450,12 +474,14 @@ export class BackupDisks extends EventEmitter<Events> {
     });
     await disk.backup.load().catch((error: unknown) => disk.close().then(() => Promise.reject(error)));
     if (shutdown.hasBegun) return disk.close();
+
     // Disks that are found together at a start leave the choice as it was.
     const keepsChoice = !this.#isStarted && this.#connected.has(this.shown?.id ?? '');
     this.#connected.set(disk.id, disk);
     if (this.#isStarted) disk.review();
     this.emit('change');
     this.#changed();
+
     if (!keepsChoice) await settings.saveCopies(choiceAfter('connected', disk.id, this.known.settings));
   }
 
@@ -470,21 +496,25 @@ export class BackupDisks extends EventEmitter<Events> {
 
   async #publish(): Promise<void> {
     await this.#options.catalog.complete();
+
     const startedAt = performance.now();
     await this.reports.count();
     if (this.#publishing.isStopped) return;
     this.#publishing.restAfter(Math.min(performance.now() - startedAt, COUNT_MS_MAX));
+
     const consents = this.connected.map(({ withData }) => withData).join();
     if (consents !== this.#consents) this.emit('change');
     if (this.#hadRoom !== this.roomBytes > 0) this.emit('room');
     [this.#consents, this.#hadRoom] = [consents, this.roomBytes > 0];
     this.#options.onReport();
+
     await this.reports.inventories.save();
     for (const { id } of this.known.stored) {
       const report = this.reports.of(id);
       // A complete disk is so now, and a time that kept changing would be written again and again.
       await this.known.publish(id, report.state === 'complete' ? { ...report, completeAtMs: null } : report);
     }
+
     if (this.#connected.size > 0) this.#publishing.runWithin(SAVE_MS);
   }
 }

@@ -39,10 +39,12 @@ export async function catchUp(
 ): Promise<CatchUpResult> {
   const { backup, clock, signal } = bench;
   const result: CatchUpResult = { lacking: new Map(), incomplete: new Set(), error: undefined };
+
   if (backup.isIndexLost) {
     placements = await new Adoption(bench, catalog).run(placements);
     await backup.markRebuilt();
   }
+
   const placer = new Placer(bench, placements, (placement) => source.supply(placement, signal));
   const tidier = new Tidier(bench, trash);
   const { bsize } = await statfs(backup.root);
@@ -88,6 +90,7 @@ export async function catchUp(
   // Moves come first, because they need no space, and take returning songs out of Deleted before that is cleared.
   for (const batch of batchesOf(placements.filter(({ existing }) => existing))) await place(batch);
   await backup.save(surplus.map((entry) => ({ ...entry, state: 'retagged', sinceMs: Math.round(clock.wall()) })));
+
   for (const batch of batchesOf(placements.filter(({ existing }) => !existing))) {
     let rest = batch;
     while (rest.length > 0) {
@@ -105,6 +108,7 @@ export async function catchUp(
     for (const placement of rest) skip(placement, costOf([placement]));
     if (clock.now() - tidiedAt > TIDY_EVERY_MS) await tidy();
   }
+
   await tidy();
   return result;
 }

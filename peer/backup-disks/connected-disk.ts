@@ -206,6 +206,7 @@ export class ConnectedDisk {
   /** Makes sure that a disk that is reported as complete still has its files. */
   async recheck(): Promise<void> {
     await this.#inspected();
+
     const { clock } = this.#options;
     const { entries } = this.backup.index;
     if (
@@ -213,6 +214,7 @@ export class ConnectedDisk {
       clock.now() - this.#recheckedAt < RECHECK_MS.min + entries.size * RECHECK_MS.perFile
     )
       return;
+
     this.#recheckedAt = clock.now();
     const inspecting = this.#task.exclusive(() => this.backup.inspect([...entries.values()]));
     if (!(await inspecting.catch(() => true))) return;
@@ -269,11 +271,14 @@ export class ConnectedDisk {
     const { clock, machine, onProgress } = this.#options;
     await this.#inspected();
     if (clock.now() - this.#inspectedAt >= INSPECT_MS) await this.#inspect();
+
     const suspects = [...this.#suspects].flatMap((key) => this.backup.index.entries.get(key) ?? []);
     this.#suspects.clear();
     if (await this.backup.inspect(suspects, { isThorough: true })) this.#isAllChanged = true;
+
     // In the middle of a scan, a moved file looks like a second one.
     if (machine.isScanBusy()) return this.#task.request();
+
     if (this.#returning.size > 0) {
       const { backup } = this;
       const { placements } = await this.#options.source.compare([...this.#returning.values()], { backup, signal });
@@ -282,10 +287,12 @@ export class ConnectedDisk {
         this.#isAllChanged = true;
       }
     }
+
     if (this.state !== 'paused') {
       this.#isWorking = true;
       await this.#catchUp(signal).finally(() => (this.#isWorking = false));
     }
+
     this.#task.runWithin(INSPECT_MS);
     const startedAt = performance.now();
     onProgress(this);
@@ -298,6 +305,7 @@ export class ConnectedDisk {
     if (!this.#isPrepared) await writer.prepare();
     this.#isPrepared = true;
     const bench = { backup: this.backup, writer, clock, signal };
+
     await catalog.complete();
     const library = await catalog.library();
     const isRetry = this.#isAllChanged || clock.now() >= this.#retryAt || (await roomIn(this.root)) > this.roomBytes;
@@ -309,6 +317,7 @@ export class ConnectedDisk {
     if (returning.size > 0) await this.backup.save(markedAsShared(this.backup.index.songs, returning.values()));
     for (const [song, { computer }] of returning) this.#returning.set(computer, song);
     if (this.isShared) return this.review();
+
     const { lacking, incomplete, error = unconverted.error } = await catchUp(differences, bench, this.#options);
     for (const [song, bytes] of lacking) this.#lacking.set(song, bytes);
     for (const song of incomplete) this.#incomplete.add(song);
@@ -324,6 +333,7 @@ export class ConnectedDisk {
       [...this.#lacking.values()].reduce((sum, bytes) => sum + bytes, 0),
     );
     this.neededBytes = skippedBytes > 0 ? Math.max(1, skippedBytes - this.roomBytes) : 0;
+
     const waiting = this.#lacking.size + this.#incomplete.size;
     if (waiting === 0 && this.#isConverted) return;
     const waitMs = Math.max(RETRY_MS, waiting * RETRY_MS_PER_SONG);
@@ -335,9 +345,11 @@ export class ConnectedDisk {
     const songs = new Set(this.#changed);
     if (this.#isAllChanged || this.backup.isIndexLost)
       for (const { id } of library.encodings(() => true)) songs.add(id);
+
     this.#changed.clear();
     this.#isAllChanged = false;
     if (isRetry) this.#retryAt = Infinity;
+
     for (const waiting of [this.#lacking, this.#incomplete]) {
       if (isRetry) for (const song of waiting.keys()) songs.add(song);
       for (const song of songs) waiting.delete(song);

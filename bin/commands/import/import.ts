@@ -71,6 +71,7 @@ async function addAll(sources: readonly Source[], target: Target): Promise<Omitt
     if (source.type !== 'folder') await add(source, target);
     else omitted.push(await addFolder(source, { givenFiles, addFile: (path) => addFile(path, target) }));
   }
+
   // If refused tables were all there was, the import has failed.
   const errors = omitted.flatMap(({ refused }) => refused.map(({ error }) => error));
   const { files } = await target.client.api('GET /api/imports/:id', { params: target.params });
@@ -97,6 +98,7 @@ async function finished(started: ImportJson, { client, params, progress }: Targe
     await setTimeout(POLL_MS);
     status = await client.api('GET /api/imports/:id', { params });
   }
+
   if (status.state === 'failed') throw new PeerError('INTERNAL', `the import failed: ${status.error}`);
   return status;
 }
@@ -106,8 +108,10 @@ async function importFrom(typed: readonly string[], options: ImportOptions): Pro
   const client = await Client.local(dataFolder(options));
   const sources = await sourcesOf(typed, { ...options, musicFolders: await client.api('GET /api/folders') });
   await hintAtNewProfile(client, options);
+
   const { id } = await client.api('POST /api/imports', { body: { profile } });
   const target: Target = { client, params: { id }, progress: progressLine(process.stderr) };
+
   let omitted: OmittedFiles[];
   let result: ImportJson;
   try {
@@ -120,6 +124,7 @@ async function importFrom(typed: readonly string[], options: ImportOptions): Pro
   } finally {
     target.progress.clear();
   }
+
   const text = options.json
     ? JSON.stringify({ ...result, ...omittedJson(omitted) })
     : importText(result, { omitted, look: lookOf(process.stdout) });

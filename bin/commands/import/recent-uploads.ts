@@ -26,6 +26,7 @@ export async function listUploads(options: Options): Promise<void> {
   const { recent } = await (await Client.any(dataFolder(options))).api('GET /api/uploads');
   if (options.json) return print(JSON.stringify(recent));
   if (recent.length === 0) return print('There are no recent uploads on the computers that are online.');
+
   const columns: Column[] = [
     { name: 'ID', share: 0 },
     { name: 'UPLOADED', share: 0 },
@@ -46,21 +47,25 @@ export async function listUploads(options: Options): Promise<void> {
 export async function undo(typed: string, options: Options): Promise<void> {
   if (!/^(?:[\da-f]{8}|[\da-f]{64})$/.test(typed))
     throw new PeerError('BAD_USAGE', `that is not the ID of an upload; see: ${program} upload --list`);
+
   const client = await Client.any(dataFolder(options));
   const [upload, other] = (await client.api('GET /api/uploads')).recent.filter(({ id }) => id.endsWith(typed));
   if (other) throw new PeerError('BAD_USAGE', `several uploads match; use an ID from: ${program} upload --list --json`);
   if (!upload && typed.length === 8)
     throw new PeerError('NOT_FOUND', `no online computer has a recent upload ${typed}; see: ${program} upload --list`);
+
   await confirm(`Move ${upload ? printable(albumsOf(upload)) : 'that upload'} to the trash?`, options);
   const outcome = await undoUpload(client, upload?.id ?? typed);
   if (options.json) print(JSON.stringify(outcome));
   checkOutcome(outcome);
+
   const { songs, skipped } = outcome;
   if (songs === 0)
     throw new PeerError(
       'FILE_CHANGED',
       'nothing was removed: its songs have changed or moved, or another upload needs them',
     );
+
   if (options.json) return;
   print(`Moved ${plural(songs, 'song')} to the trash for 30 days. To put them back, see: ${program} restore --deleted`);
   if (skipped > 0) print(`Left ${plural(skipped, 'file')} that changed or moved, or that other songs need.`);

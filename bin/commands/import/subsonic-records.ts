@@ -78,6 +78,7 @@ async function* allSongs(call: Call): AsyncGenerator<Fields> {
     if (isSearchable || codeOf(error) !== 'BAD_MESSAGE') throw error;
   }
   if (isSearchable) return;
+
   for await (const album of allAlbums(call))
     yield* listIn((await call('getAlbum', { id: textOf(album['id']) }))['album'], 'song');
 }
@@ -88,6 +89,7 @@ async function* playlists(call: Call, user: string): AsyncGenerator<ImportRecord
     ({ owner }) => (textOf(owner) || user).toLowerCase() === user.toLowerCase(),
   );
   checkCount(own.length, IMPORT_PLAYLISTS_MAX, 'playlist');
+
   for (const { id, name, comment, public: isPublic } of own) {
     const songs = listIn((await call('getPlaylist', { id: textOf(id) }))['playlist'], 'entry').map(songOf);
     const isPrivate = isPublic !== true && isPublic !== 'true';
@@ -126,11 +128,13 @@ async function* songRecords(call: Call, onSong: (songs: number) => void): AsyncG
   for await (const song of allSongs(call)) {
     checkCount((songs += 1), IMPORT_SERVER_ITEMS_MAX, 'song');
     onSong(songs);
+
     const rating = countOf(song['userRating']);
     const count = countOf(song['playCount']);
     const lastAt = timeOf(song['played']);
     if (rating >= 1 && rating <= 5) yield { type: 'rating', song: songOf(song), rating };
     if (count > 0) yield { type: 'playCount', song: songOf(song), count, ...(lastAt && { lastAt }) };
+
     const at = timeOf(song['created']);
     if (at && songs <= IMPORT_SERVER_DATES_MAX) yield { type: 'dateAdded', song: songOf(song), at };
   }
@@ -141,9 +145,11 @@ export async function readServer(login: ServerLogin, progress: Progress): Promis
   const { host } = login.address;
   progress.show(`Reading playlists and stars from ${host}`);
   const call = await logIn(login);
+
   const onSong = (songs: number): void => {
     if (songs % 100 === 0) progress.show(`Reading ratings and play counts from ${host}: ${plural(songs, 'song')}`);
   };
+
   const lines = [`${RECORDS_FILE_HEADER}\n`];
   let bytes = 0;
   for (const records of [playlists(call, login.user), stars(call), albumRatings(call), songRecords(call, onSong)]) {

@@ -76,8 +76,10 @@ async function post(address: URL, method: string, parameters: Parameters): Promi
     const message = `cannot reach ${url.host} (${codeOf(cause) ?? messageOf(cause)}); check the address and that the server is running`;
     throw new PeerError('CONNECTION_REFUSED', message, { cause });
   }
+
   const location = response.headers.get('location');
   if (location !== null && response.status >= 300 && response.status < 400) throw redirected(url, location);
+
   // Some servers report Subsonic errors with an HTTP error status, so the body decides.
   const result = fieldsOf(fieldsOf(parsed(text))['subsonic-response']);
   if (typeof result['status'] === 'string') return result;
@@ -114,6 +116,7 @@ export async function logIn(login: ServerLogin): Promise<Call> {
   const { address, user, password } = login;
   const salt = randomBytes(8).toString('hex');
   const token = createHash('md5').update(password).update(salt).digest('hex');
+
   let proof: Parameters = { u: user, v: '1.13.0', s: salt, t: token };
   let response = await post(address, 'ping', proof);
   if (NO_TOKENS.includes(errorCodeOf(response))) {
@@ -121,5 +124,6 @@ export async function logIn(login: ServerLogin): Promise<Call> {
     response = await post(address, 'ping', proof);
   }
   checked(response, 'ping', login);
+
   return async (method, parameters) => checked(await post(address, method, { ...parameters, ...proof }), method, login);
 }

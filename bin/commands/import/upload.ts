@@ -32,8 +32,10 @@ interface LocalFile extends OfferedFile {
 
 async function filesOf(typed: readonly string[]): Promise<LocalFile[]> {
   if (typed.includes('')) throw new PeerError('BAD_USAGE', 'a path is empty; check that any variable you used is set');
+
   const files: LocalFile[] = [];
   const seen = new Set<string>();
+
   async function add(onDisk: string, path: string): Promise<void> {
     try {
       const real = await realpath(onDisk);
@@ -49,6 +51,7 @@ async function filesOf(typed: readonly string[]): Promise<LocalFile[]> {
       throw new PeerError('UNREADABLE', `cannot read ${printable(onDisk)} (${codeOf(error)})`);
     }
   }
+
   const paths = typed.map((path) => resolve(path));
   // Files from different folders are kept apart, so that each album gets its own cover.
   const areNeighbours = new Set(paths.map(dirname)).size === 1;
@@ -69,6 +72,7 @@ const transportOf =
         throw stream.errored ? new UploadError('UNREADABLE', `cannot read ${file.onDisk} (${codeOf(error)})`) : error;
       })
       .finally(() => stream.destroy());
+
     const now = await stat(file.onDisk).catch(() => undefined);
     if (now?.size === file.bytes && now.mtimeMs === file.modifiedMs) return response;
     throw new UploadError('FILE_CHANGED', `${file.onDisk} changed during the upload; upload it again`);
@@ -88,14 +92,17 @@ export async function upload(typed: readonly string[], options: UploadOptions): 
   if (options.to !== undefined && typed.length === 0) throw new PeerError('BAD_USAGE', '--to only works with files');
   if (options.list) return listUploads(options);
   if (options.undo !== undefined) return undo(options.undo, options);
+
   const profile = profileOf(options);
   const files = await filesOf(typed);
   const client = await Client.any(dataFolder(options));
+
   const progress = progressLine(process.stderr);
   const print = (lines: readonly string[]): void => {
     progress.clear();
     if (!options.json) for (const line of lines) process.stdout.write(`${printable(line)}\n`);
   };
+
   let result: UploadJson;
   let lostAt: number | undefined;
   try {
@@ -116,6 +123,7 @@ export async function upload(typed: readonly string[], options: UploadOptions): 
       },
     });
     print(resultLines(result));
+
     while (options.wait && result.isCopying) {
       progress.show('Waiting for a second computer to verify its copy. Press Ctrl+C to stop waiting.');
       await sleep(POLL_MS);
@@ -128,6 +136,7 @@ export async function upload(typed: readonly string[], options: UploadOptions): 
     const message = error.code === 'DISK_FULL' ? 'the disk for uploads is full; free up space on it' : messageOf(error);
     throw new PeerError(error.code as ErrorCode, printable(message));
   }
+
   print(safetyLines(result));
   if (options.json) process.stdout.write(`${JSON.stringify(result)}\n`);
   if (result.songs === 0)

@@ -52,9 +52,11 @@ async function chooseMusic(client: Client, profile: string, options: AddOptions)
   const [kind, another] = (['playlist', 'album', 'mix', 'station'] as const).filter((one) => options[one]);
   if (another) throw usage(`use either --${kind} or --${another}`);
   if (!kind) return 'library';
+
   const asked = options[kind]?.join(' ') ?? '';
   if (kind === 'playlist') return `playlist:${(await findPlaylist(client, asked, profile)).id}`;
   if (kind === 'album') return `album:${(await findOne(client, 'albums', asked, 'change')).id}`;
+
   const mixes = kind === 'mix' ? (await client.api('GET /api/mixes', { query: { profile } })).mixes : undefined;
   const all = mixes?.map(({ key, title }) => ({ id: key, name: title })) ?? (await client.api('GET /api/stations'));
   const matches = all.filter(({ name }) => comparable(name).includes(comparable(asked)));
@@ -74,12 +76,15 @@ export async function add(typed: string, options: AddOptions): Promise<void> {
     volume: numberOf('--volume', options.volume ?? ALARM_DEFAULTS.volume, [1, 100]),
     fadeSeconds: numberOf('--fade', options.fade ?? ALARM_DEFAULTS.fadeSeconds, [0, ALARM_FADE_SECONDS_MAX]),
   };
+
   const client = await Client.any(dataFolder(options));
   const music = await chooseMusic(client, profile, options);
   const device = (await findOnlineDevice(client, options.on?.join(' ') ?? '')).id;
   const fallback = options.fallback ? (await findOnlineDevice(client, options.fallback.join(' '))).id : null;
+
   await hintAtNewProfile(client, options);
   const saved = await client.api('POST /api/alarms', { body: { profile, time, ...settings, music, device, fallback } });
+
   const alarm = (await client.api('GET /api/alarms', { query: { profile } })).find(({ id }) => id === saved.id);
   const next = alarm?.nextAtMs ? when(alarm.nextAtMs, alarm) : time;
   const notice = "A sleeping computer can't ring an alarm, so leave one awake that can play on this speaker.";
@@ -92,10 +97,12 @@ export async function list(options: ProfileOptions): Promise<void> {
   const alarms = await client.api('GET /api/alarms', { query: { profile } });
   if (options.json) return print(JSON.stringify(alarms));
   if (alarms.length === 0) return print(`${profile} has no alarms. To add one: ${program} alarm add 7:00 --on SPEAKER`);
+
   const columns = Object.entries({ TIME: 0, DAYS: 1, SPEAKER: 1, MUSIC: 1, NEXT: 0, ID: 0 }).map(([name, share]) => ({
     name,
     share,
   }));
+
   const rings = await client.api('GET /api/alarms/ringing', { query: { profile } });
   const nextOf = (alarm: AlarmJson): string => {
     const ring = rings.find(({ id }) => id === alarm.id);
@@ -111,6 +118,7 @@ export async function list(options: ProfileOptions): Promise<void> {
     shortId(alarm.id),
   ]);
   print(table(columns, rows, lookOf(process.stdout)).join('\n'));
+
   for (const alarm of alarms) {
     if (alarm.missedAtMs) print(`Missed alarm: ${when(alarm.missedAtMs, alarm)}`);
     if (alarm.warning) print(`The ${alarm.time} alarm ${WARNINGS[alarm.warning]}.`);
@@ -125,6 +133,7 @@ export async function remove(asked: string | undefined, options: ProfileOptions)
   );
   if (!alarm) throw new PeerError('NOT_FOUND', `${profile} has no such alarm; see: ${program} alarm list`);
   if (another) throw usage(`more than one alarm matches; use an ID from: ${program} alarm list`);
+
   const removed = await client.api('POST /api/alarms/remove', { body: { profile, id: alarm.id } });
   tellWritten(options, removed, `Removed the ${alarm.time} alarm`);
 }
@@ -136,6 +145,7 @@ export async function silence(action: 'snooze' | 'stop', options: ProfileOptions
   // Someone else may still need an alarm that is ringing at the same time.
   const rings = possible.some(({ isOwn }) => isOwn) ? possible.filter(({ isOwn }) => isOwn) : possible;
   if (rings.length === 0) throw new PeerError('NOT_FOUND', 'no alarm is ringing');
+
   for (const { id } of rings) await client.api(`POST /api/alarms/${action}`, { body: { id } });
   if (options.json) return print(JSON.stringify({ alarms: rings.length }));
   const stopped = rings.length === 1 ? 'Stopped the alarm' : `Stopped ${rings.length} alarms`;

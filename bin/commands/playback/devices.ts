@@ -55,12 +55,14 @@ export async function listDevices({ json, ...options }: DevicesOptions): Promise
       return { ...device, ...activity, stationTitle: now?.title };
     }),
   );
+
   if (json) return void process.stdout.write(`${JSON.stringify(devices)}\n`);
   if (devices.length === 0) {
     process.stdout.write('No devices are online. Open the web app, or start spotify-peer with --speaker.\n');
     process.stdout.write('UPnP and Cast speakers only appear on a trusted local network, while discovery is on.\n');
     return;
   }
+
   const hasTimer = devices.some(({ sleep }) => sleep !== null);
   const columns = [
     { name: 'DEVICE', share: 2 },
@@ -81,6 +83,7 @@ export async function listDevices({ json, ...options }: DevicesOptions): Promise
     },
   );
   process.stdout.write(`${table(columns, rows, lookOf(process.stdout)).join('\n')}\n`);
+
   const problems = devices.flatMap(({ called, problem }) =>
     problem ? [printable(problem.includes(called) ? problem : `${called}: ${problem}`)] : [],
   );

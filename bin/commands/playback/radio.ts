@@ -41,16 +41,19 @@ export async function radio(words: readonly string[], options: RadioOptions): Pr
   if (on && (isListing || player !== undefined))
     throw new PeerError('BAD_USAGE', "--on can't be combined with --limit, --json, --to or --player");
   const count = limit === undefined ? LISTED : wholeNumber('--limit', limit, 1);
+
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   const seed = await beginning(client, words, { ...options, profile });
   const from = seed.id;
+
   if (!isListing) {
     await hintAtNewProfile(client, options);
     return on
       ? playRadioOn(client, seed, { on: on.join(' '), profile, yes })
       : playRadio(client, { from, profile, player });
   }
+
   const suggestions =
     to === undefined
       ? await client.api('POST /api/radio', { body: { from: [from], profile, limit: count } })
@@ -70,12 +73,15 @@ async function beginning(
   const kinds = (Object.keys(named) as (keyof typeof named)[]).filter((kind) => named[kind] !== undefined);
   if (kinds.length + Number(playlist !== undefined) + Number(words.length > 0) !== 1)
     throw new PeerError('BAD_USAGE', 'specify either a song or one of --album, --artist, --genre or --playlist');
+
   if (playlist !== undefined) {
     const { id, name } = await findPlaylist(client, playlist.join(' '), profile);
     return { id: `pl-${id}`, name };
   }
+
   const [kind] = kinds;
   if (kind !== undefined) return findOne(client, kind, (named[kind] ?? []).join(' '), 'read');
+
   const text = words.join(' ');
   const kindOfId = (['albums', 'artists', 'genres'] as const).find((one) => isIdOf(one, text));
   return kindOfId ? findOne(client, kindOfId, text, 'read') : oneSong(client, words);
@@ -111,6 +117,7 @@ async function playRadio(
   const heard: string[] = [];
   const skipped: string[] = [];
   const recorder = new PlayRecorder(client, profile);
+
   async function* songs(): AsyncGenerator<SongJson> {
     for (;;) {
       const next = await client.api('POST /api/radio', {
@@ -129,6 +136,7 @@ async function playRadio(
       }
     }
   }
+
   try {
     await playSongs(client, songs(), {
       player,

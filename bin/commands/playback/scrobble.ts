@@ -30,6 +30,7 @@ async function readSecrets(prompts: readonly string[], { tokenStdin }: Options):
   if (tokenStdin) return (await text(process.stdin)).split('\n');
   if (!process.stdin.isTTY)
     throw new PeerError('BAD_USAGE', "can't prompt for a token without a terminal; use --token-stdin");
+
   const reader = new Passwords({ fromStdin: false });
   const answers = [] as string[];
   try {
@@ -44,9 +45,11 @@ export async function connect(service: ServiceName, options: Options): Promise<v
   const client = await Client.local(dataFolder(options));
   const profile = profileOf(options);
   await hintAtNewProfile(client, options);
+
   const prompts = service === 'lastfm' ? ['API key', 'Shared secret'] : ['User token'];
   const [first, apiSecret] = await readSecrets(prompts, options);
   const secrets = service === 'lastfm' ? { apiKey: first, apiSecret } : { token: first };
+
   const body = { profile, service, url: options.url, ...secrets };
   const { approveUrl } = await client.api('POST /api/scrobbling/connect', { body });
   if (approveUrl) {
@@ -54,6 +57,7 @@ export async function connect(service: ServiceName, options: Options): Promise<v
     while (!(await client.api('POST /api/scrobbling/finish', { body: { profile } })).connected)
       await sleep(APPROVAL_POLL_MS);
   }
+
   await status(options);
 }
 
@@ -70,6 +74,7 @@ export async function status(options: Options): Promise<void> {
   const client = await Client.any(dataFolder(options));
   const profile = profileOf(options);
   const all = await client.api('GET /api/scrobbling', { query: { profile } });
+
   const lines = all.flatMap((link) => {
     const { service, user, url, computer, sent, waiting, skipped, problem } = link;
     return [

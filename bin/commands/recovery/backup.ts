@@ -100,18 +100,23 @@ export async function backup(file: string | undefined, options: BackupOptions): 
   const { profile } = options;
   if (file === undefined && profile !== undefined)
     throw new PeerError('BAD_USAGE', `name a file to save to: ${program} backup FILE --profile NAME`);
+
   const client = await Client.local(dataFolder(options));
   if (file === undefined) return listAutomatic(client, options);
+
   const isFolder = (await stat(file).catch(() => undefined))?.isDirectory();
   const path = resolve(isFolder ? join(file, backupName(Date.now(), profile)) : file);
   await checkReplaceable(path, options);
   await checkDatabase(client, path);
+
   const bytes = await save(await download(client, options), path);
   if (options.json) return print(JSON.stringify({ path, bytes }));
+
   const whose = printable(profile ?? 'everyone');
   print(`Saved ${whose}'s playlists, likes and listening history to ${printable(path)} (${formatBytes(bytes)})`);
   print('The backup contains no music, logins or passwords.');
   print(`To back up your music, run: ${program} backup-disk add DIR`);
+
   const { previous, heldBack } = await client.api('GET /api/network');
   if (previous === 'private' || heldBack)
     print('It also lacks any private data that was left out when the house was opened.');
@@ -120,6 +125,7 @@ export async function backup(file: string | undefined, options: BackupOptions): 
 async function listAutomatic(client: Client, { json }: BackupOptions): Promise<void> {
   const backups = await client.api('GET /api/backups');
   if (json) return print(JSON.stringify(backups));
+
   print(
     backups.length > 0
       ? 'Automatic backups on this computer:'
@@ -167,6 +173,7 @@ export async function restoreBackup(file: string, options: BackupOptions): Promi
     const preview = await previewOf(isPipe ? await readFile(path) : path, options);
     return print(options.json ? JSON.stringify(preview) : previewText(preview));
   }
+
   const client = await Client.local(dataFolder(options));
   const merged = await mergeAfterAsking((choices) => upload(client, path, choices), {
     ...options,

@@ -30,6 +30,7 @@ export async function chooseDataOnDisk(
     if (!withData) warnAboutEarlierBackups(changed);
     return changed;
   }
+
   const current = await dataOnDisk(client);
   const isAgreed = mayAsk && current?.withData === false && (await agrees(USER_DATA_QUESTION));
   return isAgreed ? client.api('POST /api/storage/data', { body: { withData: true } }) : current;
@@ -52,6 +53,7 @@ export async function restoreDisk(
   const from = resolve(typed);
   if (!withData) await restoreFrom(from, options);
   if (!withData && (json || onlyMissing)) return;
+
   const { backups, unreadable } = await readBackupDisk(from);
   // After a conversion, only the names of its series still have a library's old id.
   const named =
@@ -59,6 +61,7 @@ export async function restoreDisk(
     backups.find(({ path }) => basename(dirname(path)).startsWith(`${house}-`));
   const backup = backups.find((one) => house === undefined || one.house === named?.house);
   for (const path of unreadable) warn(`Warning: ${path} is damaged or can't be read.`);
+
   if (!withData)
     return backup && print(`The disk also has ${diskBackupText(backup)}. To restore them, add --with-data`);
   if (!backup)
@@ -76,6 +79,7 @@ export async function restoreDisk(
     (query) => needsNewRoute(client.api('POST /api/backup-disk/restore', { query, body })),
     options,
   );
+
   if (!json) {
     // Songs get their data as they return, and the music's own report follows.
     print(mergedText(backup.hasMusic ? { ...data, unknownSongs: 0 } : data));
@@ -84,6 +88,7 @@ export async function restoreDisk(
         `The disk also has ${diskBackupText(other)}. See: ${program} restore --list --backup ${printable(quoted(other.path))}`,
       );
   }
+
   if (to !== undefined)
     return restoreFrom(from, { ...options, ...(backup.hasMusic && { house: backup.house }) }, { data });
   if (json) print(JSON.stringify({ data }));

@@ -36,6 +36,7 @@ async function startForRecovery(data: string): Promise<Peer> {
     if (needsRecovery) await requestRecovery(data);
     else if (!(await readNote(data))) throw notDamaged();
   }
+
   useIncludedTools();
   // The addresses that this computer usually listens on aren't remembered, so this peer keeps to itself.
   const loopback = Object.entries(networkInterfaces()).flatMap(([name, all]) => (all?.[0]?.internal ? name : []));
@@ -52,6 +53,7 @@ async function askForOwner(people: readonly string[], { profile, passwordStdin =
       `the database is recovered, but nobody can log in yet; choose an owner (${choices}) with: ` +
         `${program} restore --database --profile NAME --password-stdin`,
     );
+
   const passwords = new Passwords({ fromStdin: passwordStdin });
   try {
     const name = profile ?? (await passwords.text(`You'll be the owner. Who are you (${choices})? `));
@@ -78,6 +80,7 @@ function* reportLines(result: DatabaseRecoveryJson, { url, owner = '' }: ReportO
     yield "The daily backup wasn't restored, because it may bring back deleted or private things.";
     yield `If something stays missing, run: ${program} restore --backup ${quoted(backup)}`;
   }
+
   if (url === undefined) yield 'You can start spotify-peer now.';
   for (const { name, path } of invitations) {
     if (url) yield `Send this link only to ${name}: ${url}${path}`;
@@ -89,6 +92,7 @@ export async function restoreDatabase(options: Options): Promise<void> {
   const data = dataFolder(options);
   process.stderr.write('Recovering a damaged database may lose passwords and recent changes, also to privacy.\n');
   await confirm('Continue?', options);
+
   const running = await Client.local(data).catch((error) => codeOf(error) !== 'NO_PEER' && Promise.reject(error));
   const temporary = running ? undefined : await startForRecovery(data);
   try {
@@ -96,8 +100,10 @@ export async function restoreDatabase(options: Options): Promise<void> {
     const recover = () => client.api('POST /api/database/recover', { body: {} });
     if (running) await recover();
     let result = await awaitRecovery({ describe: () => client.api('GET /api/database/recovery'), recover });
+
     const owner = result.state === 'owner' ? await askForOwner(result.people, options) : undefined;
     if (owner) result = await client.api('POST /api/database/recover', { body: { owner } });
+
     const url = running ? ((await client.api('GET /api/addresses'))[0]?.url ?? client.url) : undefined;
     const report = reportLines(result, { url, owner: owner?.name });
     const lines = options.json ? [JSON.stringify(result)] : Array.from(report, (line) => printable(line));

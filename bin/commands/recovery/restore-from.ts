@@ -50,6 +50,7 @@ async function list(disk: string, options: RestoreFromOptions): Promise<void> {
     .filter(({ isSong, isDeleted }) => isSong && (options.deleted || !isDeleted))
     .map((file) => ({ path: displayPath(pathOf(file)), bytes: file.bytes, deleted: file.isDeleted }))
     .sort((a, b) => (a.path < b.path ? -1 : 1));
+
   if (options.json) return print(JSON.stringify({ house: house.id, houses: await housesOn(disk), songs }));
   for (const { path, deleted } of songs) print(`${printable(path)}${deleted ? ' (deleted)' : ''}`);
   const size = formatBytes(songs.reduce((sum, { bytes }) => sum + bytes, 0));
@@ -62,6 +63,7 @@ export async function restoreFrom(typed: string, options: RestoreFromOptions, mo
   const { to, house, deleted, json } = options;
   const from = resolve(typed);
   if (to === undefined) return withGate(from, () => list(from, options));
+
   if (options.onlyMissing) {
     // Only the running peer knows what the library has.
     const client = await Client.local(dataFolder(options));
@@ -70,10 +72,12 @@ export async function restoreFrom(typed: string, options: RestoreFromOptions, mo
     if (isIncomplete(result)) process.exitCode = FAILED;
     return print(json ? JSON.stringify({ ...result, ...more }) : restoredText(result));
   }
+
   const plan = await planDiskRestore({ from, to: resolve(to), house, withDeleted: deleted }, []);
   const disk = new DiskRestore(plan, dataFolder(options));
   const job = new RestoreJob(disk);
   void job.finished.then(inhibitSleep());
+
   const result = await followJob(job.progress, {
     read: async () => job.progress,
     cancel: async () => {
@@ -84,6 +88,7 @@ export async function restoreFrom(typed: string, options: RestoreFromOptions, mo
     textOf: progressText,
     isQuiet: json === true,
   });
+
   // Without a peer the music folders are unknown, so the advice about them is left out.
   print(json ? JSON.stringify({ ...result, ...more }) : restoredText({ ...result, shared: true }));
   if (isIncomplete(result)) process.exitCode = FAILED;

@@ -60,20 +60,25 @@ function checkUsage(words: readonly string[], options: RestoreOptions): void {
   const { deleted, machine, copyOnly, backup, cancel, to } = options;
   const { database, from, house, inPlace, originalNames } = options;
   const needsFolder = machine !== undefined || copyOnly === true;
+
   const fail = (message: string): never => {
     throw new PeerError('BAD_USAGE', message);
   };
+
   if ([from ?? deleted, machine, copyOnly, backup, database, cancel].filter((one) => one !== undefined).length !== 1)
     fail('specify one of --deleted, --computer NAME, --copy-only, --from DISK, --backup FILE or --database');
+
   if (from === '') fail("specify the backup disk's folder with --from DISK");
   if (from !== undefined && words.length > 0) fail('--from takes no search terms; put quotes around names with spaces');
   if (house !== undefined && from === undefined) fail('--house only works with --from');
   if (options.onlyMissing && (from === undefined || deleted || !(to ?? options.withData)))
     fail('--only-missing needs --from with --to or --with-data, and takes no --deleted');
+
   if (inPlace && (!deleted || (from ?? to) !== undefined))
     fail('--in-place only works with --deleted, and without --to or --from');
   if (originalNames && !inPlace && to === undefined) fail('--original-names needs a folder; add --to DIR');
   if (words.length > 0 && !deleted) fail('search terms only work with --deleted; put quotes around names with spaces');
+
   if (options.list && backup === undefined) fail('--list only works with --backup');
   if (options.withData && from === undefined) fail('--with-data only works with --from');
   for (const name of ['only', 'playlist'] as const) {
@@ -81,9 +86,11 @@ function checkUsage(words: readonly string[], options: RestoreOptions): void {
     if (options[name] !== undefined && backup === undefined && !options.withData)
       fail(`--${name} only works with --backup or --with-data`);
   }
+
   if (options.profile !== undefined && backup === undefined && !database)
     fail('--profile only works with --backup or --database');
   if (options.passwordStdin && !database) fail('--password-stdin only works with --database');
+
   if (to === '' || (needsFolder && to === undefined)) fail('specify a folder for the songs with --to DIR');
   if (to !== undefined && from === undefined && !deleted && !needsFolder)
     fail('--to only works with --deleted, --computer, --copy-only or --from');
@@ -95,12 +102,14 @@ export async function restore(words: readonly string[], options: RestoreOptions)
   if (options.database) return (await import('./restore-database.ts')).restoreDatabase(options);
   if (backup !== undefined) return (await import('./backup.ts')).restoreBackup(backup, options);
   if (from !== undefined) return (await import('./disk-data.ts')).restoreDisk(from, options);
+
   const client = await Client.local(dataFolder(options));
   if (cancel) {
     const wasRunning = (await client.api('GET /api/restore'))?.state === 'running';
     const stopped = await client.api('POST /api/restore/cancel');
     return print(json ? JSON.stringify(stopped) : wasRunning ? 'Cancelled the restore.' : 'No restore is running.');
   }
+
   if (to === undefined && !inPlace) {
     const deleted = await deletedSongs(client, words);
     listDeleted(deleted, words, options);
@@ -115,6 +124,7 @@ export async function restore(words: readonly string[], options: RestoreOptions)
     machine === undefined
       ? undefined
       : await findComputer(client, machine, [({ files }) => files > 0, ({ online }) => !online]);
+
   const listed = options.deleted ? await deletedSongs(client, words) : [];
   const uploaded = listed.filter(({ isUndoneUpload }) => isUndoneUpload);
   const rest = inPlace ? listed.filter(({ isUndoneUpload }) => !isUndoneUpload) : listed;
@@ -124,6 +134,7 @@ export async function restore(words: readonly string[], options: RestoreOptions)
     if (!json) print(`Put back ${plural(outcome.songs, 'song')} from undone uploads.`);
     if (rest.length === 0) return json ? print(JSON.stringify(asRestore(uploaded))) : undefined;
   }
+
   const songs = words.length > 0 || rest.length < listed.length ? rest.map(({ id }) => id) : undefined;
   if (songs && songs.length > RESTORE_SONGS_MAX)
     throw new PeerError(
@@ -132,6 +143,7 @@ export async function restore(words: readonly string[], options: RestoreOptions)
     );
   const body = { to: to && resolve(to), machine: lost?.id, songs, copyOnly, inPlace, originalNames };
   const result = await followRestore(client, await client.api('POST /api/restore', { body }), json);
+
   print(json ? JSON.stringify(result) : restoredText(result));
   if (!json) {
     const { peer, trash, copiesDiskMissing } = await client.status();
@@ -146,6 +158,7 @@ export async function restore(words: readonly string[], options: RestoreOptions)
 function listDeleted(songs: readonly DeletedSongJson[], words: readonly string[], { json }: RestoreOptions): void {
   if (json) return print(JSON.stringify(songs));
   if (songs.length === 0) return print('There are no songs in the trash.');
+
   print(deletedSongsText(songs, lookOf(process.stdout)));
   const where = songs.some(({ isUndoneUpload }) => isUndoneUpload) ? '--in-place' : '--to DIR';
   const command = printable([program, 'restore --deleted', ...words.map((word) => quoted(word)), where].join(' '));

@@ -17,6 +17,7 @@ import { program } from '../../program.ts';
 export async function deletedSongs(client: Client, words: readonly string[]): Promise<readonly DeletedSongJson[]> {
   const all = await readTrash(client);
   if (words.length === 0) return all;
+
   const found = searchTrash(all, words.join(' '));
   if (found.length > 0) return found;
   throw new PeerError(
@@ -35,6 +36,7 @@ export async function emptyTrash(
   // A disk keeps a mass deletion after the trash has stopped listing it.
   const held = words.length > 0 ? 0 : Math.max(0, ...disks.map(({ heldSongs }) => heldSongs));
   const heldText = plural(held, 'deleted song');
+
   if (songs.length > 0) {
     const output = options.json ? process.stderr : process.stdout;
     if (!options.json || (process.stdin.isTTY && !options.yes))
@@ -44,6 +46,7 @@ export async function emptyTrash(
     await confirm(`Permanently delete the copies of ${plural(songs.length, 'song')} from ${where}?${more}`, options);
   } else if (disks.length > 0)
     await confirm(`Permanently remove ${held > 0 ? heldText : 'any deleted songs'} from the backup disks?`, options);
+
   const result = await (words.length > 0 ? removeFromTrash : emptyListedTrash)(client, songs);
   const line = songs.length > 0 ? `Removed ${plural(result.removed, 'song')} from the trash` : 'The trash is empty';
   tellWritten(

@@ -33,11 +33,13 @@ export async function install(given: readonly string[], options: InstallOptions)
   const account = await findAccount(options.user);
   if (!account.isCurrent && !system)
     throw new PeerError('BAD_USAGE', `add --system, or run this as ${account.name} without sudo or --user`);
+
   const service = chooseService(account, { system });
   const data = options.data ? dataFolder(options) : defaultData(account);
   const { networkKey } = await parseStart(given, { ...options, data });
   // The service must not inherit the key, or it would override a later change of network.
   delete process.env.SPOTIFY_PEER_NETWORK_KEY;
+
   const job = jobFor(data, options);
   if (options.print) return void process.stdout.write(Buffer.from(service.render(job)));
 
@@ -49,6 +51,7 @@ export async function install(given: readonly string[], options: InstallOptions)
   const wasRunning = await stopEarlier(earlier);
   const hasStopped = await stopPeer(data);
   if (hasStopped) print('Stopped the running spotify-peer so that the service can take over.');
+
   try {
     const warnings = await firstStart(job, { account, folders, args: rememberedArguments(options), networkKey });
     for (const warning of warnings) print(`! ${warning}`);
@@ -57,10 +60,12 @@ export async function install(given: readonly string[], options: InstallOptions)
     else if (hasStopped) print(`The service wasn't installed. To start spotify-peer again, run: ${program} open`);
     throw error;
   }
+
   const installation = await service.install(job);
   await service.tryStartingAtBoot?.();
   const client = await startService({ service, installation });
   await verifyAccess(client, service);
+
   print(`${earlier ? 'Replaced' : 'Installed'} the ${service.title}.`);
   print(
     `spotify-peer is running at ${client.url} and starts ${startsText(await service.startsAt(), service, account)}`,
@@ -76,6 +81,7 @@ async function verifyAccess(client: Client, { title }: Service): Promise<void> {
   const access = await client.api('POST /api/diagnostics/access');
   if (access.sends.length === 0)
     print("! Network access wasn't checked, because the service isn't using a local network at the moment.");
+
   const problems = accessProblems(access);
   if (problems.length === 0) return;
   const next = 'When that is fixed, run this command again.';

@@ -26,16 +26,19 @@ export async function status({ user, json }: StatusOptions): Promise<void> {
     const text = `The service isn't installed. To start spotify-peer with this computer, run: ${program} service install`;
     return void process.stdout.write(`${json ? JSON.stringify({ installed: false }) : text}\n`);
   }
+
   const { service, installation } = installed;
   const { file, data, missing } = installation;
   const { running, problem: failure } = await service.activity(installation);
   const problem = missing === undefined ? (failure ?? null) : missingText(missing);
   const startsAt = await nextStart(installed);
   const logs = service.logs(installation);
+
   if (json) {
     const facts = { installed: true, kind: service.kind, file, data, running, problem, startsAt, logs };
     return void process.stdout.write(`${JSON.stringify(facts)}\n`);
   }
+
   const idle = problem === null ? `stopped; to start it, run: ${program} open` : `failed: ${problem}`;
   // The reason is given once: in the state, unless the service is still running.
   const never = running ? `never, because ${problem}` : 'never';

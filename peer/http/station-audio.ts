@@ -23,11 +23,14 @@ export async function sendStation(
   const { format, audio } = await stations.open(id, goneSignal(reply));
   reply.headers({ 'accept-ranges': 'none', 'cache-control': 'no-store', 'content-type': format.contentType });
   if (request.method === 'HEAD') return reply.send(Readable.from([]));
+
   // A player that has vanished would otherwise keep its connection to the station.
   reply.raw.setTimeout(STATION_OUTAGE_MS_MAX);
+
   const wantsTitles = request.headers['icy-metadata'] === '1' && format.suffix !== 'ogg';
   const titled = wantsTitles ? stations.withTitles(id, audio) : undefined;
   if (titled) reply.header('icy-metaint', titled.intervalBytes);
+
   const stream = titled?.audio ?? audio;
   return reply.send(Readable.from(onAudio ? tapped(stream, onAudio) : stream, { objectMode: false }));
 }

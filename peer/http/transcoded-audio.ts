@@ -56,6 +56,7 @@ export function transcodingOf({
     if (kbps === undefined && fromMs === undefined) return undefined;
     throw new PeerError('BAD_USAGE', 'kbps and fromMs only apply together with transcode');
   }
+
   if (original || format || file)
     throw new PeerError('BAD_USAGE', 'transcode cannot be combined with original, format or file');
   return { ...targetOf(transcode, kbps ?? 0), fromMs: fromMs ?? 0 };
@@ -77,30 +78,36 @@ export async function sendTranscoding(
   const { core, request, reply } = call;
   const signal = goneSignal(reply);
   const transcoder = await transcoderFor(core, wanted);
+
   const { streaming } = await core.session();
   const encoding = found((await streaming.encoding(id, { signal })) ?? null, 'song');
   const song = found(await core.songs.get(encoding.id), 'song');
   const { durationMs } = song;
   const { description } = encoding.shown;
+
   // Our players and speakers fetch the cover separately, and it would delay the start on a slow connection.
   const transcoding = { ...limitedBySource(wanted, description), metadata: { song, gains: description.details } };
   if (durationMs > 0 && transcoding.fromMs > durationMs)
     throw new PeerError('BAD_USAGE', `fromMs is past the end of the song, which lasts ${durationMs} ms`);
+
   const output = transcoded(transcoding);
   const { contentType = output.contentType } = transcoding;
   const headers = { 'accept-ranges': 'none', 'cache-control': 'no-store', 'content-type': contentType };
   if (request.method === 'HEAD') return reply.headers(headers).send(Readable.from([]));
+
   core.awake.served(durationMs);
   const input = { url: (): string => inputUrlOf(call, encoding.id), ready: streaming.readinessOf(encoding) };
   // The web app marks its downloads with this header, because older releases would reject a new parameter.
   const isDownload = request.headers.accept === 'application/octet-stream';
   const requester = { client: streamOf(request).client, isDownload, signal };
+
   if (transcoding.fromMs === 0 && waitsForFile(request, durationMs)) {
     const original = { ...input, song: audioIdOf(description), durationMs };
     const file =
       transcoder.file(original.song, transcoding) ?? (await transcoder.whole(original, transcoding, requester));
     if (file) return sendAudio(request, reply, file, { download: false, gone: signal });
   }
+
   const parts = transcoder.part(input, { fromSeconds: transcoding.fromMs / 1_000, output }, requester);
   // Wait for the first bytes, so that a song that ffmpeg cannot read gets an error instead of an empty stream.
   const first = await parts.next();

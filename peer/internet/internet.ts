@@ -137,6 +137,7 @@ export class Internet {
     const socket = await this.#connect(url, options);
     const close = (): void => void socket.destroy();
     const wait = <T>(work: Promise<T>): Promise<T> => this.#wait(url, work, close, options.timeoutMs);
+
     const outgoing = request({
       method: body === undefined ? 'GET' : 'POST',
       path: url.pathname + url.search,
@@ -148,6 +149,7 @@ export class Internet {
     // Later errors also end the body.
     outgoing.on('error', close).end(body);
     const [response] = (await wait(once(outgoing, 'response'))) as [IncomingMessage];
+
     async function* read(): AsyncGenerator<Buffer> {
       const parts = response[Symbol.asyncIterator]();
       try {
@@ -156,6 +158,7 @@ export class Internet {
         close();
       }
     }
+
     async function readAll(bytesMax: number): Promise<Buffer> {
       const parts: Buffer[] = [];
       for await (const part of read()) {
@@ -164,6 +167,7 @@ export class Internet {
       }
       return Buffer.concat(parts);
     }
+
     const { statusCode: status = 0, headers } = response;
     return { url, status, headers, body: read(), bytes: (bytesMax) => wait(readAll(bytesMax)), close };
   }
@@ -172,8 +176,10 @@ export class Internet {
     // A cancelled request must cause neither a DNS query nor a connection.
     const resolved = signal?.aborted ? [] : await this.#resolve(url);
     if (signal?.aborted) throw failure(url, "wasn't contacted, because the request was cancelled");
+
     const allowed = resolved.filter((address) => url.host === localHost || this.#isPublic(url, address));
     if (allowed.length === 0) throw this.#refusal(url, resolved);
+
     const addresses = allowed.map((address) => ({ address, family: isIP(address) }));
     const checked: LookupFunction = (_name, _options, done) => process.nextTick(done, null, addresses);
     const host = hostnameOf(url);

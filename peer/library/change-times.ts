@@ -51,11 +51,13 @@ export class ChangeTimes {
       this.#versions.set(name, before);
       return before.changedAt;
     }
+
     const previous = before?.changedAt ?? 0;
     const changedAt =
       recordedAt !== undefined && recordedAt > previous
         ? recordedAt + (Number.parseInt(digest.slice(0, 8), 16) % SPREAD_MS)
         : Math.max(this.#wall(), previous + 1);
+
     this.#versions.set(name, { digest, changedAt });
     // A full disk must not stop apps from reading their lists.
     await this.#store.saveSummary(name, Buffer.from(`${digest} ${changedAt}`)).catch(() => undefined);

@@ -50,14 +50,17 @@ export function recentlyPlayed(plays: TimesOfSongs, options: ListOptions): Recen
     const id = ids[i] as SongId;
     const at = lastTimes[i] as WallClock;
     if (songs.size === limit && albums.size === limit) break;
+
     const track = library.recordings.trackOf(id);
     const album = albums.size < limit ? albumOrOthersWith(library, track) : undefined;
     if (album) albums.add(album);
+
     if (songs.size === limit) continue;
     const recording = library.recordings.idOf(id);
     const song = songs.has(recording) ? undefined : toSongJson(track, options);
     if (song) songs.set(recording, { song, playedAtMs: at });
   }
+
   return {
     firstPlayedAtMs: ids.length === 0 ? null : first,
     songs: [...songs.values()],
@@ -91,6 +94,7 @@ export function mostPlayedIn(
   const albums = new Map<Album, number>();
   let total = 0;
   let durationMs = 0;
+
   for (const [id, times] of plays.byRecording) {
     const count = countWithin(times, period);
     const song = count === 0 ? undefined : library.song(id);
@@ -100,11 +104,13 @@ export function mostPlayedIn(
     songs.set({ id }, count);
     for (const { of } of song.artists) add(artists, of, count);
   }
+
   for (const [id, times] of plays.byStoredId) {
     const count = countWithin(times, period);
     const album = count === 0 ? undefined : library.song(library.recordings.trackOf(id))?.album?.of;
     if (album) add(albums, album, count);
   }
+
   return {
     plays: total,
     durationMs,

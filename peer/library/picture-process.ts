@@ -68,17 +68,20 @@ const loading = importSharp().then(
 async function shrink({ whole, side, verify, jpeg }: ShrinkRequest): Promise<ShrinkReply> {
   const sharp = await loading;
   if (sharp === undefined) return { kind: 'no-decoder' };
+
   // The pixels are counted below, for a clearer message. Mere warnings are ignored, as they are in browsers.
   const picture = sharp(whole, { limitInputPixels: false, failOn: 'error' });
   const header = await picture.metadata();
   const { width, height, format, hasAlpha } = header;
   const fits = Math.max(width, height) <= side;
   if (fits && !verify && !jpeg) return { kind: 'unchanged' };
+
   // Anyone can upload a picture, so uploads have a memory budget. Those in the music folders have the scanner's limit.
   const isTooLarge = verify
     ? width * height > HTTP_PICTURE_PIXELS_MAX || decodingBytes(whole, header, side) > PICTURE_DECODING_BYTES_MAX
     : width * height > PICTURE_SIDE_MAX ** 2;
   if (isTooLarge) return { kind: 'too-large', width, height };
+
   // Old apps don't support WebP, and JPEG has no transparency.
   const other = hasAlpha ? 'png' : 'jpeg';
   const small = await picture

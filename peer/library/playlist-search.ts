@@ -36,11 +36,14 @@ async function list(place: Place, root: string): Promise<Listing> {
   const { folder, inherited } = place;
   const entries = await entriesOf(folder);
   const names = entries.map(({ name }) => name);
+
   const own = await readIgnoreFiles(folder, names);
   const isLeftOut = folder !== root && (exclusionOf(folder, entries) || ignorerOf(folder, own, inherited));
   const visible = isLeftOut ? [] : entries.filter(({ name }) => !isSkippedName(name));
+
   const rules = rulesWith(own, inherited);
   const ignorer = matcherIn(folder, rules);
+
   const playlists = visible
     .filter((entry) => entry.isFile() && PLAYLIST.test(entry.name))
     .filter(({ name }) => !ignorer(name) && !names.includes(conflictOriginalOf(name) ?? ''))

@@ -90,9 +90,11 @@ export class PlaylistTotals {
           .map(async ({ id }) => [id, await smartLists.songs(id).catch(() => NO_SONGS)] as const),
       ),
     );
+
     const library = await catalog.soFar();
     await people.settled();
     const contents = await read();
+
     const totals = new Map<PlaylistId, Totals>();
     for (const { id } of playlists) {
       totals.set(id, this.#current(id, selected.get(id), { library, contents }));
@@ -115,12 +117,14 @@ export class PlaylistTotals {
     const { library, contents } = sources;
     const revision = playlists.revisionOf(id);
     const lateVersion = playlists.hasLateSongs(id) ? contents.lateVersion : 0;
+
     const kept = this.#kept.get(revision);
     if (kept?.lateVersion === lateVersion && isDeepStrictEqual(kept.selected, selected) && catchUp(kept, library)) {
       // The next comparison is then one of identity.
       kept.selected = selected;
       return kept.totals;
     }
+
     const counted = this.#count(id, selected, sources);
     this.#kept.set(revision, { ...counted, lateVersion });
     return counted.totals;
@@ -136,6 +140,7 @@ export class PlaylistTotals {
     const adders = new Set<Profile>();
     let durationMs = 0;
     let lastAddedAt = 0;
+
     const add = (track: SongId, item?: ShownItem): void => {
       const song = library.song(track);
       songs.push(track);
@@ -144,9 +149,11 @@ export class PlaylistTotals {
       if (item?.adder !== undefined) adders.add(item.adder);
       lastAddedAt = Math.max(lastAddedAt, item?.addedAt ?? 0);
     };
+
     if (selected) for (const track of selected) add(track);
     else for (const item of contents.items(id)) add(item.track, item);
     this.#counted += songs.length;
+
     const covers = coversOf(songs, library);
     const totals = { songs, missing: absent.length, durationMs, covers, adders: [...adders], lastAddedAt };
     return { totals, selected, absent, version: library.version, linksVersion: library.recordings.linksVersion };
@@ -160,6 +167,7 @@ function catchUp(kept: Kept, library: Library): boolean {
   if (kept.linksVersion !== library.recordings.linksVersion) return false;
   if (kept.version === library.version) return true;
   if (kept.absent.some((song) => library.song(song))) return false;
+
   const covers = coversOf(kept.totals.songs, library);
   if (covers.join() !== kept.totals.covers.join()) kept.totals = { ...kept.totals, covers };
   kept.version = library.version;

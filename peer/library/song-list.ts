@@ -149,11 +149,14 @@ export class SongList {
     const links = usesListening || hidden !== '' ? library.version : '';
     const files = computer && library.filesVersion;
     const state = [orders.version, links, usesListening && this.#userData, hidden, lone?.state, files].join(' ');
+
     for (const [known, list] of this.#lists.entries())
       if (list.asked === asked && list.state === state && list.orders === orders) return this.#lists.get(known) ?? list;
+
     const key = `${asked} ${state}`;
     const known = this.#building.get(key);
     if (known !== undefined) return known;
+
     const building = this.#build({ ...query, computer }, { orders, isLone: lone?.isLone }).then((built) => {
       const list = { ...built, version: ++this.#versions, orders, asked, state };
       this.#lists.set(list.version, list);
@@ -180,11 +183,14 @@ export class SongList {
   ): Promise<Pick<List, 'songs' | 'letters' | 'durationMs' | 'moment'>> {
     const { orders } = sources;
     const { moment } = orders;
+
     const selection = await this.#select(query, sources);
     const all = await this.#ordered(query, orders);
     await setImmediate();
+
     const selected = selection?.of(all) ?? all;
     const list = query.descending && isByText(query.order) ? reversed(selected) : selected;
+
     let durationMs = 0;
     for (let i = 0; i < list.songs.length; i++) durationMs += orders.durationOf(list.songs[i] as number);
     return { ...list, durationMs, moment };
@@ -201,6 +207,7 @@ export class SongList {
           times[song] = count;
       return orders.byValue((song) => times[song] ?? 0, { descending });
     }
+
     const isWhole = words === '' && only === undefined && profile === undefined && computer === undefined;
     if (isByText(order)) {
       if (isWhole && !descending) return orders.byText(order);
@@ -219,8 +226,10 @@ export class SongList {
     const { catalog, people } = this.#options;
     const hidden = profile === undefined ? [] : people.hidden.songsAndArtistsOf(profile);
     if (words === '' && only === undefined && computer === undefined && hidden.length === 0) return undefined;
+
     const library = await catalog.soFar();
     const onAllAlbums = (ids: Iterable<SongId>): SongId[] => [...ids].flatMap((id) => library.recordings.tracksOf(id));
+
     const selection = new SongSelection(orders, words);
     if (computer) selection.only(musicOn(library, computer).songIds());
     if (isLone !== undefined) selection.onlyIf(isLone);

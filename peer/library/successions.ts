@@ -44,9 +44,11 @@ export class Successions {
     const library = await catalog.library();
     if (library.version === this.#version && this.#waiting.size === 0) return;
     this.#version = library.version;
+
     const startedAt = performance.now();
     const waited = this.#waiting;
     this.#waiting = new Set();
+
     const songs = [...library.unreplaced];
     for (let i = 0; i < songs.length && !signal.aborted; i += SONGS_PER_TURN) {
       const changes: Change[] = [];
@@ -55,6 +57,7 @@ export class Successions {
         const replacement = library.unreplaced.has(song) ? library.song(id) : undefined;
         const successor = replacement?.storedId;
         if (!successor || successor === storedId) continue;
+
         const isDue = replacement.is('own') || waited.has(id);
         const file = isDue ? await catalog.deleted({ id, audio }) : undefined;
         const record = file && { ...file, goneAtMs: file.goneAtMs ?? Math.round(clock.wall()), successor };
@@ -63,6 +66,7 @@ export class Successions {
       }
       await (changes.length > 0 ? replica.write(changes) : setImmediate());
     }
+
     this.#task.restAfter(performance.now() - startedAt);
     if (this.#waiting.size > 0) this.#task.request();
   }

@@ -90,6 +90,7 @@ export class Thumbnails {
     const sideOf = (name: string): number => Number.parseInt(name.slice(prefix.length), 10);
     const larger = (await store.names()).filter((name) => name.startsWith(prefix) && sideOf(name) >= spec.side);
     const [largest] = larger.sort((a, b) => sideOf(b) - sideOf(a));
+
     const picture = largest === undefined ? undefined : await store.read(largest);
     const small = picture && (await decoder.shrink(picture, spec.side, { jpeg: spec.jpeg }).catch(() => undefined));
     if (small) await store.keep(this.#nameOf(spec), small);

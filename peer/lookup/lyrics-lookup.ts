@@ -53,12 +53,14 @@ export class LyricsLookup {
     const { network, client } = this.#options;
     const paths = lrclibPaths(file);
     if (!paths) return null;
+
     const shared = contentId<string>(JSON.stringify([network, paths.exact]));
     const name = privateListener === undefined ? shared : contentId<string>(shared, privateListener);
     for (const each of new Set([name, shared])) {
       const cached = await this.#cached(each);
       if (cached) return cached.lyrics;
     }
+
     if (!client.isOn) return null;
     if (from === 'prefetch') throw new PeerError('NOT_LOOKED_UP', 'these lyrics have not been looked up yet');
     if (privateListener !== undefined && from !== 'button')
@@ -84,6 +86,7 @@ export class LyricsLookup {
     const { store, clock } = this.#options;
     const bytes = await store.read(name);
     if (!bytes) return undefined;
+
     const entry = JSON.parse(Buffer.from(bytes).toString()) as CacheEntry;
     if (entry.lyrics) return entry;
     // A miss from far in the future was saved under a wrong clock.

@@ -107,12 +107,14 @@ export class LoudnessMeter {
     const { self, catalog, replica, members, sources, otherWork, tuning, shutdown, tasks } = options;
     const delayMs = tuning?.delayMs ?? DELAY_MS;
     const onError = (this.#onError = options.trouble('cannot measure loudness'));
+
     this.#starting = tasks.add('starting to measure', { onError }, () => this.#begin());
     this.#counting = tasks.add('analysis', { onError }, async () => {
       await catalog.settled();
       await this.#remaining.recount(await catalog.library());
       this.#reportProgress();
     });
+
     this.#idle = new IdleDetector({ ...tuning, isPlaying: () => otherWork() !== null });
     this.#register = new FeatureRegister('loudness', options);
     const isNearby = (peer: PeerId): boolean => sources.reaches(peer, NEARBY);
@@ -124,6 +126,7 @@ export class LoudnessMeter {
       graceMs: tuning?.graceMs ?? 2 * DELAY_MS,
       onGraceOver: () => this.#look(),
     });
+
     const analysis = this.#analysis();
     const shared = { self, tasks, catalog, onError, write: (changes: readonly Change[]) => replica.write(changes) };
     this.#all = new AnalysisPasses(analysis, {
@@ -135,6 +138,7 @@ export class LoudnessMeter {
         this.#reportProgress();
       },
     });
+
     this.#queued = new AnalysisPasses(
       { ...analysis, items: () => this.#whileUpcoming() },
       {
@@ -145,7 +149,9 @@ export class LoudnessMeter {
         idle: new IdleDetector({ ...tuning, isPlaying: () => false, load: () => 0 }),
       },
     );
+
     replica.listen({ changed: (_, winners) => this.#refresh(winners) });
+
     let reached = '';
     members.on('links', () => {
       if (!this.#canMeasure) return;
@@ -155,6 +161,7 @@ export class LoudnessMeter {
       this.#measurers.meet();
       this.#look();
     });
+
     shutdown.add(async () => {
       this.#cancelNotice?.();
       this.#measurers.stop();
@@ -203,8 +210,10 @@ export class LoudnessMeter {
       this.#starting.runWithin(FFMPEG_LOOK_MS);
       return this.#register.withdraw();
     }
+
     await this.#register.announce();
     await catalog.settled();
+
     this.#canMeasure = true;
     this.#measurers.meet();
     this.#queued.progressed();
@@ -260,15 +269,18 @@ export class LoudnessMeter {
   #refresh(changed: readonly Operation[]): void {
     if (!this.#isStarted) return;
     const { self, clock, catalog } = this.#options;
+
     const measured = changed.filter(({ key }) => parseLoudnessKey(key));
     const isUpcoming = ({ key }: Operation): boolean => this.#upcoming.some(({ id }) => loudnessKey(id) === key);
     if (measured.some(isUpcoming)) {
       this.#queued.progressed();
       void catalog.settled().then(() => this.#notify());
     } else if (measured.length > 0) this.#cancelNotice ??= clock.after(NOTIFY_MS, () => this.#notify(), { ref: false });
+
     if (changed.some(({ key }) => key.startsWith('session/'))) this.#readQueues().catch(this.#onError);
     const audios = changed.flatMap(({ key }) => parseDescriptionKey(key)?.song ?? []);
     if (audios.length > 0) this.#recountSoon();
+
     if (!this.#canMeasure) return;
     if (measured.some(({ origin }) => origin !== self)) this.#all.progressed();
     // A disk has come or gone, or a computer has gained or lost ffmpeg.
@@ -288,6 +300,7 @@ export class LoudnessMeter {
     const { people, catalog } = this.#options;
     await people.settled();
     const library = await catalog.library();
+
     const queues = people.queues.all().toSorted((a, b) => Number(b.queue.playing) - Number(a.queue.playing));
     const next = (count: number): Unmeasured[] =>
       queues
@@ -295,8 +308,10 @@ export class LoudnessMeter {
         .flatMap((id) => library.song(id) ?? [])
         .filter(({ durationMs }) => durationMs <= MEASURED_AHEAD_SONG_MS_MAX)
         .flatMap((song) => unmeasured(song, library) ?? []);
+
     const known = new Set(this.#upcoming.map(({ id }) => id));
     if (next(QUEUE_NEAR_SONGS).every(({ id }) => known.has(id))) return;
+
     this.#upcoming = next(MEASURED_AHEAD_SONGS);
     // The computers whose turn it is get their time for these songs.
     this.#queued.progressed();

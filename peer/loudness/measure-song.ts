@@ -30,21 +30,25 @@ export async function measureSong(
 ): Promise<Measurement | 'unsupported' | undefined> {
   const song = await catalog.encoding(audio);
   if (!song) return undefined;
+
   const own = song.files.find(({ owners }) => owners.includes(self));
   if (own) {
     const [{ path } = {}] = await ownFiles.copiesOf(own.description.file);
     if (!path) return undefined;
     return reader.measure({ source: soundFileOf(path, own.description), excerpt, durationMs });
   }
+
   const held =
     song.files.find(({ providers }) => providers.includes(self)) ??
     song.files.find(({ providers }) => providers.some((peer) => sources.reaches(peer, NEARBY)));
   if (!held) return undefined;
+
   const file = held.description;
   // Caching would push out the songs that people listen to.
   const how = { isUncached: true, isBackground: true };
   const input = await serve({ file, read: (range) => files.open({ file, ...range, ...how }) }, READ_AHEAD_BYTES);
   const release = sources.want(song, { lingers: false });
+
   try {
     const result = await reader.measure({ source: input.url, excerpt, durationMs });
     input.failed.throwIfAborted();

@@ -63,6 +63,7 @@ export class Members extends EventEmitter<MembersEvents> {
     super();
     this.#options = options;
     const { clock, neighbours, shutdown } = options;
+
     this.distantLinks = new DistantLinks({
       clock,
       connectionTo: (peer) => neighbours.links.settledWith(peer),
@@ -70,6 +71,7 @@ export class Members extends EventEmitter<MembersEvents> {
     });
     neighbours.serve(withAudience('connected', this.distantLinks.handlers()));
     shutdown.addFirst(() => this.distantLinks.stop());
+
     neighbours.on('message', (heard) => this.#heard(heard));
     neighbours.on('member', (change) => this.#stateChanged(change));
     neighbours.on('pace', (pace) => this.emit('pace', pace));
@@ -164,13 +166,16 @@ export class Members extends EventEmitter<MembersEvents> {
   #heard({ peer, message: beat }: Heard): void {
     if (beat.kind !== 'beat') return;
     const { replica, otherNetworks, neighbours, household } = this.#options;
+
     // The replica goes first, because a new computer may adopt the sender's network.
     replica.feed({ kind: 'beat', from: peer, beat });
     const isOurs = otherNetworks.meet(peer, beat);
     if (isOurs && neighbours.isLinked(peer) && household.add(peer)) this.emit('change');
+
     // New computers take a while to agree on their network, and their web apps may already be open.
     if (otherNetworks.of(peer) === undefined) neighbours.webPages.lives(peer);
     else neighbours.webPages.isForeign(peer);
+
     this.emit('beat', peer, beat, isOurs);
   }
 
@@ -178,8 +183,10 @@ export class Members extends EventEmitter<MembersEvents> {
     const { peer, to } = change;
     const isGone = to === 'dead' || to === 'left';
     const { otherNetworks, household, known, clock } = this.#options;
+
     if (isGone) otherNetworks.gone(peer);
     known.setOfflineSince(peer, isGone && household.has(peer) ? Math.round(clock.wall()) : undefined);
+
     this.emit('state', change);
     this.emit('links');
     if (to === 'alive') this.emit('online', peer);

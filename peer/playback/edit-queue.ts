@@ -54,10 +54,12 @@ export function editedContents(
   { now, first }: { readonly now: WallClock; readonly first: Contents | undefined },
 ): Contents {
   const { songs, remove, radio } = update;
+
   let source = songs || update.clear ? NO_SOURCE : before.source;
   if (update.source) source = first?.source ?? sourceOf(update.source, now);
   const { autoplay } = songs ? update : before.source;
   if (autoplay && !source.autoplay) source = { ...source, autoplay };
+
   const { isShuffled } = source;
   const shuffle = isEndless(source) ? isShuffled : (update.shuffle ?? isShuffled);
   const list = updatedList<QueueEntry>(
@@ -72,6 +74,7 @@ export function editedContents(
   );
   if (update.insert && list.entries.length > QUEUE_SONGS_MAX)
     throw new PeerError('TOO_LARGE', `a queue can have at most ${QUEUE_SONGS_MAX} songs; clear it first`);
+
   if (shuffle !== isShuffled) source = { ...source, isShuffled: shuffle };
   if (remove && source.radio) source = { ...source, radio: afterRemoval(source.radio, before, new Set(remove)) };
   if (radio && source.radio) source = { ...source, radio: withFeedback(source.radio, radio) };

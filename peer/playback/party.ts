@@ -81,11 +81,13 @@ export class Party {
     const { people, remote } = this.#options;
     const queue = (await remote.queues()).find(isParty);
     if (queue === undefined || isOver(queue)) return NONE;
+
     const online = (await remote.devices()).filter(({ person }) => person !== '');
     const devices = online.filter(({ id }) => queue.devices.includes(id));
     return people(({ party, profiles }) => {
       const isOnline = (name: string): boolean =>
         online.some(({ person }) => profiles.idOf(person) === profiles.idOf(name));
+
       const waiting = party.waiting().map((song) => ({ ...song, by: profiles.currentName(song.by) }));
       const guests = party.guests().filter(({ isOut }) => !isOut);
       const names = [
@@ -95,6 +97,7 @@ export class Party {
       ].filter((name) => name !== '');
       const voters = waiting.flatMap(({ votes }) => votes);
       const there = [...new Set([...names.map(profiles.idOf), ...voters])];
+
       const link = party.link();
       const startedBy = link?.startedBy
         ? { name: profiles.currentName(link.startedBy), isOnline: isOnline(link.startedBy) }
@@ -107,9 +110,11 @@ export class Party {
   async begin(who: NamedProfile, { songs, positionMs, devices }: PartyStart): Promise<Acknowledgement> {
     const [first, ...others] = await this.#allowed(songs, [who.profile]);
     if (first === undefined) throw new PeerError('BAD_USAGE', 'add a song to start a party');
+
     const { people } = this.#options;
     const { queue } = await this.now();
     if (queue !== undefined) return this.add(who, songs);
+
     await this.#clear(who.name);
     await this.#change({ songs: [], playing: false });
     await this.#change({ songs: [first], index: 0, positionMs, playing: true, devices });
@@ -129,20 +134,24 @@ export class Party {
         `you can have ${guest.songsMax} songs in the queue at a time; give the others a turn`,
         { reason: 'partySongLimit', values: { max: guest.songsMax } },
       );
+
     const playing = queue.queue.songs[queue.place.index];
     const present = [...(playing === undefined ? [] : [playing]), ...waiting.map(({ song }) => song)];
     const allowed = await this.#allowed(songs, [...there, who.profile]);
     const wanted = (await this.#idsAtParty(allowed, present)).filter((song) => song !== playing);
     if (wanted.length === 0)
       throw new PeerError('EXISTS', 'this song is already playing', { reason: 'alreadyPlaying' });
+
     const welcome = await this.#welcome(wanted, [...there, who.profile]);
     if (welcome.length === 0)
       throw new PeerError('FORBIDDEN', 'someone at the party has hidden this song', { reason: 'hiddenAtParty' });
+
     const known = welcome.filter((song) => waiting.some((one) => one.song === song));
     const acknowledgement = await this.#options.people(async ({ party }) => {
       for (const song of known) await party.vote(who, song, true);
       return party.request(who.name, welcome);
     });
+
     const hasEnded = waiting.length === 0 && !queue.place.playing && (await this.#isAtEnd(queue));
     if (hasEnded) await this.#change({ index: queue.queue.songs.length, playing: true });
     return acknowledgement;
@@ -205,6 +214,7 @@ export class Party {
       throw new PeerError('FORBIDDEN', 'this link is no longer valid; ask someone at the party for a new one', {
         reason: 'partyLinkExpired',
       });
+
     return people(async ({ party, profiles }) => {
       const who = profiles.named(typed);
       const guests = party.guests();
@@ -214,6 +224,7 @@ export class Party {
         throw new PeerError('EXISTS', `the name ${folded(typed)} is already taken; choose another`);
       if (guests.length >= GUESTS_MAX)
         throw new PeerError('TOO_LARGE', `a party can have at most ${GUESTS_MAX} guests`, { reason: 'partyFull' });
+
       await party.putGuest({ name: who.name, party: link.party, songsMax: GUEST_SONGS_MAX, isOut: false });
       return { party: link.party, name: who.name };
     });
@@ -246,6 +257,7 @@ export class Party {
   async goOn(): Promise<void> {
     const { queue, waiting, there } = await this.now();
     if (queue === undefined || waiting.length >= WAITING_LEAST) return;
+
     const heard = queue.queue.songs;
     const found = await this.#options.suggestions.radio({
       from: heard.slice(-EXAMPLES),
@@ -260,6 +272,7 @@ export class Party {
       found.map(({ song }) => song.id as SongId),
       waiting.map(({ song }) => song),
     );
+
     const library = await this.#options.library();
     await this.#options.people(async (people) => {
       const unwanted = await Promise.all(there.map((profile) => Unwanted.of(people, profile, library)));

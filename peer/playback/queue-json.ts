@@ -68,6 +68,7 @@ export interface PageOptions {
 export async function queuePageJson(library: Songs, house: HouseQueue, options: PageOptions): Promise<QueuePageJson> {
   const { entries, index, source } = house.queue;
   const { viewer, limit = LIMIT_DEFAULT, offset = Math.max(0, Math.floor(index / STEP) - 1) * STEP } = options;
+
   const toJson = async (some: readonly QueueEntry[]): Promise<NonNullable<QueuePageJson['entries']>> => {
     const songs = await library.songs.getPlayable(some.map(({ song }) => song));
     return some.map(({ id, isAdded, reason }, i) => {
@@ -75,11 +76,14 @@ export async function queuePageJson(library: Songs, house: HouseQueue, options: 
       return { id, song, isAdded, ...(reason && song && { reason: visibleReason(reason, song, viewer) }) };
     });
   };
+
   const page = entries.slice(offset, offset + limit);
   const version = contentId('page', `${offset} ${page.map(({ id, song }) => id + song).join()}`);
+
   const [queue] = await toQueuesJson(library, [house]);
   assert(queue);
   const [next = null] = house.next === undefined ? [] : await toJson(entries.slice(house.next, house.next + 1));
+
   return {
     ...queue,
     next,

@@ -107,6 +107,7 @@ export class QueueRunner {
       }
       wakeAt = Math.min(wakeAt, at);
     }
+
     this.#turns = turns;
     if (wakeAt < Infinity && !this.#isStopped)
       this.#cancelAlarm = clock.after(wakeAt - clock.now(), () => this.check());
@@ -130,16 +131,19 @@ export class QueueRunner {
   async #tasksOf(house: HouseQueue): Promise<Task[]> {
     const { queue, place } = house;
     if (queue.sounding === undefined || !queue.isComplete) return [];
+
     const sleep = this.#sleepTask(house);
     const explicit = await this.#explicitTask(house);
     if (explicit) return [...sleep, explicit];
     if (isStationId(queue.songs[queue.index])) return [...sleep, ...(await this.#stationTask(house))];
     if (isParty(house) || !(place.playing || queue.source.radio?.isStale)) return sleep;
+
     const { moreSongs, people } = this.#options;
     const [hasAutoplay, isWindowOutdated] = await people(async ({ queues }) => [
       queues.autoplayOf(house.profile) ?? (queue.source.autoplay === true && queue.sleep?.kind !== 'song'),
       await queues.isWindowOutdated(house),
     ]);
+
     const isLastSong = queue.index === queue.entries.length - 1 && queue.sounding.repeat === 'off';
     const task = (name: string, run: Task['run']): Task[] => [...sleep, { name, queue: house, inMs: 0, run }];
     if (isEndless(queue.source) ? needsMore(queue) : hasAutoplay && isLastSong) {
@@ -154,9 +158,11 @@ export class QueueRunner {
     const { profile, person, device, queue } = house;
     return this.#options.people((people) => {
       if (!people.privacy.avoidsExplicit(profile)) return undefined;
+
       const recordings = people.recordings();
       const explicit = queue.entries.filter(({ song }) => allowedVersionOf(song, recordings) !== song);
       if (explicit.length === 0) return undefined;
+
       // Storing the queue replaces the others with their clean versions.
       const remove = explicit.filter(({ song }) => !allowedVersionOf(song, recordings)).map(({ id }) => id);
       const run = (): Promise<unknown> =>
@@ -169,9 +175,11 @@ export class QueueRunner {
     const { people, remote, localDevices } = this.#options;
     const { profile, person, device, devices, queue, place, now } = house;
     if (!place.playing) return [];
+
     const owner = { who: { profile, name: person }, device };
     if (!(await people(({ stations }) => stations.get(queue.songs[queue.index] as SongId))))
       return [{ name: 'removed', queue: house, inMs: 0, run: () => remote.change(owner, { playing: false }) }];
+
     if (!localDevices().some((id) => devices.includes(id))) return [];
     const run = (): Promise<unknown> => remote.change(owner, { positionMs: 0, ifBeganAtMs: now - place.positionMs });
     return [{ name: 'renew', queue: house, inMs: Math.max(0, STATION_RENEWAL_MS - place.positionMs), run }];
@@ -182,6 +190,7 @@ export class QueueRunner {
     const { sleep } = queue;
     // Devices of this version stop after the song by themselves. Older ones start the next song, and are stopped here.
     if (sleep === undefined || (sleep.kind === 'song' && sleep.entry === queue.entries[queue.index]?.id)) return [];
+
     const update = { playing: false, sleep: {}, ...(sleep.kind === 'song' && { positionMs: 0 }) };
     const run = (): Promise<unknown> => this.#options.remote.change({ who: { profile, name: person }, device }, update);
     const inMs = sleep.kind === 'at' ? Math.max(0, sleep.at - now) : 0;

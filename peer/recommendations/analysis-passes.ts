@@ -102,6 +102,7 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
     this.#analysis = analysis;
     this.#options = options;
     const { tasks, delayMs = DELAY_MS, announceEveryMs: repeatMs = ANNOUNCE_EVERY_MS, onError, onProgress } = options;
+
     // The analysis waits until the real processor is idle, so a test's clock doesn't hurry it.
     const shared = { clock: systemClock, onError };
     this.#announcing = tasks.add('analysis', { ...shared, repeatMs }, () => this.#announce().finally(onProgress));
@@ -155,18 +156,22 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
     const { catalog, delayMs = DELAY_MS } = this.#options;
     const analysis = this.#analysis;
     await analysis.loaded?.();
+
     const readers = Array.from({ length: analysis.readers }, analysis.makeReader);
     const closed = (): Promise<unknown> => Promise.all(readers.map((reader) => reader.close()));
     signal.addEventListener('abort', closed, { once: true });
+
     try {
       const due = this.#due;
       this.#due = [];
       const library = await catalog.library();
       const items = analysis.items(library, due);
       const pass: Pass<Item> = { signal, library, items, current: new Set(), seen: 0, leftToOthers: 0 };
+
       const results = await Promise.allSettled(readers.map((reader) => this.#workThrough(pass, reader)));
       for (const result of results) if (result.status === 'rejected') throw result.reason;
       await this.#announce();
+
       const pauseMs = Math.max(LOOK_AGAIN_MS, pass.leftToOthers * LOOK_AGAIN_MS_PER_SONG);
       if (pass.leftToOthers > 0) this.#task.debounce(delayMs < DELAY_MS ? delayMs : pauseMs);
     } catch (error) {
@@ -184,6 +189,7 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
       if (!next.value) continue;
       const { id } = next.value;
       if (this.#analysis.has(id) || this.#unsupported.has(id) || pass.current.has(id)) continue;
+
       pass.current.add(id);
       await this.#analyse(next.value, pass, reader);
       pass.current.delete(id);
@@ -206,12 +212,15 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
     const { store, has, analyse } = this.#analysis;
     const { signal } = pass;
     const { id } = item;
+
     if (this.#turnOf(item, pass.library) === 'never') return;
     const known = await store.get(id);
     if (known) this.#unannounced.set(id, known);
     if (known !== undefined) return;
+
     if (this.#turnOf(item, pass.library) === 'now') await idle.here(signal);
     if (signal.aborted || has(id)) return;
+
     // A computer that came during the wait may be the first one now.
     const turn = this.#turnOf(item, pass.library);
     if (turn === 'never') return;
@@ -219,6 +228,7 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
       pass.leftToOthers += 1;
       return this.#remember(item);
     }
+
     try {
       const result = await analyse(item, reader);
       if (result === 'unsupported') return void this.#unsupported.add(id);

@@ -38,20 +38,24 @@ export function chartsOf(
   const tracksOf = (id: SongId) => library.recordings.tracksOf(id).flatMap((track) => library.song(track) ?? []);
   let plays = 0;
   let durationMs = 0;
+
   for (const [profile, history] of histories) {
     history.forEach((all, id) => {
       let times = 0;
       // Times are in order, so a chart of this month doesn't look at earlier years.
       for (let i = all.length - 1; i >= 0 && (all[i] as number) >= from; i--) if ((all[i] as number) < to) times += 1;
+
       const song = times === 0 ? undefined : library.song(id);
       if (song === undefined) return;
       if (computer && !tracksOf(id).some((track) => originalsOf(library, track).includes(computer))) return;
+
       plays += times;
       durationMs += times * song.durationMs;
       songs.add(id, profile, times);
       for (const { of } of song.artists) artists.add(of, profile, times);
     });
   }
+
   return { plays, durationMs, songs: songs.most(limit), artists: artists.most(limit) };
 }
 

@@ -117,14 +117,17 @@ export class DailyMixes {
   async #find(profile: Profile, when: Edition, fetch?: DailyMixesOptions['fetch']): Promise<readonly Mix[]> {
     const stored = await this.#stored(profile, when.edition);
     if (stored) return stored;
+
     const { circumstances, isReady } = this.#options;
     const state = `${when.edition} ${await circumstances(profile)} ${isReady()}`;
     const kept = this.#kept.get(profile);
     if (kept?.state === state) return kept.mixes;
+
     const fetched = await fetch?.(profile, when.edition);
     // Another request may have begun to make them in the meantime.
     const begun = this.#kept.get(profile);
     if (begun?.state === state) return begun.mixes;
+
     const mixes = fetched ? Promise.resolve(fetched) : this.#make(profile, when);
     this.#kept.set(profile, { state, mixes });
     mixes.catch(() => this.#kept.delete(profile));
@@ -141,6 +144,7 @@ export class DailyMixes {
     const { make, isReady, write, onError } = this.#options;
     const wasReady = isReady();
     const mixes = await make(profile, day);
+
     const changes = mixes.map((mix, number) => ({
       key: MIX_KEY.of({ profile, number: String(number) }),
       value: MIX.encode({ ...mix, edition }),

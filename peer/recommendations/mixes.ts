@@ -81,6 +81,7 @@ export async function mixesFor(profile: Profile, options: MixOptions): Promise<M
   const letters = [...profile].map((letter) => letter.codePointAt(0) ?? 0);
   const random = seededRandom(letters.reduce((sum, letter) => (sum * 31 + letter) % 2 ** 31, day));
   const person = { ...options, ...taste, random };
+
   const mixes: Mix[] = [];
   const add = async (makers: Iterable<() => Mix | undefined>, most = MIXES): Promise<void> => {
     const end = Math.min(MIXES, mixes.length + most);
@@ -92,6 +93,7 @@ export async function mixesFor(profile: Profile, options: MixOptions): Promise<M
       await setImmediate();
     }
   };
+
   await add([...moreLikeArtists(person), () => forgotten(person), () => together(person), () => neverPlayed(person)]);
   // a house without history has mixes too
   await add(ofGenres(person), GENRES);
@@ -155,6 +157,7 @@ function like(
   const { library } = sources;
   const taste = draw(songs.filter((song) => !unwanted.has(song)).slice(0, TASTE.all), TASTE.today, random);
   if (taste.length === 0) return { songs: [], like: [] };
+
   const ranked = rank({ like: taste, without: new Set([...songs, ...unwanted, ...without]) }, sources);
   const loose = shuffleTop(ranked, { choice: CHOICE, spread: 0.1, random }).map(({ song }) => song);
   const found = diversify(loose, { count: SONGS - own });
@@ -169,6 +172,7 @@ function moreLikeArtists(person: Person): (() => Mix | undefined)[] {
     now,
     sources: { library },
   } = person;
+
   const artists = new Map<TrackArtist, number>();
   for (const [id, all] of times) {
     if ((all.at(-1) ?? 0) <= now - WEEK_MS) continue;
@@ -176,6 +180,7 @@ function moreLikeArtists(person: Person): (() => Mix | undefined)[] {
     const artist = library.song(id)?.artists[0]?.of;
     if (artist && artist.name !== VARIOUS_ARTISTS) artists.set(artist, (artists.get(artist) ?? 0) + plays);
   }
+
   const most = [...artists].filter(([, plays]) => plays >= OFTEN).sort((a, b) => b[1] - a[1]);
   return most.slice(0, ARTISTS).map(
     ([artist, plays]) =>

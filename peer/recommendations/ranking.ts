@@ -59,10 +59,12 @@ export function rank({ like, unlike = [], without = new Set() }: Seeds, sources:
   for (const song of tags.songsOfArtists(CANDIDATES)) songs.add(song);
   const hearsAll = direction && sounds.size >= library.size * NEARLY_ALL;
   if (!hearsAll) for (const song of bestByTags(library, tags, unwanted)) songs.add(song);
+
   const { recordings } = library;
   const isWanted = (song: Track): boolean =>
     !unwanted.has(song.id) && recordings.idOf(song.id) === song.id && sources.isHere(song);
   const wanted = new Set([...songs].flatMap((id) => library.song(recordings.idOf(id)) ?? []).filter(isWanted));
+
   // in a small house, whatever is there is better than the same artist again
   for (const song of wanted.size >= CANDIDATES ? [] : (sources.fillers?.() ?? library.songs)) {
     if (wanted.size >= CANDIDATES) break;

@@ -42,13 +42,16 @@ export function recommendationsService({ mixes, archive, builder }: ServiceOptio
       if (method !== 'mixes' && method !== 'sittings') throw unknownMethod(method);
       const [person, detail] = check.list(params, 2);
       const profile = checkProfile(person);
+
       if (method === 'mixes') {
         const edition = check.text(detail, EDITION_CHARACTERS_MAX);
         return (await mixes(profile, edition))?.map((mix) => MIX.encode({ ...mix, edition })) ?? null;
       }
+
       const offset = check.count(detail);
       const found = await archive(profile);
       if (found === undefined) return null;
+
       const bytes = encoded.get(found) ?? encodeArchive(found);
       encoded.set(found, bytes);
       return [found.fingerprint, bytes.length, bytes.subarray(offset, offset + PART_BYTES)];
@@ -93,6 +96,7 @@ export class RoleClient {
         const total = check.count(size);
         first ??= fingerprint;
         if (fingerprint !== first || total > SITTINGS_BYTES_MAX) return undefined;
+
         const part = check.bytes(bytes, { exactly: Math.min(PART_BYTES, total - offset) });
         parts.push(part);
         offset += part.length;

@@ -114,6 +114,7 @@ export class Sounds {
    *  @param without recordings that are left out */
   nearest(to: Direction, count: number, without: ReadonlySet<SongId>): readonly Neighbour[] {
     const likenesses = this.#compareAll(to);
+
     // looking for each song in the set would take longer than all the rest
     const best = new Best(ROWS_PER_RECORDING * (count + without.size), (a, b) => a - b);
     const isLeftOut = new Uint8Array(this.size);
@@ -122,6 +123,7 @@ export class Sounds {
       if (row !== undefined) isLeftOut[row] = 1;
     }
     for (let row = 0; row < this.size; row++) if (!isLeftOut[row]) best.offer(-(likenesses[row] as number), row);
+
     const recordings = this.#recordings();
     const found = new Map<SongId, Neighbour>();
     for (const row of best.drain()) {

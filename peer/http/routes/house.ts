@@ -22,12 +22,14 @@ async function songsPlayed(
 /** What each computer is doing, without the listeners that the caller may not see. */
 async function activitiesFor(caller: Caller): Promise<ReadonlyMap<PeerId, Activity>> {
   const [activities, viewer] = await Promise.all([caller.core.house.activities({ isExact: false }), viewerOf(caller)]);
+
   // A device may be playing someone else's queue, and is listed under the name of its own user.
   const queues = viewer.isUnrestricted ? [] : await caller.core.remote.queues();
   const hidden = new Set<string>(
     queues.flatMap(({ profile, devices }) => (viewer.seesListeningOf(profile) ? [] : devices)),
   );
   const isShown = ({ person, player }: Listener): boolean => viewer.seesListeningOf(person) && !hidden.has(player);
+
   return new Map(
     [...activities].map(([machine, activity]) => [
       machine,
@@ -58,12 +60,15 @@ async function houseWithout(caller: Caller, off: PeerId): Promise<OutageJson> {
   const { members } = await core.session();
   // A computer's page asks for this every few seconds while it is visible, and no other page does.
   members.wake('house-page');
+
   const { coordinator, roles } = await core.house.without(off);
   const activities = await activitiesFor(caller);
   const songs = await songsPlayed(core, activities);
+
   const stranded = strandedSpeakers(off, activities);
   const speakers = stranded.length > 0 ? await core.remote.devices() : [];
   const schedule = await core.people(({ alarms }) => ({ alarms: alarms.all(), now: alarms.now() }));
+
   return {
     coordinator,
     roles: [...roles].map(([role, to]) => ({ role, to })),

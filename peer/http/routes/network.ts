@@ -48,6 +48,7 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
   // Calling this again finishes what an interrupted call began.
   'POST /api/network/close': async ({ body: { newKey = false, owner, ...options }, core, access, request }) => {
     if (owner === undefined) return core.network.close({ newKey, ...options });
+
     const visitor = await access.visitorOf(request);
     checkPassword(owner.password);
     await core.people((people) => {
@@ -55,10 +56,12 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
       if (!manages(visitor, people)) throw forbidden(visitor, people);
       people.accounts.checkFree(owner.name);
     });
+
     const wasOpen = core.open;
     const network = await core.network.close({ newKey, ...options });
     // No owner is created while accounts are held back, because a restored one would take its name and profile.
     if (wasOpen && network.heldBack) return network;
+
     await core.people(async (people) => {
       await people.settled();
       if (!hasOwner(people)) await people.accounts.add({ ...owner, rank: 'owner' });
@@ -112,6 +115,7 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
         });
       await checkSuccessor(core, { retired, successor });
     }
+
     await core.forget(retired);
     if (successor) await core.people(({ accounts }) => accounts.replaceComputer({ retired, successor }));
     return { ok: true };

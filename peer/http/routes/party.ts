@@ -16,8 +16,10 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
     const ids = [...(playing === undefined ? [] : [playing]), ...waiting.map(({ song }) => song)];
     const songs = new Map((await core.songs.getMany(ids)).map((song, i) => [ids[i], song]));
     const nameOf = await core.people(({ profiles }) => profiles.nameOf);
+
     const isGuest = visitor.kind === 'guest';
     const mayInvite = visitor.kind === 'machine' || (visitor.kind === 'person' && visitor.account.rank !== 'guest');
+
     return {
       queue: queue === undefined ? null : { person: queue.person, id: queue.device },
       playing: songs.get(playing) ?? null,

@@ -33,6 +33,7 @@ export const replacementHandlers: Handlers<typeof replacementRoutes> = {
   'POST /api/replacement/finish': async (call) => {
     const { body, core, access, request } = call;
     const change = { retired: body.peer, successor: core.id };
+
     const visitor = await access.visitorOf(request);
     const everyone = core.open ? [] : await core.people(({ accounts }) => accounts.all());
     const resetsPasswords = everyone.some(({ resetsOn }) => resetsOn.computer === body.peer);
@@ -42,6 +43,7 @@ export const replacementHandlers: Handlers<typeof replacementRoutes> = {
       });
     await checkSuccessor(core, change);
     await core.replacement.checkComplete(body);
+
     // Some alarms may not have synced yet at the start.
     await takeOverAlarms(call, body.peer);
     if (resetsPasswords) await core.people(({ accounts }) => accounts.replaceComputer(change));

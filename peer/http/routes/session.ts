@@ -31,6 +31,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
       const own = `http://${hostName(core.id)}:${request.socket.localPort}`;
       return reply.redirect(`${own}/login?token=${query.token}`, 303);
     }
+
     try {
       const { cookies, page } = await access.login(request, query.token);
       return reply.header('set-cookie', cookies).redirect(page, 303);
@@ -47,6 +48,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
   'POST /api/logout': async ({ query, access, persons, request, reply }) => {
     reply.header('set-cookie', access.computer.forget());
     if (query.only === 'computer') return { ok: true };
+
     const visitor = await access.visitorOf(request);
     const login = visitor.kind === 'person' ? visitor.login : undefined;
     reply.header('set-cookie', await persons.logOut(login));
@@ -65,6 +67,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     const account = visitor.kind === 'person' ? visitor.account : undefined;
     const machine = await access.managesComputer(request);
     reply.header('set-cookie', await access.computer.reconcile(request));
+
     const owner = machine || account?.rank === 'owner';
     const refused = visitor.kind === 'machine' ? undefined : await outsiders.refusalOf(request);
     const session = await core.session().catch(() => undefined); // this route also answers while none can start
@@ -72,6 +75,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     const user = account ? userOf(account) : null;
     // A proxy can make a stranger look local, so a local visitor only gets a path that leaves out the home folder.
     const showsFolder = machine || (isLocalRequest(request) && fullCommand()?.startsWith('~/'));
+
     return {
       open: core.open,
       owner,

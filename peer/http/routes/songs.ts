@@ -39,6 +39,7 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     const { file, original = false, format, next } = query;
     const transcoding = transcodingOf(query);
     if (transcoding) return sendTranscoding({ core, playUrls, request, reply }, params.id, transcoding);
+
     checkFormat(format, original);
     const options = { ...streamOf(request), original, file, format, next };
     return play((signal) => core.audio(params.id, { ...options, signal }), request, reply, original);
@@ -58,9 +59,11 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     const { song, file, original = false, format, next } = body;
     const transcoding = transcodingOf(body);
     checkFormat(format, original);
+
     found((await core.songs.getPlayable([song]))[0] ?? null, 'song');
     if (transcoding) await transcoderFor(core, transcoding);
     await (await core.session()).streaming.checkDecodable(song, format);
+
     const visitor = await access.visitorOf(request);
     return playUrls.create({
       ...(visitor.kind === 'person' && { login: visitor.login }),
@@ -77,14 +80,18 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     const playable = found(playUrls.use(params.key, addressOf(request)) ?? null, 'playback URL, or it has expired');
     const { login, transcoding, renderer } = playable;
     if (login !== undefined) running.add(reply.raw, await persons.runningOf(login));
+
     if (renderer) reply.headers({ ...dlnaAudioHeaders(renderer.format), ...RENDERER_CORS });
     // A stream of unknown length then ends with its connection, as an Icecast server's does.
     if (renderer && !readsChunks(request.headers['user-agent'])) reply.raw.useChunkedEncodingByDefault = false;
+
     if (isStationId(playable.song))
       return sendStation({ core, request, reply }, playable.song, () => playUrls.noteFlow(`/play/${params.key}`));
+
     const spelling = renderer && { contentType: renderer.format.contentType };
     if (transcoding)
       return sendTranscoding({ core, playUrls, request, reply }, playable.song, { ...transcoding, ...spelling });
+
     const options = { ...playable, ...streamOf(request), client: params.key, isOneStream: true };
     const find = async (signal: AbortSignal): Promise<AudioSource | null> => {
       const source = await core.audio(playable.song, { ...options, signal });

@@ -24,6 +24,7 @@ function entriesOf(people: People, libraryVersion: number): LRUCache<string, str
   const state = `${libraryVersion} ${people.version}`;
   const known = caches.get(people);
   if (known?.state === state) return known.entries;
+
   const entries = new LRUCache<string, string>({
     maxSize: KEPT_CHARACTERS_MAX,
     sizeCalculation: ({ length }) => length,
@@ -50,6 +51,7 @@ export async function albumEntries(
     let entries = entriesOf(people, library.version);
     for (const album of albums) {
       if (album.isEmpty) continue;
+
       const key = album.id + kind;
       let text = entries.get(key);
       if (text === undefined) {
@@ -59,6 +61,7 @@ export async function albumEntries(
         entries.set(key, (text = isXml ? xmlElementOf('album', entry) : JSON.stringify(entry)));
       }
       texts.push(text);
+
       if (songs < SONGS_PER_STEP) continue;
       songs = 0;
       yield;

@@ -67,16 +67,19 @@ export async function sendArchive(call: Call, archive: Archive): Promise<null> {
     const why = await streaming.whyUnavailable(offline.id as SongId);
     throw new PeerError('SONG_UNAVAILABLE', `cannot download the song ${offline.title}: ${why}`);
   }
+
   const gone = goneSignal(reply);
   // Once the header is sent, it is too late to give a reason.
   const [first] = archive.songs;
   if (first && request.method !== 'HEAD')
     await streaming.readinessOf(found(await streaming.encoding(first.id as SongId, {}), 'song'))(gone);
+
   reply.headers({
     'accept-ranges': 'none',
     'content-disposition': disposition('attachment', `${safeStem(archive.name)}.zip`),
     'content-type': 'application/zip',
   });
+
   reply.hijack();
   const { raw } = reply;
   raw.writeHead(200, reply.getHeaders() as Record<string, string>);

@@ -74,8 +74,10 @@ class Entries {
       this.#pages.push(Buffer.alloc(Math.max(bytes, PAGE_BYTES)));
       this.#end = 0;
     }
+
     const start = this.#end;
     this.#end += (this.#pages.at(-1) as Buffer).write(text, start);
+
     if (this.#letters.lastIndexOf(letter) < 0) this.#letters.push(letter);
     this.#cells = grown(this.#cells, (row + 1) * CELLS);
     const image = BEFORE_IMAGE.exec(text);
@@ -96,6 +98,7 @@ class Entries {
     const start = this.#cell(row, CELL.start);
     const end = this.#cell(row, CELL.end);
     if (start === end) return;
+
     const page = this.#pages[this.#cell(row, CELL.page)] as Buffer;
     const runs = runsOf(this.#letters[this.#cell(row, CELL.letter)] as string);
     const last = runs[runs.length - 1];
@@ -147,12 +150,15 @@ export async function artistIndex(
 ): Promise<Buffer[]> {
   const { entriesOf, entry, separator, ampersand, aroundLetter, aroundAll } = SYNTAXES[kind];
   const imageRun = runOf(imageBase.replaceAll('&', ampersand));
+
   const { catalog, people } = await peer.session();
   await people.settled();
   const library = await catalog.library();
   const { profile } = who;
+
   const letters = new Map<string, Run[]>();
   const runsOf = (letter: string): Run[] => letters.get(letter) ?? (letters.set(letter, []).get(letter) as Run[]);
+
   const addPersonal = (artist: ArtistJson): void => {
     if (hasAlbums(artist))
       runsOf(letterOf(artist)).push(runOf(entry(artistShown({ people, profile }, artist, imageBase))));
@@ -161,6 +167,7 @@ export async function artistIndex(
   function* addAll(artists: readonly Artist[]): Steps<void> {
     const marks = [...people.stars.artistsOf(profile), ...people.ratings.artistsOf(profile)];
     const marked = new Set(marks.map(({ id }) => library.artist(id)?.row));
+
     /** Returns the position at which to continue. */
     const addSome = (start: number): number => {
       const entries = entriesOf(library);
@@ -182,11 +189,13 @@ export async function artistIndex(
       }
       return at;
     };
+
     for (let at = addSome(0); at < artists.length; at = addSome(at)) yield;
   }
 
   await inTurns(addAll(library.artists));
   addPersonal(unknownArtistIn(library));
+
   const parts = [...letters].flatMap(([letter, runs], i) => {
     const [open, close] = aroundLetter(letter);
     const entries = runs.map(({ page, start, end }, k) => page.subarray(start + (k === 0 ? separator.length : 0), end));

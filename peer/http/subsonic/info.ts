@@ -32,10 +32,12 @@ async function similarArtists({ peer, who }: Call, id: string, count: number): P
   const { catalog, library, suggestions } = await peer.session();
   const [seed] = (await library.songsOfArtist(id, { limit: 1, offset: 0 }))?.songs ?? [];
   if (seed === undefined || count === 0) return [];
+
   const query = { limit: Math.min(SUGGESTIONS_MAX, count * SONGS_PER_ARTIST), profile: who.profile };
   const close = (await suggestions.similar(seed.id as SongId, query)).filter(({ reason }) => reason.kind !== 'rest');
   const ids = new Set(close.flatMap(({ song }) => song.artists?.[0]?.id ?? []));
   ids.delete(id);
+
   const all = await catalog.library();
   const artists = [...ids].flatMap((other) => all.artist(other) ?? []);
   return artists.slice(0, count).map((artist) => toArtistJson(artist, all));

@@ -34,6 +34,7 @@ async function jukeboxOf(call: Call): Promise<Jukebox> {
   const { peer, who } = call;
   const viewer = await viewerOf(call);
   const [devices, queues] = await Promise.all([peer.remote.devices(), queuesFor(peer, viewer)]);
+
   const speakers = devices.filter(({ type }) => type === 'speaker');
   // The latest queue comes first.
   const own = queues.filter(({ profile }) => profile === who.profile).flatMap((queue) => queue.devices);
@@ -45,6 +46,7 @@ async function jukeboxOf(call: Call): Promise<Jukebox> {
       call,
       `no speaker is available: turn one on in a computer's Settings, or run \`${command()} start --speaker\``,
     );
+
   const queue = queues.find((one) => one.devices.includes(speaker.id));
   const found = await peer.songs.getMany(queue?.queue.songs ?? []);
   return { speaker, queue, songs: found.flatMap((song, index) => (song === null ? [] : [{ song, index }])) };
@@ -84,6 +86,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
     const { parameters } = call;
     const entry = jukebox.songs[parameters.whole('index')];
     if (entry === undefined) throw new Refusal('other', 'the jukebox has no song at this index');
+
     const positionMs = (parameters.maybeWhole('offset') ?? 0) * 1_000;
     // Feishin skips to the first song after each stop. All other apps expect the song to start.
     const playing = parameters.maybeText('c') === 'Feishin' ? undefined : true;
@@ -118,7 +121,9 @@ async function jukeboxControl(call: Call): Promise<Content> {
   const action = Object.hasOwn(ACTIONS, name) ? ACTIONS[name] : undefined;
   if (action === undefined) throw new Refusal('other', `unknown jukebox action ${name}`);
   if (call.who.app?.account.rank === 'guest' && name !== 'get' && name !== 'status') throw refuse(call, GUESTS_LISTEN);
+
   await action(call, await jukeboxOf(call));
+
   const { speaker, queue, songs } = await jukeboxOf(call);
   const at = songs.findIndex(({ index }) => index === queue?.place.index);
   // Apps step up and down from this value, so an unknown volume must not read as the maximum.
@@ -132,6 +137,7 @@ async function jukeboxControl(call: Call): Promise<Content> {
     position: Math.max(0, Math.floor((queue?.place.positionMs ?? 0) / 1_000)),
   };
   if (name !== 'get') return { jukeboxStatus: status };
+
   const entry = await toSubsonicSongs(
     call,
     songs.map(({ song }) => song),

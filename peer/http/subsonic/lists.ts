@@ -44,6 +44,7 @@ async function highestRated({ peer, who }: Call): Promise<string[]> {
         library.recordings.tracksOf(song).map((track) => ({ album: albumOrOthersWith(library, track), rating })),
       ),
   ]);
+
   const ratings = new Map<string, number>();
   for (const { album, rating } of rated) if (album && !ratings.has(album.id)) ratings.set(album.id, rating);
   return [...ratings].sort(([, a], [, b]) => b - a).map(([id]) => id);
@@ -53,6 +54,7 @@ async function albumsIn(call: Call): Promise<FoundAlbums> {
   const { peer, parameters, who } = call;
   const type = parameters.text('type');
   const page = pageIn(call);
+
   if (type === 'starred') {
     const starred = await peer.people(({ stars }) => stars.albumsOf(who.profile).map(({ id }) => id));
     return (await peer.session()).library.albumsByIds(starred, page);
@@ -62,9 +64,11 @@ async function albumsIn(call: Call): Promise<FoundAlbums> {
     const ids = await songData(peer, ({ plays }) => plays.recentTracks(who.profile));
     return (await peer.session()).library.albumsOfSongs(ids, page);
   }
+
   const order = Object.hasOwn(ORDERS, type) ? ORDERS[type] : undefined;
   if (order === undefined) throw new Refusal('other', 'unknown list type');
   const query = { words: '', order, seed: Math.floor(Math.random() * SEEDS), otherSongs: true, ...page };
+
   if (type === 'byGenre')
     return (await peer.session()).library.findAlbums({ ...query, genre: genreIdOf(parameters.text('genre')) });
   if (type === 'random') {
@@ -102,6 +106,7 @@ const starredAs =
       library.albumsByIds(albums, { limit: albums.length, offset: 0 }),
       Promise.all(artists.map((id) => library.artist(id))),
     ]);
+
     return {
       [name]: {
         artist: await toSubsonicArtists(
@@ -139,6 +144,7 @@ async function search(call: Call, form: AlbumForm): Promise<Content> {
   const albumQuery = { words, respell: true, order: 'artist', seed: 0, otherSongs: true, ...albumPage } as const;
   const { artists } = artistPage.limit === 0 ? { artists: [] } : await library.artists(words, artistPage);
   const { albums } = albumPage.limit === 0 ? { albums: [] } : await library.findAlbums(albumQuery);
+
   return {
     artist: await toSubsonicArtists(call, artists),
     album: await albumEntries(call, albums, form),
@@ -157,6 +163,7 @@ export const lists: Endpoints = {
     const to = parameters.maybeWhole('toYear', YEARS);
     const genreName = parameters.maybeText('genre');
     const genre = genreName ? genreIdOf(genreName) : undefined;
+
     const { library, catalog } = await peer.session();
     const all = await catalog.library();
     const chosen = (): SongId[] =>
@@ -181,6 +188,7 @@ export const lists: Endpoints = {
       .filter(Boolean)
       .join(' ');
     const page = pageIn(call, { size: 'count', usual: FOUND });
+
     await call.peer.scans.requestAndWait(words);
     const { total, songs } = await call.peer.songs.search(words, page, { withHolders: false });
     const match = await toSubsonicSongs(call, songs);

@@ -47,6 +47,7 @@ export async function logIn(parameters: URLSearchParams, peer: LoginPeer, call: 
     ? await anybodyOf(login.name === undefined ? keyLogin(parameters.get('apiKey') ?? '') : login, passwords, peer)
     : await personOf(login, peer);
   if (listener) return listener;
+
   await sleep(WRONG_PASSWORD_MS);
   const help = ofNetwork
     ? `\`${command()} status\` shows the password for music apps`
@@ -117,15 +118,19 @@ function stationLogin(parameters: URLSearchParams): Login {
 function loginIn(parameters: URLSearchParams): Login {
   const apiKey = parameters.get('apiKey');
   const [name, password, token, salt] = ['u', 'p', 't', 's'].map((key) => parameters.get(key) ?? undefined);
+
   if (apiKey !== null) {
     if (name !== undefined || password !== undefined || token !== undefined)
       throw new Refusal('twoLogins', 'send either an API key or a name and a password');
     return { name: undefined, fits: (right) => same(apiKey, right) };
   }
+
   if (name === undefined) throw new Refusal('parameterMissing', 'the parameter u (user name) is missing');
   if (password && token) throw new Refusal('twoLogins', 'send either a password or a token');
+
   // airsonic-refix always sends both, and leaves one of them empty.
   if (password !== undefined && !token) return { name, fits: (right) => same(plain(password), right) };
+
   if (token === undefined) throw new Refusal('parameterMissing', 'the parameter p or t (password or token) is missing');
   if (salt === undefined) throw new Refusal('parameterMissing', 'the parameter s (token salt) is missing');
   return { name, fits: (right) => isTokenOf(token, { password: right, salt }) };

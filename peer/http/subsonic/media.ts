@@ -34,11 +34,13 @@ export async function sendOriginal(
 ): Promise<null> {
   const { peer, request, reply } = call;
   const gone = goneSignal(reply);
+
   const { machines, providers, durationMs } = found(await peer.songs.get(song), 'song');
   // `machines` also counts computers that only have another encoding.
   const { members, streaming } = await peer.session();
   const isOnline = machines !== 0 && (!exact || providers.some((provider) => members.isOnline(provider as PeerId)));
   if (!isOnline) throw new PeerError('SONG_UNAVAILABLE', await streaming.whyUnavailable(song));
+
   if (!download) peer.wakeReasons.streaming(durationMs);
   const source = found(await peer.audio(song, { ...streamOfCall(call), original: true, exact, signal: gone }), 'song');
   await sendAudio(request, reply, source, { download, gone });
@@ -51,6 +53,7 @@ async function download(call: Call): Promise<null> {
   if (kind === 'playlist')
     return sendArchive(call, { ...(await contentsOfPlaylist(call, playlistIdOf(id))), numbering: 'position' });
   if (kind !== 'album') return sendOriginal(call, songIdOf(id), { download: true, exact: false });
+
   const { album, tracks } = found(await (await call.peer.session()).library.album(id), 'album');
   return sendArchive(call, {
     name: [album.artist, album.name].filter(Boolean).join(' - '),
@@ -87,10 +90,12 @@ async function sendCover(call: Call, shown: string): Promise<null> {
   const { peer, parameters, reply } = call;
   const size = parameters.maybeWhole('size') || undefined;
   const id = shown === NO_COVER ? null : await resolveCoverId(call, shown);
+
   const { pictures, thumbnails } = (await peer.session()).sharing;
   const read = (cover: string): Promise<Uint8Array | null> =>
     size === undefined ? pictures.cover(cover, goneSignal(reply)) : thumbnails.get(cover, size);
   const picture = id === null ? null : await read(id).catch(() => null);
+
   const type = picture === null ? undefined : pictureTypeOf(picture);
   const isMeant = picture !== null && type !== undefined;
   // The placeholder for a cover on an offline machine isn't cached, because the cover will be available again.
@@ -142,6 +147,7 @@ async function lyricsByNames(call: Call): Promise<Content> {
     title === '' ? { songs: [] } : await peer.songs.search(`${artist} ${title}`, { limit: 1, offset: 0 });
   const [song] = songs;
   const lyrics = song && (await lyricsOf(call, song));
+
   return {
     artist: song?.artist || undefined,
     title: song?.title,
@@ -154,6 +160,7 @@ async function structuredLyrics(call: Call): Promise<Content[]> {
   const isEnhanced = call.parameters.flag('enhanced', false);
   const lyrics = await lyricsOf(call, song);
   if (lyrics === null) return [];
+
   const line = lyrics.lines.map(({ text, startMs }) => ({
     start: startMs === null ? undefined : Math.round(startMs),
     value: text,

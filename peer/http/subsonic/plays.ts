@@ -94,8 +94,10 @@ async function reportPlayback(call: Call): Promise<Content> {
   const positionMs = parameters.whole('positionMs');
   const state = parameters.text('state') as PlayerState;
   if (!STATES.has(state)) throw new Refusal('other', 'unknown playback state');
+
   setPlaying(call, song, { state, positionMs });
   if (state !== 'stopped' || parameters.flag('ignoreScrobble', false)) return {};
+
   const durationMs = (await peer.songs.get(song))?.durationMs ?? 0;
   if (positionMs >= Math.min(PLAYED_MS_MAX, durationMs / 2 || PLAYED_MS_MAX)) await recordCurrent(call, song);
   return {};
@@ -120,6 +122,7 @@ async function onDevices({ peer }: Call, now: WallClock): Promise<readonly NowPl
     const queue = queues.find((one) => one.place.playing && one.devices.includes(id));
     const song = queue?.queue.songs[queue.place.index];
     if (queue === undefined || song === undefined) return [];
+
     const minutesAgo = Math.max(0, Math.floor((now - queue.queue.at) / A_MINUTE));
     const positionMs = Math.max(0, Math.round(queue.place.positionMs));
     const player = { playerId: 0, playerName: name ?? type, state: 'playing', positionMs };
@@ -150,6 +153,7 @@ async function saveQueue(call: Call, indexOf: (songs: readonly SongId[]) => numb
   if (all.length > QUEUE_SONGS_MAX) throw new Refusal('other', `a queue can have at most ${QUEUE_SONGS_MAX} songs`);
   const index = all.length === 0 ? 0 : indexOf(all);
   if (index < 0 || index >= Math.max(1, all.length)) throw new Refusal('other', 'the current song is not in the queue');
+
   const queue = {
     songs: all,
     index,
@@ -173,10 +177,12 @@ async function queueShown(call: Call): Promise<ShownQueue> {
   const { peer, who } = call;
   const saved = await songData(peer, ({ queues }) => queues.of(who.profile).get(APPS));
   const songs = await songsOf(call, saved?.songs ?? []);
+
   const here = new Set<string>(songs.map(({ id }) => id));
   const before = saved?.songs.slice(0, saved.index).filter((id) => here.has(id)).length ?? 0;
   const index = songs.length === 0 ? undefined : Math.min(before, songs.length - 1);
   const current = index === undefined ? undefined : toSubsonicSongId((songs[index] as SongJson).id);
+
   const queue = {
     username: who.name,
     changed: toSubsonicDate(saved?.at ?? 0),

@@ -26,9 +26,11 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
   const thing = parseSubsonicId(parameters.text('id'));
   const limit = countIn(call, SIMILAR);
   if (thing === undefined || limit === 0) return [];
+
   const isVisible = async (id: string): Promise<boolean> =>
     (await viewerOf(call)).playlists().some((one) => one.id === id);
   if (thing.kind === 'playlist' && !(await isVisible(thing.id))) return [];
+
   const begin = thing.kind === 'playlist' ? `pl-${thing.id}` : thing.id;
   const query = { from: [begin], heard: [], liked: [], skipped: [], far: FAR, limit: limit + 1, profile: who.profile };
   const { suggestions, catalog } = await peer.session();
@@ -36,6 +38,7 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
     if (codeOf(error) === 'NOT_FOUND') return [];
     throw error;
   });
+
   const seed = thing.kind === 'song' ? catalog.recordings.idOf(thing.id as SongId) : undefined;
   return found.flatMap(({ song }) => ((song.recordingId ?? song.id) === seed ? [] : song)).slice(0, limit);
 }

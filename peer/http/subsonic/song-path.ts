@@ -31,9 +31,11 @@ class SharedPaths {
   constructor(library: Library) {
     this.version = library.version;
     this.#library = library;
+
     const keys: number[] = [];
     this.#rows = library.rowsWhere((song) => keys.push(keyOf(song)) > 0);
     this.#keys = Uint32Array.from(keys);
+
     this.#first = new Int32Array(keys.length).fill(-1);
     this.#next = new Int32Array(keys.length);
     keys.forEach((key, i) => {
@@ -46,10 +48,12 @@ class SharedPaths {
   near(song: LibrarySong): readonly string[] | undefined {
     const key = keyOf(song);
     if (this.#shared.has(key)) return this.#shared.get(key);
+
     const rows: number[] = [];
     for (let i = this.#first[key % this.#first.length] ?? -1; i >= 0; i = this.#next[i] as number)
       if (this.#keys[i] === key) rows.push(this.#rows[i] as number);
     if (rows.length < 2) return undefined;
+
     const paths = rows
       .flatMap((row) => this.#library.trackAt(row) ?? [])
       .map(storedPathOf)
@@ -66,6 +70,7 @@ const indexes = new WeakMap<Library, SharedPaths>();
 export function uniquePathOf(song: SongJson, library: Library): string {
   let index = indexes.get(library);
   if (index?.version !== library.version) indexes.set(library, (index = new SharedPaths(library)));
+
   const path = pathOf(song);
   const track = library.song(song.id as SongId);
   const isShared = track && index.near(track)?.includes(asStored(path));

@@ -10,9 +10,11 @@ export function addSongTags(shown: Record<string, unknown>, song: SongJson): voi
   if (song.sortTitle) shown['sortName'] = song.sortTitle;
   if (song.musicBrainzId) shown['musicBrainzId'] = song.musicBrainzId;
   if (song.isrcs) shown['isrc'] = song.isrcs;
+
   if (song.moods) shown['moods'] = song.moods;
   if (song.groupings) shown['groupings'] = song.groupings;
   if (song.explicit) shown['explicitStatus'] = song.explicit;
+
   if (song.composers?.length || song.contributors?.length) shown['contributors'] = contributorsShown(song);
   if (song.works) shown['works'] = song.works.map((name) => ({ name }));
   if (song.movements) shown['movements'] = song.movements;

@@ -226,13 +226,16 @@ const showing =
   <T>(show: (asker: Asker, thing: T) => Content) =>
   async (call: Call, things: readonly T[]): Promise<Content[]> => {
     if (things.length === 0) return [];
+
     const { peer } = call;
     const { profile } = call.who;
     const { catalog, people } = await peer.session();
     const library = await catalog.soFar();
+
     const viewer = await viewerOf(call);
     const everyone = people.profiles.all().map((person) => person.profile);
     const asker = { people, profile, library, visible: everyone.filter((person) => viewer.seesListeningOf(person)) };
+
     const shown: Content[] = [];
     for (const thing of things) if (shown.push(show(asker, thing)) % PER_TURN === 0) await setImmediate();
     return shown;

@@ -91,6 +91,7 @@ async function sendTranscoded(call: Call, song: Source, target: Target): Promise
   const original = originalOf(call, song);
   const transcoder = (await peer.session()).streaming.transcoder;
   peer.awake.served(song.durationMs);
+
   const make = async () => transcoder.whole(original, target, requester).catch(() => undefined);
   const file =
     transcoder.file(original.song, target) ?? (waitsForFile(request, song.durationMs) ? await make() : undefined);
@@ -98,6 +99,7 @@ async function sendTranscoded(call: Call, song: Source, target: Target): Promise
     await sendAudio(request, reply, file, { download: false, gone: requester.signal });
     return null;
   }
+
   const bytes = estimatedBytes(target, song.durationMs);
   return sendStream(call, song, transcoder.stream(original, target, requester), { output: transcoded(target), bytes });
 }
@@ -107,6 +109,7 @@ async function sendFrom(call: Call, song: Source, fromSeconds: number, target?: 
   const transcoder = (await call.peer.session()).streaming.transcoder;
   const { size } = await transcoder.formats();
   if (size === 0) return sendAsItIs(call, song);
+
   const output = target
     ? transcoded(target)
     : (cut(song.codec, song.metadata) ?? transcoded(fittedTo(song, targetOf(USUAL, 0))));
@@ -141,15 +144,18 @@ async function sendStream(
     'content-type': output.contentType,
     ...(length !== undefined && { 'content-length': length }),
   };
+
   if (request.method === 'HEAD') {
     reply.headers(headers).hijack();
     reply.raw.writeHead(200, reply.getHeaders() as Record<string, string>).end();
     return null;
   }
+
   // The original file is sent if ffmpeg cannot read it or no process is free.
   // `sendAsItIs` also reports the error if no computer has the song.
   const first = await stream.next().catch(() => undefined);
   if (first === undefined) return sendAsItIs(call, song);
+
   const parts = first.done ? stream : startingWith(first.value, stream);
   reply
     .headers(headers)
@@ -188,8 +194,10 @@ export const transcoding: Endpoints = {
     const format = parameters.maybeText('format')?.toLowerCase() ?? '';
     const kbpsMax = parameters.maybeWhole('maxBitRate') ?? 0;
     const fromSeconds = parameters.maybeWhole('timeOffset') ?? 0;
+
     if (['', 'raw'].includes(format) && kbpsMax === 0 && fromSeconds === 0)
       return sendOriginal(call, id, { download: false, exact: false });
+
     const song = await sourceOf(call, id, streamOfCall(call));
     const { transcoder } = (await peer.session()).streaming;
     const able = await transcoder.formats();

@@ -101,6 +101,7 @@ export class CoverSearch {
     const songs = await catalog.songs([...album.songs].map((song) => song.id).sort());
     const files = songs.flatMap((song) => song?.shown.description ?? []);
     const query = albumQuery(files, facts.artist);
+
     const key = contentId<string>(MISS_LABEL, JSON.stringify(query));
     const stored = await misses.read(key);
     const missedAt = stored && Number(Buffer.from(stored).toString());
@@ -109,6 +110,7 @@ export class CoverSearch {
     const found = await this.#find(query, signal);
     signal.throwIfAborted();
     this.#retryMs = 0;
+
     if (found) return void (await people.lookup.setFoundCover(id, found));
     this.#missedAt.set(album, clock.wall());
     await misses.keep(key, Buffer.from(String(clock.wall())));

@@ -110,13 +110,16 @@ export class Backups {
       const session = await this.#options.session();
       const { household, members, network } = session;
       await checkStaysPrivate(file, network);
+
       const canRename = household.lacking('renames', members.online()).length === 0;
       const target = await targetIn(session);
       const isWhole = (only ?? playlist) === undefined;
       const { isPersonal, createdAtMs } = await checkHeader(file);
       const inclusions = isWhole ? await inclusionsOf(file, target.store) : [];
+
       const choices = { profile, ask, only, playlist, onlyMissing };
       const merged = await restoreBackup(file, { ...target, ...choices, match, canRename });
+
       if (inclusions.length > 0 && !merged.question && merged.skipped.unsupported === 0)
         await session.replica.write(inclusions);
       if (isWhole && !isPersonal && !merged.question) await health.recordRestore(createdAtMs);

@@ -38,6 +38,7 @@ export const currentNameOf = ({ firstName, laterNames }: SavedPerson): string =>
 
 function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
   if (!hasOwner(record)) return;
+
   const profile = ownerOf(record);
   const person: SavedPerson = persons.get(profile) ?? {
     profile,
@@ -50,6 +51,7 @@ function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
     items: 0,
   };
   persons.set(profile, person);
+
   person.hasPrivateData ||= backupOf(record).isPrivate?.(record) ?? false;
   person.counts[record.type] = (person.counts[record.type] ?? 0) + 1;
   person.items += 1 + (record.type === 'playlist' ? record.items.length : 0);
@@ -61,6 +63,7 @@ function addTo(persons: Map<Profile, SavedPerson>, record: KindRecord): void {
       songs: record.items.length,
       isPrivate: record.visibility === 'private',
     });
+
   if (record.type !== 'profile') return;
   person.firstName = record.name;
   person.laterNames = record.laterNames ?? [];
@@ -74,6 +77,7 @@ export async function readContents(file: BackupFile, library?: Library): Promise
   const incompleteStations: string[] = [];
   const persons = new Map<Profile, SavedPerson>();
   let header: Omit<Header, 'type'> = { createdAtMs: 0, isPersonal: false };
+
   for await (const record of decodeBackup(file)) {
     if (record.type === 'header') header = record;
     else if (record.type === 'song') {
@@ -82,6 +86,7 @@ export async function readContents(file: BackupFile, library?: Library): Promise
       if (isRedacted(record)) incompleteStations.push(record.name);
     } else if (record.type !== 'cover' && record.type !== 'unknown') addTo(persons, record);
   }
+
   if (header.isPersonal && persons.size > 1)
     throw new PeerError('BAD_FILE', "this one-person backup has several people's data, so nothing was restored", {
       reason: 'badBackup',

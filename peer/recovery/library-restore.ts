@@ -104,6 +104,7 @@ export class LibraryRestore implements RestoreSource {
     const { isShared, findOriginal } = this.#options;
     const task = await this.#placing.run(() => this.#place(planned, signal));
     if (!task) return 'missing';
+
     const original = isShared && !task.exists && (await findOriginal(task.source.description));
     if (original) return removePartial(original).then(() => 'existing');
     return (await this.#fetch(task)) ?? (() => this.#retry(planned, task));
@@ -123,9 +124,11 @@ export class LibraryRestore implements RestoreSource {
     const readers = source.readers ?? (await session()).sharing;
     if (!exists && source.providers.length === 0) return this.#leaveOut(task, 'no-copy');
     if (!exists && !source.providers.some((peer) => readers.sources.reaches(peer))) return undefined;
+
     const destinations = destinationsOf ? await destinationsOf(source) : [{ root: to }];
     if (!destinations) return undefined;
     if (destinations.length === 0) return this.#leaveOut(task, 'elsewhere');
+
     const release = readers.sources.use(source);
     try {
       const places: (Place | undefined)[] = [];

@@ -22,13 +22,16 @@ export interface RepairContext {
 export async function repairOriginal(original: Original, context: RepairContext): Promise<'repaired' | RepairFailure> {
   const { self, catalog, readers, files, originals, signal } = context;
   const { description: file } = original;
+
   await catalog.complete();
   const source = await sourceOf({ audio: file.song, file: file.file, bytes: 0 }, { files: [], lost: self }, catalog);
   if (!source) return 'no-copy';
+
   const copiers = (await catalog.library()).holders.copiesOf(file.payload).map(({ peer }) => peer);
   const owners = source.files.flatMap((each) => (each.description.payload === file.payload ? each.providers : []));
   const holders = [...copiers, ...owners, ...((await files.pathsOf(file.payload)).length > 1 ? [self] : [])];
   if (holders.length === 0) return 'no-copy';
+
   const isOnline = (peer: PeerId): boolean => readers.sources.reaches(peer);
   if (!holders.some(isOnline)) return 'offline';
 

@@ -97,6 +97,7 @@ export class Restore {
     const { from, to } = request;
     if (from !== undefined && to !== undefined)
       return this.#begin(await this.#openDisk({ ...request, from, to })).progress;
+
     const plan = await this.#plan(request);
     const target =
       to === undefined ? await this.#inPlace() : await withTypedFolders([to], () => this.#into(to, request));
@@ -113,6 +114,7 @@ export class Restore {
       from === undefined
         ? (await this.#plan(request)).files.map(counted)
         : await this.#options.previewDisk({ ...request, from, to }, await this.#need(request));
+
     const disk = await withTypedFolders([to], async () => statfs(await nearestExisting(to))).catch((cause: unknown) => {
       throw new PeerError('BAD_USAGE', `${failureText(cause, to)}; choose another folder`, cannotWrite(to, cause));
     });
@@ -140,24 +142,29 @@ export class Restore {
   async preparePutBack(songs: readonly SongId[]): Promise<() => Promise<Outcome>> {
     if (songs.length === 0) return async () => done(0, 0);
     if (this.latest?.state === 'running') throw new Obstacle('busy');
+
     const { catalog, trash } = await this.#options.session();
     await catalog.complete();
     await trash.settled();
+
     const listed = new Set(trash.songs.map(({ id }) => id));
     const library = await catalog.library();
     const deleted = songs.filter((song) => listed.has(song));
     const plan = await ownFilesIn(planForDeleted(deleted, library, trash), this.#options.self(), catalog);
+
     const target = await this.#inPlace().catch((error: unknown) => {
       throw codeOf(error) === 'BAD_USAGE' ? new Obstacle('folder-missing') : error;
     });
     const options = { ...this.#options, ...target, plan, findOriginal: (file: FileIds) => this.#findOriginal(file) };
     await checkPutBack(options);
+
     const unlisted = songs.filter((song) => !listed.has(song) && !library.entry(song)?.exists).length;
     return async () => {
       const job = this.#begin(new LibraryRestore(options));
       await job.finished;
       // The job is cleared because the caller gets its outcome. Otherwise the app would keep showing it.
       if (this.#job === job) this.#job = undefined;
+
       const { state, restored, existing, missing, problems } = job.progress;
       const counts = done(restored + existing, missing + unlisted);
       const offline = problems.find(({ reason }) => reason === 'offline')?.computers[0];
@@ -181,6 +188,7 @@ export class Restore {
         )
       );
     };
+
     return {
       to,
       isShared: await isSharedIn(to, this.#options.musicFolders()),
@@ -230,6 +238,7 @@ export class Restore {
         `a restore into ${running.to} is still running; wait for it, or run: ${command()} restore --cancel`,
         { reason: 'restoreRunning' },
       );
+
     this.#job = new RestoreJob(source);
     void this.#job.finished.then(this.#options.awake.hold());
     if (this.#job.progress.shared) void this.#job.finished.then(this.#options.rescan);
@@ -260,10 +269,12 @@ export class Restore {
     const { session, self, leftBehind, isFolderMissing } = this.#options;
     if (machine && songs) throw new PeerError('BAD_USAGE', 'specify either a computer or songs, not both');
     if (copyOnly && (machine || songs)) throw new PeerError('BAD_USAGE', 'copyOnly takes no computer or songs');
+
     const { catalog, trash } = await session();
     await catalog.complete();
     await trash.settled();
     const library = await catalog.library();
+
     if (copyOnly) {
       const stored = leftBehind(library).map((file) => storedSource(file, self()));
       const plan = planForCopies(library, (peer) => catalog.leaves(peer), stored);
@@ -275,10 +286,12 @@ export class Restore {
         reason: 'nothingToRestore',
       });
     }
+
     const chosen = songs && new Set(songs);
     const deleted = trash.songs.flatMap(({ id }) => (chosen?.has(id) === false ? [] : id));
     const plan = machine ? planForComputer(machine, library) : planForDeleted(deleted, library, trash);
     if (plan.files.length > 0) return plan;
+
     if (!machine) {
       const hint = isFolderMissing() ? `. ${missingFolderHint(self())}` : '';
       throw new PeerError('NOT_FOUND', `there are no songs in the trash to restore${hint}`, {

@@ -69,6 +69,7 @@ function* artistPictureOf(
   const stored = name?.artistPicture;
   if (stored) yield exactly(stored, read);
   if (stored !== undefined || !artistPicture || artistPicture.place === 'tags') return;
+
   // A path from tags is "Artist/Album/Song", whereas the folders above a stored path could be anyone's.
   const isAbove = !name && artistPicture.place === 'artist folder';
   const folder = isAbove ? folderOf(folderOf(path).replace(DISC_FOLDER, '').slice(0, -1)) : folderOf(path);
@@ -84,8 +85,10 @@ function* sidecarsOf(
   const { cover, lyrics, sheet }: Partial<FileName> = name?.path === path ? name : {};
   const stem = stemOf(path);
   const [first, ...others] = cueTracks;
+
   if (cover) yield exactly(cover, read);
   if (cover === undefined && coverId !== '') yield picture(`${folderOf(path)}cover`, coverId, read);
+
   if (lyrics) yield exactly(lyrics, read);
   if (lyrics === undefined && lyricsId !== '')
     yield {
@@ -95,6 +98,7 @@ function* sidecarsOf(
       read: () => read(lyricsId),
       extensionOf: (bytes) => (parseLyrics(readPlainText(bytes))?.synced ? 'lrc' : 'txt'),
     };
+
   if (sheet) yield cueSheet(sheet.path, Buffer.from(sheet.content, 'base64'));
   if (sheet === undefined && first) yield cueSheet(`${stem}.cue`, cueSheetOf(basename(path), [first, ...others]));
 }

@@ -34,6 +34,7 @@ export class IncomingDelta {
       small.push(next.value);
       if (small.length > IN_MEMORY_FRAMES) return this.#large(vector, small, frames, network);
     }
+
     const operations = small.flatMap((frame) => operationsOf(this.#origin, frame));
     await this.#replica.apply({ origin: this.#origin, base: this.#base, vector, operations }, network);
     return operations.length;
@@ -51,6 +52,7 @@ export class IncomingDelta {
     let bytes = 0;
     let operations = 0;
     let pieces = 0;
+
     const add = async (frame: Uint8Array): Promise<void> => {
       bytes += frame.byteLength;
       if (bytes > DELTA_BYTES_MAX) throw new PeerError('TOO_LARGE', 'one computer has more data than can be synced');
@@ -59,6 +61,7 @@ export class IncomingDelta {
       await writer.add(frame);
       this.#replica.transfers.report(this.#origin, { done: operations, total });
     };
+
     try {
       for (const frame of begun) await add(frame);
       for await (const frame of rest) await add(frame);
@@ -66,6 +69,7 @@ export class IncomingDelta {
     } finally {
       await writer.close();
     }
+
     try {
       await this.#replica.merge({ origin: this.#origin, base: this.#base, vector }, { aside: name, pieces, network });
     } catch (error) {

@@ -74,6 +74,7 @@ export async function* partFrames(replica: Sender, params: readonly unknown[]): 
   const positions = check.count(rawPositions);
   if (pairs.length > PART_EPOCHS_MAX || positions > PART_POSITIONS_MAX) check.fail('too large a part');
   const after = new Map(pairs.map(([epoch, from]) => [check.epoch(epoch), check.count(from)]));
+
   const until = (vector: Vector): Vector => endOf({ after, positions }, vector);
   const { vector, operations, close } = await replica.delta(check.id<PeerId>(origin), after, until);
   try {
@@ -93,6 +94,7 @@ export async function* partFrames(replica: Sender, params: readonly unknown[]): 
 export async function fetchPart(ask: AskForPart, request: PartRequest): Promise<Part> {
   const { origin, known, after, positions } = request;
   const epochs = [...after].map(([epoch, from]) => [idToBytes(epoch), from]);
+
   let header: { readonly buckets: number[]; readonly heads: number } | undefined;
   const heads = new Map<EpochId, number>();
   const operations: Operation[] = [];
@@ -110,9 +112,11 @@ export async function fetchPart(ask: AskForPart, request: PartRequest): Promise<
       if (some.length === 0 || operations.push(...some) > positions) check.fail('the number of operations in a part');
     }
   }
+
   if (heads.size !== header?.heads) return check.fail('an incomplete vector');
   const vector = withDifference(known, { buckets: header.buckets, heads });
   if (vector.size > EPOCHS_PER_ORIGIN_MAX) check.fail('too many epochs');
+
   const reached = endOf(request, vector);
   if (operations.some(({ epoch, seq }) => seq <= headOf(after, epoch) || seq > headOf(reached, epoch)))
     check.fail('an operation outside its part');

@@ -85,6 +85,7 @@ export class Transfers {
   async resumable(origin: PeerId): Promise<SavedDownload | undefined> {
     const saved = await this.#downloads.saved(origin);
     if (!saved) return undefined;
+
     const held = this.#replica.vector(origin);
     const isSameNetwork = saved.network === null || this.#replica.networks.has(saved.network);
     if (isSameNetwork && covers(held, saved.base) && !covers(held, saved.target)) return saved;
@@ -107,13 +108,16 @@ export class Transfers {
     do {
       const { base, reached, target } = download;
       if (saved) this.report(origin, { done: distance(base, reached), total: distance(base, target) });
+
       const known = target.size > 0 ? target : base;
       const part = await fetchPart(ask, { origin, known, after: nextEpochs(reached, target), positions });
       // An operation that an earlier part left out was superseded by one that this sender may not have.
       if (!covers(part.vector, target)) return this.#passOver(origin);
       this.#passedOver.delete(origin);
+
       download = { ...download, reached: joined(reached, part.reached), target: part.vector };
       unsaved = unsaved.concat(part.operations);
+
       if (!saved && unsaved.length < Math.min(positions, IN_MEMORY_OPERATIONS)) continue;
       saved = await this.#downloads.append(origin, download, unsaved);
       unsaved = [];
@@ -133,6 +137,7 @@ export class Transfers {
     // Damage that is found during the merge would stop all writes until the next start.
     if (!(await this.#downloads.isWhole({ origin, vector, pieces })))
       throw new PeerError('BAD_FILE', 'some of the received data was damaged on disk and will be fetched again');
+
     try {
       await this.#replica.merge(delta, { aside: downloadName(origin), pieces, network: saved.network });
     } catch (error) {

@@ -38,12 +38,15 @@ export function askInTurn<T>({ links, ask, clock, patienceMs = PROVIDERS_WAIT_MS
     const restsUntil = new Map<PeerId, Millis>();
     let running = 0;
     let runningNearby = 0;
+
     let heardAt = clock.now();
     /** When somebody could be asked, and when a part of an answer came. */
     let askedAt = heardAt;
     let partAt = heardAt;
+
     let cause: unknown;
     let callOff = (): void => {};
+
     const end = (settle: () => void): void => {
       callOff();
       signal.removeEventListener('abort', cancel);
@@ -52,6 +55,7 @@ export function askInTurn<T>({ links, ask, clock, patienceMs = PROVIDERS_WAIT_MS
       settle();
     };
     const cancel = (): void => end(() => reject(new PeerError('CANCELLED', 'the request is no longer needed')));
+
     const begin = async (link: ChunkLink): Promise<void> => {
       // Calls off what is left of a request when one part of it has failed.
       const request = new AbortController();
@@ -60,6 +64,7 @@ export function askInTurn<T>({ links, ask, clock, patienceMs = PROVIDERS_WAIT_MS
       if (!link.distant) runningNearby += 1;
       heardAt = askedAt = clock.now();
       restsUntil.set(link.peer, Number.POSITIVE_INFINITY);
+
       try {
         const answer = await ask(link, request.signal, () => (heardAt = partAt = clock.now()));
         if (answer !== undefined && !isOver) return end(() => resolve(answer));
@@ -74,14 +79,17 @@ export function askInTurn<T>({ links, ask, clock, patienceMs = PROVIDERS_WAIT_MS
         requests.delete(request);
         request.abort(NO_LONGER_NEEDED);
       }
+
       if (!isOver) look();
     };
+
     const look = (): void => {
       callOff();
       const now = clock.now();
       if (running === 0 && (now - askedAt >= patienceMs || now - partAt >= STALL_MS)) {
         return end(() => reject(unavailable(cause)));
       }
+
       // Each further one waits longer: a slow line of our own is not made faster by asking more of them.
       const silentMs = SILENT_MS * (running > runningNearby ? DISTANT_PATIENCE : 1);
       const isTime = running === 0 || now - heardAt >= silentMs * 3 ** (running - 1);
@@ -89,9 +97,11 @@ export function askInTurn<T>({ links, ask, clock, patienceMs = PROVIDERS_WAIT_MS
       const mayLeaveLan = runningNearby === 0 || now - heardAt >= NEARBY_SILENT_MS;
       const inOrder = [...NOT_OVERDUE.links(ready), ...ready];
       const next = inOrder.find(({ distant }) => !distant) ?? (mayLeaveLan ? inOrder[0] : undefined);
+
       callOff = clock.after(LOOK_MS, look);
       if (next !== undefined) void begin(next);
     };
+
     signal.addEventListener('abort', cancel, { once: true });
     if (signal.aborted) cancel();
     else look();

@@ -126,6 +126,7 @@ export class PayloadReader {
     if (!(0 <= start && start <= end && end <= payloadBytes))
       throw new RangeError(`not a range of ${payloadBytes} bytes: ${start} to ${end}`);
     if (start === end) return;
+
     const letGo = this.#cache.hold(payload);
     const reading = new Reading({
       payload,
@@ -136,6 +137,7 @@ export class PayloadReader {
       join: () => this.#join(payload, payloadBytes, range.reach ?? (isBackground ? NEARBY : undefined)),
       leave: (fetch, lingers) => this.#leave(payload, fetch, { lingers }),
     });
+
     const first = Math.floor(start / CHUNK_BYTES);
     let isOver = false;
     try {
@@ -176,6 +178,7 @@ export class PayloadReader {
       // A computer is also asked to copy the songs whose files it can't read any more.
       const own = isCopy ? null : await this.#local.manifestOf(payload).catch(() => null);
       if (own !== null || this.#cache.complete(payload)) return true;
+
       const fetch = await this.#join(payload, payloadBytes, reach);
       const fill = (from: number, chunks?: number): Promise<boolean> =>
         unlessAborted(fetch.fill(from, { isCopy, evict, chunks }), signal).catch(() => false);
@@ -201,6 +204,7 @@ export class PayloadReader {
   async cacheOwn({ payload, payloadBytes, evict, signal }: PayloadFill): Promise<boolean> {
     const manifest = await this.#local.manifestOf(payload);
     if (!manifest || !(await this.#cache.begin(payload, payloadBytes, manifest, { evict }))) return false;
+
     for (let index = 0; index < chunkCount(payloadBytes) && !signal?.aborted; index++) {
       if (this.#cache.hasChunk(payload, index)) continue;
       const chunk = await this.#local.read(payload, index);
@@ -231,6 +235,7 @@ export class PayloadReader {
   async #ownChunk(reading: Reading, index: number, range: PayloadRange, race: Race): Promise<Delivery | null> {
     if (!reading.isOwn) return null;
     const { payload, isDamageAllowed } = range;
+
     let chunk: Uint8Array | null;
     try {
       chunk = await this.#local.read(payload, index, race);
@@ -253,9 +258,11 @@ export class PayloadReader {
     const last = Math.min(reading.last, index + near - 2, index + (reading.aheadChunks ?? near) - 1);
     const isSlow = isStalled(folder);
     reading.hasCacheStalled ||= isSlow;
+
     for (let ahead = index; ahead <= last; ahead++) {
       if (isSlow || !this.#cache.hasChunk(payload, ahead)) await reading.want(ahead);
     }
+
     if (!this.#cache.hasChunk(payload, index) || (reading.wants(index) && !reading.hasCacheStalled)) return null;
     const chunk = await diskSource(folder, () => this.#cache.read(payload, index))(race);
     return chunk && { source: reading.isFetching ? 'peers' : 'cache', chunk };
@@ -265,6 +272,7 @@ export class PayloadReader {
     const manifest =
       (await skipIfSlow(this.#cache.folder, this.#cache.manifestOf(payload)).catch(() => null)) ??
       (await this.#local.manifestOf(payload).catch(() => null));
+
     let shared = this.#fetches.get(payload);
     if (shared === undefined || shared.fetch.hasFailed) {
       shared = {
@@ -274,6 +282,7 @@ export class PayloadReader {
       };
       this.#fetches.set(payload, shared);
     }
+
     shared.cancelLinger?.();
     shared.cancelLinger = undefined;
     shared.fetch.refreshProviders();
@@ -286,11 +295,13 @@ export class PayloadReader {
     // A fetch that failed may have been replaced by another.
     if (shared?.fetch !== fetch || --shared.users > 0) return;
     if (!lingers || this.#closed || !fetch.isFilling) return this.#end(payload);
+
     // Reinserting moves the fetch to the end, so the oldest is ended first.
     this.#fetches.delete(payload);
     this.#fetches.set(payload, shared);
     // A player that requests a song in ranges will be back soon, and the provider may be offline by then.
     shared.cancelLinger = this.#clock.after(LINGER_MS, () => this.#end(payload));
+
     const lingering = [...this.#fetches].filter(([, { users }]) => users === 0);
     if (lingering.length > LINGERING_MAX) this.#end((lingering[0] as [PayloadId, Shared])[0]);
   }
@@ -366,10 +377,12 @@ class Reading {
     await (this.#joining ??= this.#begin());
     if (this.#fetch === undefined || this.#isClosed) throw cancelled();
     if (this.#chunks.has(index)) return;
+
     // A local song only needs its damaged chunks. A fill that had no provider resumes when one appears.
     if (!this.isOwn && !this.#fetch.isFilling && this.isCached) {
       void this.#fetch.fill(index, { chunks: this.aheadChunks });
     }
+
     this.#chunks.add(index);
     this.#fetch.want(index, { isBackground: this.#isBackground });
   }

@@ -112,13 +112,16 @@ export class Provider {
   answered(bytes: number, now: Millis): void {
     this.#inFlight -= 1;
     if (bytes === 0) return;
+
     this.heardAt = now;
     this.#doubtedUntil = 0;
     this.#silentUntil = 0;
     this.#doubtMs = DOUBT_MS;
+
     this.#sampleBytes += bytes;
     this.#sampleMs = now - this.#sampleSince;
     if (this.#sampleMs < SAMPLE_MS) return;
+
     const rate = this.#sampleBytes / this.#sampleMs;
     this.#rate = this.#isMeasured ? this.#rate + SAMPLE_WEIGHT * (rate - this.#rate) : rate;
     this.#isMeasured = true;

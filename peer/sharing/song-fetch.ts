@@ -141,11 +141,13 @@ export class SongFetch {
     this.#chunks = chunkCount(song.payloadBytes);
     if (this.#chunks * HASH_BYTES > MANIFEST_BYTES_MAX)
       throw new PeerError('TOO_LARGE', 'the song is larger than 32 GiB');
+
     this.#song = song;
     this.#reach = song.reach ?? ANYWHERE;
     this.#hasManifest = song.manifest !== null;
     this.#environment = environment;
     this.#progressAt = environment.clock.now();
+
     this.#stopWatching = environment.providers.watch(song.payload, () => this.refreshProviders());
     this.refreshProviders();
     this.#manifest = song.manifest === null ? this.#fetchManifest() : Promise.resolve(song.manifest);
@@ -181,6 +183,7 @@ export class SongFetch {
     if (wanted === undefined) throw new Error(`chunk ${index} was never wanted`);
     if (wanted.bytes !== undefined) return Promise.resolve(wanted.bytes);
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
+
     wanted.awaitedAt = this.#now;
     return new Promise((resolve, reject) => {
       wanted.waiting.push({ resolve, reject });
@@ -209,11 +212,13 @@ export class SongFetch {
     if (!isCopy) this.#raisePriority();
     // The cache may have evicted the song since the last fill. It accepts chunks again once the file is recreated.
     if (!this.isFilling) this.#cached = undefined;
+
     this.#fillAt = from;
     this.#fillsPart = chunks !== undefined;
     this.#fillLeft = chunks === undefined ? this.#chunks : Math.min(chunks, this.#chunks - from);
     this.#kept = 0;
     this.#progressAt = this.#now;
+
     void this.#begin(evict);
     return new Promise((resolve) => this.#fills.push(resolve));
   }
@@ -231,6 +236,7 @@ export class SongFetch {
     if (this.#hasListener) return;
     this.#hasListener = true;
     for (const { requests } of this.#wanted.values()) for (const { stop } of requests) stop.abort();
+
     if (this.#reach === ANYWHERE) return;
     this.#reach = ANYWHERE;
     this.refreshProviders();
@@ -286,6 +292,7 @@ export class SongFetch {
           );
           heard();
         }
+
         const manifest = pieces.length === 1 ? (pieces[0] as Uint8Array) : Buffer.concat(pieces);
         if (manifest.byteLength === this.#chunks * HASH_BYTES && payloadIdOf(manifest) === payload) return manifest;
         providerOf(link.peer).distrust(this.#now);
@@ -293,6 +300,7 @@ export class SongFetch {
         return undefined;
       },
     });
+
     this.#hasManifest = true;
     this.#pump();
     return verified;
@@ -303,6 +311,7 @@ export class SongFetch {
   async #begin(allowed: Evictable | undefined): Promise<void> {
     const { payload, payloadBytes } = this.#song;
     const manifest = await this.#manifest.catch(() => undefined);
+
     // A song with several providers plays on when one fails, so caching it isn't worth another song's backup copy.
     const evict = allowed ?? (this.#links.length > 1 ? 'redundantTrash' : 'wanted');
     this.#cached =
@@ -310,6 +319,7 @@ export class SongFetch {
       !this.#over.signal.aborted &&
       (await this.#environment.cache.begin(payload, payloadBytes, manifest, { evict }));
     if (!this.#cached) return this.#endFills(false);
+
     for (const { index, bytes } of this.#wanted.values()) if (bytes !== undefined) void this.#keep(index, bytes);
     this.#pump();
   }
@@ -325,29 +335,34 @@ export class SongFetch {
     if (this.#cached !== true || this.#fills.length === 0) return;
     // Until the first chunk arrives, only the chunks that the player is waiting for are fetched.
     if (!this.#hasBegun && [...this.#wanted.values()].some(({ waiting }) => waiting.length > 0)) return;
+
     const { cache } = this.#environment;
     const batchChunks = Math.max(1, ...this.#links.map((link) => this.#batchChunksOf(link)));
     const atOnce = this.#hasListener ? FILL_AT_ONCE : Math.max(COPY_AT_ONCE, 2 * batchChunks);
     const room = (): number => atOnce - this.#wanted.size - (this.#hasListener ? this.#writing.size : 0);
     if (this.#fillLeft > 0 && room() < batchChunks) return;
+
     for (; this.#fillLeft > 0 && room() > 0; this.#fillLeft--) {
       const index = this.#fillAt;
       this.#fillAt = (index + 1) % this.#chunks;
       if (!this.#wanted.has(index) && !this.#writing.has(index) && !cache.hasChunk(this.#song.payload, index))
         this.#wanted.set(index, new Wanted(index));
     }
+
     if (
       this.#fillLeft > 0 ||
       this.#writing.size > 0 ||
       [...this.#wanted.values()].some(({ bytes }) => bytes === undefined)
     )
       return;
+
     if (cache.complete(this.#song.payload)) return this.#endFills(true);
     if (this.#fillsPart) return this.#endFills(false);
     if (this.#kept === 0) {
       this.#cached = false;
       return this.#endFills(false);
     }
+
     // Another pass retries the chunks that the disk was too slow for.
     this.#kept = 0;
     this.#fillLeft = this.#chunks;
@@ -360,12 +375,14 @@ export class SongFetch {
     const indexes = splitChunks(bytes).map((_, i) => first + i);
     const added = indexes.filter((index) => !this.#writing.has(index));
     if (added.length === 0) return;
+
     for (const index of added) this.#writing.add(index);
     if (await cache.write(this.#song.payload, first, bytes)) this.#kept += added.length;
     for (const index of added) {
       this.#writing.delete(index);
       if (this.#wanted.get(index)?.readers === 0) this.#wanted.delete(index);
     }
+
     if (!cache.takes) {
       // The disk is full. Playback continues without caching.
       this.#cached = false;
@@ -379,6 +396,7 @@ export class SongFetch {
   #pump(): void {
     if (this.#over.signal.aborted) return;
     this.#fillOn();
+
     for (const isForReader of [true, false]) {
       for (const wanted of this.#wanted.values()) {
         if (wanted.bytes !== undefined || wanted.requests.size > 0 || wanted.readers > 0 !== isForReader) continue;
@@ -390,6 +408,7 @@ export class SongFetch {
         else if (!isForReader) break;
       }
     }
+
     if (this.#cancelTimer === undefined && [...this.#wanted.values()].some(({ bytes }) => bytes === undefined))
       this.#scheduleCheck();
   }
@@ -402,11 +421,13 @@ export class SongFetch {
     const now = this.#now;
     let best: ChunkLink | undefined;
     let bestRank = Number.POSITIVE_INFINITY;
+
     const willing = this.#trusted.filter(({ peer }) => (refusals.get(peer) ?? 0) <= now);
     const { providerOf } = this.#environment;
     const staysNearby = willing.some(
       ({ peer, distant }) => !distant && !providerOf(peer).isSilent(now) && !this.#stuck.has(peer),
     );
+
     for (const link of willing) {
       if ((link.distant && staysNearby) || [...requests].some(({ peer }) => peer === link.peer)) continue;
       const isStuck = this.#stuck.has(link.peer);
@@ -416,6 +437,7 @@ export class SongFetch {
       best = link;
       bestRank = rank;
     }
+
     // If the best provider is busy, the chunk waits for it, because a slower one would deliver even later.
     return best !== undefined && (!mustHaveRoom || this.#environment.providerOf(best.peer).hasRoom) ? best : undefined;
   }
@@ -449,21 +471,25 @@ export class SongFetch {
     const distant = link.distant === true;
     const urgency: Urgency = !this.#hasListener ? 'background' : wanted.readers > 0 ? 'soon' : 'later';
     const request: Request = { peer, distant, provider, urgency, askedAt: this.#now, stop: new AbortController() };
+
     const batch = this.#batchFrom(wanted, link);
     for (const { requests } of batch) requests.add(request);
     provider.asked(request.askedAt);
+
     let arrived = 0;
     try {
       const bytes = await link.requestBytes(CHUNK_METHOD, chunkParams(payload, index, urgency, batch.length), {
         signal: request.stop.signal,
         timeoutMs: REQUEST_TIMEOUT_MS,
       });
+
       arrived = bytes.byteLength;
       // A listener's first byte must not wait for a collection.
       if (urgency === 'background') countGarbage(arrived);
       provider.delivered(request.askedAt);
       this.#environment.onFetched(urgency);
       this.#stuck.delete(peer);
+
       const manifest = await this.#manifest;
       const chunks = splitChunks(bytes);
       const wrong = chunks.findIndex((chunk, i) => i >= batch.length || !isChunk(manifest, index + i, chunk));
@@ -488,6 +514,7 @@ export class SongFetch {
       if (!request.isStuck) provider.answered(arrived, this.#now);
       for (const { requests } of batch) requests.delete(request);
     }
+
     this.#pump();
   }
 
@@ -502,6 +529,7 @@ export class SongFetch {
       for (const { resolve } of wanted.waiting.splice(0)) resolve(chunk);
       if (this.#cached !== true && wanted.readers === 0) this.#wanted.delete(wanted.index);
     }
+
     if (!isNeeded) return;
     this.#hasBegun = true;
     this.#progressAt = this.#now;
@@ -520,10 +548,12 @@ export class SongFetch {
     const now = this.#now;
     // Asking for a provider's link opens a connection, which may have failed and needs a retry.
     if (this.#links.length === 0) this.refreshProviders();
+
     // After this process has stalled, answers may be waiting to be read, so one check is skipped. Never two in a row: on a busy
     // computer every timer is late, and a silent provider would go unnoticed.
     this.#skippedCheck = !this.#skippedCheck && now - this.#checkedAt >= 2 * LOOK_MS;
     if (!this.#skippedCheck) for (const wanted of this.#wanted.values()) this.#checkChunk(wanted, now);
+
     const isAwaited = [...this.#wanted.values()].some(({ waiting }) => waiting.length > 0);
     if (!isAwaited && now - this.#progressAt >= (this.#aloneSince === undefined ? STALL_MS : PROVIDERS_WAIT_MS))
       this.#endFills(false);
@@ -532,6 +562,7 @@ export class SongFetch {
 
   #checkChunk(wanted: Wanted, now: Millis): void {
     if (wanted.bytes !== undefined) return;
+
     const last = [...wanted.requests].at(-1);
     const patience = 3 ** (wanted.requests.size - 1) * (wanted.readers > 0 ? 1 : FILL_PATIENCE);
     for (const request of wanted.requests) {
@@ -544,6 +575,7 @@ export class SongFetch {
       // A copy may wait behind other people's music, which is no sign of a fault.
       if (!distant && this.#hasListener) provider.stillWaiting(askedAt, now);
     }
+
     if (last?.provider.isLate(last.askedAt, now, patience * (last.distant ? DISTANT_PATIENCE : 1))) {
       last.provider.doubt(now);
       const other = this.#bestFor(wanted, { mustHaveRoom: false });
@@ -552,10 +584,12 @@ export class SongFetch {
         void this.#ask(wanted, other);
       }
     }
+
     if (wanted.awaitedAt === undefined || wanted.waiting.length === 0) return;
     const isAlone = this.#links.every(({ peer }) => (wanted.refusals.get(peer) ?? 0) > now);
     const aloneMs = isAlone ? now - Math.max(wanted.awaitedAt, this.#aloneSince ?? 0, wanted.refusedAt) : 0;
     if (aloneMs < PROVIDERS_WAIT_MS && now - Math.max(wanted.awaitedAt, this.#progressAt) < STALL_MS) return;
+
     wanted.awaitedAt = undefined;
     for (const { reject } of wanted.waiting.splice(0)) reject(unavailable(wanted.cause));
   }

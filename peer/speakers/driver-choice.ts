@@ -49,14 +49,17 @@ export class DriverChoice {
     for (const { peer } of others) this.#seenAt.set(peer, now);
     const driving = others.find(({ isDriving }) => isDriving);
     if (driving) this.#driver = { peer: driving.peer, seenAt: now };
+
     const last = this.#driver && now - this.#driver.seenAt < WITNESSED_MS ? this.#driver.peer : undefined;
     const isMissing = last !== undefined && !others.some(({ peer }) => peer === last);
     if (driving || (isMissing && isOnline(last))) {
       this.#vacantSince = undefined;
       return false;
     }
+
     this.#hasDriverGone = isMissing;
     this.#vacantSince ??= now;
+
     const turnMs = ([peer, seenAt]: readonly [PeerId, Millis]): Millis => {
       if (peer > this.#self) return 0;
       if (seenAt === now) return TURN_MS;
@@ -76,10 +79,12 @@ export class DriverChoice {
     if (!isSongUrl(url)) return this.#driver && isSounding && url !== '' ? 'leave' : 'drive';
     // A speaker that recovers from a hang plays on with a song that nobody drives any more.
     if (server === 'self') return 'drive';
+
     // A driver can be killed before anyone has seen it drive.
     this.#hasDriverGone ||= server === 'stopped';
     // If an online computer serves the song, it has just taken over.
     if (this.#hasDriverGone && server !== 'online') return 'drive';
+
     // A device without positions can't be seen to stall, but it stops in the end.
     const mark = `${url} ${seconds || now}`;
     if (isSounding && mark !== this.#progress?.mark) this.#progress = { mark, at: now };

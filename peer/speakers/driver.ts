@@ -153,15 +153,18 @@ export class Driver implements NetworkSpeaker {
       this.#isChecking = false;
       clearTimeout(this.#timer);
       if (this.#isClosed) return;
+
       const queue = await this.#queue();
       const isPlaying = queue?.place.playing === true;
       const hasStation = isStationId(queue?.queue.songs[queue.place.index]);
       if (hasStation !== this.#hasStation) this.#choice = new DriverChoice(this.#options.core.id);
       this.#hasStation = hasStation;
+
       // Only a fresh press counts. A computer that has lost its connection still sees a queue that was playing.
       if (!isPlaying || this.#isPresent) this.#missedSince = undefined;
       else if (!this.#wasPlaying) this.#missedSince = systemClock.now();
       [this.#hasQueue, this.#wasPlaying] = [queue !== undefined, isPlaying];
+
       if (isPlaying || this.#drive) this.#timer = setTimeout(() => this.check(), CHECK_MS);
       if (this.#drive) await this.#review(queue);
       else if (this.#isPresent) await this.#offerToDrive(queue);
@@ -177,6 +180,7 @@ export class Driver implements NetworkSpeaker {
       clearTimeout(this.#timer);
       clearTimeout(this.#problem?.expiry);
       this.#problem = undefined;
+
       if (this.#drive && !(mayHandOver && (await this.#sightings()).length > 0)) {
         const goesOn = mayHandOver && outlastsShutdown((await this.#queue())?.device);
         if (!goesOn && !(await this.#isCutOff())) await this.#pauseQueue();
@@ -231,14 +235,17 @@ export class Driver implements NetworkSpeaker {
     const { core } = this.#options;
     const isHidden = await core.people(({ devices }) => devices.get(this.id).isHidden);
     if (!isHidden && this.#problem?.code === HIDDEN.code) this.#report(undefined);
+
     if (!queue?.place.playing) {
       this.#choice = new DriverChoice(core.id);
       return;
     }
     // Releases before 0.3 don't know that it is hidden.
     if (isHidden) return this.#giveUp(HIDDEN);
+
     const [others, session] = await Promise.all([this.#sightings(), core.session()]);
     if (this.#problem && others.some(({ isDriving }) => isDriving)) this.#report(undefined);
+
     // The wall clock keeps running while this computer sleeps, so what it saw before has expired afterwards.
     const now = (): Millis => systemClock.wall();
     const { members } = session.neighbours.presence;
@@ -249,6 +256,7 @@ export class Driver implements NetworkSpeaker {
       members.some((member) => member.peer === peer && systemClock.now() - member.lastDirectAt > SILENT_MS);
     const isOnline = (peer: PeerId): boolean => session.members.isOnline(peer) && !(isUrgent && isSilent(peer));
     if (!this.#choice.isOwnTurn(others, isOnline, now()) || systemClock.now() < this.#restsUntil) return;
+
     let decision: ReturnType<DriverChoice['decide']>;
     try {
       const status = await this.#renderer.status();
@@ -256,6 +264,7 @@ export class Driver implements NetworkSpeaker {
     } catch (error) {
       return this.#fail(problemOf(error));
     }
+
     // A claim would wait for the silent driver's answer, for which there is no time at the end of a song.
     const hasNoTime = isUrgent && [...session.members.online()].some(isSilent);
     if (decision === 'leave') await this.#giveUp(TAKEN);
@@ -294,13 +303,16 @@ export class Driver implements NetworkSpeaker {
     const { core, queues } = this.#options;
     const renderer = this.#renderer;
     const { isTakeover } = this.#choice;
+
     const end = new AbortController();
     let output: RendererOutput | undefined;
+
     let contentTypes: readonly string[] | undefined;
     const mediaOf = async (song: SongJson, fromSeconds: number): Promise<SongMedia> => {
       contentTypes ??= await renderer.contentTypes();
       return createMedia(this.#options, { renderer, contentTypes }, song, fromSeconds);
     };
+
     const onLoss = (loss: Loss): void => this.#enqueue(async () => (end.signal.aborted ? undefined : this.#lose(loss)));
     const source: OutputSource<SongJson> = {
       open: async (emit) => {
@@ -312,6 +324,7 @@ export class Driver implements NetworkSpeaker {
       },
       trackOf: async (song) => song,
     };
+
     const ended = new Speaker({
       queues,
       device: this.id,
@@ -320,6 +333,7 @@ export class Driver implements NetworkSpeaker {
       now: () => core.house.time.now(),
       onTrouble: (why, code) => this.#report({ why, code }),
     }).run(end.signal);
+
     this.#drive = { end, ended, output: () => output };
     this.#playedAt = systemClock.now();
     this.#report(undefined);
@@ -336,6 +350,7 @@ export class Driver implements NetworkSpeaker {
         ?.output()
         ?.stop()
         .catch(() => undefined);
+
     this.#drive = undefined;
     this.#choice = new DriverChoice(this.#options.core.id);
     this.#list();
@@ -368,6 +383,7 @@ export class Driver implements NetworkSpeaker {
   async #pauseQueue(): Promise<void> {
     const queue = await this.#queue();
     if (!queue?.place.playing) return;
+
     const devices = queue.devices.filter((id) => id !== this.id);
     const owner = { who: { profile: queue.profile, name: queue.person }, device: queue.device };
     await this.#options.core.remote.change(owner, devices.length > 0 ? { devices } : { playing: false });

@@ -62,9 +62,11 @@ export class NetworkSpeakers implements RunningOutput {
       isOn && !loopback && core.lans.trustsAddress(address) && servesAt(address);
     const interfaces = session.neighbours.interfaces.filter(isUsable);
     const addresses = interfaces.map(({ address }) => address);
+
     for (const [id, { isOver }] of this.#drivers) if (isOver) this.#drivers.delete(id);
     if (addresses.join() === this.#addresses && isOn) return;
     this.#addresses = addresses.join();
+
     // A speaker that can still be reached must not be left playing. The finder reports the others as lost.
     const isGivenUp = ({ localHost }: Driver): boolean =>
       !isOn || (!addresses.includes(localHost) && ownAddresses().includes(localHost));
@@ -75,6 +77,7 @@ export class NetworkSpeakers implements RunningOutput {
   async #found(renderer: Renderer): Promise<void> {
     const known = this.#drivers.get(renderer.id);
     if (known) return known.found(renderer);
+
     // Most homes have no network speaker, so this code is only loaded for the first one.
     const { Driver } = await import('./driver.ts');
     const onFailure = (): void => this.#finder.forget(renderer.id);

@@ -34,11 +34,13 @@ export async function createRendererPaths(
   const { streaming } = await core.session();
   const encoding = known && (await streaming.encoding(song, { signal }));
   if (!known || !encoding) throw new PeerError('NOT_FOUND', 'there is no such song');
+
   const { cover = null } = known;
   const format = await streaming.rendererFormat(encoding, { contentTypes, fromMs });
   // The renderer is told the content type in advance, so the URL must stay with this encoding.
   const playable = { song: encoding.id, requested: song, exact: true, original: false };
   const { url } = playUrls.create({ ...playable, ...conversionTo(format), renderer: { format, cover } }, client);
+
   const paths = {
     path: `${url}.${format.suffix}`,
     coverPath: cover === null ? null : `${url}/cover.jpg`,
@@ -61,6 +63,7 @@ export async function createMedia(
     contentTypes,
     fromMs: Math.round(fromSeconds * 1_000),
   });
+
   const { path, coverPath, contentType, startMs } = paths;
   // Renderers can't resolve .local names.
   const origin = Object.assign(new URL(http.url), { hostname: renderer.localHost }).origin;

@@ -200,6 +200,7 @@ export class RendererOutput implements Output<SongJson> {
         const mayBeWaking = codeOf(error) === 'TIMED_OUT' && this.#clock.now() < this.#wakingUntil;
         if (isFinal && !mayBeWaking) this.#lose({ kind: 'failed', ...problemOf(error) });
       }
+
       const isUrgent = this.#aim !== undefined || this.#wasStopped || (this.#state === 'playing' && this.#isNearEnd);
       await sleep(this.#clock, isUrgent ? QUICK_POLL_MS : POLL_MS, wakeUp.signal).catch(() => undefined);
     }
@@ -210,6 +211,7 @@ export class RendererOutput implements Output<SongJson> {
     if (this.#stream) await this.#observe(this.#stream, await this.#renderer.status());
     if (this.#isClosed) return;
     if (this.#isPaused) return this.#state === 'playing' ? this.#pauseDevice() : undefined;
+
     if (this.#stream && this.#state !== 'playing')
       this.#jump ??= { song: this.#stream.song, seconds: this.#position.at(this.#clock.now()) };
     if (this.#jump) await this.#goTo(this.#jump);
@@ -236,9 +238,11 @@ export class RendererOutput implements Output<SongJson> {
     const isLoaded = stream?.song.id === song.id && this.#state !== 'stopped' && seconds >= stream.media.startSeconds;
     if (!isLoaded || song.isStation || needsLoad || this.#aim?.isFresh || this.#replacedUrls.size > 0)
       return this.#load(jump);
+
     const wasPaused = this.#state === 'paused';
     this.#state = 'playing';
     if (wasPaused && !(await accepts(this.#renderer.play()))) return this.#load(jump);
+
     const isThere = wasPaused && !this.#aim && Math.abs(position - seconds) < this.toleranceSeconds;
     if (!isThere && !(await accepts(this.#renderer.seek(seconds - stream.media.startSeconds)))) return this.#load(jump);
     this.#aimAt(isThere ? position : seconds, { isFresh: false, sentAt });
@@ -249,13 +253,16 @@ export class RendererOutput implements Output<SongJson> {
   async #load(jump: Jump): Promise<void> {
     const { song, seconds } = jump;
     const isCancelled = (): boolean => this.#isClosed || this.#isPaused || this.#jump !== jump;
+
     if (seconds > 0 && song.durationMs > 0 && seconds > song.durationMs / 1_000 - REST_SECONDS) {
       const overrun = this.#isTakingOver && seconds >= song.durationMs / 1_000 ? await this.#overrun() : 0;
       return isCancelled() ? undefined : this.#end(overrun);
     }
+
     // A song that has only just begun starts from its beginning, as the original file, unless that has been heard.
     const fromSeconds = seconds < this.toleranceSeconds && !this.#isTakingOver ? 0 : seconds;
     this.#isTakingOver = false;
+
     let media: SongMedia;
     try {
       media = await this.#options.mediaOf(song, fromSeconds);
@@ -265,6 +272,7 @@ export class RendererOutput implements Output<SongJson> {
       return isCancelled() ? undefined : this.#failSong(problem);
     }
     if (isCancelled()) return;
+
     this.#replaceStream({ song, media });
     const renderer = this.#renderer;
     const clock = this.#clock;
@@ -272,12 +280,14 @@ export class RendererOutput implements Output<SongJson> {
     const sentAt = this.#clock.now();
     this.#aimAt(fromSeconds, { isFresh: true, sentAt });
     this.#wakingUntil = sentAt + RENDERER_START_MS_MAX;
+
     const outcome = await new Startup({ renderer, media, clock, replacedUrls, isCancelled }).run();
     if (outcome.kind === 'cancelled' || isCancelled()) return;
     if (outcome.kind === 'badSong') return this.#failSong(outcome);
     // A device that wakes up even later must not start by itself.
     if (outcome.kind === 'failed') await renderer.stop().catch(() => undefined);
     if (outcome.kind !== 'playing') return this.#lose(outcome);
+
     replacedUrls.clear();
     this.#wakingUntil = 0;
     this.#jump = undefined;
@@ -328,11 +338,13 @@ export class RendererOutput implements Output<SongJson> {
     // After a failed request, it may still be unknown which URL the first stream replaces.
     const isUntouched = this.#jump !== undefined && this.#aim?.isFresh && this.#replacedUrls.size === 0;
     if (!this.#isOwn(url) && !isUntouched) return this.#lose({ kind: 'taken', url });
+
     const next = this.#offered?.stream;
     if (next && isUrlOf(next.media, url)) return this.#observeNext(next, status);
     // A listener's command is about to replace whatever the device is doing.
     if (this.#isPaused ? this.#aim : this.#jump) return;
     if (this.#aim) return this.#observeAim(stream, this.#aim, status);
+
     // Between two tracks, a device may report STOPPED for a moment.
     const hasStopped = state === 'stopped' && (this.#wasStopped || !next);
     this.#wasStopped = state === 'stopped' && this.#state === 'playing' && !hasStopped;
@@ -341,9 +353,11 @@ export class RendererOutput implements Output<SongJson> {
       if (state !== 'playing' || this.#clock.now() - this.#pausedAt <= SETTLE_MS) return;
       return this.#clock.now() < this.#silencedUntil ? this.#pauseDevice() : this.#followPlay(stream, seconds);
     }
+
     // This comes first, because no reports arrive during a slow command.
     if (state === 'playing') this.#position.report(seconds, stream.media.startSeconds, this.#clock.now());
     if (stream.media.hasDropout?.()) return this.seek(0);
+
     const stalledMs = this.#position.stalledMs(this.#clock.now());
     const isOverdue = this.#position.at(this.#clock.now()) > stream.song.durationMs / 1_000 + STALLED_MS_MAX / 1_000;
     if (this.#isNearEnd && (hasStopped || (stream.song.durationMs > 0 && (isOverdue || stalledMs > STALLED_MS))))
@@ -351,6 +365,7 @@ export class RendererOutput implements Output<SongJson> {
     if (hasStopped ? stalledMs > STALLED_MS : stalledMs > STALLED_MS_MAX && !isBuffering(stream.media, stalledMs))
       return stream.media.wasRequested() ? this.#failSong(STALLED) : this.#lose({ kind: 'failed', ...NOT_REQUESTED });
     if (hasStopped || state === 'paused') return this.#followPause(hasStopped ? 'stopped' : 'paused');
+
     if (state !== 'playing') return;
     if (this.#position.at(this.#clock.now()) > stream.media.startSeconds + END_SECONDS) this.#failedSongs = 0;
     if (this.#position.takeCorrection(this.#clock.now())) this.#options.onEvent({ kind: 'moved' });
@@ -359,6 +374,7 @@ export class RendererOutput implements Output<SongJson> {
   async #observeAim({ song, media }: Stream, aim: Aim, { state, seconds }: RendererStatus): Promise<void> {
     const waitedMs = this.#clock.now() - aim.since;
     const loadAgain = (): void => void (this.#jump = { song, seconds: aim.seconds, needsLoad: true });
+
     if (state === 'paused' && aim.isFresh && waitedMs > SETTLE_MS) return this.#followPause('paused');
     if (state !== 'playing') {
       if (waitedMs < (aim.isFresh || state === 'loading' ? RENDERER_START_MS_MAX : SETTLE_MS)) return;
@@ -368,6 +384,7 @@ export class RendererOutput implements Output<SongJson> {
       const isOver = state === 'stopped' && song.durationMs > 0 && reached > song.durationMs / 1_000 - END_SECONDS;
       return isOver ? this.#end() : loadAgain();
     }
+
     const actual = media.startSeconds + (seconds ?? 0);
     const latest = aim.seconds + (this.#clock.now() - aim.sentAt) / 1_000;
     const isThere =
@@ -378,6 +395,7 @@ export class RendererOutput implements Output<SongJson> {
       return;
     }
     if (!isThere && !aim.isFresh) return loadAgain();
+
     this.#aim = undefined;
     this.#position.start(isThere ? Math.max(aim.seconds, actual) : actual, this.#clock.now());
     this.#options.onEvent({ kind: isThere ? 'playing' : 'moved' });
@@ -388,6 +406,7 @@ export class RendererOutput implements Output<SongJson> {
     // gmediarender names the next track a second early, with the position in the former one.
     const isEarly = seconds > 1 && Math.abs(seconds + (this.#stream?.media.startSeconds ?? 0) - position) < END_SECONDS;
     if (isEarly && state === 'playing' && !this.#jump && !this.#isPaused) return;
+
     this.#stream = next;
     this.#offered = this.#aim = undefined;
     this.#wasStopped = false;
@@ -395,6 +414,7 @@ export class RendererOutput implements Output<SongJson> {
     if (state === 'playing') this.#state = 'playing';
     else this.#aimAt(0, { isFresh: false, sentAt: this.#clock.now() });
     if (this.#jump) return;
+
     // The queue may have changed since the device was told, and then it names the song again.
     const isWanted = this.#next?.id === next.song.id;
     this.#next = undefined;
@@ -434,10 +454,12 @@ export class RendererOutput implements Output<SongJson> {
     const next = this.#next;
     const jump = this.#jump;
     if (!next && this.#state !== 'stopped') await accepts(this.#renderer.stop());
+
     this.#replaceStream(undefined);
     this.#state = 'stopped';
     this.#wasStopped = false;
     if (this.#jump !== jump) return;
+
     this.#next = undefined;
     this.#jump = next && { song: next, seconds: nextFromSeconds };
     this.#wakeUp.abort();
@@ -453,6 +475,7 @@ export class RendererOutput implements Output<SongJson> {
         why: `${FAILED_SONGS_MAX} songs in a row could not be played: ${why}`,
         code,
       });
+
     this.#options.onEvent({ kind: 'trouble', why, code });
     await this.#end();
   }

@@ -39,10 +39,12 @@ export class Position {
     this.#hasReports ||= seconds !== undefined && seconds > 0;
     if (seconds === undefined || !this.#hasReports) return;
     if (seconds !== this.#lastReport?.seconds) this.#lastReport = { seconds, since: now };
+
     const earliest = startSeconds + seconds;
     const latest = Number.isInteger(seconds) ? earliest + 1 : earliest;
     const estimate = this.at(now);
     const correction = Math.min(Math.max(estimate, earliest), latest) - estimate;
+
     this.#seconds += correction;
     this.#correctedSeconds += correction;
   }

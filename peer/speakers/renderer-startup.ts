@@ -110,6 +110,7 @@ export class Startup {
     let playedAt = clock.now();
     let repeatMs = REPEAT_MS;
     let wasAccepted = !refusal;
+
     for (; !isCancelled(); await sleep(clock, POLL_MS)) {
       const status = await this.#status();
       const { state, url } = status;
@@ -118,18 +119,22 @@ export class Startup {
         if (waitedMs > SETTLE_MS) return { kind: 'taken', url };
         continue;
       }
+
       const isLoaded = isUrlOf(media, url) || (url === '' && (state !== 'stopped' || media.wasRequested()));
       if (isLoaded && state === 'playing') return { kind: 'playing', status };
+
       const isOverdue = (limitMs: Millis): boolean => waitedMs > limitMs && !isBuffering(media, waitedMs);
       if (!isLoaded && isOverdue(patienceMs)) return undefined;
       const outcome = refusal && this.#giveUpAfter(refusal, playedAt - since);
       if (outcome) return outcome;
       const isIdle = state === 'stopped' || state === 'paused';
       if (isOverdue(RENDERER_START_MS_MAX) && !(refusal && isIdle)) return this.#notStarted();
+
       if (!isIdle || clock.now() - playedAt < repeatMs) continue;
       playedAt = clock.now();
       refusal = await this.#send(() => renderer.play());
       if (refusal) continue;
+
       [playedAt, repeatMs] = [clock.now(), Math.min(2 * repeatMs, REPEAT_MS_MAX)];
       if (!wasAccepted) since = playedAt;
       wasAccepted = true;
@@ -157,6 +162,7 @@ export class Startup {
   /** A command that times out may still take effect, which the next status shows. @returns the refusal, if any */
   async #send(command: () => Promise<void>): Promise<Problem | undefined> {
     if (this.#options.isCancelled()) return undefined;
+
     let refusal: Problem | undefined;
     try {
       await command();
@@ -165,6 +171,7 @@ export class Startup {
       else if (codeOf(error) === 'UNSUPPORTED') refusal = problemOf(error);
       else throw error;
     }
+
     this.#answeredAt = this.#options.clock.now();
     return refusal;
   }

@@ -79,6 +79,7 @@ class Exchanges {
     const facts = { action, outcome: 'pending', ...this.#describeCall(action, argument) };
     const entry: Entry = { serial: (this.#callCount += 1), startedAt: this.#clock.now(), facts, calls: 1 };
     if (list.push(entry) > SPEAKER_EXCHANGES_MAX) list.shift();
+
     try {
       const result = await call();
       this.#finish(list, entry, { outcome: 'ok', ...this.#describeResult(action, result) });
@@ -102,12 +103,14 @@ class Exchanges {
   #finish(list: Entry[], entry: Entry, result: Partial<Facts>): void {
     entry.facts = { ...entry.facts, ...result };
     entry.tookMs = Math.round(this.#clock.now() - entry.startedAt);
+
     const index = list.indexOf(entry);
     const previous = list[index - 1];
     if (!previous || repeatKey(previous.facts) !== repeatKey(entry.facts)) return;
     // The first poll after a command shows its effect, even if there was none.
     const { commands } = this.#lists;
     if (list !== commands && (commands.at(-1)?.serial ?? 0) > previous.serial) return;
+
     previous.facts = entry.facts;
     previous.calls += entry.calls;
     previous.tookMs = Math.max(previous.tookMs ?? 0, entry.tookMs);
@@ -147,6 +150,7 @@ export class SpeakerLog {
     const exchanges = this.#speakers.get(renderer.id)?.exchanges ?? new Exchanges(this.#clock);
     const speaker = { renderer, exchanges };
     this.#speakers.set(renderer.id, speaker);
+
     return new Proxy(renderer, {
       get: (_, key) => {
         const value: unknown = Reflect.get(renderer, key);

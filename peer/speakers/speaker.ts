@@ -104,6 +104,7 @@ export class Speaker<Track> {
     const ticks = setInterval(() => this.#tick(), TICK_MS);
     const { isShared } = this.#options;
     const syncTimer = isShared ? undefined : setInterval(() => void this.#keepInSync(), SYNC_INTERVAL_MS);
+
     let reported: string | undefined;
     while (!signal.aborted) {
       let pauseMs = PAUSE_MS;
@@ -119,6 +120,7 @@ export class Speaker<Track> {
       }
       await pause(pauseMs, undefined, { signal }).catch(() => undefined);
     }
+
     clearInterval(ticks);
     clearInterval(syncTimer);
     await this.#work.settled();
@@ -164,10 +166,12 @@ export class Speaker<Track> {
     const { queues, device, isShared } = this.#options;
     this.#listing = new AbortController();
     const ended = AbortSignal.any([signal, this.#listing.signal]);
+
     const unsubscribe = queues.onChange(() => this.#refresh());
     const disconnect = isShared ? undefined : queues.connect(device);
     this.#refresh();
     if (!ended.aborted) await once(ended, 'abort');
+
     this.#listing = undefined;
     unsubscribe();
     disconnect?.();
@@ -207,6 +211,7 @@ export class Speaker<Track> {
     const output = await this.#open().catch(() => undefined);
     // run() tries again, and reports why the output does not open.
     if (!output) return this.#listing?.abort();
+
     const [queue, known] = await Promise.all([queues.playingOn(device), queues.settingsOf(device)]);
     if (!queue?.song || queue.entry === null) return this.#pause();
 
@@ -224,10 +229,12 @@ export class Speaker<Track> {
     const player = { hasSong, isPaused: this.#isPaused, toleranceSeconds: output.toleranceSeconds, ...position };
     const liveAction = hasSong && !this.#isPaused ? 'none' : 'load';
     const action = queue.song.isStation ? liveAction : follower.actionFor(player, this.#secondsOf(queue));
+
     const levelled = hasSong ? before : { song: queue.song, gainDb: gainIn(queue, queue.entry, queue.song) };
     if (action === 'load') await this.#load(levelled, queue, { paused: false });
     else if (action !== 'none') output.seek(this.#aimAt(queue));
     if (action === 'resume') output.resume();
+
     this.#isPaused = false;
     if (hasSong && this.#playing) this.#playing = { ...this.#playing, queue, entry: queue.entry };
     else this.#begin(queue, queue.entry, levelled);
@@ -276,9 +283,11 @@ export class Speaker<Track> {
     const playing = this.#playing;
     const output = this.#output;
     if (!output?.mixer || !playing || this.#isPaused || playing.queue.devices.length < 2) return;
+
     const heard = await output.place();
     const seconds = this.#targetOf(playing);
     if (!heard || playing !== this.#playing || seconds === undefined) return;
+
     const should = { seconds, atMs: systemClock.now() };
     const correction = playing.drift.correct({ should, heard });
     this.#reportOffset((heard.seconds - should.seconds) * 1_000 + should.atMs - heard.atMs);
@@ -314,6 +323,7 @@ export class Speaker<Track> {
         queues.record(kind, queue.person, song.id as SongId, listened).catch(() => undefined);
       },
     });
+
     const drift = new DriftCorrector();
     this.#playing = { queue, entry, song, gainDb, next: undefined, listening, drift, restarts: 0 };
   }
@@ -323,10 +333,12 @@ export class Speaker<Track> {
     const playing = this.#playing;
     // After a song has begun by itself, the queue has to catch up before it can name the next one.
     if (playing === undefined || playing.queue.entry !== playing.entry) return;
+
     const { id, song } = playing.queue.next ?? {};
     const next = id !== undefined && song ? { id, song, gainDb: gainIn(playing.queue, id, song) } : undefined;
     const loaded = playing.next;
     const isKept = next?.song.id === loaded?.song.id && (next?.gainDb === loaded?.gainDb || !this.#canRelevel(playing));
+
     this.#playing = { ...playing, next: isKept && next && loaded ? { ...next, gainDb: loaded.gainDb } : next };
     if (!isKept) this.#output?.next(next && (await this.#options.source.trackOf(next.song, next.gainDb)));
   }
@@ -343,10 +355,12 @@ export class Speaker<Track> {
       if (event.kind === 'playing' || event.kind === 'moved') return;
       if (event.kind === 'ended') return this.#retryStation(this.#playing.entry);
     }
+
     if (event.kind === 'next' || event.kind === 'ended') {
       this.#isSongOver = true;
       this.#enqueue(async () => void (this.#isSongOver = false));
     }
+
     if (event.kind === 'playing') this.#enqueue(() => this.#reportStart());
     else if (event.kind === 'next') this.#enqueueEvent(async () => (await this.#restart()) || this.#advance());
     else if (event.kind === 'ended') this.#enqueueEvent(async () => (await this.#restart()) || this.#end());
@@ -444,6 +458,7 @@ export class Speaker<Track> {
     const loads = this.#loads;
     if (this.#outage?.entry !== entry) this.#outage = { entry, since: systemClock.now() };
     const isOver = systemClock.now() - this.#outage.since > STATION_OUTAGE_MS_MAX;
+
     const retry = async (): Promise<void> => {
       if (loads !== this.#loads || !this.#listing) return;
       if (isOver) return this.#pauseIfAlone();
@@ -457,8 +472,10 @@ export class Speaker<Track> {
     const playing = this.#playing;
     if (playing?.next === undefined) return;
     const { queue, next, listening } = playing;
+
     listening.ended();
     this.#begin(queue, next.id, next);
+
     const delayMs = follower.reportDelayMs(queue.devices, this.#options.device);
     if (delayMs === 0) await this.#reportSong();
     else if (delayMs !== undefined) setTimeout(() => this.#enqueue(() => this.#reportSongIfMissed()), delayMs);

@@ -93,6 +93,7 @@ export class ChosenEncodings {
     // An ETag that names nothing gets the whole file, as HTTP requires, so that request starts a new stream.
     const tagged = from > 0 && etag !== undefined ? await this.named(song, etag) : undefined;
     if (tagged) return tagged;
+
     const continues = (from > 0 && etag === undefined) || isOneStream;
     const began = continues ? this.#began.get(key) : undefined;
     if (began !== undefined) {
@@ -100,6 +101,7 @@ export class ChosenEncodings {
       if (!same) throw versionGone();
       return same;
     }
+
     const chosen = await (from > 0 && continues ? this.#own(song) : this.#firstToAnswer(song, signal));
     if (client !== undefined) this.#began.set(key, audioOf(chosen));
     return chosen;
@@ -118,10 +120,12 @@ export class ChosenEncodings {
   ): AsyncGenerator<Uint8Array, void> {
     const hasOther = async (): Promise<boolean> =>
       (await this.playable(song)).some((other) => audioOf(other) !== audioOf(encoding));
+
     // What is cached of an offline encoding still plays, but there is no point in waiting for the rest.
     const isOffline = !(await this.#options.isPlayable(encoding)) && (await hasOther());
     const late = new AbortController();
     const timer = isOffline ? setTimeout(() => late.abort(), PATIENCE_MS) : undefined;
+
     try {
       for await (const part of read(AbortSignal.any([signal, late.signal]))) {
         clearTimeout(timer);

@@ -66,13 +66,16 @@ export async function rendererFormatOf(
 ): Promise<RendererFormat> {
   const listed = listedTypes(contentTypes);
   const startMs = Math.max(0, Math.min(fromMs, Math.floor(file.durationMs) - TAIL_MS));
+
   const unchanged = unchangedFormatOf(file, listed);
   if (unchanged && startMs === 0) return unchanged;
+
   const wav = WAV.find((type) => listed.has(type));
   if (wav && (await canConvert('wav'))) return { kind: 'wav', suffix: 'wav', contentType: wav, startMs };
   const mp3 = MP3.find((type) => listed.has(type));
   if (mp3 && (await canConvert('mp3'))) return { kind: 'mp3', suffix: 'mp3', contentType: mp3, startMs };
   if (unchanged) return unchanged;
+
   const what = hasBasicLayout(file.details)
     ? `this .${file.suffix} file`
     : `this high-resolution or surround .${file.suffix} file`;
@@ -95,6 +98,7 @@ function unchangedFormatOf(file: FileDescription, listed: ReadonlySet<string>): 
   const { suffix, codec, details, excerpt } = file;
   const fileType = FILE_TYPES.get(`${suffix} ${codec}`);
   if (!fileType || excerpt || !hasBasicLayout(details)) return undefined;
+
   const { types, codecTypes = types, bitsMax = Infinity } = fileType;
   const contentType = types.find((type) => listed.has(type));
   if (!contentType || !codecTypes.some((type) => listed.has(type)) || details.bitsPerSample > bitsMax) return undefined;

@@ -87,6 +87,7 @@ export class DistantLinks {
       connection.request(FAST_METHOD, []).catch(() => undefined);
       return;
     }
+
     before?.cancel?.();
     this.#links.delete(peer);
     if (connection.distant) {
@@ -122,15 +123,18 @@ export class DistantLinks {
     const { clock, connectionTo } = this.#options;
     const connection = connectionTo(peer);
     if (!connection) return;
+
     const kind = await this.#kindOf(connection).catch((error: unknown) =>
       codeOf(error) === 'UNSUPPORTED' ? 'older-release' : link.kind,
     );
     if (this.#stopped || this.#links.get(peer) !== link || link.kind === 'fast') return;
+
     if (kind === 'fast') {
       this.#foundFast(peer, link);
       connection.request(FAST_METHOD, []).catch(() => undefined);
       return;
     }
+
     link.kind = kind;
     if (kind === 'older-release') return;
     const again = (): void => void this.#measure(peer, link, Math.min(AGAIN_MS_MAX, 1.5 * againMs));
@@ -144,9 +148,11 @@ export class DistantLinks {
       await connection.requestBytes(MEASURE_METHOD, [bytes]);
       return clock.now() - startedAt <= ms;
     };
+
     let isNear = false;
     for (let i = 0; i < ROUND_TRIPS && !isNear; i++) isNear = await comesWithin(1, ROUND_TRIP_MS);
     if (!isNear) return 'slow';
+
     let quick = 0;
     let slow = 0;
     while (quick < PIECES / 2 && slow <= PIECES / 2) {

@@ -108,6 +108,7 @@ export class WebPages {
     ].map(formatAddress);
     const areKnown = addresses.every((address) => this.#addresses.has(address));
     for (const address of addresses) this.#addresses.set(address, true);
+
     const now = this.#clock.now();
     if (areKnown && now - this.#rememberedAt < REMEMBER_MS) return;
     this.#rememberedAt = now;
@@ -144,6 +145,7 @@ export class WebPages {
   ): (Address & Choice) | undefined {
     const place = this.#places.get(peer);
     if (place === undefined) return undefined;
+
     const { link, port, hosts = [], names = [], tunnels = [] } = place;
     const isOwnHost = link.dialled || [...hosts, ...names].includes(link.host);
     // Open networks and releases before 0.3 don't say which addresses are in tunnels. A container advertises its host's.

@@ -47,13 +47,16 @@ export function locateBrowser({ local, client, host: opened }: BrowserRequest, r
     !isOnLan(host) &&
     (addresses.some((own) => areNeighbours(own, host)) ||
       subnets.some((subnet) => subnet.interface === name && subnet.contains(host)));
+
   const isHere = isLoopback(client) || client === local;
   const used = tunnels.find(({ addresses }) => addresses.includes(local));
   if (used && !isHere) return { at: 'tunnel', isInOverlay: (host) => contains(used, host) };
+
   // A proxy or a container's host hides the tunnel, but the address that was opened still reveals Tailscale.
   const isInTailscale = (host: string): boolean => isTailscaleAddress(host) && !isOnLan(host);
   if (!used && (opened.endsWith('.ts.net') || isInTailscale(opened)))
     return { at: 'tunnel', isInOverlay: isInTailscale };
+
   return { at: isHere ? 'here' : 'lan', isInOverlay: (host) => tunnels.some((tunnel) => contains(tunnel, host)) };
 }
 

@@ -152,18 +152,22 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     const local = localAddress && withoutZone(localAddress);
     if (isIP(host) === 0) return 'internet';
     if (isLoopback(host) || host === local) return 'here';
+
     this.#noticeAddress(local);
     const { watcher } = this.#options;
     const onLink = watcher.lans.filter((lan) => lan.contains(host));
     // A host outside every known subnet may be a neighbour on a LAN that the computer has only just joined.
     if (onLink.length === 0 && local === undefined) watcher.checkSubnets();
     if (!this.isCurrent) return 'untrusted';
+
     if (this.#lanWith(host)) return 'here';
     if (onLink.length > 0) return onLink.every((lan) => this.#trusts(lan)) ? 'trusted' : 'untrusted';
     if (!isPrivate(host)) return 'internet';
+
     // The host is behind a router or in a VPN, so it gets the trust of the interface through which it came.
     const via = local ? this.#lanWith(local) : undefined;
     if (via && !this.#inside.has(via.interface)) return this.#trusts(via) ? 'trusted' : 'untrusted';
+
     const isUnlisted = local === undefined ? watcher.lans.length === 0 : via === undefined;
     // Some systems, such as Android, list no interfaces at all, so they have no stored LAN to compare with.
     const isUnknownInterface = isUnlisted && this.#stored !== undefined;
@@ -175,6 +179,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   async decide(trust: 'confirmed' | 'refused', interfaceName?: string): Promise<void> {
     this.poll();
     await this.settled();
+
     const lans = this.#outside.filter((lan) =>
       interfaceName === undefined ? lan.kind === 'lan' : lan.interface === interfaceName,
     );
@@ -182,6 +187,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
       const where = interfaceName === undefined ? '' : ` through ${interfaceName}`;
       throw new PeerError('NOT_FOUND', `this computer is not connected to a local network${where}`);
     }
+
     await this.save(lans, trust);
   }
 
@@ -194,6 +200,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
         return withEvidence({ ...(!before?.assumed && before), subnet: lan.cidr, trust }, lan);
       });
       const all = [...others, ...entries].slice(-LANS_REMEMBERED_MAX);
+
       await this.#options.store.saveLans(all).catch((cause: unknown) => {
         throw new PeerError('DISK_FULL', 'the change could not be saved', { cause });
       });
@@ -236,6 +243,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   #moved(): void {
     const { watcher, store } = this.#options;
     this.#inside = new Set(watcher.lans.filter((lan) => watcher.isInsideComputer(lan)).map((lan) => lan.interface));
+
     // A link-local or IPv6 address alone may only mean that DHCP hasn't answered yet.
     const isRealLan = (lan: Lan): boolean => lan.kind === 'lan' && !isLinkLocal(lan.cidr) && !lan.cidr.includes(':');
     const latest =

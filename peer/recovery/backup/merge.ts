@@ -71,6 +71,7 @@ export class Merge {
     // The records of one song are compared with the same state, so that two plays with the same time both count.
     if (this.#pending.size >= CHANGES_PER_WRITE && (song === undefined || song !== this.#lastSong)) await this.flush();
     this.#lastSong = song;
+
     this.#current = { counts: [], isWritten: false };
     const changes = await this.#changesFor(record);
     const { counts, isWritten } = this.#current;
@@ -78,6 +79,7 @@ export class Merge {
       for (const { name, amount } of counts) this.added[name] -= amount;
       return;
     }
+
     const isCounted = counts.length > 0;
     if (!isCounted && (isWritten || changes.some(({ key }) => !this.#pending.has(key)))) this.addedOther += 1;
     for (const change of changes) this.#pending.set(change.key, change);
@@ -109,6 +111,7 @@ export class Merge {
   async #deletedKeysOf(register: string): Promise<ReadonlySet<string>> {
     const known = this.#deletedKeys.get(register);
     if (known) return known;
+
     const deleted = new Set<string>();
     for await (const [key, winners] of winnersByKey(this.#target.store, register))
       if (isDeleted(winners)) deleted.add(key);

@@ -48,8 +48,10 @@ function recognised(
   const accounts = new Map(people.accounts.all().map((account) => [fingerprintOf(account), account.profile]));
   const records = people.playlists.records();
   const movedTo = movedFinder(records);
+
   const byAccount = (person: SavedPerson): Profile | undefined => accounts.get(person.fingerprint ?? '');
   const byIdentity = (person: SavedPerson): Profile | undefined => recognitions.get(person.profile)?.match?.profile;
+
   // Release 0.4 neither saves nor records identities, so its backups and restores leave only this guess.
   const byPlaylist = (person: SavedPerson): Profile | undefined => {
     const namesakes = namesakesOf(person, people);
@@ -60,12 +62,14 @@ function recognised(
         if (playlist?.createdAt === createdAtMs) return playlist.profile;
       }
     }
+
     // After a move to a network with unknown names, the profile itself shows whose it was.
     const times = new Set(person.playlists.map(({ createdAtMs }) => createdAtMs));
     return [...records.values()].find(
       ({ profile, createdAt }) => times.has(createdAt) && wasMovedFrom(person.profile, profile),
     )?.profile;
   };
+
   const found = new Map<Profile, Recipient>();
   const taken = new Set<Profile>();
   for (const find of [byAccount, byIdentity, byPlaylist]) {
@@ -120,11 +124,13 @@ export async function findRecipients({ persons }: Contents, data: UserData): Pro
   const residents = await residentsOf(data);
   const recognitions = recognise(persons, residents);
   const recipients = recognised(persons, data.people, recognitions);
+
   const taken = new Set(Array.from(recipients.values(), ({ profile }) => profile));
   const saved = new Set(persons.map(({ profile }) => profile));
   for (const person of persons.filter(({ profile }) => !recipients.has(profile))) {
     const isFree = (profile: Profile): boolean =>
       !taken.has(profile) && (profile === person.profile || !saved.has(profile));
+
     let { firstName: name, laterNames } = person;
     const account = await addedAgain(person, data);
     if (account && isFree(account.profile)) [name, laterNames] = [account.profile, namesOf(person)];
@@ -133,6 +139,7 @@ export async function findRecipients({ persons }: Contents, data: UserData): Pro
     // Creating a profile under a name that someone took by renaming would take it from them.
     for (let n = 1; profiles.idOf(name) !== comparable(name) || !isFree(profiles.idOf(name)); n += 1)
       name = spareName(person.firstName, n);
+
     const who = profiles.named(name);
     const hasPrivateNamesake = namesakesOf(person, data.people).some(
       (other) => other !== who.profile && privacy.isListeningPrivate(other),
@@ -140,6 +147,7 @@ export async function findRecipients({ persons }: Contents, data: UserData): Pro
     taken.add(who.profile);
     recipients.set(person.profile, { ...who, person, laterNames, isCertain: false, hasPrivateNamesake });
   }
+
   for (const [profile, one] of recipients) {
     recipients.set(profile, {
       ...one,
@@ -161,9 +169,11 @@ export async function chosenRecipient(
       'BAD_USAGE',
       "this backup has everyone's data, so it can't be restored to one person; choose someone with --only NAME",
     );
+
   const who = data.people.profiles.named(name);
   if (who.profile === PARTY.profile)
     throw new PeerError('BAD_USAGE', `the name ${who.name} is reserved; choose another`);
+
   const residents = await residentsOf(data);
   const recipients = persons.map((person): Recipient => ({ ...who, person, laterNames: [], isCertain: true }));
   return new Map(recipients.map((one) => [one.person.profile, { ...one, links: linksOf(one, residents, true) }]));

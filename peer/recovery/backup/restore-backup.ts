@@ -69,18 +69,21 @@ export async function restoreBackup(file: BackupFile, options: RestoreOptions): 
   const whole = await readContents(file, library);
   const part = await selectPart(file, whole, options);
   const contents = part?.contents ?? whole;
+
   // A part goes to the same profile as it would in a restore of everything.
   const everyone =
     profile === undefined ? await findRecipients(whole, options) : await chosenRecipient(contents, profile, options);
   const recipients: Recipients = new Map(
     contents.persons.map((person) => [person.profile, { ...(everyone.get(person.profile) as Recipient), person }]),
   );
+
   const isWanted = (record: BackupRecord): boolean => {
     if (part && !part.includes(record)) return false;
     if (options.playlist === undefined || record.type !== 'profile') return true;
     // A playlist needs its owner to exist, but must not bring back the settings of one who does.
     return !people.profiles.isUsed((everyone.get(ownerOf(record)) as Recipient).profile);
   };
+
   const ambiguous = whole.isPersonal && [...recipients.values()].find((one) => isAmbiguous(one, people));
   if (ambiguous && !ask) {
     throw new PeerError(
@@ -89,6 +92,7 @@ export async function restoreBackup(file: BackupFile, options: RestoreOptions): 
         `give their name here, or a new one, with: ${command()} restore --backup FILE --profile NAME`,
     );
   }
+
   const privateAccounts = accountsGettingPrivateData(recipients, people);
   const exposed = exposesPrivateData(recipients, people);
   const risk = ambiguous ? 'profile' : exposed ? 'exposed' : privateAccounts.length > 0 ? 'accounts' : null;
@@ -97,6 +101,7 @@ export async function restoreBackup(file: BackupFile, options: RestoreOptions): 
   const songs = await findSongs(question ? [] : contents.missing, options);
   const merge = new Merge({ ...options, ...songs });
   if (!question) await mergeRecords(file, merge, everyone, isWanted);
+
   const { added, addedOther, skipped, acknowledged } = merge;
   const isComplete = !question && songs.unknown.size === 0 && Object.values(skipped).every((count) => count === 0);
   return {

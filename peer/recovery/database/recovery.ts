@@ -80,9 +80,11 @@ export class DatabaseRecovery {
     const { core, known } = this.#options;
     const { catalog, network, replica } = await core.session();
     await catalog.complete();
+
     const computers = [...(await known.members(storeOf(network))), ...replica.origins.keys()];
     const hasOtherComputers = computers.some((peer) => peer !== replica.self && !catalog.isForgotten(peer));
     const merged = hasOtherComputers ? {} : await this.#mergeLatestBackup();
+
     if (!this.#lostAccounts) await this.#removeNote();
     this.#result = { ...this.#result, ...merged, state: 'done', hasFailed: false, hasOtherComputers };
     await this.describe();
@@ -116,6 +118,7 @@ export class DatabaseRecovery {
         core.emit('cache');
         return this.describe();
       }
+
       const now = await this.describe();
       if (now.state === 'owner' && login) {
         const owner = await core.people(({ accounts }) => accounts.add({ ...login, rank: 'owner' }));
@@ -123,6 +126,7 @@ export class DatabaseRecovery {
         core.emit('cache');
         return { ...(await this.describe()), invitations: await inviteOthers(core, owner, others) };
       }
+
       if (['restarting', 'running', 'owner'].includes(now.state)) return now;
       const { isDamaged } = await import('../../../storage/rescue/rescue.ts');
       if (health.damage === undefined && !(await isDamaged(database))) throw notDamaged();

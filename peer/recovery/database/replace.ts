@@ -44,11 +44,13 @@ async function buildReplacement(data: string, network: Network): Promise<Recover
     await target.clear();
     await makeFolder(join(data, 'db'));
     const rescued = await rescue(join(data, 'db'), target, network);
+
     // The check for a running peer comes after the rescue, because opening a database discards its damaged log.
     await openDatabase(data).then(
       (damaged) => damaged.close(),
       (error: unknown) => codeOf(error) === 'DATA_FOLDER_IN_USE' && Promise.reject(error),
     );
+
     let damagedFolder = 'db.damaged';
     for (let n = 2; await exists(join(data, damagedFolder)); n++) damagedFolder = `db.damaged-${n}`;
     const { backup, hadAccounts } = await intactBackup(data);

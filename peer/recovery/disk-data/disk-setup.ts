@@ -84,6 +84,7 @@ export class DiskSetup {
       const backup = await backupFor(request);
       if (!backup && to === undefined) throw new PeerError('BAD_USAGE', 'specify to, backup or both');
       const startMusic = to === undefined ? undefined : await this.#prepareMusic({ ...request, to }, backup);
+
       const { owner, ...result } = backup
         ? await withTypedFolders([from], () => this.#restoreData(backup, request))
         : NOTHING;
@@ -109,6 +110,7 @@ export class DiskSetup {
     const { from, to, onlyMissing, house = backup?.hasMusic ? backup.house : undefined } = request;
     const music = { from, to, house, onlyMissing };
     const plan = await planDiskRestore(music, folders.paths);
+
     return async () => {
       // The job records this too, but the disk may be added before it gets that far.
       await rememberRestored(this.#dataFolder, [plan.house.id]).catch(() => undefined);
@@ -140,10 +142,12 @@ export class DiskSetup {
     const login = needsOwner ? request.owner : undefined;
     if (mustGoPrivate && !request.goPrivate) return { ...NOTHING, question: 'goPrivate', people: names };
     if (needsOwner && !login) return { ...NOTHING, question: 'owner', people: names };
+
     if (login) {
       checkPassword(login.password);
       people.accounts.checkFree(login.name);
     }
+
     if (mustGoPrivate && (await core.network.close({ newKey: false })).heldBack)
       throw new PeerError(
         'FORBIDDEN',
@@ -151,6 +155,7 @@ export class DiskSetup {
           `run \`${command()} house close --restore-private\` if you want them, and then restore again`,
         { reason: 'privateDataHeldBack' },
       );
+
     // Going private may have brought earlier accounts back.
     const owner = await core.people((now) =>
       login && !hasAccounts(now) ? this.#firstOwner.create(now.accounts, login, backup.house) : undefined,
@@ -164,6 +169,7 @@ export class DiskSetup {
     const ask = !owner && !request.samePeople && (await core.people(hasAccounts));
     const data = await core.backups.merge(backup.path, { ask, onlyMissing: request.onlyMissing });
     if (data.question) return { ...NOTHING, question: 'samePeople', people: data.privateAccounts };
+
     const namesHere = new Map(data.people.map(({ name, profile }) => [name, profile]));
     const others = backup.accounts.map(({ name, rank }) => ({ name: namesHere.get(name) ?? name, rank }));
     const invitations = owner ? await inviteOthers(core, owner, others) : [];
@@ -178,8 +184,10 @@ export class DiskSetup {
       checkPassword(password);
       return { ...account, password };
     });
+
     await core.people((people) => this.#requireNoAccounts(people));
     if (backup.isPrivate) await core.network.close({ newKey: false });
+
     await core.people(async (people) => {
       // Going private may have brought earlier accounts back.
       this.#requireNoAccounts(people);
@@ -189,6 +197,7 @@ export class DiskSetup {
         else this.#created.add((await people.accounts.add(account)).id);
       }
     });
+
     await core.backups.merge(backup.path);
   }
 

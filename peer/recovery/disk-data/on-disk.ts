@@ -23,22 +23,26 @@ async function backupsOn(disk: string): Promise<BackupDiskJson> {
   const reader = new SeriesReader();
   const found = [];
   const listed: string[] = [];
+
   for (const root of await backupRootsIn(disk)) {
     const house = houses.find((one) => one.root === root)?.id ?? (await readIdentity(root))?.library ?? '';
     const folders = await reader.seriesOf(root);
     listed.push(...folders);
     for (const latest of await reader.latestIn(folders, readContents)) found.push({ ...latest, house });
   }
+
   for (const computer of ['.', ...(await reader.namesIn(disk)).filter((name) => COPIES_FOLDER.test(name))]) {
     const folders = (await reader.seriesIn(backupsFolder(join(disk, computer)))).filter((one) => !listed.includes(one));
     for (const latest of await reader.latestIn(folders, readContents))
       found.push({ ...latest, house: latest.seriesName.replace(/-.*/, '') });
   }
+
   // Ranks only compare within a library, so the one whose music would be restored comes first.
   const chosen = houses.length > 1 ? (await chooseHouse(disk)).id : undefined;
   const weightOf = (house: string): number =>
     Number(house === chosen) + Number(houses.some(({ id, isFormer }) => id === house && !isFormer));
   found.sort((a, b) => weightOf(b.house) - weightOf(a.house) || bestFirst(a, b));
+
   const backups = found.map((backup) => ({
     path: backup.path,
     house: backup.house,

@@ -48,6 +48,7 @@ export class SeriesReader {
   ): Promise<Latest<Read>[]> {
     const paths: string[] = [];
     for (const folder of folders) for (const name of await this.namesIn(folder)) paths.push(join(folder, name));
+
     const latest = new Map<string, Latest<Read>>();
     for (const path of datedAmong(paths)) {
       const seriesName = basename(dirname(path));
@@ -84,8 +85,10 @@ export async function standingOn(
   const best = await reader.bestOf(root);
   // A series that can't be read now may be readable later.
   if (!best) return { rank: reader.unreadable.length > 0 ? -1 : 1 };
+
   const { seriesName, series } = best;
   if (series && seriesName === own) return { rank: series.rank };
+
   const isOwnOldSeries = !series && seriesName.split('-')[1] === own.split('-')[1];
   const isRecorded = isOwnOldSeries || (includes[seriesName] ?? 0) >= (series?.includes[seriesName] ?? 1);
   const isIncluded = isRecorded || (await tryInclude(best).catch(() => false));

@@ -150,17 +150,21 @@ export class DiskRestore implements RestoreSource {
     // If this fails, the disk is still recognised by its songs.
     await rememberRestored(this.#data, libraries).catch(() => undefined);
     await noteRestore(this.#data, { ...this.#plan, house: house.id }).catch(() => undefined);
+
     const all = await filesOf(house, signal);
     const dates = all.flatMap(({ dateAdded }) => (dateAdded?.[1] ? [dateAdded] : []));
     // The songs matter more than their dates.
     await rememberDates(this.#data, dates).catch(() => undefined);
+
     const pathOf = pathsFor(all, (await ignoresCase(root)) ? foldedPath : undefined);
     if (!withDeleted) this.skippedDeleted = countDeleted(all);
+
     const kept = all.filter(({ isDeleted }) => !isDeleted);
     const deleted = all.filter(({ isDeleted }) => isDeleted && withDeleted);
     this.#earlier = earlierVersions(all);
     // A deleted file never displaces one that the disk still keeps, even if it is the later version.
     this.#numbered = new Set([...earlierVersions(kept), ...deleted.filter((file) => this.#earlier.has(file))]);
+
     const toRestore = (file: DiskFile): RestoreFile =>
       this.#need(file) === 'missing'
         ? {
@@ -192,10 +196,12 @@ export class DiskRestore implements RestoreSource {
 
   async #restore(file: DiskFile, path: string, signal: AbortSignal): Promise<FileResult> {
     if (await isRecognised(file, this.#need, signal)) return this.#finish(file, path, signal);
+
     const place = await this.#write(file, path, signal);
     if (place === 'unwritable') return 'missing';
     if (place === 'unreadable')
       return file.isDeleted ? () => this.#checkExpiry(file, path, signal) : this.#damaged(path);
+
     if (this.#earlier.has(file)) this.problems.add(place.path, 'earlier');
     await this.#restoreSidecars(file, place.path, signal);
     return place.isChanged ? 'missing' : place.exists ? 'existing' : 'restored';
@@ -221,6 +227,7 @@ export class DiskRestore implements RestoreSource {
       if (!(await this.#target.isFree(path))) continue;
       if ((await this.#write(sidecar, path, signal)) === 'unreadable') this.#damaged(path);
     }
+
     if (!song.companions) return;
     // A cue sheet names its song, so it only follows to another folder, and not to another name.
     const to = posix.join(posix.dirname(songPath), posix.basename(song.name));

@@ -35,10 +35,12 @@ async function filesOfCopy(song: DiskSong, kinds: CompanionKinds): Promise<Cache
   const layout = song.layout && layoutOnly(song.layout);
   const labelled = whole && sidecarFactsOf({ planned: whole, cueTracks });
   const changedMs = whole?.details.changedMs ?? 0;
+
   const copies = (): FindCopy[] =>
     layout
       ? caches.map((cache) => async (signal) => ({ layout, open: () => readStoredFile(cache, layout, signal) }))
       : [];
+
   const read = (companion: string): Promise<Uint8Array> =>
     fromAny(caches, async (cache) => {
       if (kinds.get(join(cache, companion)) === 'damaged') throw unavailable();
@@ -47,8 +49,10 @@ async function filesOfCopy(song: DiskSong, kinds: CompanionKinds): Promise<Cache
         throw error;
       });
     });
+
   const byPath: Map<string, FileName[]> = groupBy(song.names.map(withFolder), ({ path }) => path);
   if (byPath.size === 0) byPath.set(await pathFromTagsOf(song), []);
+
   const common = { song: id, layout, bytes, isSong: true, isDeleted, copies };
   const facts = async () => labelled ?? sidecarsAmong(caches[0], companions, kinds);
   return [...byPath].map(([name, names]) => ({
@@ -78,6 +82,7 @@ function inOrder(files: readonly DiskFile[]): DiskFile[] {
 /** The order is the same in every run, so that albums get the same numbers. @throws DiskAway, PeerError UNREADABLE */
 export async function filesOf(house: DiskHouse, signal?: AbortSignal): Promise<DiskFile[]> {
   const backup = house.root === undefined ? undefined : await BackupContents.of(house.root);
+
   const cached: CachedFile[] = [];
   const spares = new Map<string, DiskFile | undefined>();
   const kinds: CompanionKinds = new Map();
@@ -88,6 +93,7 @@ export async function filesOf(house: DiskHouse, signal?: AbortSignal): Promise<D
     spares.set(song.file, files[0]);
     cached.push(...unconverted(song, files, backup?.songsWith(song.payload) ?? []));
   });
+
   const indexed = backup?.songs((file) => spares.get(file)?.copies() ?? []) ?? [];
   const layouts = new Map(cached.map(({ name, layout }) => [name, layout]));
   const unlisted: DiskFile[] = [];
@@ -98,6 +104,7 @@ export async function filesOf(house: DiskHouse, signal?: AbortSignal): Promise<D
     const isCached = layout && (await hasContentsOf(file.unlistedAt, layout).catch(() => false));
     if (!isCached) unlisted.push(file);
   }
+
   return [indexed, cached, unlisted].flatMap(inOrder);
 }
 

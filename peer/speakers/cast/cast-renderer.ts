@@ -75,8 +75,10 @@ export class CastRenderer implements Renderer {
     const { app, playback } = await this.#look();
     if (media && !playback) throw this.#refusal('QUEUE_INSERT');
     if (!app || !playback || !this.#isOwn(playback)) return;
+
     const { mediaSessionId, otherItemIds: itemIds } = playback;
     if (itemIds.length > 0) await this.#command(app, { type: 'QUEUE_REMOVE', mediaSessionId, itemIds });
+
     if (!media) return;
     this.#ownUrls = [playback.url, media.url];
     const items = [{ media: mediaInformationOf(media), autoplay: true, startTime: 0, preloadTime: PRELOAD_SECONDS }];
@@ -151,6 +153,7 @@ export class CastRenderer implements Renderer {
     const { app, playback } = await this.#look();
     if (!app || (app.isPlayer && !playback)) throw this.#refusal(message['type']);
     if (!playback || !this.#isOwn(playback)) return;
+
     // The player would buffer up to 512 kB of a station, which can take a minute. PLAY makes it start sooner.
     const needsPlay = playback.state === 'paused' || playback.isBufferingStation;
     if (message['type'] === 'PLAY' && !needsPlay) return;
@@ -186,6 +189,7 @@ export class CastRenderer implements Renderer {
   async #ask(to: string, message: Fields, deadline: Millis): Promise<Fields> {
     if (!this.#connection || this.#connection.isClosed) this.#connection = new Connection(this.device, this.#clock);
     const reply = await this.#connection.request(to, message, deadline);
+
     const { type, status, reason } = reply;
     if (type === 'LAUNCH_ERROR') throw this.#launchError(reason);
     if (REFUSALS.includes(type)) throw this.#refusal(message['type']);

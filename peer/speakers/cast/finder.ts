@@ -65,8 +65,10 @@ export class CastFinder extends EventEmitter<{ found: [Renderer]; lost: [id: str
   setInterfaces(interfaces: readonly Interface[]): void {
     if (isDeepStrictEqual(interfaces, this.#interfaces)) return;
     if (interfaces.length === 0) return void this.close();
+
     this.#interfaces = interfaces;
     this.#remove(({ host, localHost }) => interfaceTowards(interfaces, host)?.address !== localHost);
+
     this.#socket?.setInterfaces(interfaces);
     if (!this.#socket) {
       this.#socket = this.#openSocket(interfaces);
@@ -131,15 +133,18 @@ export class CastFinder extends EventEmitter<{ found: [Renderer]; lost: [id: str
     entry.heardAt = this.#clock.now();
     const { id, name, model = '', port } = Object.assign(entry.details, details);
     if (!id || !port) return;
+
     const { host, localHost } = entry;
     const device = { id, name: name || model || host, model, host, port, localHost };
     if (this.#clock.now() - (entry.askedAt ?? -Infinity) > ASK_AGAIN_MS) void this.#ask(entry, device);
     if (!entry.isStandalone) return;
+
     const hasChanged = !isDeepStrictEqual(device, entry.renderer?.device);
     // An entry's age counts from when it is complete.
     if (!entry.renderer) this.#entries = [...this.#entries.filter((other) => other !== entry), entry];
     entry.renderer ??= new CastRenderer(device, this.#clock);
     entry.renderer.device = device;
+
     const current = this.#current(id) as Entry;
     // A group moves when another speaker starts to lead it.
     if (current !== entry) void this.#check(current);
@@ -165,8 +170,10 @@ export class CastFinder extends EventEmitter<{ found: [Renderer]; lost: [id: str
   #remove(matches: (entry: Entry) => boolean): void {
     const removed = this.#entries.filter(matches).flatMap(({ renderer }) => renderer ?? []);
     const offered = removed.filter((renderer) => this.#current(renderer.id)?.renderer === renderer);
+
     this.#entries = this.#entries.filter((entry) => !matches(entry));
     for (const renderer of removed) renderer.disconnect();
+
     for (const { id } of offered) {
       const successor = this.#current(id)?.renderer;
       if (successor) this.emit('found', successor);

@@ -55,6 +55,7 @@ export function deviceStatusOf({ status }: Fields): DeviceStatus {
       transportId: textOf(transportId),
       isPlayer: appId === DEFAULT_RECEIVER && listOf(namespaces).some(({ name }) => name === MEDIA),
     }));
+
   const { level, muted, controlType } = fieldsOf(volume);
   const share = controlType === 'fixed' ? undefined : numberOf(level);
   const percent = share === undefined ? undefined : Math.round(Math.min(share, 1) * 100);
@@ -65,11 +66,13 @@ export function deviceStatusOf({ status }: Fields): DeviceStatus {
 export function playbackOf({ status }: Fields): Playback | undefined {
   const [first = {}] = listOf(status);
   const { playerState, extendedStatus, loadingItemId, media, currentTime, items, currentItemId } = first;
+
   // The player calls itself idle while it opens a song, and may still report the position in the former one.
   const isOpening = playerState === 'IDLE' && Boolean(extendedStatus ?? loadingItemId);
   const state = isOpening ? 'loading' : (STATES.get(playerState) ?? 'loading');
   const mediaSessionId = numberOf(first['mediaSessionId']);
   if (mediaSessionId === undefined || state === 'stopped') return undefined;
+
   const { contentId, contentUrl, streamType } = fieldsOf((isOpening && fieldsOf(extendedStatus)['media']) || media);
   const itemIds = listOf(items).flatMap(({ itemId }) => numberOf(itemId) ?? []);
   return {

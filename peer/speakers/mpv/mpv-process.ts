@@ -63,14 +63,17 @@ export async function startMpv({
     child.kill('SIGKILL');
   };
   const deadline = setTimeout(giveUp, START_MS);
+
   const stream = pipe ? await connectToMpv(pipe.path, exited.signal) : (child.stdio[3] as Duplex);
   if (!stream && !exited.signal.aborted) giveUp();
   const socket = stream && new MpvSocket(stream, onNews);
+
   const answered = new Promise<undefined>((resolve) => {
     socket?.send(['get_property', 'pid'], (pid) => pid !== undefined && resolve(undefined));
   });
   const failure = await Promise.race([answered, ended]);
   clearTimeout(deadline);
+
   if (!socket || failure !== undefined) {
     socket?.close();
     const why = isHung ? 'it did not respond' : failure;
@@ -86,6 +89,7 @@ export async function startMpv({
       // Disconnecting from a named pipe does not end mpv.
       if (pipe) socket.send(['quit']);
       else socket.close();
+
       const kill = setTimeout(() => child.kill('SIGKILL'), QUIT_MS);
       await ended;
       clearTimeout(kill);
@@ -103,6 +107,7 @@ function reasonForExit(child: ChildProcess): Promise<string> {
       if (line.trim() !== '') errors = [...errors, line.trim().replace(/\p{Cc}/gu, ' ')].slice(-ERROR_LINES);
     });
   }
+
   return new Promise((resolve) => {
     child.on('error', (error) => resolve(messageOf(error)));
     // Earlier errors do not explain a signal. After a normal exit, wait until all output has been read.

@@ -15,13 +15,16 @@ export function start(host: SpeakerHost): RunningOutput {
     log('trouble', { what: 'speaker', why });
     core.computer.reportSpeakerProblem(why);
   };
+
   const apply = async (): Promise<void> => {
     const previous = running;
     running = undefined;
     previous?.end.abort();
     await previous?.ended;
+
     const settings = core.computer.speaker;
     if (settings === undefined || isClosed) return;
+
     // Most computers are not speakers, so this code is only loaded when it is needed.
     const { mpvSpeaker } = await import('./mpv-speaker.ts');
     const speaker = mpvSpeaker({
@@ -32,9 +35,11 @@ export function start(host: SpeakerHost): RunningOutput {
       now: () => core.house.time.now(),
       onTrouble,
     });
+
     const end = new AbortController();
     running = { end, ended: speaker.run(end.signal) };
   };
+
   const applyInTurn = (): Promise<void> => switches.run(apply).catch((error: unknown) => onTrouble(messageOf(error)));
 
   core.computer.onSpeakerChange = applyInTurn;

@@ -77,9 +77,11 @@ export async function readResults(target: SoapTarget, action: string, response: 
   const { status, text } = response;
   if (status === 401 || status === 403) throw forbidden(target);
   if (status !== 200 && !text.includes('Fault')) throw badResponse(target, `HTTP status ${status}`);
+
   const root = await parseXml(target, text.replace(METADATA, ''));
   const [fault] = descendants(root, 'Fault');
   if (fault !== undefined) throw refused(target, action, fault);
+
   const [results] = descendants(root, `${action}Response`);
   if (results === undefined) throw badResponse(target, `no result for ${action}`);
   return (name) => textOf(results, name);

@@ -26,6 +26,7 @@ async function fetchRange(device: Description, { descriptionUrl }: Service): Pro
   const { status, text } = await send(device, descriptionUrl);
   if (status === 404) return PERCENT;
   if (status !== 200) throw badResponse(device, `HTTP status ${status}`);
+
   const variables = descendants(await parseXml(device, text), 'stateVariable');
   const volume = variables.find((variable) => textOf(variable, 'name') === 'Volume');
   const range = child(volume, 'allowedValueRange');
@@ -46,12 +47,14 @@ export class VolumeControl {
     const { rendering, groupRendering } = this.#device;
     const service = groupRendering ?? rendering;
     if (service === undefined) return undefined;
+
     const request = groupRendering
       ? call(this.#device, service, 'GetGroupVolume', INSTANCE)
       : call(this.#device, service, 'GetVolume', MASTER);
     const results = await request.catch(ignoreRefusal);
     const level = integerOf(results?.('CurrentVolume') ?? '');
     if (level === undefined) return undefined;
+
     const { min, max } = groupRendering ? PERCENT : await this.#rangeOf(service);
     return clamp(Math.round(((level - min) * 100) / (max - min)));
   }
@@ -65,6 +68,7 @@ export class VolumeControl {
       await call(this.#device, groupRendering, 'SetGroupVolume', { ...INSTANCE, DesiredVolume: level });
       return;
     }
+
     if (rendering === undefined) throw new PeerError('UNSUPPORTED', `${name} has no remote volume control.`);
     const { min, max } = await this.#rangeOf(rendering);
     const level = Math.round(min + (clamp(percent) * (max - min)) / 100);

@@ -18,6 +18,7 @@ const BITS = [8, 16, 24];
 export function flacImage(source: ImageFile, prefix: Buffer): Image | undefined {
   const at = prefix.indexOf('fLaC');
   if (at < 0 || at + STREAMINFO_AT + STREAMINFO_BYTES > prefix.byteLength) return undefined;
+
   const info = prefix.subarray(at + STREAMINFO_AT);
   const fields = info.readBigUInt64BE(10);
   const bits = Number((fields >> 36n) & 31n) + 1;
@@ -66,14 +67,17 @@ class FlacImage implements Image {
     const first = await this.#firstFrame(signal);
     const offset = await this.#offsetBefore(start, first, signal);
     const blockBytes = blockBytesOf(this.format);
+
     const { FLACDecoder } = await import('@wasm-audio-decoders/flac');
     const decoder = new FLACDecoder();
     await decoder.ready;
+
     try {
       let next = start;
       for await (const frame of this.#frames(offset, signal, bytesFor(end - start, this.format, this.#source.file))) {
         const position = positionOf(frame, first);
         if (position + frame.samples <= next) continue;
+
         // The decoder would fill a gap by itself, but only when it has seen the frame before.
         if (position > next) await decoder.reset();
         // Damaged frames become silence, so that everything after them stays in its place.
@@ -83,10 +87,12 @@ class FlacImage implements Image {
           next += silent;
         }
         if (next >= end) return;
+
         const decoded = await decoder.decodeFrames([frame.bytes]);
         yield this.#interleave(decoded, frame.samples).subarray((next - position) * blockBytes);
         next = position + frame.samples;
         if (next >= end) return;
+
         // A frame takes well under a millisecond. Heartbeats get their turn between frames.
         await setImmediate();
       }
@@ -99,10 +105,12 @@ class FlacImage implements Image {
     const { channels, sampleBytes } = this.format;
     if (samplesDecoded !== samples || channelData.length !== channels)
       throw new PeerError('BAD_FILE', 'part of this FLAC file cannot be decoded; it may be damaged');
+
     // The decoder divides each sample by the highest positive value.
     const scale = 2 ** (this.#info.bits - 1) - 1;
     const shift = sampleBytes * 8 - this.#info.bits;
     const bytes = Buffer.allocUnsafe(samples * channels * sampleBytes);
+
     for (const [channel, data] of channelData.entries()) {
       for (let i = 0, at = channel * sampleBytes; i < samples; i++, at += channels * sampleBytes) {
         const value = Math.round((data[i] as number) * scale) << shift;

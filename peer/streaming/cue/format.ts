@@ -92,6 +92,7 @@ export function wavHeader(format: PcmFormat, dataBytes: number): Buffer {
   const header = Buffer.alloc(WAV_HEADER_BYTES);
   header.write('RIFF', 0);
   header.writeUInt32LE(Math.min(WAV_SIZE_MAX, WAV_HEADER_BYTES - 8 + dataBytes), 4);
+
   header.write('WAVEfmt ', 8);
   header.writeUInt32LE(16, 16);
   header.writeUInt16LE(format.isFloat ? 3 : 1, 20);
@@ -100,6 +101,7 @@ export function wavHeader(format: PcmFormat, dataBytes: number): Buffer {
   header.writeUInt32LE(format.samplesPerSecond * blockBytesOf(format), 28);
   header.writeUInt16LE(blockBytesOf(format), 32);
   header.writeUInt16LE(format.sampleBytes * 8, 34);
+
   header.write('data', 36);
   header.writeUInt32LE(Math.min(WAV_SIZE_MAX, dataBytes), 40);
   return header;

@@ -10,11 +10,13 @@ const FLOAT = 3;
 export function wavImage({ file, read }: ImageFile, prefix: Buffer): Image | undefined {
   const fields = wavFields(prefix);
   if (!fields || ![INTEGER, FLOAT].includes(fields.format)) return undefined;
+
   const { channels, samplesPerSecond, bits } = fields;
   const format = { samplesPerSecond, channels, sampleBytes: Math.ceil(bits / 8), isFloat: fields.format === FLOAT };
   const blockBytes = blockBytesOf(format);
   const bytesPerSecond = blockBytes * samplesPerSecond;
   if (bytesPerSecond === 0 || bytesPerSecond >= 2 ** 32 || blockBytes >= 2 ** 16) return undefined;
+
   const length = Math.floor(file.payloadBytes / blockBytes);
   const positionOf = (sample: number): number => file.prefixBytes + Math.min(sample, length) * blockBytes;
   return {

@@ -72,6 +72,7 @@ export class Ffmpeg {
   async *run(options: readonly string[], { demands, kbps, signal }: RunOptions): AsyncGenerator<Uint8Array, Millis> {
     const stop = AbortSignal.any([signal, this.#closed.signal]);
     if (stop.aborted) throw cancelled();
+
     const turn = this.#turns.join(demands);
     // A reader that has disconnected may never ask for another part, so `finally` isn't enough.
     stop.addEventListener('abort', turn.end, { once: true });
@@ -96,18 +97,22 @@ export class Ffmpeg {
     });
     const ended = once(child, 'close') as Promise<[number | null]>;
     ended.catch(() => undefined); // told below
+
     const kill = (): void => void child.kill('SIGKILL');
     stop.addEventListener('abort', kill, { once: true });
     // The turn ends with the process, because reading the remaining output needs no core.
     child.once('exit', turn.end);
     this.#children.add(child);
+
     let said = '';
     child.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-SAID_CHARACTERS)));
+
     try {
       for await (const part of child.stdout) {
         yield part as Buffer;
         await turn.wait(((part as Buffer).byteLength * 8) / kbps);
       }
+
       const [code] = await ended;
       stop.throwIfAborted();
       if (code !== 0) throw new Error(said.split('\n').find((line) => !/^\w+=/.test(line)) || `it exited with ${code}`);

@@ -70,6 +70,7 @@ function ranked<R extends Run>(runs: Iterable<R>, now: Millis): (Claim & { reado
     counts.set(client, position + 1);
     return position;
   };
+
   return Array.from(runs, (run) => {
     const claims = Array.from(run.demands, (demand) => claimOf(run, demand, positionOf(demand), now));
     const { rank = 'cache', order = 0 } = claims.sort(byUrgency)[0] ?? {};
@@ -92,6 +93,7 @@ export function schedule<R extends Run>(
   let freeProcesses = processes - started.length;
   // Half of the processes are reserved for listeners, because a process can't be taken back.
   let freeForOthers = Math.ceil(processes / 2) - started.filter(({ isListener }) => !isListener).length;
+
   const released: R[] = [];
   const blocked: R[] = [];
   for (const { run, rank, isListener } of claims) {

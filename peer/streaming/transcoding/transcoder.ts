@@ -94,6 +94,7 @@ export class Transcoder {
     const { signal } = requester;
     const demand = demandOf(requester, 'stream');
     const job = await this.#startJob(original, target, demand);
+
     let given = 0;
     if (job) {
       for await (const part of job.read(demand, signal)) {
@@ -101,6 +102,7 @@ export class Transcoder {
         yield part;
       }
       if (signal.aborted) return;
+
       const outcome = await job.outcome.catch((error: unknown) => {
         if (this.#isClosed) return 'noRoom';
         throw error;
@@ -109,6 +111,7 @@ export class Transcoder {
       const file = outcome === 'kept' ? this.#cachedAudio(original.song, target) : undefined;
       if (file) return yield* file.read(given, file.bytes, signal);
     }
+
     // the same bytes again, of which the first ones were given
     for await (const part of this.#run(original, { fromSeconds: 0, output: transcoded(target) }, [demand], signal)) {
       if (given < part.byteLength) yield part.subarray(given);
@@ -164,6 +167,7 @@ export class Transcoder {
   ): Promise<TranscodeJob | undefined> {
     const name = nameOf(song, target);
     const expectedBytes = estimatedBytes(target, durationMs);
+
     const open = (): TranscodeJob | undefined => (this.#jobs.get(name)?.isOpen ? this.#jobs.get(name) : undefined);
     const file = open() || this.#isClosed ? null : await this.#create(name, expectedBytes);
     const other = open();
@@ -171,10 +175,12 @@ export class Transcoder {
       await file?.close();
       return other;
     }
+
     const run = (demands: Iterable<Demand>, signal: AbortSignal): AsyncGenerator<Uint8Array, Millis> =>
       this.#run(input, { fromSeconds: 0, output: transcoded(target) }, demands, signal);
     const job = new TranscodeJob({ file, folder: this.#kept.folder, durationMs, expectedBytes, demand, run });
     this.#jobs.set(name, job);
+
     const forget = (): void => {
       if (this.#jobs.get(name) === job) this.#jobs.delete(name);
     };

@@ -254,15 +254,18 @@ export class Accounts {
     const hash = await hashPassword(password);
     const id = randomHalfId<AccountId>();
     const joining = await this.#joinChanges({ id, rank }, password, hash);
+
     await this.#writer.inTurn('accounts', async () => {
       const more = (await admit?.(id)) ?? [];
       this.checkFree(typed);
+
       const requested = this.#nameToStore(wanted);
       const name = mayHaveNamesake ? numbered(requested, Number.parseInt(id.slice(0, 6), 16)) : requested;
       if (!this.#knows(await this.#writer.takeName(requested, id), { new: id })) throw nameTaken(wanted.name);
       // Another computer's account may have arrived while the role was being asked.
       await this.#writer.settled();
       this.checkFree(typed);
+
       const record = { name, rank, born: this.#writer.lamport(), createdAt: this.#writer.wall(), endsAt, invitation };
       return this.#writer.write([
         ...this.#writer.introduce(profileNamed(name)),
@@ -276,6 +279,7 @@ export class Accounts {
         ...more,
       ]);
     });
+
     await this.#writer.inTurn('accounts', async () => undefined);
     return this.account(id) as Account;
   }
@@ -388,6 +392,7 @@ export class Accounts {
     const label = typedName(typed, { what: 'an app name', charactersMax: LABEL_CHARACTERS_MAX });
     if (this.apps(id).length >= APPS_MAX)
       throw new PeerError('TOO_LARGE', `a person can have at most ${APPS_MAX} apps`);
+
     const app = randomHalfId<AppId>();
     const record = { label, sealed: seal(app), createdAt: this.#writer.wall() };
     await this.#change(id, () => [{ key: APP_KEY.of({ account: id, part: app }), value: APP.encode(record) }]);

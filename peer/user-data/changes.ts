@@ -21,13 +21,16 @@ export class Changes {
     // Starting a playlist moves it to the top of the person's library.
     if (startedPathOf(key)?.startsWith('/playlists/'))
       return this.add({ kind: 'placements', profile: parseProfilePart(key.split('/')[1]) });
+
     // The playlist decides who may learn that it was hidden.
     const [, person, playlist] = HIDDEN_PLAYLIST.exec(key) ?? [];
     if (playlist) return this.add({ kind: 'hidden', profile: parseProfilePart(person), playlist });
+
     // A bulk edit has thousands of keys in a row that begin alike.
     if (this.#lastPrefix !== undefined && key.startsWith(this.#lastPrefix)) return;
     const [first = '', second = ''] = key.split('/', 2);
     this.#lastPrefix = NESTED_REGISTERS.has(first) ? undefined : `${first}/${second}/`;
+
     const name = registerOf(key)?.kind;
     const kind = USER_DATA_TOPICS.find((topic) => topic === name);
     if (kind === undefined) return;

@@ -51,6 +51,7 @@ async function recount(profile: Profile, { people, count }: MergeContext<PlayKin
     await batches.add(changes);
     total += gain;
   }
+
   await batches.flush();
   count('plays', Math.max(0, total));
 }
@@ -77,11 +78,13 @@ export const importBackup: Backup<PlayKinds, ImportRecord> = {
     const startedAt = writer.lamport();
     const batches = new Batches(writer);
     const marksOf = new Map<Profile, StoredMarks>();
+
     return async (record) => {
       const { profile } = record;
       await context.flush();
       const marks = marksOf.get(profile) ?? (await readMarks(writer, profile));
       marksOf.set(profile, marks);
+
       const entries = record.entries.flatMap((entry): Entry | [] => {
         if (isListening(entry) && record.atMs <= people.plays.clearedUpTo(profile)) return [];
         if (isPlayEntry(entry)) return { ...entry, song: idOf(entry.song) };
@@ -91,9 +94,11 @@ export const importBackup: Backup<PlayKinds, ImportRecord> = {
         // A mark that the library had before the restore is not this import's.
         return { ...mark, isOwned: mark.isOwned && (marks(mark)?.lamport ?? 0) > startedAt };
       });
+
       const part = { ...record, entries, clearedAt: people.plays.historyOf(profile).clearedAt };
       if (!people.imports.has(part)) await batches.add([{ key: PART_KEY.of(part), value: encodePart(part) }]);
       if (!record.isLast) return [];
+
       await batches.flush();
       await people.imports.inTurn(profile, () => recount(profile, context, batches));
       if (batches.acknowledged) context.acknowledge(batches.acknowledged);
@@ -111,6 +116,7 @@ export const undeletedPlayBackup: Backup<PlayKinds, SavedPlay> = {
   merger: (context) => {
     const merge = playBackup.merger(context);
     const lacking = new Map<string, SavedPlay[]>();
+
     const report = (): void => {
       for (const records of lacking.values()) {
         const { profile, song } = records[0] as SavedPlay;
@@ -118,6 +124,7 @@ export const undeletedPlayBackup: Backup<PlayKinds, SavedPlay> = {
         context.skip('undoneImports', records.filter(({ atMs }) => !times.has(atMs)).length);
       }
     };
+
     let deleted: Set<string> | undefined;
     return async (record) => {
       if (deleted === undefined) {
@@ -125,12 +132,14 @@ export const undeletedPlayBackup: Backup<PlayKinds, SavedPlay> = {
         for await (const [key, winners] of winnersByKey(context.people.imports.writer, 'play'))
           if (isDeleted(winners)) deleted.add(key);
       }
+
       const key = HEARD_KEYS[record.type].of({
         profile: record.profile,
         song: context.idOf(record.song),
         play: record.id,
       });
       if (!deleted.has(key)) return merge(record);
+
       if (lacking.size === 0) context.atEnd(report);
       const ofSong = lacking.get(record.song + record.profile) ?? [];
       lacking.set(record.song + record.profile, ofSong);

@@ -97,6 +97,7 @@ export class ImportedPlays {
     const ids = new Set(songs.flatMap((song) => [song, ...writer.recordings.storedIds(song)]));
     if (ids.size > SONGS_LOOKED_UP_MAX) await some.#readStored();
     else for (const id of ids) await some.#readStored(id);
+
     for await (const part of readParts(writer, profile)) {
       const entries = part.entries.filter(isPlayEntry).filter(({ song }) => ids.has(song));
       some.#list(part, entries);
@@ -142,6 +143,7 @@ export class ImportedPlays {
     const recording = this.#of(more.entry.song);
     const update = this.add(more.entry.song, [more]);
     recording.listed.push({ ...more, isCleared: false });
+
     const earlier = recording.stored.splice(0);
     for (const { key, value } of update.changes) this.#store(key, value ? decodePlay(value).at : undefined);
     for (const one of earlier)
@@ -174,9 +176,11 @@ export class ImportedPlays {
     const isExplained = explainedBy([...kept, ...undone]);
     const imported = new Set(stored.filter(({ at, play }) => isExplained(at) && play.startsWith(idPrefix(at))));
     const own = new Set(stored.filter((one) => !imported.has(one)).map(({ at }) => at));
+
     const wanted = new Map(combinePlays(kept, [...own]).map((play) => [play.at, play]));
     const removed = [...imported].filter(({ at }) => !wanted.delete(at));
     const added = [...wanted.values()];
+
     const dated = (some: readonly { at: WallClock }[]): number => some.filter(({ at }) => at >= UNDATED_BEFORE).length;
     const target = kept.at(-1)?.entry.song as SongId;
     return {

@@ -104,6 +104,7 @@ export class Marks {
       const current = this.#asListed(profile, thing);
       if (!listed.has(current.id)) listed.set(current.id, current);
     }
+
     // Imports and restores write marks long after their dates. Those with one date stay in the order of writing.
     const isDated = this.#kind.value === MARK;
     return isDated ? [...listed.values()].sort((a, b) => b.number - a.number) : [...listed.values()];
@@ -189,6 +190,7 @@ export class Marks {
   #stored(profile: Profile, id: string, storedIds?: readonly SongId[]): readonly MarkedThing[] {
     const marks = this.#marks().things.get(profile);
     if (marks === undefined) return [];
+
     const ids = storedIds ?? this.#ids.all(id);
     // Every entry of a list is looked up here, and few have a mark.
     if (!ids.some((each) => marks.has(each))) return [];
@@ -214,6 +216,7 @@ export class Marks {
       const recordings = await this.#writer.settledRecordings();
       const keyOf = (thing: Thing): string => MARK_KEYS[this.#kind.kind].of({ ...who, ...thing });
       const at = Math.min(reportedAt ?? Infinity, this.#writer.wall());
+
       const values = new Map<string, Value>();
       // A thing keeps a single mark, so that an older computer, which knows no recordings, can remove it.
       const removed = new Set<string>();
@@ -221,12 +224,14 @@ export class Marks {
         if (i % THINGS_PER_TURN === THINGS_PER_TURN - 1) await setImmediate();
         const key = keyOf(thing.what === 'song' ? { ...thing, id: recordings.idToStore(thing.id as SongId) } : thing);
         if (reportedAt !== undefined && this.#hasChangedSince(reportedAt, { ...who, ...thing })) continue;
+
         const stored = this.#replacedBy(who.profile, thing);
         const value = valueOf(thing, stored[0], at);
         for (const mark of stored) removed.add(keyOf(mark));
         if (value !== null) values.set(key, value);
         else removed.add(key);
       }
+
       const changes = values.size > 0 ? [...this.#writer.introduce(who)] : [];
       // Tombstones go first. Otherwise two computers that each move a mark to another id could erase both.
       const keys = [...[...removed].filter((key) => !values.has(key)), ...values.keys()];
@@ -234,6 +239,7 @@ export class Marks {
         if (i % THINGS_PER_TURN === THINGS_PER_TURN - 1) await setImmediate();
         changes.push(...timedChanges({ key, value: values.get(key) ?? null }, at, this.#winnersOf(key)));
       }
+
       return this.#writer.write(changes);
     });
   }
@@ -277,9 +283,11 @@ export function defineMarks<Actions>(
           const kept = marks.winners.get(key)?.filter((operation) => operation.key !== changedKey) ?? [];
           const winners = kept.concat(changed).sort(compareStamps);
           marks.winners.set(key, winners);
+
           const winner = laterAction(winners, read);
           const mark = winner?.value ? { ...read(winner.value), lamport: winner.lamport } : undefined;
           setWithin(marks.things, profile, id, mark && { what, id, name: nameIn({ what, id }, mark), ...mark });
+
           const isDue = winner && misleadsOlderReleases(winners, winner, read);
           setWithin(marks.toRewrite, profile, key, isDue ? winner : undefined);
         },

@@ -40,6 +40,7 @@ export function privateDataOf(people: People): PrivateData {
       (id) => detailsOf(stored, id).visibility === 'private',
     ),
   );
+
   const named = people.playlists.all().filter(({ id }) => playlists.has(id));
   for (const [id, record] of [...stored.lastRecords, ...stored.playlists]) {
     const rules = rulesIn(record);
@@ -50,8 +51,10 @@ export function privateDataOf(people: People): PrivateData {
       .some((isMeant) => named.some(({ profile, shownName }) => profile === record.profile && isMeant(shownName)));
     if (usesPrivateList || (usesListening && privacy.isListeningPrivate(record.profile))) playlists.add(id);
   }
+
   // A restored playlist has a new id, but its songs are still stored under the old one too.
   for (const id of stored.lastRecords.keys()) if (playlists.has(people.playlists.currentId(id))) playlists.add(id);
+
   const listeners = [...shown.privacy.keys()].filter(privacy.isListeningPrivate);
   const playlistOwners = new Set([...playlists].flatMap((id) => ownerOf(people, id) ?? []));
   const owners = new Set([...listeners, ...playlistOwners, ...peopleWithPersonalData(people)]);

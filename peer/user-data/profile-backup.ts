@@ -77,6 +77,7 @@ async function restoreNames(who: NamedProfile, names: readonly string[], context
   const wasRenamedSince = present.some((name) => !names.map(comparable).includes(name));
   if (wasRenamedSince || !missing.some(isFree)) return context.skip('names', missing.length);
   if (!context.canRename) return context.skip('unsupported', missing.length);
+
   for (const name of names) {
     try {
       context.acknowledge(await profiles.rename(who, name));
@@ -111,9 +112,11 @@ export const profileBackup: Backup<People, ProfileRecord> = {
     const { name, laterNames = [], links = [] } = record;
     const { privateListening, usedForRecommendations, explicitOff, explicitLocked } = record;
     const { people, count, skip, acknowledge } = context;
+
     const who = people.profiles.named(name);
     const isPrivate = people.privacy.isListeningPrivate(who.profile);
     const isUsed = people.plays.historyOf(who.profile).counts;
+
     if (privateListening && !isPrivate) {
       acknowledge(await people.privacy.setListeningPrivate(who, true));
       count('settings');
@@ -131,6 +134,7 @@ export const profileBackup: Backup<People, ProfileRecord> = {
       count('settings');
     }
     skip('lessPrivate', Number(isPrivate && !privateListening) + Number(usedForRecommendations && !isUsed));
+
     await restoreNames(who, laterNames, context);
     // A damaged database may have kept a person's playlists but lost their name.
     const exists =

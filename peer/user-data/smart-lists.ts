@@ -71,6 +71,7 @@ export class SmartLists {
     const known = this.#results.get(id);
     if (known?.state !== this.#state)
       await Promise.race([this.#update(id), ...(known ? [pause(patienceMs, undefined, { ref: false })] : [])]);
+
     const songs = this.#results.get(id)?.songs ?? [];
     if (songs instanceof PeerError) throw songs;
     return songs;
@@ -81,11 +82,13 @@ export class SmartLists {
     await this.#options.people.settled();
     const now = this.#options.wall();
     const library = await this.#options.catalog.library();
+
     const counts = new RuleCounts(rules, dayOf(now));
     const lengths = new Map<SongId, Millis>();
     const onSong = (facts: Facts): void => {
       if (counts.look(facts)) lengths.set(facts.id, facts.file.durationMs);
     };
+
     const listening = await listeningOf(this.#options.people, profile, rules);
     const { songs } = await inTurns(findMatches({ library, listening, rules, now, seed: '' }, { onSong }));
     return { songs, counts, durationMs: songs.reduce((sum, song) => sum + (lengths.get(song) ?? 0), 0) };
@@ -112,16 +115,19 @@ export class SmartLists {
     const { people, catalog, wall } = this.#options;
     const state = this.#state;
     const library = await catalog.library();
+
     const smart = new Map(people.playlists.all().flatMap((one) => (one.rules === null ? [] : [[one.id, one]])));
     for (const other of this.#results.keys()) if (!smart.has(other)) this.#results.delete(other);
     const playlist = smart.get(id);
     if (!playlist) return;
+
     try {
       const rules = decodeRules(playlist.rules);
       const now = wall();
       const key = JSON.stringify([playlist.profile, rules, dayOf(now)]);
       const last = this.#results.get(id)?.search;
       const before = last?.key === key && last.library.deref() === library ? last.matches : undefined;
+
       const listening = await listeningOf(people, playlist.profile, rules);
       const matches = await inTurns(findMatches({ library, listening, rules, now, seed: id }, { before }));
       this.#results.set(id, { state, songs: matches.songs, search: { library: new WeakRef(library), key, matches } });
@@ -166,6 +172,7 @@ async function namesOfLists(people: People, owner: Profile): Promise<ListNames> 
   const version = `${people.recordings().linksVersion} ${contents.lateVersion}`;
   const kept = listNames.get(all)?.get(owner);
   if (kept?.version === version) return kept.names;
+
   const names = new Map<SongId, string[]>();
   for (const { id, shownName, rules, profile, visibility } of all) {
     if (rules !== null || (visibility === 'private' && profile !== owner)) continue;
@@ -174,6 +181,7 @@ async function namesOfLists(people: People, owner: Profile): Promise<ListNames> 
       names.set(recording, [...(names.get(recording) ?? []), shownName]);
     }
   }
+
   listNames.set(all, (listNames.get(all) ?? new Map()).set(owner, { version, names }));
   return names;
 }

@@ -42,14 +42,17 @@ export class Summaries {
     const { store, vectors } = this.#options;
     const kept = await store.summary(name);
     if (!kept) return undefined;
+
     const [tuples, bytes] = check.list(decode(kept, { bytesMax: SUMMARY_BYTES_MAX, code: 'BAD_OPERATION' }), 2);
     const counted = new Map<PeerId, Vector>();
     for (const tuple of check.list(tuples)) {
       const [origin, vector] = check.list(tuple, 2);
       counted.set(check.id<PeerId>(origin), vectorFromTuples(vector));
     }
+
     const now = vectors();
     if (![...counted].every(([origin, vector]) => covers(now.get(origin) ?? EMPTY_VECTOR, vector))) return undefined;
+
     return {
       bytes: check.bytes(bytes, { atMost: SUMMARY_BYTES_MAX }),
       since: keysOf(store.registersBeyond(counted)),

@@ -38,7 +38,9 @@ async function tracksIn(
     const items = [...(await playlists.contents([playlist])).items(playlist.id)];
     return new Set(items.flatMap(({ track }) => library.recordings.tracksOf(track)));
   }
+
   if (what === 'album') return new Set(Array.from(library.album(id)?.songs ?? [], (song) => song.id));
+
   const narrower = library.genres.filter((genre) =>
     genre.spellings.flatMap(broaderGenres).some((name) => genreIdOf(name) === id),
   );
@@ -71,6 +73,7 @@ function tracksOnlyOn(computers: readonly PeerId[], library: Library): readonly 
     const track = library.song(id);
     return track !== undefined && originalsOf(library, track).every((peer) => computers.includes(peer));
   };
+
   const known = lookupsIn(library).tracksByComputers;
   const key = computers.toSorted().join();
   const tracks = known.get(key) ?? computers.flatMap((one) => [...musicOn(library, one).songIds()].filter(isOnlyThere));
@@ -86,6 +89,7 @@ function* recordingsWithOnly(tracks: ReadonlySet<SongId>, library: Library): Gen
       yield track;
       continue;
     }
+
     const id = library.recordings.idOf(track);
     const all = library.recordings.tracksOf(track);
     if (id === track && all.every((one) => one === track)) soleTracks.add(track);
@@ -115,6 +119,7 @@ export async function hiddenTracks(
   const groups = await Promise.all(hidden.map((one) => tracksIn(one, people, library)));
   const computers = viewer.hiddenBy(profile, 'computer').map(({ id }) => id as PeerId);
   if (groups.length + computers.length === 0) return new Set();
+
   const picked = (chosen?.() ?? []).map((song) => library.recordings.trackOf(song));
   const isChosen = (group: ReadonlySet<SongId>): boolean => picked.length > 0 && picked.every((id) => group.has(id));
   const tracks = new Set(groups.flatMap((group) => (isChosen(group) ? [] : [...group])));

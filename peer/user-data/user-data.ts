@@ -101,6 +101,7 @@ export function openPeople(options: PeopleOptions): People {
     isListeningPrivate: (profile) => isSet(index.shown.privacy, profile, 'listening'),
     avoidsExplicit: (profile) => avoidsExplicit(index.shown.privacy, profile),
   });
+
   const actions = Object.fromEntries(
     kinds.map(([name, kind]) => {
       const ids = new StoredIds(writer, USER_DATA_KINDS[name]);
@@ -155,12 +156,14 @@ class PeopleIndex {
       const place = registerOf(operation.key);
       const unit = place && unitOf(operation.key);
       if (place === undefined || unit === undefined) continue;
+
       const isNew = changes[i] !== undefined && changes[i].before === undefined;
       if (isNew && place.register.add) this.#addedOf(place.kind).push(operation);
       else this.#stale.get(place.kind)?.set(unit, operation);
       this.#writers.get(place.kind)?.add(operation.origin);
       isStale = true;
     }
+
     if (isStale) void this.#enqueue(() => this.#reindex());
   }
 
@@ -191,14 +194,17 @@ class PeopleIndex {
       const stale = this.#staleOf(name);
       const added = this.#addedOf(name).splice(0);
       if (stale.size + added.length === 0) continue; // an earlier task has read them
+
       changed.add(name);
       for (const { key } of added) changes.addKey(key);
       await this.#add(name, added);
       for (const operation of stale.values()) if (operation) changes.addKey(operation.key);
+
       if (kind.summary && needsFullRead(stale)) await this.#readAll(name, kind);
       else await this.#readStale(name, kind, this.shown[name]);
       this.#versions.set(name, this.versionOf(name) + 1);
     }
+
     if (changed.size > 0) this.#options.onChange(changed, changes.all());
   }
 
@@ -211,6 +217,7 @@ class PeopleIndex {
       const held = await this.#options.store.held(
         some.flatMap(({ key }) => writers.map((origin) => ({ key, origin }))),
       );
+
       for (const [i, operation] of some.entries()) {
         const { key } = operation;
         const [only, other] = held.slice(i * writers.length, (i + 1) * writers.length).filter(Boolean);
@@ -219,6 +226,7 @@ class PeopleIndex {
         if (!parts || !register?.add?.(this.shown[name], parts, operation))
           this.#staleOf(name).set(unitOf(key) as string, operation);
       }
+
       this.version += 1;
       this.#noteUnsaved(name, some.length);
     }
@@ -229,6 +237,7 @@ class PeopleIndex {
     const stale = this.#staleOf(name);
     const units = [...stale];
     stale.clear();
+
     if (!kind.summary) {
       const operations = units.flatMap(([, operation]) => operation ?? []);
       return this.#mergeKeys(name, operations, data);
@@ -250,6 +259,7 @@ class PeopleIndex {
           writers.flatMap((writer) => (writer === origin ? [] : { key, origin: writer })),
         ),
       );
+
       for (const [i, operation] of some.entries())
         this.#put(data, [
           operation,
@@ -263,10 +273,12 @@ class PeopleIndex {
     // units that change from here on are read again afterwards
     this.#staleOf(name).clear();
     this.#added.delete(name);
+
     const data = kind.empty();
     for (const first of Object.keys(kind.registers))
       for await (const winners of this.#units(name, `${first}/`)) this.#put(data, winners);
     this.#show(name, data);
+
     if (!kind.summary) return;
     this.#noteUnsaved(name, SAVE_AFTER_CHANGES);
     await this.#saveSummary(name, kind);
@@ -276,10 +288,12 @@ class PeopleIndex {
    *  @returns false when the whole kind has to be read */
   async #fromSummary(name: KindName, kind: Kind<unknown, unknown>): Promise<boolean> {
     if (!kind.summary || !this.#summaries) return false;
+
     const stale = this.#staleOf(name);
     try {
       const summary = await this.#summaries.read(name);
       if (!summary) return false;
+
       const data = kind.summary.unpack(summary.bytes);
       for (const origin of summary.origins) this.#writers.get(name)?.add(origin);
       for await (const keys of summary.since) {
@@ -287,6 +301,7 @@ class PeopleIndex {
         if (stale.size > MANY_STALE) return false;
       }
       if (needsFullRead(stale)) return false;
+
       stale.delete('');
       this.#show(name, data);
       await this.#readStale(name, kind, data);
@@ -302,6 +317,7 @@ class PeopleIndex {
     const unsaved = (this.#unsaved.get(name) ?? 0) + changes;
     this.#unsaved.set(name, unsaved);
     if (unsaved < SAVE_AFTER_CHANGES || !this.#summaries) return;
+
     const { clock = systemClock } = this.#options;
     const save = (): void => void this.#enqueue(() => this.#saveSummaries(SAVE_AFTER_CHANGES));
     this.#cancelSave?.();
@@ -351,6 +367,7 @@ class PeopleIndex {
     let unit: string | undefined;
     let winners: Operation[] = [];
     let rows = 0;
+
     for await (const operations of this.#options.store.registers(prefix)) {
       for (const operation of operations) {
         const next = unitOf(operation.key);
@@ -365,6 +382,7 @@ class PeopleIndex {
         if (++rows % ROWS_PER_TURN === 0) await setImmediate();
       }
     }
+
     if (winners.length > 0) yield winners;
   }
 

@@ -32,6 +32,7 @@ export class VisibleChanges {
     const now = statesOf(playlists, viewer);
     this.#playlists = now;
     if (changes === undefined) return undefined;
+
     const edited = new Set(changes.flatMap(({ kind, playlist }) => (kind === 'hidden' ? [] : playlist)));
     const changed = [...new Set([...before.keys(), ...now.keys()])].filter(
       (id) => edited.has(id) || before.get(id) !== now.get(id),
@@ -40,9 +41,11 @@ export class VisibleChanges {
       ...changes.filter((change) => change.kind !== 'playlists' && seesChange(viewer, change)),
       ...changed.map((playlist) => ({ kind: 'playlists', playlist }) as const),
     ];
+
     const smart = playlists.filter((playlist) => mayHaveOtherSongs(playlist, visible));
     visible.push(...smart.map(({ id }) => ({ kind: 'smartSongs', playlist: id }) as const));
     visible.push(...hiddenSongChanges(changed, viewer, people));
+
     return visible.length > HTTP_EVENT_CHANGES_MAX ? undefined : visible;
   }
 }

@@ -62,6 +62,7 @@ export class DepartureCheck {
     const { self, catalog, nameOf } = this.#options;
     const { signal } = this.#abort;
     const isHere = (holders: Holders): boolean => isStoredOn(holders, self);
+
     const queue: RemoteFile[][] = [];
     const damagedSongs: LeavingVerificationJson['damagedSongs'][number][] = [];
     let seen = 0;
@@ -81,6 +82,7 @@ export class DepartureCheck {
           damagedSongs.push({ id: song.id, ...song.names, computer: nameOf(files[0].peer) });
       }
     }
+
     // The loop can miss a song whose holders change meanwhile, as they do when a copy turns out to be damaged.
     const held = [...(catalog.holderCounts ?? [])].reduce(
       (sum, [holders, count]) => sum + (isHere(holders) ? count : 0),
@@ -88,11 +90,13 @@ export class DepartureCheck {
     );
     const unsettled = Math.max(seen, held) - verified - unchecked;
     const waiting = queue.length;
+
     if (!signal.aborted) {
       this.#hasReportedEnd ||= unsettled === damaged;
       this.#queue = queue.reverse();
       void this.#work();
     }
+
     return { verified, waiting, unchecked, damaged, damagedSongs, unsettled };
   }
 

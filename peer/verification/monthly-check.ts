@@ -113,20 +113,25 @@ export class MonthlyCheck {
     const { firstScanAtMs = -Infinity } = this.#progress;
     const isJustScanned = Math.abs(clock.wall() - firstScanAtMs) < FIRST_SCAN_COUNTS_MS;
     let skipped = this.#progress.current?.skipped ?? 0;
+
     // During a scan or a backup, the list of files may still be incomplete.
     const busy = busyWith();
     if (busy) return busy;
     if (await isCopying()) return 'waiting';
+
     for await (const item of audio.after(this.#progress.current?.last)) {
       signal.throwIfAborted();
       if (isJustScanned && item.kind === 'original') continue;
       if (await isCopying()) return 'waiting';
+
       const verdict = (await this.#pauseReason()) ?? (await this.#verify(item, signal));
       if (verdict === 'music' || verdict === 'scan' || verdict === 'battery') return verdict;
       if (verdict === 'away' && this.#awayWaits++ < AWAY_WAITS_MAX) return 'waiting';
+
       if (verdict !== 'read') skipped += 1;
       await this.#save({ ...this.#progress, current: { last: item, skipped } });
     }
+
     await this.finish(skipped);
     return undefined;
   }

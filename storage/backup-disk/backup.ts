@@ -144,6 +144,7 @@ export class Backup {
       const found = await this.#find(entry, locator, isThorough);
       if (found !== entry) changes.push([entry.key, found]);
     });
+
     await this.record(changes).catch((error: unknown) => {
       // A loss counts even if the disk is too full, or too broken, to record it.
       ignoreUnlessAway(error);
@@ -156,6 +157,7 @@ export class Backup {
     const locate = (path: string) => locator.find(path).catch((error: unknown) => throwIfAway(this.root, error));
     const { path = listed.path, stats } = (await locate(listed.path)) ?? {};
     const entry = path === listed.path ? listed : respelt(listed, path);
+
     if (entry.movingTo !== undefined) {
       const moved = { ...entry, path: (await locate(entry.movingTo))?.path ?? entry.movingTo, movingTo: undefined };
       const unmoved = { ...entry, movingTo: undefined, wantedPath: entry.wantedPath ?? entry.movingTo };
@@ -163,10 +165,12 @@ export class Backup {
       const hasBothNames = foldedPath(entry.path) !== foldedPath(moved.path) && (await this.isIntact(unmoved));
       return this.#find(hasBothNames ? { ...moved, alsoAt: entry.path } : moved, locator, isThorough);
     }
+
     if (!stats?.isFile() || (stats.size === 0 && entry.bytes > 0)) return null;
     if (entry.fault) return entry;
     const isUntouched = stats.size === entry.bytes && stats.mtimeMs === entry.mtimeMs;
     if (isUntouched && !isThorough) return entry;
+
     // FAT's times change with the time zone.
     if (await this.isIntact(entry)) return isUntouched ? entry : { ...entry, mtimeMs: stats.mtimeMs };
     return { ...entry, fault: isUntouched ? 'damaged' : 'edited' };

@@ -28,8 +28,10 @@ export type IndexChange = readonly [key: string, entry: IndexEntry | null];
 async function eachLine(path: string, take: (line: Buffer) => boolean): Promise<boolean> {
   const stats = await lstat(path);
   if (!stats.isFile() || stats.size > BACKUP_INDEX_BYTES_MAX.file) return false;
+
   let isIntact = true;
   let junkBytes = 0;
+
   // An editor or a file transfer may have changed the line endings.
   const visitTrimmed = (line: Buffer): void => {
     const end = line.findLastIndex((byte) => !BLANKS.includes(byte)) + 1;
@@ -38,6 +40,7 @@ async function eachLine(path: string, take: (line: Buffer) => boolean): Promise<
     // A valid line also makes up for the line breaks and the empty line around it.
     junkBytes += isValid ? -(end + 2 * LINE_COST_BYTES) : LINE_COST_BYTES;
   };
+
   let rest = Buffer.alloc(0);
   for await (const block of blocksOf(path)) {
     junkBytes += block.byteLength;
@@ -48,6 +51,7 @@ async function eachLine(path: string, take: (line: Buffer) => boolean): Promise<
       rest = rest.subarray(end + 1);
     }
   }
+
   visitTrimmed(rest);
   return isIntact;
 }
@@ -82,6 +86,7 @@ export class IndexFile {
   async read(): Promise<IndexEntry[]> {
     const latest = new Map<string, { number: number; entry: IndexEntry | undefined }>();
     const lengths = new Set<number>();
+
     const take = (line: Buffer): boolean => {
       const [head = '', checksum = '', digits, key = ''] = HEAD.exec(line.toString('latin1', 0, HEAD_BYTES_MAX)) ?? [];
       if (Number.parseInt(checksum, 16) !== crc32(line.subarray(CHECKSUM_BYTES))) return false;
@@ -92,6 +97,7 @@ export class IndexFile {
         latest.set(key, { number, entry: entryIn(line.toString('utf8', head.length)) });
       return true;
     };
+
     for (const path of this.#paths) {
       this.#lines = 0;
       const isIntact = await readFromDisk(path, () => eachLine(path, take)).catch(ignoreUnlessAway);
@@ -99,6 +105,7 @@ export class IndexFile {
       if (isIntact && this.#lines > 0) this.isLost = false;
       lengths.add(this.#lines);
     }
+
     this.#isDamaged ||= lengths.size > 1;
     return [...latest].flatMap(([key, { entry }]) => (entry?.key === key ? entry : []));
   }

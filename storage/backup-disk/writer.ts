@@ -62,6 +62,7 @@ export class BackupWriter {
   async stage(wanted: IndexEntry, read: () => Pieces): Promise<Staged> {
     const { entry, hashes } = await this.#reserve(wanted, { mayAdopt: true });
     if (hashes) return { entry, hashes, temporary: undefined };
+
     const temporary = `${INCOMING}/${randomHalfId()}`;
     try {
       return { entry, temporary, hashes: await this.#write(temporary, entry, read()) };
@@ -76,8 +77,10 @@ export class BackupWriter {
     if (files.length === 0) return;
     const backup = this.#backup;
     await backup.check();
+
     let hashesAt = (await backup.statOf(HASHES))?.size ?? 0;
     await appendToFile(join(backup.root, HASHES), Buffer.concat(files.map(({ hashes }) => hashes)));
+
     await noteRenames(
       backup,
       files.map(({ temporary, entry }) => [temporary, entry.path]),
@@ -90,14 +93,17 @@ export class BackupWriter {
       placed.push({ ...entry, ...elsewhere, ...(entry.kind === 'song' && { hashesAt }) });
       hashesAt += hashes.byteLength;
     }
+
     // On FAT, a temporary name that outlived a power cut would share its data with the real one.
     await syncFolder(backup.pathOf(INCOMING));
+
     const entries: IndexEntry[] = [];
     await eachOf(placed, async (entry) => {
       await syncFile(backup.pathOf(entry.path));
       const { size, mtimeMs } = await lstat(backup.pathOf(entry.path));
       entries.push({ ...entry, bytes: size, mtimeMs });
     });
+
     await this.#finish(entries);
   }
 
@@ -110,6 +116,7 @@ export class BackupWriter {
       moves.push({ from, ...(await this.#reserve({ ...target, mtimeMs }, { mayAdopt: false })) });
     }
     await backup.save(moves.map(({ from, entry }) => ({ ...entry, path: from, movingTo: entry.path })));
+
     const moved: IndexEntry[] = [];
     const refused: IndexEntry[] = [];
     for (const { from, entry } of moves) {
@@ -121,6 +128,7 @@ export class BackupWriter {
         moved.push(entry);
       } else refused.push({ ...entry, path: otherPathOf(entry, entry.path) });
     }
+
     await this.#finish(moved);
     if (refused.length > 0) await this.move(refused, []);
     await this.#removeEmptyFolders(moves.map(({ from }) => from));
@@ -128,12 +136,14 @@ export class BackupWriter {
 
   async remove(entries: readonly IndexEntry[]): Promise<void> {
     const ours = (await this.#stillOurs(entries)).flatMap(({ key }) => this.#backup.index.entries.get(key) ?? []);
+
     for (const { path } of ours) {
       await this.#backup.check();
       await this.#enter(posix.dirname(path));
       await unlink(this.#backup.pathOf(path));
       await syncFolder(this.#backup.pathOf(posix.dirname(path)));
     }
+
     await this.#backup.record(ours.map(({ key }) => [key, null]));
     await this.#removeEmptyFolders(ours.map(({ path }) => path));
   }
@@ -148,11 +158,14 @@ export class BackupWriter {
     const isThere = !entry.fault && !backup.index.at(oldPath) && (await backup.isIntact({ ...entry, path: oldPath }));
     if (!isThere) return backup.save([entry]);
     if ((await roomIn(backup.root)) < entry.bytes) return;
+
     const temporary = `${INCOMING}/${randomHalfId()}`;
     const hashes = await this.#write(temporary, entry, blocksOf(backup.pathOf(oldPath)));
+
     await backup.save([{ ...entry, path: oldPath, movingTo: newPath }]);
     await this.#setAside(newPath);
     await this.commit([{ entry, temporary, hashes }]);
+
     await this.#setAside(oldPath);
     await this.#removeEmptyFolders([oldPath]);
   }
@@ -180,12 +193,14 @@ export class BackupWriter {
       const listed = this.#backup.index.at(path);
       if (this.#reserved.has(foldedPath(path)) || (listed && listed.key !== entry.key)) continue;
       this.#reserved.add(foldedPath(path));
+
       const stats = await this.#backup.statOf(path);
       // An empty file is what FAT leaves of an interrupted rename.
       if (!stats || (stats.isFile() && stats.size === 0)) return { entry };
       if (listed && stats.size === listed.bytes && stats.mtimeMs === listed.mtimeMs) return { entry };
       const hashes = mayAdopt && (await this.#backup.hash(path, expectedOf(entry)));
       if (hashes) return { entry, hashes };
+
       this.#reserved.delete(foldedPath(path));
     }
   }
@@ -194,14 +209,17 @@ export class BackupWriter {
     const expected = expectedOf(entry);
     const hasher = expected.kind === 'song' ? new SongHasher(expected) : undefined;
     const file = await open(this.#backup.pathOf(path), 'wx');
+
     try {
       for await (const piece of pieces) {
         const writing = file.appendFile(piece);
         hasher?.update(piece);
         await writing;
       }
+
       const hashes = hasher ? hasher.finish() : Buffer.alloc(0);
       if (!hashes) throw new PeerError('SONG_UNAVAILABLE', 'the file has changed since it was scanned');
+
       await file.sync().catch((error: unknown) => CANNOT_SYNC.includes(codeOf(error) ?? '') || Promise.reject(error));
       // A disk that root has mounted refuses this.
       if (entry.mtimeMs > 0) await file.utimes(new Date(), new Date(entry.mtimeMs)).catch(() => undefined);
@@ -230,6 +248,7 @@ export class BackupWriter {
   async #enter(folder: string): Promise<void> {
     if (this.#knownFolders.has(folder)) return;
     await this.#enter(posix.dirname(folder));
+
     const stats = await this.#backup.statOf(folder);
     if (stats && !stats.isDirectory()) throw Object.assign(new Error('not a folder'), { code: 'ENOTDIR' });
     if (!stats) {
@@ -237,6 +256,7 @@ export class BackupWriter {
       this.#unsyncedFolders.add(posix.dirname(folder));
       this.#hasNewFolders = true;
     }
+
     this.#knownFolders.add(folder);
   }
 

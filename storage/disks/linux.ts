@@ -40,12 +40,14 @@ export async function linuxDiskOf(path: string, root: string, layers = 0): Promi
     .sort((a, b) => a.folder.length - b.folder.length)
     .at(-1);
   if (!mount || layers > LAYERS_MAX) return UNKNOWN_DISK;
+
   const { device, type, source, options } = mount;
   if (NAMED_SHARES.test(type)) return shareOn(/(?:^|,)addr=([^,]+)/.exec(options)?.[1] ?? hostOf(source));
   if (OTHER_SHARES.test(type) || /^https?:/.test(source)) return shareOn(undefined);
   if (type === 'zfs') return { ids: [`pool ${source.split('/')[0]}`], isShare: false };
   if (type === 'tmpfs') return { ids: [`memory ${device}`], isShare: false };
   if (type === 'ecryptfs') return linuxDiskOf(source, root, layers + 1);
+
   // Btrfs reports a made-up device number, so its source is looked up instead.
   const block = await realpath(join(root, 'sys/dev/block', device))
     .catch(() => blockOf(source, root))
@@ -56,18 +58,22 @@ export async function linuxDiskOf(path: string, root: string, layers = 0): Promi
 async function blockOf(source: string, root: string): Promise<string | undefined> {
   if (!source.startsWith('/dev/')) return undefined;
   const blocks = join(root, 'sys/class/block');
+
   // A container lacks the links /dev/mapper/NAME and /dev/GROUP/VOLUME. LVM doubles the hyphens within the latter two.
   const [, , group = '', volume = ''] = source.split('/');
   const mapped = group === 'mapper' ? volume : [group, volume].map((part) => part.replaceAll('-', '--')).join('-');
   for (const name of volume ? await readdir(blocks) : [])
     if ((await textOf(join(blocks, name, 'dm/name'))) === mapped) return realpath(join(blocks, name));
+
   return realpath(join(blocks, basename(await realpath(join(root, source)).catch(() => source))));
 }
 
 async function drivesBehind(block: string, root: string, layers: number): Promise<Disk> {
   if (await textOf(join(block, 'partition'))) return drivesBehind(dirname(block), root, layers);
+
   const image = await textOf(join(block, 'loop/backing_file'));
   if (image) return linuxDiskOf(image, root, layers + 1);
+
   const names = await readdir(join(block, 'slaves')).catch(() => []);
   if (names.length === 0) return { ids: [basename(block)], isShare: false };
   const parts = await Promise.all(

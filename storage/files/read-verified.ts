@@ -46,6 +46,7 @@ async function* readPart(
 ): AsyncGenerator<Buffer> {
   if (bytes === 0) return;
   if ((await statRegular(path)).size < position + bytes) throw unavailable();
+
   const handle = await ask(path, open);
   try {
     const buffer = Buffer.allocUnsafe(Math.min(READ_BYTES, bytes));
@@ -58,6 +59,7 @@ async function* readPart(
         if (bytesRead === 0) throw unavailable();
         filled += bytesRead;
       }
+
       for (let at = 0; at < piece.byteLength; at += CHUNK_BYTES) onChunk(piece.subarray(at, at + CHUNK_BYTES));
       yield piece;
     }
@@ -80,9 +82,11 @@ async function* readParts(parts: SongParts, layout: StoredLayout, signal?: Abort
   const prefix = createHash('sha256');
   const suffix = createHash('sha256');
   const hashes: Buffer[] = [];
+
   yield* readPart(parts.prefix, layout.prefixBytes, (chunk) => prefix.update(chunk), signal);
   yield* readPart(parts.audio, layout.payloadBytes, (chunk) => hashes.push(sha256(chunk)), signal);
   if (payloadIdOf(Buffer.concat(hashes)) !== payload) throw unavailable();
+
   yield* readPart(parts.suffix, layout.suffixBytes, (chunk) => suffix.update(chunk), signal);
   if (fileIdOf({ payload, prefixHash: prefix.digest(), suffixHash: suffix.digest() }) !== file) throw unavailable();
 }
@@ -90,10 +94,12 @@ async function* readParts(parts: SongParts, layout: StoredLayout, signal?: Abort
 /** Describes any file, or part of one, as if it were all audio, so that it is copied and recognised like a song. */
 export async function layoutAsItIs(path: string, signal?: AbortSignal, part?: Range): Promise<StoredLayout> {
   const size = part ? part.end - part.start : (await statRegular(path)).size;
+
   const hashes: Buffer[] = [];
   let payloadBytes = 0;
   const pieces = readPart([path, part?.start ?? 0], size, (chunk) => hashes.push(sha256(chunk)), signal);
   for await (const piece of inTurn(path, size, pieces)) payloadBytes += piece.byteLength;
+
   const payload = payloadIdOf(Buffer.concat(hashes));
   const empty = sha256(Buffer.alloc(0));
   const file = fileIdOf({ payload, prefixHash: empty, suffixHash: empty });

@@ -31,16 +31,19 @@ export async function verifyOriginal(
 ): Promise<OriginalVerdict | 'other-tags'> {
   const path = pathOnDisk(file.path);
   const isEdited = ({ size, mtimeMs }: Stats): boolean => !looksUntouched(file, { sizeBytes: size, mtimeMs });
+
   try {
     const before = await stat(path);
     if (isEdited(before)) return 'changed';
     if ((platform === 'win32' || platform === 'darwin') && isPlaceholderFile(before)) return 'online-only';
+
     const { isAudioIntact, areEdgesIntact } = await compareWithScan(file, pace).catch((error: unknown) => {
       // A share that reconnects fails once, and a bad sector every time.
       if (isReadError(error)) return compareWithScan(file, pace);
       throw error;
     });
     if (isAudioIntact && areEdgesIntact) return 'intact';
+
     const after = await stat(path);
     if (isEdited(after)) return 'changed';
     if (!isAudioIntact) return 'damaged';
@@ -90,6 +93,7 @@ export async function isTruncated({ path, description }: Original, manifest: Uin
     if (size === 0) return true;
     if (size < prefixBytes || size >= prefixBytes + payloadBytes) return false;
     if (!(await hashOfPart(handle, { position: 0, bytes: prefixBytes }, pace)).equals(prefixHash)) return false;
+
     const bytes = Math.floor((size - prefixBytes) / CHUNK_BYTES) * CHUNK_BYTES;
     const hashes = await manifestOfPart(handle, { position: prefixBytes, bytes }, pace);
     return hashes.equals(manifest.subarray(0, hashes.byteLength));

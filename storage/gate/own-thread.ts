@@ -26,12 +26,15 @@ export class OwnThread {
     const worker = (this.#worker ??= this.#start());
     // Sending a view would copy the whole buffer behind it.
     worker.postMessage({ name, args: args.map((arg) => (arg instanceof Uint8Array ? new Uint8Array(arg) : arg)) });
+
     clearTimeout(this.#idle);
     worker.ref();
     const { value, bytes, error } = await new Promise<Reply>((resolve) => (this.#onReply = resolve));
+
     this.#onReply = undefined;
     worker.unref();
     this.#idle = setTimeout(() => this.#end(), IDLE_MS).unref();
+
     if (error) throw Object.assign(new Error(), error);
     if (bytes) (args[1] as Uint8Array).set(bytes.subarray(0, value as number));
     return unpack(value);

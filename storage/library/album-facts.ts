@@ -29,14 +29,17 @@ export function describeAlbum(album: Album): void {
   } = album;
   const songs = [...album.songs];
   const encodings = isOthers ? [] : songs.flatMap(withVersions);
+
   const names = new Map<string, number>();
   const sorts = new Map<string, number>();
   for (const { albumTags } of isOthers ? [] : songs) {
     tally(names, splitDisc(albumTags.name).album);
     tally(sorts, albumTags.sort);
   }
+
   const { artist, mainArtist, year, addedSeconds, addedBy, cover } = factsOf(songs);
   const genres = songs[0]?.cell(COLUMN.genres) ?? 0;
+
   rows.set(row, NAMED.year, year);
   rows.set(row, NAMED.releaseDay, releaseDayIn(year, releaseDatesOf(encodings)));
   rows.set(row, NAMED.addedSeconds, addedSeconds);
@@ -44,6 +47,7 @@ export function describeAlbum(album: Album): void {
   rows.set(row, NAMED.cover, columns.covers.find(cover));
   rows.set(row, NAMED.mainArtist, mainArtist?.row ?? 0);
   rows.set(row, NAMED.genres, songs.every((song) => song.cell(COLUMN.genres) === genres) ? genres + 1 : 0);
+
   rows.describe(row, {
     name: isOthers ? OTHER_SONGS : mostUsed(names),
     sortName: mostUsed(sorts),
@@ -89,17 +93,20 @@ function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {
   const releaseYears = new Map<string, number>();
   const covers = new Map<string, number>();
   let last: LibrarySong | undefined;
+
   for (const song of songs) {
     const [first] = albumArtistsOf(song);
     const namesake = first && artistsByName.get(first.text);
     if (first && namesake !== first.of && (!namesake || first.of.id < namesake.id))
       artistsByName.set(first.text, first.of);
+
     tally(artists, first?.text ?? '');
     // The best encoding is not always the best tagged one.
     const encodings = withVersions(song);
     tally(years, String(encodings.find(({ year }) => year > 0)?.year ?? ''));
     tally(releaseYears, song.albumTags.releaseDate?.slice(0, 4) ?? '');
     tally(covers, encodings.find(({ cover }) => cover !== '')?.cover ?? '');
+
     if (
       last === undefined ||
       song.addedSeconds > last.addedSeconds ||
@@ -107,6 +114,7 @@ function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {
     )
       last = song;
   }
+
   const artist = mostUsed(artists);
   return {
     artist,

@@ -54,11 +54,13 @@ export function corrected(
   others: readonly FileDescription[] = [],
 ): FileDescription & ManualGrouping {
   if (correction === undefined) return file;
+
   const { cover, genre, added, recording, edition, ...fields } = withoutLapsed(correction, [file, ...others]);
   const { tags: before, details } = file;
   const [albumArtist = '', merged, editedBefore] = mergeKeyOf(edition).split('\n');
   // An edit of the album's name overrules a merge, unless it is older.
   const album = merged && (fields.album === editedBefore ? merged : (fields.album ?? merged));
+
   const tags = {
     ...before,
     ...fields,
@@ -68,6 +70,7 @@ export function corrected(
   if (genre !== undefined) tags.genre = [...new Set(genresIn(genre))].slice(0, TAG_VALUES_MAX);
   // The album artist was the same as the song's artist, so it changes too.
   if (!album && fields.artist !== undefined && before.albumArtist === before.artist) tags.albumArtist = fields.artist;
+
   const isMoved =
     tags.album !== before.album || tags.albumArtist !== before.albumArtist || tags.artist !== before.artist;
   return {

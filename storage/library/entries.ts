@@ -58,6 +58,7 @@ export function entriesOf(audio: SongId, encoding: Song | undefined, holdings: r
 
 function unplacedEntriesOf(audio: SongId, encoding: Song | undefined, holdings: readonly Holding[]): UnplacedEntry[] {
   if (encoding && holdings.length === 1) return withIds(audio, [{ state: 'live', shown: encoding.shown, others: [] }]);
+
   const files = new Map(encoding?.files.map((file) => [file.description.file, file]));
   const gone: SongFile[] = [];
   const excerpts: SongFile[] = [];
@@ -66,9 +67,11 @@ function unplacedEntriesOf(audio: SongId, encoding: Song | undefined, holdings: 
     if (description.excerpt) excerpts.push({ owners: [], providers: [], ...file, description });
     else if (!files.has(description.file)) gone.push({ description, owners: [], providers: [] });
   }
+
   const tracks = cueTracks(audio, excerpts, encoding);
   if (encoding && tracks.some(({ state }) => state === 'live'))
     return [...withIds(audio, [{ state: 'image', shown: encoding.shown, others: [] }]), ...tracks];
+
   const live = byAlbum(encoding?.files ?? [], 'live');
   const liveAlbums = new Set(live.map(({ shown }) => albumOf(shown)));
   const deleted = byAlbum(gone, 'gone').filter(
@@ -127,6 +130,7 @@ function byAlbum(files: readonly SongFile[], state: EntryState): Draft[] {
     else if (namesAlbum(file) && drafts.size < ALBUMS_MAX) drafts.set(key, { state, shown: file, others: [] });
     else copies.push(file.description);
   }
+
   const [original, ...later] = [...drafts.values()].sort(originalFirst);
   if (original) return [{ ...original, others: [...original.others, ...copies] }, ...later];
   return sorted.slice(0, 1).map((shown) => ({ state, shown, others: copies.slice(1) }));
@@ -159,6 +163,7 @@ function cueTracks(audio: SongId, excerpts: readonly SongFile[], image: Song | u
   const indexOf = ({ description }: SongFile): number => description.excerpt?.index ?? 0;
   const sheet = sorted.find(exists)?.description.file;
   const live = sorted.filter((file) => exists(file) && file.description.file === sheet);
+
   const tracks = new Map<number, UnplacedEntry>();
   for (const file of [...live, ...sorted.filter((each) => !exists(each))]) {
     const index = indexOf(file);

@@ -98,14 +98,17 @@ export class SongOrders {
     const { songs, names, releases } = this.#parts;
     const { textOf, ...source } = this.#sourceOf(order);
     const all = releases.all(songs.size);
+
     if (order === 'title') {
       const { ids, letters } = await sortTexts(all, source);
       return { songs: ids, letters: startsOf(letters) };
     }
+
     const used = new Uint32Array(new Set(numbersOf(all.length, (i) => textOf(all[i] as number))));
     const sorted = await sortTexts(used, source);
     const places = new Uint32Array(names.end);
     for (const [place, name] of sorted.ids.entries()) places[name] = place;
+
     await setImmediate();
     const placeOf = (song: number): number => places[textOf(song)] ?? 0;
     const ordered = reordered(all, placeOf);
@@ -117,10 +120,12 @@ export class SongOrders {
     const { textOf, ...source } = this.#sourceOf(order);
     const byText = (a: number, b: number): number => compareTexts(textOf(a), textOf(b), source);
     const byCatalog = (a: number, b: number): number => this.index.compare(a, b);
+
     const gaps: number[] = [];
     const kept = without(before, changed, (at) => gaps.push(at - 1, at));
     const added = [...changed].filter((song) => this.numberOf(this.idOf(song)) === song);
     const songs = merged(kept, added, order === 'title' ? (a, b) => byText(a, b) || byCatalog(a, b) : byText);
+
     // Names that sort alike, such as "Doors" and "The Doors", follow their first songs, which may be others now.
     const touched = order === 'title' ? [] : [...added, ...gaps.flatMap((at) => kept[at] ?? [])];
     for (const song of new Map(touched.map((each) => [textOf(each), each])).values()) {
@@ -131,6 +136,7 @@ export class SongOrders {
       alike.sort((a, b) => names.indexOf(textOf(a)) - names.indexOf(textOf(b)));
       songs.set(alike, start);
     }
+
     const startOf = (letter: number): number =>
       partitionPoint(songs, (song) => letterOfText(textOf(song), source) < letter);
     return { songs, letters: Array.from({ length: NAMELESS + 2 }, (_, letter) => startOf(letter)) };

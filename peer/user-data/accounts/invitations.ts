@@ -71,6 +71,7 @@ export class Invitations {
       const replaced = pending.filter((one) => one.profile === profile);
       if (pending.length - replaced.length >= INVITATIONS_MAX)
         throw new PeerError('TOO_LARGE', `at most ${INVITATIONS_MAX} invitations can be pending; revoke one first`);
+
       const id = randomHalfId<InvitationId>();
       const secret = hex(randomBytes(SECRET_BYTES));
       const record: InvitationRecord = {
@@ -84,6 +85,7 @@ export class Invitations {
         by: owner.id,
         expiresAt: Math.floor(writer.wall() + INVITATION_LIFE_MS),
       };
+
       await writer.write([
         // Older releases don't lock accounts, so they would refuse this invitation while those hold the name.
         ...accounts.removalsOfUnusable(profile),
@@ -91,6 +93,7 @@ export class Invitations {
         { key: INVITATION_KEY.of({ id }), value: INVITATION.encode(record) },
       ]);
       await writer.settled();
+
       return { invitation: { ...record, id, owner, madeOn: writer.self }, secret };
     });
   }
@@ -124,6 +127,7 @@ export class Invitations {
     // profile. A name with data must keep its profile, and locked-accounts.ts deals with a second use.
     const mayHaveNamesake = !writer.isOnline(madeOn) && writer.directory.holderOf(profile) === undefined;
     const endsAt = days === 0 ? 0 : Math.floor(writer.wall() + days * DAY_MS);
+
     return accounts.add({ name, rank, password, endsAt, invitation: id, mayHaveNamesake }, async (account) => {
       if ((await writer.takeName(`invitation ${id}`, account, { isStrict: true })) !== account) throw notValid();
       await writer.settled();

@@ -66,12 +66,14 @@ function historiesIn(listed: readonly Listed[]): History[] {
     const { format, times, delays = [] } = entry;
     const history = all.get(from.id + format) ?? { format, importedAt: from.atMs, lengths: new Map(), late: new Map() };
     all.set(from.id + format, history);
+
     for (let i = 0; i < times.length; i += 2) if (times[i]) history.lengths.set(times[i], times[i + 1] ?? 0);
     for (const [i, delayMs] of delays.entries()) {
       const at = times[2 * i];
       if (at && delayMs > 0) history.late.set(at, at + delayMs);
     }
   }
+
   return Array.from(all.values(), (history) => ({ ...history, times: sorted(history.lengths.keys()) })).sort(byContent);
 }
 
@@ -86,9 +88,11 @@ function countsIn(listed: readonly Listed[]): (CountEntry & { readonly importedA
  *  and so have the plays that release 0.3 imported. */
 function withRealStarts(times: readonly WallClock[], late: History['late']): readonly WallClock[] {
   if (late.size === 0) return times;
+
   const result = sorted(times);
   const moved = new Map<number, WallClock>();
   const byLog = [...late].sort((a, b) => a[1] - b[1] || a[0] - b[0]);
+
   // Many plays may have been logged at once. Those with nothing at their start choose first.
   const lacking = new Set(timesNotIn(sorted(late.keys()), result));
   for (const isLacking of [true, false]) {
@@ -99,6 +103,7 @@ function withRealStarts(times: readonly WallClock[], late: History['late']): rea
       if ((result[next] ?? Infinity) <= loggedAt + SAME_LOG_MS) moved.set(next, start);
     }
   }
+
   return sorted(result.map((at, i) => moved.get(i) ?? at));
 }
 
@@ -112,6 +117,7 @@ export function combinePlays(
   const own = withRealStarts(stored, late);
   const added = new Map<WallClock, Millis>();
   const knownUpTo = (end: WallClock): WallClock[] => sorted([...own, ...added.keys()].filter((at) => at <= end));
+
   let streamed: WallClock[] = [];
   for (const history of histories) {
     const { lengths, importedAt } = history;
@@ -119,6 +125,7 @@ export function combinePlays(
     for (const at of timesNotIn(times, knownUpTo(importedAt))) added.set(at, lengths.get(at) ?? 0);
     if (isStreamed(history)) streamed = sorted([...streamed, ...timesNotIn(times, streamed)]);
   }
+
   // Two programs may have counted the same plays, so the counts are not added up. Only a count's last play has a date.
   // The others count towards the song's total, but belong to no week or year.
   for (const { count, lastAt, importedAt } of countsIn(listed)) {
@@ -130,6 +137,7 @@ export function combinePlays(
     let at = known.findLast((time) => time < UNDATED_BEFORE) ?? 0;
     while (added.size < wanted) added.set((at += 1), 0);
   }
+
   return Array.from(added, ([at, listenedMs]) => ({ at, listenedMs }));
 }
 

@@ -160,6 +160,7 @@ function putPart({ imports, changing }: Index, named: PartKey, winners: Winners)
   const { current, rewrites } = versionsIn(winners);
   const [newest] = current;
   setWithin(imports, `${id} ${profile}`, part, newest && { ...newest.header, added: newest.added, profile, id });
+
   const key = PART_KEY.of(named);
   const isWaiting = newest?.isWaiting ?? false;
   const origins = current.map(({ operation }) => operation.origin);
@@ -198,9 +199,11 @@ export const pastImports = defineKind({
     async read(key: string): Promise<{ current?: CurrentPart; overruled?: StoredPart }> {
       const { current, rewrites } = versionsIn(await winnersUnder(writer, key));
       const merged = mergedPart(key, current);
+
       const ownRewrites = rewrites.filter((one) => one !== current[0] && one.operation.origin === writer.self);
       const own = mergedPart(key, ownRewrites);
       const entries = overruledEntries(own?.entries ?? [], merged?.entries ?? []);
+
       return {
         ...(merged && { current: { ...merged, rank: rankOf(current[0] as PartVersion) } }),
         ...(own && (entries.length > 0 || !merged) && { overruled: { ...own, entries } }),

@@ -172,6 +172,7 @@ export class Following {
       const isSame = last?.reader === status.reader && last.problem === status.problem;
       const overrules = status.problem === null && this.problemOf(id) !== undefined;
       if (!this.isOn(id) || this.#computersOf(id).length === 0 || (isSame && !overrules)) return;
+
       // After a move, a new file at the old path has nothing to do with this playlist.
       const hasMoved = last && last.reader !== status.reader && data().sources.get(id)?.has(status.reader);
       await writer.write([...(hasMoved ? [sourceRemoval(id, last.reader)] : []), statusChange(id, peer, status)]);
@@ -207,6 +208,7 @@ export class Following {
   async prepareEdit({ id, shownName }: { readonly id: PlaylistId; readonly shownName: string }): Promise<void> {
     if (!this.isOn(id)) return;
     if (!this.isFollowed(id)) return void (await this.#turnOff(id));
+
     const source = this.isFolder(id) ? 'folder' : 'playlist file';
     const problem = `${shownName} follows a ${source}, so songs cannot be added, moved or removed`;
     const advice = `change that, or detach it in the web app or with: ${command()} playlist detach ${shortId(id)}`;
@@ -219,6 +221,7 @@ export class Following {
     return writer.inTurn(PLAYLIST_KEY.of({ playlist: id }), async () => {
       await writer.settledRecordings();
       await beforeReplacing?.();
+
       const round = this.#roundOf(id) + Number(!this.isOn(id));
       const { ids } = this.#itemIds(id, reading.entries, round);
       // The choice is written last, so that no computer takes the earlier songs for an edit.
@@ -247,13 +250,16 @@ export class Following {
       const profile = data().playlists.get(id)?.profile;
       const isNews = this.isNews(id, reading.source);
       if (profile === undefined || !this.isOn(id)) return;
+
       // A command that follows the file again may have read a newer version in the meantime.
       const ownVersion = (sources: readonly FileSource[]): string | undefined =>
         sources.find(({ reader }) => reader === reading.source.reader)?.content;
       if (isNews && sourcesBefore && ownVersion(sourcesBefore) !== ownVersion(this.sourcesOf(id))) return;
       if (!isNews && this.sourcesOf(id)[0]?.content !== reading.source.content) return;
+
       const { ids, isAnyRemovedByHand } = this.#itemIds(id, reading.entries, this.#roundOf(id));
       if (isAnyRemovedByHand || !items(id).every(hasFileMark)) return void (await this.#turnOff(id));
+
       const owner = { profile, name: writer.nameOf(profile) };
       // The source is written first, so that no computer puts its own version back while the items arrive.
       const changes = [
@@ -316,6 +322,7 @@ export class Following {
     const present = items(playlist);
     const byId = new Map(present.map((item) => [item.id, item]));
     const addedAt = new Map(present.map((item) => [recordings.idOf(item.song), item.addedAt]));
+
     // `arrange` pairs items by their songs, but here their ids must decide.
     const asSong = (id: string): SongId => id as SongId;
     const { moved, added, removed } = arrange(
@@ -324,6 +331,7 @@ export class Following {
     );
     const positions = new Map<string, Item['position']>(moved);
     for (const { song, position } of added) positions.set(song, position);
+
     const written = ids.flatMap((id, i) => {
       const item = byId.get(id);
       const found = songs[i];
@@ -337,6 +345,7 @@ export class Following {
         value: ITEM.encode(withFileMark({ song, position, addedAt: at, rest })),
       };
     });
+
     const removals = removed.flatMap((item) => [
       { key: GONE_ITEM_KEY.of({ playlist, item }), value: UNLISTED },
       { key: ITEM_KEY.of({ playlist, item }), value: null },

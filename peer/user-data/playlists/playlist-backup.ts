@@ -43,9 +43,11 @@ function toItem(record: SavedItem, playlist: PlaylistId, { people, idOf, unknown
 function lacking(items: readonly Item[], present: readonly Item[], contents: PlaylistContents): Item[] {
   const wantedIds = new Set(items.map(({ id }) => id));
   const presentIds = new Set(present.map(({ id }) => id));
+
   const added = new Map<SongId, number>();
   for (const { id, song } of present)
     if (!wantedIds.has(id)) added.set(contents.recordingOf(song), (added.get(contents.recordingOf(song)) ?? 0) + 1);
+
   return items.filter(({ id, song }) => {
     if (presentIds.has(id)) return false;
     const count = added.get(contents.recordingOf(song)) ?? 0;
@@ -88,6 +90,7 @@ export function mergePlaylist(
   const first = firstIdOf(record, context.people);
   const id = playlists.currentId(first);
   const items = record.items.map((item) => toItem(item, id, context));
+
   if (!playlists.find(id)) {
     const earlier = [record.id, first].map((one) => strictestSince(playlists, one));
     const visibility = strictest(record.visibility, ...earlier);
@@ -100,6 +103,7 @@ export function mergePlaylist(
       : playlists.recreation(id, playlist, items);
     return { id, changes, isNew: true, visibility, songs: items.length, overflow: 0 };
   }
+
   const present = playlists.storedItems(id);
   const wanted = playlists.following.isFollowed(id) ? [] : lacking(items, present, contents);
   const added = wanted.slice(0, Math.max(0, PLAYLIST_ITEMS_MAX - present.length));
@@ -122,10 +126,12 @@ function localIdFinder(people: People): (saved: PlaylistLine) => PlaylistLine {
   const known = people.playlists.records();
   const twinOf = twinFinder(known);
   const movedTo = movedFinder(known);
+
   const afterMove = ({ id, profile, formerProfile, createdAtMs }: PlaylistLine): PlaylistId | undefined => {
     const moved = formerProfile && movedTo({ id, profile: formerProfile, createdAt: createdAtMs });
     return moved && known.get(moved)?.profile === profile ? moved : undefined;
   };
+
   return (saved) => {
     const isKnown = known.get(saved.id)?.profile === saved.profile;
     const twin = isKnown ? undefined : (afterMove(saved) ?? twinOf({ ...saved, createdAt: saved.createdAtMs }));
@@ -158,9 +164,11 @@ function playlistMerger(context: MergeContext<People>): (record: PlaylistLine) =
   const { people, count, skip } = context;
   const ofNamesake = visibilityByName(people.playlists);
   const withLocalId = localIdFinder(people);
+
   return async (saved) => {
     const record = context.onlyMissing ? withoutDeleted(withLocalId(saved), people) : withLocalId(saved);
     if (!record) return [];
+
     // A new playlist's register names the logical time at which it is written.
     await context.flush();
     const contents = await contentsFor(record, people);
@@ -170,6 +178,7 @@ function playlistMerger(context: MergeContext<People>): (record: PlaylistLine) =
       contents,
     );
     context.playlistIds.set(saved.id, merged.id);
+
     const visibility = strictest(record.visibility, merged.visibility);
     if (visibility !== merged.visibility) {
       // This is written first, so that no computer shows the returning songs to others.
@@ -177,6 +186,7 @@ function playlistMerger(context: MergeContext<People>): (record: PlaylistLine) =
       count('settings');
     }
     if (visibility !== record.visibility) skip('lessPrivate');
+
     const existing = people.playlists.find(merged.id);
     if (existing && !hasDetailsOf(existing, record)) skip('changedSince');
     skip('playlistFull', merged.overflow);

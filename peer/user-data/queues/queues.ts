@@ -47,12 +47,14 @@ interface KeyParts {
 function parseKey(key: string): KeyParts | undefined {
   const autoplay = AUTOPLAY_KEY.parse(key);
   if (autoplay) return autoplay;
+
   const [register, person, device, ...more] = key.split('/');
   const path = startedPathOf(key);
   if (path) {
     const profile = parseProfilePart(person);
     return profile && { profile, path };
   }
+
   const owner = QUEUE_KEY.parse([register, person, device].join('/'));
   return owner && more.length > 0 ? { ...owner, part: more.join('/') } : owner;
 }
@@ -142,15 +144,18 @@ class QueuesOfPeople {
       const needsWindow = await writer.hasOlderPeers();
       const recordings = await writer.settledRecordings();
       const context = { self: writer.self, stamp: writer.lamport() + 1, at: writer.wall(), recordings };
+
       const changes = decide(writer.lamport()).flatMap((change, i) => {
         const { who, device } = change;
         const stored = this.#data().stored.get(who.profile)?.get(device) ?? new StoredQueue();
+
         // Votes decide the order of a party, so its queue only holds the few songs that have played.
         const sessionSongs = who.profile === PARTY.profile ? 'whole' : needsWindow ? 'window' : 'current';
         const queue = writer.avoidsExplicit(who.profile)
           ? withoutExplicit(change.queue, stored.read(recordings)?.queue, recordings)
           : change.queue;
         const values = [...stored.write({ ...change, queue }, { ...context, sessionSongs })];
+
         const owner = { profile: who.profile, device };
         const started = start && i === 0 ? startChanges(who.profile, start.href, { ...start, atMs: context.at }) : [];
         // During a first sync, a queue can arrive before its owner's profile. Background work then has only the
@@ -162,6 +167,7 @@ class QueuesOfPeople {
           ...values.map(([part, value]) => ({ key: queueKey(owner, part), value })),
         ];
       });
+
       return writer.write(changes);
     });
   }
@@ -184,6 +190,7 @@ export const queues = defineKind({
           const isOn = newest(winners, () => true) !== undefined;
           return setOrDelete(autoplay, profile, winners.length > 0 ? isOn : undefined);
         }
+
         const queue = stored.get(profile)?.get(device) ?? new StoredQueue();
         queue.put(part, winners);
         setWithin(stored, profile, device, queue);

@@ -30,12 +30,14 @@ function inList(list: MergedList, cursor: Cursor, index: number, window: readonl
   const song = window[index];
   const at = entries[cursor.index]?.id === cursor.entry ? cursor.index : indexOfEntry(entries, cursor.entry);
   if (song === undefined) return { entries, index: 0 };
+
   if (index !== cursor.window.index) {
     // An older computer has moved on within the window.
     const guess = (at < 0 ? cursor.index : at) + index - cursor.window.index;
     const found = entries[guess]?.song === song ? guess : songsOf(entries).indexOf(song, Math.max(0, at));
     return { entries, index: found < 0 ? Math.max(0, Math.min(guess, entries.length - 1)) : found };
   }
+
   if (at >= 0) return { entries, index: at };
   // The song keeps playing if it was removed on another computer just as it started, or its page has not arrived yet.
   const place = Math.min(cursor.index, entries.length);
@@ -46,12 +48,14 @@ export function readQueue(record: SessionRecord, list: MergedList, recordings: S
   const { index, positionMs, playing, at, app, sounding, cursor, sleep } = record;
   const state = { positionMs, playing, at, app, sounding };
   const window = toPickedSongs(record.songs, record.hints, recordings);
+
   if (cursor?.window.checksum === checksumOf(record.songs)) {
     const place = inList(list, cursor, index, window);
     const { source, isComplete } = list;
     const queue = { ...state, ...place, songs: songsOf(place.entries), source, sleep, isComplete };
     return { queue, windowStart: Math.max(0, place.index - index), isListed: true };
   }
+
   const inside = entriesOfSongs(window);
   const ids = new Set(inside.map(({ id }) => id));
   const outside = (cursor ? outsideWindow(list.entries, cursor, window) : []).map((some) =>
@@ -59,6 +63,7 @@ export function readQueue(record: SessionRecord, list: MergedList, recordings: S
   );
   const [before = [], after = []] = outside;
   const entries = [...before, ...inside, ...after];
+
   const queue = {
     ...state,
     entries,

@@ -226,10 +226,12 @@ export function mergeSessions(winners: Winners): SessionRecord | undefined {
     const record = readable(value, SESSION.decode);
     if (record) records.push(record);
   }
+
   const lists = records[0]?.cursor ? records.flatMap(({ cursor }) => cursor?.list ?? []) : [];
   const list = lists.sort(compareLists).at(-1);
   const candidates = records.filter(({ cursor }) => list === undefined || cursor?.list.id === list.id);
   if (candidates[0]?.sounding === undefined) return candidates[0];
+
   const pressed = Math.max(...candidates.map(({ sounding }) => sounding?.pressed ?? 0));
   const winner = candidates.find(({ sounding }) => sounding?.pressed === pressed);
   return winner && withLatestSleep(winner, records);

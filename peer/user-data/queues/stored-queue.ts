@@ -65,6 +65,7 @@ export class StoredQueue {
     const before = this.read(context.recordings);
     const unlisted = before && this.#unlistedSessionFor(change.queue, before, context);
     if (unlisted) return new Map([[SESSION_PART, SESSION.encode(unlisted)]]);
+
     const list = context.sessionSongs === 'whole' ? undefined : this.#writeList(change, before, context);
     const values = new Map(list?.values);
     if (list) {
@@ -72,6 +73,7 @@ export class StoredQueue {
       const known = list.ref === this.#merged().ref ? this.#merged().source : NO_SOURCE;
       if (!isSame(source, SOURCE.encode({ list: list.ref.id, source: known }))) values.set(SOURCE_PART, source);
     }
+
     const record = this.#sessionFor(change.queue, { ref: list?.ref, start: before?.windowStart ?? 0 }, context);
     if (!this.#isStored(record)) values.set(SESSION_PART, SESSION.encode(record));
     return values;
@@ -92,6 +94,7 @@ export class StoredQueue {
   ): SessionRecord | undefined {
     const record = this.#record;
     if (record === undefined || before.isListed || sessionSongs !== 'window') return undefined;
+
     const { entries, source, sleep, positionMs, playing, app, sounding } = queue;
     const index = queue.index - before.windowStart;
     const isPlayback = sounding !== undefined && sounding.placeAt !== record.sounding?.placeAt;
@@ -104,9 +107,11 @@ export class StoredQueue {
     const list = this.#merged();
     const context = { list, parts: this.#parts, self, stamp };
     if (!before?.isListed || list.ref === undefined) return writeList(context, queue);
+
     const { entries } = queue;
     const known = before.queue.entries;
     if (hasSameIds(entries, known)) return { ref: list.ref, values: new Map() };
+
     const isReplaced = !entries.some(({ id, isAdded }) => !isAdded && list.positions.has(id));
     const isEdit = !isReplaced || entries.some(({ id }) => id === known[before.queue.index]?.id);
     return (isEdit ? writeEdits(context, entries, moved) : undefined) ?? writeList(context, queue);
@@ -124,11 +129,14 @@ export class StoredQueue {
       shown.map(({ song }) => song),
       recordings,
     );
+
     const window = { index: index - start, length: songs.length, checksum: checksumOf(songs) };
     const cursor = ref && { list: ref, entry: entries[index]?.id ?? 0, index, window };
+
     const rest = this.#record?.rest ?? [];
     const sleepChanged = isDeepStrictEqual(sleep, this.#record?.sleep) ? this.#record?.sleepChanged : stamp;
     const timer = { sleep, sleepChanged };
+
     const record = { songs, index: window.index, positionMs, playing, at, app, sounding, cursor, ...timer, rest };
     const hinted = { ...record, hints: hints ?? undefined };
     // A full window with a very long app name has no room for hints.

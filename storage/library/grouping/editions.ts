@@ -26,8 +26,10 @@ class Edition<T extends Row> {
     for (const song of songs) {
       const { place, year, albumTags } = song;
       this.songs.push(song);
+
       const there = this.positions.get(place) ?? [];
       if (place > 0 && there.length < COMPARED_PER_POSITION) this.positions.set(place, [...there, song]);
+
       if (albumTags.release) this.releases.add(albumTags.release);
       if (albumTags.releaseGroup) this.releaseGroups.add(albumTags.releaseGroup);
       if (year > 0) this.years.add(year);
@@ -80,12 +82,14 @@ function fitOf<T extends Row>(part: Edition<T>, edition: Edition<T>): number | u
     if (there?.some((one) => songs.some((song) => fitSamePosition(one, song)))) agreeing += 1;
     else if (there) contradicting += 1;
   }
+
   if (differ(part.releaseGroups, edition.releaseGroups) || part.isOtherPerformanceThan(edition)) return undefined;
   const areOtherReleases =
     differ(part.releases, edition.releases) && !overlap(part.releaseGroups, edition.releaseGroups);
   if (areOtherReleases && agreeing === 0 && (contradicting > 0 || differ(part.years, edition.years))) return undefined;
   const shorter = Math.min(part.positions.size, edition.positions.size);
   if (contradicting >= CONTRADICTIONS_MIN && contradicting > agreeing && 2 * contradicting >= shorter) return undefined;
+
   const clues = [
     overlap(part.releases, edition.releases),
     overlap(part.years, edition.years),
@@ -120,6 +124,7 @@ function byPerformance<T extends Row>(folder: Edition<T>): Edition<T>[] {
 export function editionsOf<T extends Row>(entries: readonly T[]): (readonly T[])[] {
   const sorted = entries.toSorted((a, b) => a.place - b.place || (a.id < b.id ? -1 : 1));
   if (sorted.length > 0 && sorted.every((song) => areOnePart(song, sorted[0] as T))) return [sorted];
+
   const exists = ({ songs }: Edition<T>): number => Number(songs[0]?.exists);
   const parts = partsBy(sorted, (song) => `${song.exists} ${isInMergedAlbum(song) || editionMarkOf(song)}`)
     .flatMap((part) =>
@@ -129,6 +134,7 @@ export function editionsOf<T extends Row>(entries: readonly T[]): (readonly T[])
     )
     // Deleted files come last, so that they never change how the existing ones are grouped.
     .sort((a, b) => exists(b) - exists(a) || b.positions.size - a.positions.size);
+
   const editions: Edition<T>[] = [];
   for (const part of parts) {
     let best: { readonly edition: Edition<T>; readonly fit: number } | undefined;

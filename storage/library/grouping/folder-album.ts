@@ -54,12 +54,14 @@ function inferCredits<T extends Row>(rows: readonly T[]): (readonly [T, Credit])
   const isSettled = rows.every((row) => row.namesAlbumArtist) || new Set(own.map(([, { text }]) => text)).size === 1;
   if (isSettled && rows.every((row) => row.namesAlbumArtist === rows[0]?.namesAlbumArtist)) return own;
   if (rows.length > SONGS_MAX) return own;
+
   const songs = own.map(([{ credit: artists, namesAlbumArtist, place, titleHash }, credit]): FolderSong => {
     const [singer = ''] = artists.names.slice(0, 1).map(artistIdOf);
     const ids = namesAlbumArtist ? credit.names.map(artistIdOf).join(' ') : singer;
     return { singer, artists: ids, credit, namesAlbumArtist, place, titleHash };
   });
   const owners = ownersOf(new Set(songs));
+
   return own.map(([row, credit], i) => {
     // Without an owner the songs only happen to lie together, and each is on an album of its own artist.
     const owner = row.namesAlbumArtist ? undefined : owners.get(artistsOf(songs[i] as FolderSong));
@@ -79,17 +81,20 @@ function ownersOf<T extends FolderSong>(songs: ReadonlySet<T>): ReadonlyMap<stri
   let groups: Group<T>[] = [...byArtists].sort(
     ([a, { length: songsOfA }], [b, { length: songsOfB }]) => songsOfB - songsOfA || (a < b ? -1 : 1),
   );
+
   const owners = new Map<string, Credit>();
   while (groups.length > 1 && owners.size < EQUAL_NAMES_MAX && isAnotherAlbum(groups)) {
     const [[artists, own], ...others] = groups as [Group<T>, ...Group<T>[]];
     owners.set(artists, nameOf(own));
     groups = others;
   }
+
   const owner = ownerOf(groups);
   for (const [artists, own] of groups) {
     if (own.some(isNamed)) owners.set(artists, nameOf(own));
     else if (owner !== undefined) owners.set(artists, owner);
   }
+
   return new Map([
     ...owners,
     ...[...named].map(([artist, artists]) => [artist, owners.get(artists) as Credit] as const),
@@ -105,6 +110,7 @@ function namedAlbumsByArtist(songs: ReadonlySet<FolderSong>): ReadonlyMap<string
     const singers = singersOf.get(artistsOf(song)) ?? new Map<string, number>();
     singersOf.set(artistsOf(song), singers.set(singerOf(song), (singers.get(singerOf(song)) ?? 0) + 1));
   }
+
   const found = new Map<string, string>();
   const unclear = new Set<string>();
   for (const [artists, singers] of singersOf) {
@@ -114,6 +120,7 @@ function namedAlbumsByArtist(songs: ReadonlySet<FolderSong>): ReadonlyMap<string
     if (found.has(singer)) unclear.add(singer);
     found.set(singer, artists);
   }
+
   for (const [singer, artists] of found) {
     const named = [...songs].filter((song) => isNamed(song) && artistsOf(song) === artists);
     const others = [...songs].filter((song) => !isNamed(song) && singerOf(song) === singer);
@@ -151,6 +158,7 @@ function ownerOf<T extends FolderSong>(groups: readonly Group<T>[]): Credit | un
   if (hasMost && most.some(isNamed)) return nameOf(most);
   if (groups.some(([artists]) => artists === VARIOUS_ID)) return VARIOUS_CREDIT;
   if (hasMost) return nameOf(most);
+
   const numbered = songs.filter(({ place }) => place > 0);
   const places = placesOf(numbered);
   // One song in two encodings has its place twice.

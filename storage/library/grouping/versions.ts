@@ -61,6 +61,7 @@ function splitBy<T extends Row>(songs: readonly T[], trait: Trait): ReadonlyMap<
   const whole = new Map([['', songs]]);
   if (valuesOf(songs, trait).length < 2) return whole;
   if (trait === albumSplit) return groupBy(songs, (song) => trait(song) ?? '');
+
   const counting = songs.filter(
     (song) => song.exists && !isInMergedAlbum(song) && !mergeKeyOf(song.albumTags.recording),
   );
@@ -71,6 +72,7 @@ function splitBy<T extends Row>(songs: readonly T[], trait: Trait): ReadonlyMap<
   const clashing = new Set([...positions.values()].filter((there) => valuesOf(there, trait).length > 1).flat());
   const values = valuesOf([...clashing], trait).sort();
   if (values.length === 0) return whole;
+
   const byFolder = new Map(
     [...groupBy([...clashing], folderOf)].map(([folder, there]) => [folder, valuesOf(there, trait)]),
   );
@@ -90,6 +92,7 @@ export function versionsOf<T extends Row>(songs: readonly T[]): (readonly [mark:
   const isAlike = (song: T): boolean =>
     [COLUMN.albumTags, COLUMN.format].every((column) => song.cell(column) === songs[0]?.cell(column));
   if (songs.every(isAlike)) return versions;
+
   for (const trait of ALBUM_TRAITS)
     versions = versions.flatMap(([mark, some]) =>
       [...splitBy(some, trait)].map(([value, part]) => [mark + (value && ` ${value}`), part] as const),

@@ -94,6 +94,7 @@ export async function sortTexts(ids: Uint32Array, { texts, vocabulary }: TextSou
     words.set(some, start);
     starts[i + 1] = start + some.length;
   }
+
   await setImmediate();
   const { places, letters: letterOfWord } = vocabulary.places();
   const lengthOf = (i: number): number => (starts[i + 1] as number) - (starts[i] as number);
@@ -107,6 +108,7 @@ export async function sortTexts(ids: Uint32Array, { texts, vocabulary }: TextSou
   /** The rank of a text's word in the vocabulary, or 0 past the end of the text. */
   const wordAt = (i: number, word: number): number =>
     word < lengthOf(i) ? (words[(starts[i] as number) + word] as number) : 0;
+
   const compare = (a: number, b: number): number => {
     const startA = starts[a] as number;
     const startB = starts[b] as number;
@@ -118,7 +120,9 @@ export async function sortTexts(ids: Uint32Array, { texts, vocabulary }: TextSou
     }
     return lengthA - lengthB || a - b;
   };
+
   const order = indexesBy(length, (i) => wordAt(i, 0) || 2 ** 32 - 1);
+
   let compared = 0;
   /** Sorts each run of texts whose words before `word` are equal. */
   const refine = async (from: number, until: number, word: number): Promise<void> => {
@@ -126,6 +130,7 @@ export async function sortTexts(ids: Uint32Array, { texts, vocabulary }: TextSou
       const first = wordAt(order[start] as number, word - 1);
       for (next = start + 1; next < until && wordAt(order[next] as number, word - 1) === first;) next++;
       if (next - start === 1 || first === 0) continue;
+
       const same = order.subarray(start, next);
       if (same.length <= TEXTS_PER_TURN) same.sort(compare);
       else {
@@ -135,12 +140,14 @@ export async function sortTexts(ids: Uint32Array, { texts, vocabulary }: TextSou
         await setImmediate();
         await refine(start, next, word + 1);
       }
+
       compared += same.length;
       if (compared < TEXTS_PER_TURN) continue;
       compared = 0;
       await setImmediate();
     }
   };
+
   await refine(0, length, 1);
   return {
     ids: numbersOf(length, (i) => ids[order[i] as number] as number),

@@ -37,8 +37,10 @@ async function transfer(
     const batch: Uint8Array[] = [];
     for (let i = 0, room = BATCH_BYTES; i < left.length && room > 0; room -= (left[i++] as Uint8Array).length)
       batch.push((left[i] as Uint8Array).subarray(0, room));
+
     let moved = await move(batch);
     if (moved === 0) throw new Error('the snapshot is truncated');
+
     while (moved > 0) {
       const buffer = left.shift() as Uint8Array;
       checksum = crc32(buffer.subarray(0, moved), checksum);
@@ -69,6 +71,7 @@ export async function writeSnapshot(path: string, sections: readonly Section[]):
 
 async function writeSections(file: FileHandle, sections: readonly Section[]): Promise<void> {
   const write = async (batch: Uint8Array[]): Promise<number> => (await file.writev(batch)).bytesWritten;
+
   const arrays: Uint8Array[] = [];
   const entries = sections.map((section): Entry => {
     if (!('array' in section)) return section;
@@ -76,6 +79,7 @@ async function writeSections(file: FileHandle, sections: readonly Section[]): Pr
     arrays.push(bytesOf(section.array, stored));
     return [section.array.length, stored];
   });
+
   const contents = Buffer.from(JSON.stringify(entries));
   const head = Uint32Array.of(contents.length, crc32(contents));
   await transfer([bytesOf(head)], 0, write);
@@ -93,14 +97,17 @@ export async function readSnapshot(
   const file = await open(path, 'r');
   try {
     const read = async (batch: Uint8Array[]): Promise<number> => (await file.readv(batch)).bytesRead;
+
     const head = new Uint32Array(2);
     const tail = new Uint32Array(1);
     await transfer([bytesOf(head)], 0, read);
+
     const [length = 0, expected = 0] = head;
     const contents = Buffer.allocUnsafe(Math.min(length, (await file.stat()).size));
     if ((await transfer([contents], 0, read)) !== expected) throw new Error('the snapshot is damaged');
     const entries = JSON.parse(contents.toString()) as Entry[];
     if (!isWanted(entries[0] as Section)) return undefined;
+
     const arrays: Uint8Array[] = [];
     const sections = entries.map((entry): Section => {
       if ('value' in entry) return entry;
@@ -108,6 +115,7 @@ export async function readSnapshot(
       arrays.push(bytesOf(array, entry[1]));
       return { array };
     });
+
     const checksum = await transfer(arrays, expected, read);
     await transfer([bytesOf(tail)], 0, read);
     if (checksum !== tail[0]) throw new Error('the snapshot is damaged');

@@ -44,6 +44,7 @@ export class Entries {
   add({ locations, title = '', artist = '', album = '', track = 0, durationMs = 0 }: RawEntry): void {
     this.#read += 1;
     if (this.#read > PLAYLIST_FILE_ENTRIES_MAX) refuseMoreThan(PLAYLIST_FILE_ENTRIES_MAX, 'entries');
+
     const path = [...locations.map(pathIn), ...locations.map(songPathInUrl)].find((found) => found !== undefined);
     const [tidyTitle, tidyArtist, tidyAlbum] = [title, artist, album].map(tidy);
     // A song on a music server has a length or an album, which a radio station doesn't.
@@ -53,6 +54,7 @@ export class Entries {
       return;
     }
     if (!path && !tidyTitle && !tidyArtist) return;
+
     if (this.all.length === PLAYLIST_ITEMS_MAX) refuseMoreThan(PLAYLIST_ITEMS_MAX, 'songs');
     this.all.push({
       ...(path && { path }),
@@ -74,12 +76,14 @@ export function calledBy(listed: PlaylistEntry): CalledSong {
   const real = withoutPlaceholders(listed);
   // A nameless song keeps its placeholders, or it would later match any "Track 01" of its length.
   const entry = real && !isNameless(meaningOf(real, new PathGuesses())) ? real : listed;
+
   const { path = '', durationMs = 0 } = entry;
   const guesses = new PathGuesses();
   guesses.add(path);
   const { artist, title, guess } = meaningOf(entry, guesses);
   // A single folder may be named after anything, but two folders are an artist and an album.
   const isFolderName = guess?.album === '' && !nameOf(path).includes(artist);
+
   return {
     artist: entry.artist ?? (isFolderName ? '' : tidy(artist)),
     title: tidy(title || nameOf(path) || path),

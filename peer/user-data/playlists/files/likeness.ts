@@ -60,11 +60,14 @@ function isSameCredit(wanted: string, known: string): boolean {
 /** Whether a song with the wanted name is also the wanted recording. */
 function isRecording(entry: PlaylistEntry, wanted: Credit, song: KnownSong): boolean {
   if (isGenericNamesake(entry, song)) return false;
+
   const ours = readTitle(wanted.title);
   const theirs = readTitle(song.title);
   if (!hasLengthOf(entry, song) && !(isOnAlbum(entry, song) && ours.edit === theirs.edit)) return false;
+
   const isSure = isConfirmed(entry, song);
   if (!isSure && !isSameCredit(wanted.artist, song.artist)) return false;
+
   const weAreLive = ours.live !== '' || isLiveAlbum(entry.album ?? '');
   const theyAreLive = theirs.live !== '' || isLiveAlbum(song.album);
   // An album's name is only a hint, which the same length overrules.
@@ -81,6 +84,7 @@ export function recordingAmong(
 ): KnownSong | undefined {
   const fitting = songs.filter((song) => isRecording(entry, wanted, song));
   if (fitting.length < 2) return fitting[0];
+
   const { edit, live } = readTitle(wanted.title);
   const sameVersion = fitting.filter(({ title }) => readTitle(title).edit === edit && readTitle(title).live === live);
   const isExact = (song: KnownSong): number => Number(plainName(song.title) === plainName(wanted.title));
@@ -96,13 +100,16 @@ const plainKey = (title: string): string => readTitle(plainTitle(title)).name;
  *  differ more, and one side may lack the subtitle if no other song there has that main title. */
 export function similarAmong(entry: PlaylistEntry, wanted: Credit, songs: readonly KnownSong[]): KnownSong | undefined {
   if (songs.length === 0) return undefined;
+
   const name = plainKey(wanted.title);
   const album = matchName(plainAlbum(entry.album ?? ''));
   const hasName = (song: KnownSong): boolean => plainKey(song.title) === name;
   const onAlbum = songs.filter((song) => album !== '' && matchName(plainAlbum(song.album)) === album);
+
   const names = new Set(onAlbum.map((song) => plainKey(song.title)));
   const main = mainTitle(wanted.title);
   const lacksSubtitle = names.size === 1 && (name === main || names.has(main)) && !isGenericTitle(main);
+
   const fitting = onAlbum.filter(
     (song) =>
       (hasName(song) || lacksSubtitle) &&

@@ -33,8 +33,10 @@ const isText = (text: string): boolean =>
 function listingIn(text: string, ending: string, neighbours?: readonly string[]): Listing | undefined {
   if (/^\s*</.test(text) && /<smil[\s>]/i.test(text)) return readWpl(text);
   if (/^\s*</.test(text)) return /<(?:[\w.-]+:)?playlist[\s>]/i.test(text) ? readXspf(text) : undefined;
+
   const isPls = /^[ \t]*\[playlist\][ \t]*$/im.test(text) || (ending === 'pls' && /^[ \t]*File\d+[ \t]*=/im.test(text));
   if (isPls) return readPls(text);
+
   // The plainest M3U is a mere list of file names, so any text with a file name in it counts.
   const isM3u = ending.startsWith('m3u') || /^#EXT/im.test(text) || FILE_NAME.test(text);
   return isM3u ? readM3u(text, new Entries(), neighbours) : undefined;
@@ -46,8 +48,10 @@ export function readPlaylistFile(bytes: Uint8Array, fileName: string, neighbours
   const file = tidy(fileName.split(/[\\/]/).at(-1) as string);
   if (bytes.byteLength > PLAYLIST_FILE_BYTES_MAX)
     throw new PeerError('TOO_LARGE', `${file} is too large for a playlist`);
+
   const text = textOf(bytes);
   if (text.trim() === '') throw new PeerError('BAD_USAGE', `${file} is empty`);
+
   const [, ownName = file, ending = ''] = /^(.+)\.([^.]*)$/.exec(file) ?? [];
   const listing = isText(text) ? listingIn(text, ending.toLowerCase(), neighbours) : undefined;
   if (listing === undefined)
@@ -56,6 +60,7 @@ export function readPlaylistFile(bytes: Uint8Array, fileName: string, neighbours
       `${file} is not a playlist; supported formats are m3u, m3u8, pls, xspf, wpl and zpl`,
       { reason: 'notPlaylist' },
     );
+
   const name = tidy(listing.name) || ownName;
   return {
     name: tidy(name.slice(0, PLAYLIST_NAME_CHARACTERS_MAX)),

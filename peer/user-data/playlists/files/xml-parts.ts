@@ -52,11 +52,13 @@ export function* xmlParts(xml: string): Generator<XmlPart> {
     const start = tag.exec(xml)?.index ?? xml.length;
     if (start > at) yield { kind: 'text', text: decoded(xml.slice(at, start)) };
     if (start === xml.length) return;
+
     const [begin, end] = SPANS.find(([begin]) => xml.startsWith(begin, start)) ?? ['', '>'];
     const found = xml.indexOf(end, start);
     at = found < 0 ? xml.length : found + end.length;
     if (begin === CDATA) yield { kind: 'text', text: xml.slice(start + begin.length, found < 0 ? at : found) };
     if (begin !== '') continue;
+
     const [, slash, name = ''] = NAME.exec(xml.slice(start, start + NAME_CHARACTERS_MAX)) ?? [];
     const element = { name: name.toLowerCase(), tag: xml.slice(start, at) };
     yield { kind: slash === '/' ? 'close' : 'open', ...element };

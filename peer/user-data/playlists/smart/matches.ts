@@ -53,8 +53,10 @@ export function* findMatches(
 function changedRows({ library, listening, rules }: Search, before: Matches): ReadonlySet<number> | undefined {
   const changes = library.changesSince(before.version);
   if (changes === undefined || library.recordings.linksVersion !== before.linksVersion) return undefined;
+
   const recordings = differences(before.listening, listening);
   if (changes.songs.size + recordings.length > UPDATED_MAX) return undefined;
+
   const tracks = recordings.flatMap((id) => library.recordings.tracksOf(id)).flatMap((id) => library.song(id) ?? []);
   const rows = new Set([...changes.songs, ...tracks.map(({ row }) => row)]);
   if (usesTotals(rules)) {
@@ -71,10 +73,12 @@ function updated(search: Search, before: Tracks, changed: ReadonlySet<number>): 
   const factsOf = factsFor(library, listening, rules);
   const factsAt = remembering((row: number) => factsOf(library.trackAt(row) as LibrarySong));
   const numberAt = remembering((row: number) => selection.add(factsAt(row)));
+
   const includes = (row: number): boolean => library.trackAt(row) !== undefined && selection.fits(factsAt(row));
   const compare = (a: number, b: number): number => selection.compare(numberAt(a), numberAt(b));
   const rows = updateSorted(before.rows, changed, { includes, compare });
   if (rows === before.rows) return { rows, shared: before.shared };
+
   const shared = new Map(before.shared);
   for (const row of changed) {
     const recording = includes(row) && factsAt(row).sharedRecording;
@@ -89,6 +93,7 @@ function* testAll(search: Search, onSong?: (facts: Facts) => void): Steps<Tracks
   const { library, listening, rules } = search;
   const selection = new Selection(rules, search);
   const factsOf = factsFor(library, listening, rules);
+
   const found: number[] = [];
   const shared = new Map<number, SongId>();
   let tested = 0;
@@ -101,6 +106,7 @@ function* testAll(search: Search, onSong?: (facts: Facts) => void): Steps<Tracks
     }
     if (++tested % SONGS_PER_STEP === 0) yield;
   }
+
   const order = yield* selection.sorted();
   return { rows: found.map((_, i) => found[order[i] as number] as number), shared };
 }
@@ -109,6 +115,7 @@ function* testAll(search: Search, onSong?: (facts: Facts) => void): Steps<Tracks
 function* songsOf({ library, rules }: Search, { rows, shared }: Tracks): Steps<SongId[]> {
   const unseen = new Set(shared.values());
   const limit = limitOf(rules, rows.length - shared.size + unseen.size);
+
   const songs: SongId[] = [];
   for (const row of rows) {
     if (songs.length >= limit) break;

@@ -36,15 +36,18 @@ type Fields = Readonly<Record<string, unknown>>;
  *  @throws PeerError BAD_USAGE that lists all unknown fields, or says what else is wrong */
 export function readNsp(bytes: Uint8Array): SmartFile {
   if (bytes.byteLength > NSP_BYTES_MAX) refuse(`a smart playlist file can be at most ${NSP_BYTES_MAX / 1024} KiB`);
+
   const file = fieldsOf(parseJson(readPlainText(bytes)), 'a smart playlist');
   const { all, any, name, comment, offset } = file;
   if (all !== undefined && any !== undefined)
     refuse('all and any cannot both be at the top level; nest one inside the other');
+
   const unknown = new Set<string>();
   if (Number(plain(offset, 'offset') ?? 0) !== 0) unknown.add('offset');
   const group = all === undefined ? { any: readList(any, unknown) } : { all: readList(all, unknown) };
   const order = readOrder(file, unknown);
   if (unknown.size > 0) refuse(`this playlist uses unsupported fields: ${[...unknown].join(', ')}`);
+
   const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
   return {
     name: textOf(name),
@@ -79,6 +82,7 @@ function parseJson(text: string): unknown {
   const blank = (found: string): string => (found.startsWith('"') ? found : found.replace(/[^\n\r]/g, ' '));
   const json = text.replace(TEXT_OR_COMMENT, blank).replace(TEXT_OR_LAST_COMMA, blank);
   checkDepth(json);
+
   try {
     return JSON.parse(json);
   } catch (cause) {
@@ -106,19 +110,23 @@ function readList(value: unknown, unknown: Set<string>): unknown[] {
 
 function readRule(operator: string, operand: unknown, unknown: Set<string>): unknown {
   if (operator === 'all' || operator === 'any') return { [operator]: readList(operand, unknown) };
+
   const [[name, value] = ['', undefined], another] = Object.entries(fieldsOf(operand, operator));
   if (name === '' || another !== undefined) return refuse(`${operator} takes one field, not ${quoted(operand)}`);
+
   if (operator.endsWith('inplaylist'))
     return { field: 'playlist', op: operator === 'inplaylist' ? 'is' : 'isNot', value: playlistNamed(value) };
   // songs without files are never shown here: 'missing' fits none of them, and 'not missing' fits all
   if (name === 'missing')
     return { field: 'plays', op: readTruth(name, operator, value) ? 'lessThan' : 'atLeast', value: 0 };
   if (name === 'explicitstatus') return readAdvisory(operator, value);
+
   const field = OURS.get(name);
   if (field === undefined) {
     unknown.add(name);
     return undefined;
   }
+
   const condition = readCondition(field, { name, operator, value });
   try {
     return decodeCondition(condition);
@@ -134,6 +142,7 @@ function readAdvisory(operator: string, value: unknown): unknown {
     [isMarked ? 'any' : 'all']: flags.map((field) => ({ field, op: 'is', value: isMarked })),
   });
   if (operator !== 'is' && operator !== 'isnot') return marked(readTruth('explicitstatus', operator, value));
+
   const text = String(plain(value, 'explicitstatus')).toLowerCase();
   if (text === '') return marked(operator === 'isnot');
   const field = flags.find((flag) => text === flag || text === flag[0]);
@@ -152,10 +161,12 @@ function readCondition(
   if (optional && value === '' && (operator === 'is' || operator === 'isnot'))
     return { field, op: 'exists', value: operator === 'isnot' };
   if (kind === 'date' && operator === 'is') return { field, op: 'between', value: [value, value] };
+
   const op = Object.entries(OPERATORS[kind]).find(([theirs]) => theirs.toLowerCase() === operator)?.[1];
   if (op === undefined)
     return refuse(`${operator} cannot be used with ${name}; use one of ${Object.keys(OPERATORS[kind]).join(', ')}`);
   if (kind === 'text') return { field, op, value: typeof value === 'number' ? String(value) : value };
+
   const wanted = Array.isArray(value) ? value.map(readNumber) : readNumber(value);
   if (op === 'between' && Array.isArray(wanted)) {
     if (wanted[1] === OPEN_END) return { field, op: 'atLeast', value: wanted[0] };
@@ -192,6 +203,7 @@ function readOrder({ sort, order }: Fields, unknown: Set<string>): unknown {
     .trim()
     .toLowerCase();
   if (direction !== 'asc' && direction !== 'desc') refuse(`order must be asc or desc, not ${quoted(order)}`);
+
   const names = String(plain(sort, 'sort') || 'title')
     .toLowerCase()
     .split(',')
@@ -233,12 +245,14 @@ const writeGroup = (group: Group): Fields =>
 
 function writeRule(rule: Rule): Fields {
   if (!('field' in rule)) return writeGroup(rule);
+
   const { field, op, value } = rule;
   const { kind } = fieldOf(field);
   const operator = Object.entries(OPERATORS[kind]).find(([, ours]) => ours === op)?.[0] ?? 'inTheRange';
   if (kind === 'playlist')
     return { [operator]: { path: `${String(value).replace(/[/\\%]/g, encodeURIComponent)}.m3u` } };
   if (field === 'explicit' || field === 'clean') return { [value ? 'is' : 'isNot']: { explicitstatus: field[0] } };
+
   const name = navidromeNameOf(field);
   if (op === 'exists' || field === 'lyrics') return { isPresent: { [name]: value } };
   if (op === 'atLeast') return { inTheRange: { [name]: [value, OPEN_END] } };

@@ -37,6 +37,7 @@ function sentencesOf(name: FieldName, words: string): Sentence[] {
     ...(value !== undefined && { value }),
   });
   const there = field.optional ? [say(`with ${words}`, 'exists', true), say(`without ${words}`, 'exists', false)] : [];
+
   switch (field.kind) {
     case 'flag':
       return [say(words, 'is', true), say(field.not, 'is', false)];
@@ -92,6 +93,7 @@ export function parseCondition(typed: string): Condition {
     const read = values.map((each) => parseValue(each, field, op));
     return decodeCondition({ field, op, value: value ?? (op === 'between' ? read : read[0]) });
   }
+
   const begun = FIELD_NAMES.filter((name) => text.toLowerCase().startsWith(fieldOf(name).words));
   const possible = begun.flatMap((name) => sentencesOf(name, fieldOf(name).words)).map(({ words }) => words);
   if (possible.length > 0) refuse(`${quoted(text)} is not a valid rule; try one of: ${possible.join(', ')}`);
@@ -122,11 +124,13 @@ function parseValue(text: string, field: FieldName, op: string): string | number
   if (isAge(op)) return amountOf(text, DAYS);
   if (kind === 'date') return text;
   if (kind !== 'number') return text.replace(/^"(.+)"$/su, '$1');
+
   const clock = /^(?:(\d+):)?(\d+):(\d\d)$/.exec(text);
   if (field === 'length' && clock !== null)
     return Number(clock[1] ?? 0) * 3_600 + Number(clock[2]) * 60 + Number(clock[3]);
   if (field === 'length') return amountOf(text, SECONDS);
   if (field === 'size') return amountOf(text, BYTES);
+
   const number = Number(text);
   return Number.isNaN(number) ? refuse(`${quoted(text)} is not a number`) : number;
 }

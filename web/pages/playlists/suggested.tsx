@@ -23,6 +23,7 @@ async function suggestionsFor(id: string, heard: readonly string[]): Promise<rea
   });
   const songs = new Map(found.flatMap(({ song, reason }) => (reason.kind === 'rest' ? [] : [[song.id, song]])));
   if (songs.size === 0) return [];
+
   const present = await api('POST /api/playlists/:id/duplicates', {
     params: { id },
     body: { songs: [...songs.keys()] },
@@ -34,18 +35,22 @@ export function Suggested({ playlist }: { readonly playlist: PlaylistJson }): VN
   const [songs, setSongs] = useState<readonly SongJson[]>([]);
   const dismissed = useRef<string[]>([]);
   const shown = songs.slice(0, SHOWN);
+
   const load = async (): Promise<void> =>
     setSongs(await suggestionsFor(playlist.id, dismissed.current.slice(-SONGS_MAX)));
   useEffect(() => void load().catch(console.warn), [playlist.id]);
+
   const refresh = (): void => {
     dismissed.current.push(...shown.map(({ id }) => id));
     if (songs.length >= 2 * SHOWN) setSongs(songs.slice(SHOWN));
     else load().catch(showError);
   };
+
   const add = async (song: SongJson): Promise<void> => {
     setSongs(songs.filter((other) => other !== song));
     await addChosen(playlist, [song]);
   };
+
   if (shown.length === 0 || lacksComputer()) return null;
   return (
     <section class="suggested">

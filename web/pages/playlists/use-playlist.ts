@@ -89,25 +89,31 @@ export class OpenPlaylist {
    *  @returns how many rows further down its item stands now */
   async refresh(top: number): Promise<number> {
     if (this.#saving > 0) return 0;
+
     const turn = ++this.#turn;
     const offset = Math.max(0, this.seen.peek().first - BLOCK);
     const view = this.view.peek();
+
     try {
       const page = await this.#read(view, offset, this.seen.peek().last + BLOCK - offset);
       if (turn !== this.#turn) return 0;
+
       const isSameView = view === this.about.peek()?.view;
       const isSame =
         isSameView &&
         (page.matching ?? page.songs) === this.total.peek() &&
         page.items.every(({ id }, i) => this.#items[offset + i]?.id === id);
       const before = isSameView ? this.#items : [];
+
       if (!isSame) this.#items = [];
       this.#asked = new Map();
       this.#put(page, offset, view);
       if (!isSame) this.#welcome(before);
+
       return isSame || top === 0 ? 0 : this.#shiftOf(before.slice(top, this.seen.peek().last), top);
     } catch (error) {
       if (turn !== this.#turn) return 0;
+
       const isUnsupported = !isDefault(view) && error instanceof ApiError && error.code === 'BAD_USAGE';
       if (isUnsupported) {
         this.view.value = {};
@@ -132,6 +138,7 @@ export class OpenPlaylist {
     readonly undo: (() => Promise<void>) | undefined;
   } {
     const removed = items.map((item) => ({ item, place: this.#placeOf(item) })).sort((a, b) => a.place - b.place);
+
     let cancel: () => boolean;
     const saved = this.#change(
       () => {
@@ -143,9 +150,11 @@ export class OpenPlaylist {
         cancel = await removeItems({ id: this.id, name: this.about.peek()?.name ?? '' }, ids);
       },
     );
+
     const putBack = async (): Promise<void> => {
       await saved;
       if (cancel()) return;
+
       // Neighbours go back together, if one person added them.
       for (let i = 0, end = 0; i < removed.length; i = end) {
         const { item: first, place: at } = removed[i] as (typeof removed)[number];
@@ -157,6 +166,7 @@ export class OpenPlaylist {
         await addSongs(this.id, addable(some), { at, by: first.addedBy, times });
       }
     };
+
     return { saved, undo: addable(items).length === 0 ? undefined : () => this.#change(() => undefined, putBack) };
   }
 
@@ -185,9 +195,11 @@ export class OpenPlaylist {
   async #change(show: (items: (ItemJson | undefined)[]) => unknown, save: () => Promise<unknown>): Promise<void> {
     this.#turn += 1;
     this.#saving += 1;
+
     show(this.#items);
     this.total.value = this.#items.length;
     this.version.value += 1;
+
     try {
       await this.#saves.run(save);
     } finally {
@@ -222,10 +234,12 @@ export class OpenPlaylist {
     const total = about.matching ?? about.songs;
     for (const [i, item] of items.entries()) this.#items[offset + i] = item;
     this.#items.length = total;
+
     const end = offset + items.length;
     // A block that came in part is asked for again.
     const whole = end === total ? Math.ceil(end / BLOCK) : Math.floor(end / BLOCK);
     for (let block = Math.ceil(offset / BLOCK); block < whole; block += 1) this.#asked.set(block, Promise.resolve());
+
     this.about.value = { ...about, view };
     this.error.value = undefined;
     this.total.value = total;

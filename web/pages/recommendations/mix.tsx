@@ -58,14 +58,17 @@ export function Mix() {
   // A download outlasts the day of its mix.
   const page = isNotFound(error) ? storedMix(downloader.value?.lists.value ?? [], id) : value;
   usePageTint(page?.mix.covers[0]);
+
   if (error !== undefined && page === undefined)
     return <NotFound error={error} title={words.gone} text={words.goneMore} href="/" others={common.home} />;
   if (page === undefined) return <Waiting />;
+
   const { mix, day, suggestions } = page;
   const name = nameOf(mix);
   const songs = suggestions.map(({ song }) => song);
   const href = `/mixes/${mix.key ?? id}`;
   const source = { name, href: `${href}?${day}` };
+
   return (
     <>
       <section class="playlist-head">

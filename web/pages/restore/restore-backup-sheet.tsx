@@ -36,9 +36,11 @@ export function RestoreBackupSheet({ source, onDone }: Props): VNode {
   const name = useSignal('');
   const preview = useSignal<BackupPreviewJson | undefined>(undefined);
   const part = useSignal<Part>(undefined);
+
   useEffect(() => void attempt(async () => (preview.value = await source.preview())), [source]);
   const question = asked.value?.question;
   const needsConsent = question === 'accounts' || question === 'exposed';
+
   const restore = async (): Promise<void> => {
     const query = { profile: name.value || undefined, ask: !needsConsent };
     const merged = await (part.value ? source.restorePart({ ...query, ...part.value }) : source.restore(query));
@@ -46,10 +48,12 @@ export function RestoreBackupSheet({ source, onDone }: Props): VNode {
     onDone(merged);
     closeSheet();
   };
+
   const submit = (event: Event): void => {
     event.preventDefault();
     void attempt(restore);
   };
+
   const [title, text] = textsFor(asked.value);
   return (
     <Sheet title={title} onClose={closeSheet}>

@@ -36,6 +36,7 @@ function ConnectSheet({ service, link, onChange }: Props): VNode {
   const approveUrl = useSignal<string | null>(null);
   const isUnapproved = useSignal(false);
   const { isBusy, attempt, fault } = useAttempt();
+
   const connect = async (): Promise<void> => {
     const who = { profile: profile.value };
     if (approveUrl.value) {
@@ -46,13 +47,16 @@ function ConnectSheet({ service, link, onChange }: Props): VNode {
       approveUrl.value = (await api('POST /api/scrobbling/connect', { body })).approveUrl;
       if (approveUrl.value) return;
     }
+
     onChange();
     closeSheet();
   };
+
   const submit = (event: Event): void => {
     event.preventDefault();
     void attempt(connect, { BAD_USAGE: words.rejected });
   };
+
   const fields = FIELDS[service].map((key, i) => (
     <label key={key} class="setting-field">
       {words[key]}
@@ -69,6 +73,7 @@ function ConnectSheet({ service, link, onChange }: Props): VNode {
       </span>
     </label>
   ));
+
   const computer = computerName();
   const instructions = service === 'lastfm' ? words.lastfm(computer) : words.listenbrainz;
   return (
@@ -139,6 +144,7 @@ function Services(): VNode {
   const links = useSignal<readonly ScrobblingJson[]>([]);
   const edits = useSignal(0);
   const name = profile.value;
+
   useEffect(() => {
     let isShown = true;
     const refresh = async (): Promise<void> => {
@@ -153,6 +159,7 @@ function Services(): VNode {
       stop();
     };
   }, [name, edits.value]);
+
   const services = SCROBBLE_SERVICES.filter(
     (service) => mayChange() || links.value.some((one) => one.service === service),
   );

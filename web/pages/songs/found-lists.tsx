@@ -48,6 +48,7 @@ export function useFoundLists(query: string, suggested: readonly PlaylistJson[] 
   const playlists = usePlaylists({ countSmart: true });
   const stations = useQuery('GET /api/stations', isAway ? null : {}, ['stations']).value;
   const mixes = useQuery('GET /api/mixes', isAway ? null : { query: { profile: profile.value } }).value;
+
   const matches = ({ name }: { readonly name: string }): boolean => beginsWords(name, query);
   const own = inLibraryOrder((playlists.value ?? []).filter((one) => isMine(one) && matches(one))).slice(0, SHOWN);
   const liked = { href: '/liked', name: common.likedPage, detail: home.kinds.liked };
@@ -57,6 +58,7 @@ export function useFoundLists(query: string, suggested: readonly PlaylistJson[] 
     detail: home.kinds.mix,
     cover: mix.covers[0],
   }));
+
   return {
     lists: [
       ...(isGuest.value ? [] : [liked].filter(matches)),

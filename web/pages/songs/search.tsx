@@ -33,12 +33,14 @@ const SONGS = 8;
 function step(event: KeyboardEvent): void {
   const way = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (way === undefined || event.altKey || event.ctrlKey || event.shiftKey) return;
+
   const placeOf = (control: Element | null): Element | null | undefined => control?.closest('li, .best, .song');
   const here = placeOf(event.target as Element);
   const controls = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>('a, button, .song')];
   const stops = controls.filter((control) => control.tabIndex >= 0 || placeOf(control) === here);
   const others = stops.filter((control) => placeOf(control) !== here || control === event.target);
   const next = others[others.indexOf(event.target as HTMLElement) + way];
+
   event.preventDefault();
   event.stopPropagation();
   if (next !== undefined) next.focus();
@@ -65,17 +67,20 @@ function Results({ found, lists, decade, query }: ResultsProps) {
   const { songs, albums = [], artists = [], genres = [], total } = found;
   const source = { name: words.source, href: `/search?${new URLSearchParams({ q: query })}` };
   const others = artists.filter(({ id }) => best?.href !== `/artists/${id}`);
+
   const results = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // The words that stand in the field now may find something else.
     if (!isFirstWanted.value || searched.peek().trim() !== query || decade.isWaiting) return;
     isFirstWanted.value = false;
+
     const first = (selector: string) => results.current?.querySelector<HTMLElement>(selector);
     const play = first('.lamp, .song-play, .found-stations button') ?? first('a');
     play?.click();
     // Space would type in the field or press the button again. On a row or a link, it pauses.
     (play?.closest<HTMLElement>('.song') ?? play?.parentElement?.querySelector('a') ?? play)?.focus();
   }, [found, isFirstWanted.value, decade.isWaiting]);
+
   return (
     <div class="search-results" ref={results} onKeyDown={step} onClickCapture={() => rememberSearch(query)}>
       {(decade.result || best || others.length > 0 || genres.length > 0) && (
@@ -161,27 +166,32 @@ export function Search() {
     'GET /api/search',
     query === '' ? null : { query: { q: query, limit: SONGS, groups: true } },
   ).value;
+
   // While somebody types, what was found last stays until there is more.
   const last = useRef<{ readonly found: Found; readonly of: string } | null>(null);
   if (value !== undefined) last.current = { found: value, of: query };
   else if (query === '' || error !== undefined) last.current = null;
   const { found: all, of = query } = last.current ?? {};
+
   const [found, lists] = useNarrowed(of, all, useFoundLists(of, all?.playlists));
   const decade = useFoundDecade(['all', 'songs', 'albums'].includes(searchKind.value) ? of : '');
   const { value: wanted, error: wishlistError } = useWishlist(of === '' ? null : { q: of, limit: WISHLIST_ROWS });
   const mayBeWanted = wanted ? Boolean(wanted.matching) : !wishlistError;
+
   const { url } = useLocation();
   useEffect(readAddress, [url]);
   // On a phone the keyboard would cover the results that somebody comes back to.
   useEffect(() => {
     if (query === '' || matchMedia('(pointer: fine)').matches) fieldHere()?.focus({ preventScroll: true });
   }, []);
+
   const isEmpty =
     found !== undefined &&
     !decade.result &&
     [found.songs, found.albums, found.artists, found.genres, lists.lists, lists.stations].every(
       (group = []) => group.length === 0,
     );
+
   return (
     <>
       <h1 class="unseen">{common.search}</h1>

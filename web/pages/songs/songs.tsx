@@ -157,6 +157,7 @@ function Bar({ total, orderBy }: SortingProps & { readonly total: number }): VNo
     clearTimeout(typing.current);
     typing.current = setTimeout(() => (filter.value = text), TYPING_PAUSE_MS);
   };
+
   const toggle = (wanted: Only) => (): void => void (only.value = only.value === wanted ? null : wanted);
   const listsDownloads = useListsDownloads();
   const computers = useComputerItems();
@@ -169,9 +170,11 @@ function Bar({ total, orderBy }: SortingProps & { readonly total: number }): VNo
       act: toggle('unplayed'),
     });
   if (!isSearch.value) filters.push(...computers.filters);
+
   const orders = COLUMNS.filter(([by]) => by !== 'plays' || !listsDownloads).map(([by, name]) =>
     sortOption(name, by === order.value.by, () => orderBy(by)),
   );
+
   return (
     <LibraryBar
       title={common.songsPage}
@@ -202,6 +205,7 @@ export function Songs() {
   const { query } = useLocation();
   const isFiltered = useDownloadedOnly();
   const listsDownloads = useListsDownloads();
+
   useLayoutEffect(() => {
     if (listsDownloads && only.value === 'unplayed') only.value = null;
     isDownloadedOnly.value = isFiltered;
@@ -214,6 +218,7 @@ export function Songs() {
     void [changes.catalog.value, hiddenCount.value, isDownloadedOnly.value && downloaded.value];
     refreshSongs();
   });
+
   const items = useMemo(
     (): LongItems<ListedSong> => ({
       total: list.total,
@@ -224,6 +229,7 @@ export function Songs() {
     }),
     [list],
   );
+
   return (
     <>
       <Bar total={total} orderBy={orderBy} />

@@ -17,6 +17,7 @@ import { currentAddress } from '../../storage/address.ts';
 function DropTarget(): VNode | null {
   const { route } = useLocation();
   const isOver = useSignal(false);
+
   useEffect(() => {
     const ended = new AbortController();
     // A cover that is dragged within the page counts as a file too.
@@ -27,6 +28,7 @@ function DropTarget(): VNode | null {
       event.preventDefault();
       return true;
     };
+
     const on = (type: `drag${'start' | 'end' | 'over' | 'leave'}` | 'drop', listener: (event: DragEvent) => void) =>
       addEventListener(type, listener, { signal: ended.signal });
     on('dragstart', (event) => (isFromPage = !event.defaultPrevented));
@@ -38,11 +40,14 @@ function DropTarget(): VNode | null {
       if (!accept(event) || !event.dataTransfer) return;
       if (isGuest.value) return showToast(words.noGuests);
       if (lacksComputer()) return showToast(common.needsComputer);
+
       droppedFiles(event.dataTransfer).then(upload, () => showToast(words.errors.UNREADABLE));
       if (currentAddress().pathname !== '/upload') route('/upload');
     });
+
     return () => ended.abort();
   }, []);
+
   return isOver.value ? <div class="upload-overlay">{isGuest.value ? words.noGuests : words.dropNow}</div> : null;
 }
 

@@ -152,6 +152,7 @@ export class Downloader {
       const audio = !this.has(id) && (await store.audio(id));
       if (audio) this.audio.set(id, audio);
     }
+
     this.lists.value = await store.lists();
     this.version.value += 1;
   });
@@ -198,6 +199,7 @@ export class Downloader {
     if (!this.#isStale) return;
     this.#isStale = false;
     if (!this.lists.peek()?.length) return;
+
     const hidden = await rememberListener(this.owner);
     const remembered = await store.get('remembered', '');
     for (const list of this.lists.peek() ?? []) {
@@ -208,10 +210,12 @@ export class Downloader {
           : list,
       );
       if (JSON.stringify(now) === JSON.stringify(list)) continue;
+
       if (!(await isAtHome(this.owner))) return;
       if (await store.get('list', list.href)) await store.set('list', now.href, now);
       if (now.href !== list.href) await store.delete('list', [list.href]);
     }
+
     await this.#listsChanged();
     await storeChosenCovers(this.lists.peek(), store).catch(console.warn);
     await storeMissingChapters(this.lists.peek()?.flatMap(({ songs }) => songs) ?? [], store);
@@ -255,19 +259,23 @@ export class Downloader {
   #advance(): void {
     const lists = this.lists.peek();
     if (this.#isClosed || !lists || !isPlayerTab.peek() || !isConnected.peek()) return;
+
     const wanted = this.#wanted();
     const isHungry = isStreamHungry() && !this.audio.has(current.peek()?.id ?? '');
     if (isHungry && this.#transfers.size > 0) this.#restUntil = Date.now() + REST_MS;
     for (const [id, transfer] of this.#transfers) if (isHungry || !wanted.has(id)) transfer.abort('unwanted');
+
     const missing = [...wanted.values()].filter(({ song: { id }, isAhead }) =>
       isAhead ? isPlaying.peek() && !this.audio.has(id) : !this.has(id),
     );
     if (this.#transfers.size === 0 && [...this.audio.keys()].some((id) => !wanted.has(id) && id !== current.peek()?.id))
       this.#deleteUnwanted().catch(console.warn);
+
     if (lists.length + missing.length === 0) return;
     if (!this.#isConfirmed) return this.#confirm();
     if (this.#isStale) this.#follow();
     if (status.peek()?.lookup && this.#transfers.size === 0 && Date.now() >= this.#lyricsDueAt) this.#fetchLyrics();
+
     for (const one of isHungry || Date.now() < this.#restUntil || this.isFull.peek() ? [] : missing) {
       if (this.#transfers.size >= (one.isAhead ? 1 : TRANSFERS)) break;
       if (!this.#transfers.has(one.song.id) && Date.now() - (this.failed.get(one.song.id) ?? 0) > RETRY_MS)
@@ -279,6 +287,7 @@ export class Downloader {
     const { id } = wanted.song;
     const cancel = new AbortController();
     this.#transfers.set(id, cancel);
+
     try {
       this.audio.set(id, await storeSong(wanted, this.owner.store, cancel));
       this.failed.delete(id);
@@ -290,6 +299,7 @@ export class Downloader {
       else if (cancel.signal.reason !== 'unwanted') this.failed.set(id, Date.now());
       cancel.abort();
     }
+
     this.#transfers.delete(id);
     this.version.value += 1;
     this.#advance();
@@ -308,6 +318,7 @@ export class Downloader {
         ids.filter((id) => !kept.has(id)),
       );
     }
+
     this.isFull.value = false;
     this.version.value += 1;
     this.#tabs.postMessage('');

@@ -58,20 +58,24 @@ export async function currentList(download: Download, hidden: HiddenJson): Promi
   const first = await pageOf(download, 0);
   const pages = [first];
   while (pages.at(-1)?.rows.length === limit) pages.push(await pageOf(download, pages.length * limit));
+
   const hiddenIds = new Set(hidden.songs);
   const stored = new Map<string | undefined, SongJson>();
   for (const song of download.songs) if (isStored(song.id)) stored.set(song.id, song).set(recordingOf(song), song);
+
   const listed = pages.flatMap((page) => page.rows);
   const awaited = awaitedRows(download, listed);
   const rows = [...listed, ...awaited]
     .map(({ song, songId, item }) => ({ song: song ?? stored.get(songId), item }))
     .flatMap(({ song, item }) => (song && !isAmong(song, hiddenIds) ? { song, item } : []));
+
   const songs = rows.map(({ song }) => song);
   const allowed = hidden.explicitOff
     ? await allowedVersions(songs, (ids) =>
         askComputer('POST /api/explicit/check', { body: { profile: profile.peek(), songs: ids } }),
       )
     : songs;
+
   return {
     href: download.href,
     ...first.about,
@@ -94,6 +98,7 @@ export async function rememberListener(who: Owner): Promise<HiddenJson> {
     askComputer('GET /api/playlists', { query: { countSmart: false } }).catch(() => before?.playlists),
     askComputer('GET /api/autoplay', { query }).catch(() => before?.autoplay),
   ]);
+
   if (!(await isAtHome(who))) throw new NoResponseError(undefined);
   // A device with no space left must still update its lists, because that may free space.
   await Promise.all([

@@ -84,16 +84,19 @@ async function forRebuiltHouse(report: Report): Promise<Report | undefined> {
 export const sendWaiting = oneAtATime(async () => {
   const who = owner.peek();
   if (!who || waitingOf(who).length === 0 || !isConnected.peek() || !(await canSend(who))) return;
+
   const waiting = waitingOf(who);
   const tooEarly = postponed;
   const unsupported = new Set<Report['kind']>();
   const refusedPlaylists = new Set<string>();
   const created: Report[] = [];
+
   for (const report of waiting) {
     if (owner.peek() !== who) return;
     const isEdit = 'playlist' in report;
     if (!who.outbox.has(report) || unsupported.has(report.kind)) continue;
     if (isEdit && report.kind !== 'creation' && who.outbox.isUnsaved(report.playlist.id)) continue;
+
     try {
       const ready = report.isTakenOver ? await forRebuiltHouse(report) : report;
       if (!ready || owner.peek() !== who) {
@@ -108,23 +111,28 @@ export const sendWaiting = oneAtATime(async () => {
         unsupported.add(report.kind);
         continue;
       }
+
       // What the right network refuses, such as a like of a deleted song, must not hold up the rest.
       const isRefused = error instanceof ApiError && error.status < TOO_MANY_REQUESTS;
       if (isRefused && report.isTakenOver && (!isEdit || isNotFound(error))) {
         tooEarly.add(JSON.stringify(report));
         continue;
       }
+
       if (!isRefused || !(await canSend(who))) throw error;
       if (isEdit && !refusedPlaylists.has(report.playlist.id)) {
         refusedPlaylists.add(report.playlist.id);
         refusedChange.value = report;
       }
     }
+
     if (!created.includes(report)) who.outbox.remove(report);
   }
+
   // A creation stays until its songs are sent, because the next attempt may reach a computer that lacks the playlist.
   for (const report of created) who.outbox.remove(report);
   if (created.length > 0) changes.playlists.value += 1;
+
   needsNewerComputer.value = unsupported.size > 0;
   // The computer ignores a report that is older than the last change, and then announces no change.
   if (waiting.some((report) => 'ids' in report && !who.outbox.has(report))) changes.ownStars.value += 1;
@@ -134,6 +142,7 @@ export const sendWaiting = oneAtATime(async () => {
 async function attempt(report: Report, who: Owner): Promise<'sent' | 'later' | 'unsupported'> {
   const wouldOvertake = waitingOf(who).some((one) => !('playlist' in one) && !one.isTakenOver);
   if (owner.peek() !== who || isUnreachable.peek() || isOlderComputer() || wouldOvertake) return 'later';
+
   try {
     await send(report, who, false);
     return 'sent';
@@ -147,16 +156,19 @@ async function attempt(report: Report, who: Owner): Promise<'sent' | 'later' | '
 offline.report = async (report) => {
   const who = owner.peek();
   if (!who || (isConnected.peek() && isOlderComputer())) return false;
+
   try {
     who.outbox.add(report);
   } catch {
     // The browser's storage is full.
     return false;
   }
+
   // A like or unlike replaces the one from before a rebuild, which might otherwise arrive after it.
   const ids = new Set('ids' in report ? report.ids : []);
   for (const old of who.outbox.all())
     if (old.isTakenOver && 'ids' in old && old.ids.some((id) => ids.has(id))) who.outbox.remove(old);
+
   sending.add(JSON.stringify(report));
   // Reports are sent one at a time, so that a delayed like can't arrive after the unlike that followed it.
   const result = lastAttempt.then(async () => {

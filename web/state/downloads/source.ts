@@ -21,10 +21,12 @@ async function respond(path: string, { store, outbox }: Owner, library: StoredLi
   const id = cover ?? song;
   const blob = id && (await store.get(cover ? 'covers' : 'lyrics', id));
   if (blob && blob.size > 0) return new Response(blob);
+
   if (path.startsWith('/api/wishlist?') && queryOf(path)['dismissed'] !== 'true') {
     const list = await store.get('wishlist', '');
     return list && new Response(JSON.stringify({ ...list, ...filterWishlist(list.albums, queryOf(path)) }));
   }
+
   // Without downloads, an empty library would only hide that the computers are out of reach.
   const route = library.lists.size > 0 && routeFor(path);
   if (!route) return undefined;

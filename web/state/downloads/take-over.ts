@@ -21,15 +21,18 @@ export async function offersFor(to: Owner): Promise<Offer[]> {
 /** The earlier store is the one that stays in use, because a phone may have no room for a copy of it. */
 export async function takeOver({ to, store }: Offer): Promise<void> {
   if (!(await isAtHome(to))) return;
+
   for (const kind of ['audio', 'covers', 'lyrics', 'list'] as const)
     for (const [id, value] of await to.store.all(kind))
       if (!(await store.get(kind, id))) await store.set(kind, id, value);
+
   const outbox = new Outbox(store.name);
   const stillLiked = (ids: string[]): ReadonlySet<string> => listenerOf(undefined, ids, outbox.all()).liked;
   for (const list of await store.lists()) {
     const ids = list.songs.map(recordingOf);
     await store.set('list', list.href, { ...list, awaited: list.href === '/liked' ? [...stillLiked(ids)] : ids });
   }
+
   const remembered = await store.get('remembered', '');
   // A second tap must not swap the stores back.
   if (owner.peek() !== to) return;

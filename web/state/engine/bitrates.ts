@@ -49,12 +49,15 @@ export class Bitrates {
    *  @returns whether the song is running out of audio and the connection was measured anew */
   async watch(song: Playable, { position, buffered, duration }: Progress): Promise<boolean> {
     if (this.quality !== 'automatic' || this.#isMeasuring) return false;
+
     this.#history = [...this.#history.slice(-WINDOW_SECONDS), { position, buffered, duration }];
     const isUrgent = isStarving(this.#history);
     if (!isUrgent && (this.of(song) === undefined || Date.now() - this.#link.at < RECHECK_MS)) return false;
+
     this.#isMeasuring = true;
     const kbps = await measureLink();
     this.#isMeasuring = false;
+
     this.reset();
     this.#link = { kbps: kbps ?? this.#link.kbps, at: Date.now() };
     return isUrgent && kbps !== undefined;

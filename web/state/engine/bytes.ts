@@ -61,6 +61,7 @@ export class SongBytes implements Bytes {
     this.#stream = stream;
     this.#song = song;
     this.#isConverted = isConverted;
+
     if (same === undefined) return;
     this.size = same.size;
     this.#etag = same.#etag;
@@ -80,6 +81,7 @@ export class SongBytes implements Bytes {
   async read(start: number, end: number): Promise<Uint8Array<ArrayBuffer>> {
     if (start < this.#start || start > this.#end + SKIP_BYTES) this.#jump(start);
     while (this.#end < Math.min(end, this.size)) await this.#more();
+
     if (this.#parts.length !== 1) this.#parts = [joined(this.#parts)];
     const [whole] = this.#parts as [Uint8Array<ArrayBuffer>];
     const rest = whole.subarray(Math.min(start, this.#end) - this.#start);
@@ -105,6 +107,7 @@ export class SongBytes implements Bytes {
       void this.#body?.cancel().catch(() => undefined);
       [this.#blob, this.size] = [stored.blob, stored.blob.size];
     }
+
     if (!this.#blob) return false;
     const part = await this.#blob
       .slice(this.#end, this.#end + SKIP_BYTES)
@@ -114,6 +117,7 @@ export class SongBytes implements Bytes {
       offline.audio.delete(this.#of?.id ?? '');
       throw new OtherFile('the browser has deleted the song');
     }
+
     this.#parts.push(new Uint8Array(part ?? new ArrayBuffer(0)));
     this.#end += part?.byteLength ?? 0;
     return true;
@@ -122,16 +126,19 @@ export class SongBytes implements Bytes {
   /** Reads the next piece of the answer. Asks anew if the answer broke off. */
   async #more(): Promise<void> {
     if (await this.#moreFromStorage()) return;
+
     const isNew = this.#body === undefined;
     let isSilent = false;
     try {
       const body = (this.#body ??= await this.#ask());
       if (body === undefined) return;
+
       const timer = setTimeout(() => {
         isSilent = true;
         void body.cancel().catch(() => undefined);
       }, SILENCE_MS);
       const { value } = await body.read().finally(() => clearTimeout(timer));
+
       if (value !== undefined) {
         this.#parts.push(value);
         this.#end += value.length;
@@ -145,10 +152,12 @@ export class SongBytes implements Bytes {
     } catch (error) {
       if (this.#life.signal.aborted || error instanceof OtherFile || error instanceof ApiError) throw error;
     }
+
     this.#life.signal.throwIfAborted();
     this.#body = undefined;
     this.#attempts += 1;
     if (this.#attempts > ATTEMPTS_MAX) throw new ApiError(0, 'UNREACHABLE', 'No machine of the house answers.');
+
     if (isSilent) markUnresponsive(this.#sender);
     if (isNew && this.#attempts >= machines.peek().length) await wait(PAUSE_MS);
   }
@@ -156,6 +165,7 @@ export class SongBytes implements Bytes {
   /** @returns the rest of the song, or undefined if another question has to be asked */
   async #ask(): Promise<ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined> {
     if (this.#stream) return this.#askForStream();
+
     const path = urlOf('GET /api/songs/:id/audio', {
       params: { id: this.#song },
       query: { file: this.#file || undefined, format: this.#isConverted ? 'wav' : undefined },
@@ -167,6 +177,7 @@ export class SongBytes implements Bytes {
       throw mayReturn ? new Error(error.message) : error;
     });
     this.#sender = new URL(answer.url).origin;
+
     if (!answer.ok) {
       const refusal = await readApiError(answer);
       if (this.#file || (this.#etag !== null && refusal.code === 'FILE_CHANGED')) throw new OtherFile(refusal.message);
@@ -175,6 +186,7 @@ export class SongBytes implements Bytes {
       if (this.#refusals >= (this.#etag === null ? machines.peek().length : REFUSALS_MAX)) throw refusal;
       throw new Error(refusal.message);
     }
+
     const etag = answer.headers.get('etag');
     if (this.#etag !== null && etag !== this.#etag) {
       void answer.body?.cancel();
@@ -182,6 +194,7 @@ export class SongBytes implements Bytes {
       this.#file = this.#etag.replaceAll('"', '');
       return undefined;
     }
+
     if (answer.status !== 206) throw new ApiError(answer.status, 'INTERNAL', 'The machine sends no parts of songs.');
     this.#etag = etag;
     this.size = Number(answer.headers.get('content-range')?.split('/')[1]);

@@ -98,10 +98,12 @@ export class ElementBackend implements Backend {
     this.#convert = convert;
     this.#emit = emit;
     this.#wanted = wanted;
+
     const audio = this.#audio;
     audio.preload = 'auto';
     // Without it the browser does not say whose page asks, and other machines refuse.
     audio.crossOrigin = 'anonymous';
+
     const on = (name: string, react: () => void): void => audio.addEventListener(name, () => this.#song && react());
     on('loadedmetadata', () => {
       const at = this.#wanted() ?? this.#startAt;
@@ -123,6 +125,7 @@ export class ElementBackend implements Backend {
       [this.#isWanted, this.#isInterrupted] = [false, true];
       this.#become('paused');
     });
+
     prepareForIos(audio, () => this.#next && this.#end());
     on('ended', () => this.#end());
     on('error', () => void this.#goOn({ isStalled: audio.error?.code === MediaError.MEDIA_ERR_NETWORK }));
@@ -133,8 +136,10 @@ export class ElementBackend implements Backend {
   play(song: Playable, { atSeconds = 0, paused = false, next }: PlayOptions = {}): void {
     this.next(next);
     if (this.#isInterrupted && paused && song.id === this.#song?.id && Math.abs(atSeconds - this.position) < 1) return;
+
     this.#isInterrupted = false;
     URL.revokeObjectURL(this.#audio.src);
+
     if (song !== this.#song) this.#storedErrors = 0;
     this.#song = song;
     this.#ids = idsToTry(song);
@@ -143,8 +148,10 @@ export class ElementBackend implements Backend {
     this.#stream = this.#streamOf(song);
     this.#requests += 1;
     this.#attempts = this.#stalls = this.#silences = 0;
+
     this.volume = this.#volume;
     this.#become(paused ? 'paused' : 'loading');
+
     const stored = storedAudioOf(song);
     if (stored) this.#open(URL.createObjectURL(stored.blob));
     else if (isAtOwnAddress.peek() && !needsConversion(song) && !this.#stream)
@@ -155,6 +162,7 @@ export class ElementBackend implements Backend {
       this.#audio.load();
       void this.#goOn();
     }
+
     clearInterval(this.#watch);
     this.#watch = setInterval(() => this.#look(), WATCH_MS);
   }
@@ -214,6 +222,7 @@ export class ElementBackend implements Backend {
       audio.playbackRate = audio.defaultPlaybackRate;
       return undefined;
     }
+
     const late = wanted - this.position;
     if (this.#stream) this.#restart(wanted);
     else if (Math.abs(late) > FAR_SECONDS) audio.currentTime = wanted;
@@ -336,26 +345,32 @@ export class ElementBackend implements Backend {
   async #goOn({ isStalled = false } = {}): Promise<void> {
     const song = this.#song;
     if (song === undefined) return;
+
     this.#startAt = this.position;
     if (this.#audio.error && this.#audio.src.startsWith('blob:') && ++this.#storedErrors >= STORED_ERRORS_MAX)
       offline.audio.delete(song.id);
     if (storedAudioOf(song)) return this.#restart(this.#startAt);
+
     if (this.#isWanted) this.#become('waiting');
     // No second question is asked before this one is answered.
     this.#moved = { at: this.#audio.currentTime, time: Infinity };
+
     const [, other, ...rest] = this.#ids;
     if (this.#attempts >= ATTEMPTS_MAX && other !== undefined) {
       this.#ids = [other, ...rest];
       this.#attempts = 0;
     }
+
     const request = (this.#requests += 1);
     const stream = this.#streamOf(song);
     try {
       const address = await addressElsewhere(stream ? song.id : this.#ids[0], needsConversion(song), stream);
       if (song !== this.#song || request !== this.#requests) return;
+
       this.#stream = stream;
       if (isStalled) this.#stalls += 1;
       else this.#attempts += 1;
+
       if (this.#stalls > STALLS_MAX) this.#give(song, 'SLOW_CONNECTION', 'The connection is too slow.');
       else if (this.#attempts <= ATTEMPTS_MAX) this.#open(address);
       else if (stream) this.#playOriginal(song);
@@ -364,6 +379,7 @@ export class ElementBackend implements Backend {
     } catch (error) {
       if (song !== this.#song || request !== this.#requests) return;
       if (stream && error instanceof ApiError) return this.#playOriginal(song, error);
+
       this.#silences += 1;
       this.#moved.time = performance.now();
       if (error instanceof ApiError) this.#give(song, error.code, error.message);

@@ -248,6 +248,7 @@ class AudioEngine implements Engine {
   #hear(event: EngineEvent): void {
     const next = this.#next;
     const orders = this.#orders;
+
     if (event.kind === 'song') {
       [this.#song, this.#next] = [event.song, undefined];
       this.#bitrates.reset();
@@ -257,9 +258,11 @@ class AudioEngine implements Engine {
     // After a phone call, the system resumes the element by itself.
     if (event.kind === 'state' && event.state === 'playing' && this.#way === this.#element) this.#isPaused = false;
     if (event.kind === 'state' && event.state === 'loading' && this.#way === this.#live) this.#isPaused = false;
+
     if (event.kind !== 'ended') this.#tell(event);
     // The player may have chosen something else when it heard of the trouble.
     if (event.kind === 'state' || event.kind === 'song' || orders !== this.#orders) return;
+
     if (next === undefined) {
       this.stop();
       this.#tell({ kind: 'ended' });

@@ -29,9 +29,11 @@ function openChain(input: AudioNode, level: number): { gains: GainsDb; first: Ga
   const gains = equaliser.peek();
   const bands = BANDS.filter((band) => gains[band] !== 0);
   const filters = bands.map((band) => filterFor(band, gains[band], context.sampleRate));
+
   const first = context.createGain();
   const last = new GainNode(context, { gain: level });
   if (filters.length > 0) first.gain.value = PEAK_MAX / peakGainOf(filters, context.sampleRate);
+
   let end = input.connect(first);
   // A filter would restart with a click if its number of channels followed the songs.
   for (const filter of filters)
@@ -46,11 +48,14 @@ export function connectEqualised(input: AudioNode): void {
   const { context } = input;
   let chain = openChain(input, 1);
   let isFading = false;
+
   function update(): void {
     if (isFading || chain.gains === equaliser.peek()) return;
+
     const old = chain;
     isFading = context.state === 'running';
     chain = openChain(input, isFading ? 0 : 1);
+
     const finish = (): void => {
       input.disconnect(old.first);
       old.last.disconnect();
@@ -58,11 +63,13 @@ export function connectEqualised(input: AudioNode): void {
       update();
     };
     if (!isFading) return finish();
+
     // The new filters settle before they are heard.
     const start = context.currentTime + FADE_SECONDS;
     old.last.gain.setValueAtTime(1, start).linearRampToValueAtTime(0, start + FADE_SECONDS);
     chain.last.gain.setValueAtTime(0, start).linearRampToValueAtTime(1, start + FADE_SECONDS);
     atAudioTime(input, start + FADE_SECONDS, finish);
   }
+
   equaliser.subscribe(update);
 }

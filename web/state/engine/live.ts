@@ -20,10 +20,12 @@ export function liveBackend(emit: Emit, audio: HTMLAudioElement, tuneIn?: Tuner)
   /** Whether the system has paused the element. Loading it now would keep the system from resuming it. */
   let isInterrupted = false;
   const onState = (state: State): void => emit({ kind: 'state', state });
+
   function disconnect(): void {
     connection?.abort();
     connection = undefined;
   }
+
   function unload(replacement?: string): void {
     disconnect();
     isInterrupted = false;
@@ -32,19 +34,23 @@ export function liveBackend(emit: Emit, audio: HTMLAudioElement, tuneIn?: Tuner)
     else audio.removeAttribute('src');
     audio.load();
   }
+
   function stop(): void {
     if (connection || isInterrupted) unload();
   }
+
   function pause(): void {
     // An empty element would lose its Play button on the lock screen.
     if (connection) unload(silenceUrl());
     onState('paused');
   }
+
   function onInterrupt(): void {
     disconnect();
     isInterrupted = true;
     onState('paused');
   }
+
   function resume(): void {
     if (connection) return;
     const { signal } = (connection = new AbortController());
@@ -54,12 +60,15 @@ export function liveBackend(emit: Emit, audio: HTMLAudioElement, tuneIn?: Tuner)
       .catch(console.warn)
       .then(() => signal.aborted || pause());
   }
+
   audio.addEventListener('play', () => isInterrupted && !audio.paused && resume());
+
   function play(station: Playable, { paused }: PlayOptions = {}): void {
     if (station.id !== id) stop();
     id = station.id;
     (paused ? pause : resume)();
   }
+
   const ignore = (): undefined => undefined;
   const timeless = { seek: ignore, next: ignore, keepStep: ignore, position: 0, buffered: 0, duration: 0 };
   return { ...timeless, play, pause, resume, stop, volume: 1 };

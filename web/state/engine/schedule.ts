@@ -64,14 +64,17 @@ export class WebAudioBackend implements Backend {
   play(song: Playable, { atSeconds = 0, next, paused = false }: PlayOptions = {}): void {
     const before = this.#track?.song;
     const known = before?.id === song.id && before.isConverted === song.isConverted ? this.#track : undefined;
+
     this.#clear({ keepsFade: this.#isWanted && !paused });
     this.#next = next;
     this.#isWanted = !paused;
+
     // Within the press that called: later, a browser may refuse to start sound.
     this.#speaker(song.codec === 'opus' || this.#bitrates.of(song) ? 48_000 : USUAL_RATE).turn(
       this.#isWanted,
       this.#volume,
     );
+
     this.#track = this.#begin(song, { from: atSeconds, known });
     this.#update();
     this.#checkBlocked();
@@ -101,6 +104,7 @@ export class WebAudioBackend implements Backend {
     const before = this.#following?.song;
     if (before?.id === song?.id && before?.crossfadeSeconds === song?.crossfadeSeconds)
       return song && this.#following?.setGain(song.gainDb);
+
     this.#following?.drop();
     this.#following = undefined;
     this.#tape.endWith(this.#track);
@@ -190,11 +194,13 @@ export class WebAudioBackend implements Backend {
         ? { codec: 'wav' }
         : undefined;
     track.conversion = conversion;
+
     const start = startOf(ready);
     const bytes = (track.bytes = kbps
       ? new SongBytes(song.id, { stream: { kbps, fromMs: start * 1000 }, of: song })
       : new SongBytes(idsToTry(song)[0], { same: known?.cut && known.bytes, isConverted, of: song }));
     track.cut = undefined;
+
     try {
       // A stream is of no use for a later seek, so its cut isn't kept.
       const cut = kbps
@@ -203,21 +209,26 @@ export class WebAudioBackend implements Backend {
       const rate = cut.samplesPerSecond;
       const from = Math.round(track.ready * rate);
       const length = (): number => Math.min(SLICE_SECONDS_MAX, Math.max(SLICE_SECONDS_MIN, this.#tape.ahead / 2));
+
       for await (const slice of cut.slices(bytes, track.ready, length)) {
         if (track.isDropped) return;
+
         const speaker = this.#speaker(rate);
         const skip = Math.max(0, from - slice.at);
         const buffer = await decode(speaker.context, slice, skip);
         if (this.#wanted() !== undefined && track.gain === undefined) await speaker.settled();
         if (track.isDropped) return;
+
         const isStart = track === this.#track && track.fader === undefined;
         if (buffer) this.#tape.add(track, { speaker, buffer, at: slice.at + skip, conversion }, track === this.#track);
         if (isStart && buffer) for (const earlier of this.#fading) earlier.drop(track.pieces[0]);
+
         while (this.#tape.ahead > (document.hidden ? AHEAD_HIDDEN_SECONDS : AHEAD_SECONDS)) {
           await this.#turned;
           if (track.isDropped) return;
         }
       }
+
       if (track.ready < seconds - Math.max(MISSING_SECONDS, seconds * MISSING_SHARE))
         throw new ApiError(0, 'CUT_OFF', 'The file ends before the song does.');
       track.isOver = true;
@@ -227,6 +238,7 @@ export class WebAudioBackend implements Backend {
       if (track.isDropped) throw error;
       // lower() has ended the download.
       if (bytes.isClosed) return await this.#fill(track);
+
       if (kbps) {
         const isResumable = track.ready > ready || (error instanceof OtherFile && restarts < RESTARTS_MAX);
         // The original may still play. If it doesn't, its error is the one to report.
@@ -234,6 +246,7 @@ export class WebAudioBackend implements Backend {
         bytes.close();
         return await this.#fill(track, undefined, isResumable && track.ready === ready ? restarts + 1 : 0);
       }
+
       if (!(error instanceof OtherFile)) throw error;
       if (restarts >= RESTARTS_MAX) throw new ApiError(0, 'SONG_UNAVAILABLE', error.message);
       // The same second of the other file goes on where this one ended.
@@ -259,6 +272,7 @@ export class WebAudioBackend implements Backend {
       if (playsOn) track.abandon();
       else track.drop();
     }
+
     this.#following?.drop();
     this.#track = this.#following = this.#next = undefined;
     this.#tape.endWith();
@@ -278,15 +292,18 @@ export class WebAudioBackend implements Backend {
     const used = tracks.flatMap((one) => one?.pieces ?? []).map(({ sound }) => sound.speaker);
     for (const speaker of this.#speakers.values())
       speaker.turn(this.#isWanted && (used.length === 0 || used.includes(speaker)), this.#volume);
+
     const track = this.#track;
     if (track === undefined) {
       this.#state = 'idle';
       return;
     }
+
     if (this.#following?.fader?.hasBegun) {
       this.#fading.push(track);
       return this.#advance();
     }
+
     if (track.pieces.length > 0) return this.#become(this.#isWanted ? 'playing' : 'paused');
     if (!track.isOver)
       return this.#become(

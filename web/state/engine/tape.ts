@@ -57,6 +57,7 @@ export class Tape {
     const { context } = speaker;
     const { sampleRate: rate } = context;
     track.ready = (at + buffer.length) / rate;
+
     // Another encoding of the song can have another sample rate, and so another speaker.
     if (track.gain?.context !== context) track.gain = undefined;
     const isFirst = track.gain === undefined;
@@ -64,6 +65,7 @@ export class Tape {
     if (track.fader?.input.context !== context) track.fader = new Fader(speaker);
     const { fader } = track;
     const level = 10 ** (track.song.gainDb / 20);
+
     for (let margin = START_SECONDS; ; margin *= 2) {
       const soonest = Math.ceil((context.currentTime + margin) * rate);
       const following = this.#beginOf(sound, { skip, soonest, isCurrent });
@@ -74,9 +76,11 @@ export class Tape {
       const samples = buffer.length - begin.skip;
       // The other devices are past this slice.
       if (samples <= 0) return;
+
       const gain = (track.gain ??= context.createGain());
       const gained = gainOfSlice(samples / rate, this.#late);
       const length = samples - Math.round(gained * rate);
+
       const source = context.createBufferSource();
       source.buffer = buffer;
       source.playbackRate.value = samples / length;
@@ -89,11 +93,13 @@ export class Tape {
         source.disconnect();
         continue;
       }
+
       this.#late -= gained;
       if (overlap > 0 && this.#last) {
         this.#lastFader?.fadeOut(this.#last.end / this.#last.sound.buffer.sampleRate, overlap / rate);
         fader.fadeIn(begin.start / rate, overlap / rate, this.#onChange);
       }
+
       // A beginning in mid-song is faded in, so that nothing clicks.
       if (isFirst && at + begin.skip > 0) {
         // Rounding can start the fade one sample after the sound, and that sample would be played at full volume.
@@ -102,6 +108,7 @@ export class Tape {
           .setValueAtTime(0, begin.start / rate)
           .linearRampToValueAtTime(level, begin.start / rate + FADE_SECONDS);
       } else if (isFirst) gain.gain.value = level;
+
       const piece: Piece = { sound, source, ...begin, end: begin.start + length, speed: samples / length };
       source.onended = () => {
         track.pieces.splice(track.pieces.indexOf(piece), 1);
@@ -121,9 +128,11 @@ export class Tape {
     const [track] = tracks;
     const wanted = this.#wanted();
     if (wanted === undefined) return undefined;
+
     const late = wanted - track.place;
     // The last change is not heard yet.
     if (performance.now() < this.#changedAt + CHANGED_MS) return late;
+
     const isJump = Math.abs(late) > JUMP_SECONDS;
     const isOnTheWay = track.pieces.some(({ speed }) => speed !== 1);
     if (isJump || (Math.abs(late) > EXACT_SECONDS && !isOnTheWay)) this.#again(tracks, late, isJump);
@@ -134,6 +143,7 @@ export class Tape {
   #again(tracks: readonly [Track, ...Track[]], late: number, isJump: boolean): void {
     this.#changedAt = performance.now();
     this.#last = undefined;
+
     const left: (() => void)[] = [];
     for (const track of tracks) {
       for (const piece of track.pieces.slice()) {
@@ -142,6 +152,7 @@ export class Tape {
         const soon = Math.ceil((currentTime + CHANGE_SECONDS) * rate);
         if (start < soon) this.#last = piece;
         if (piece.end <= soon) continue;
+
         const played = Math.round(playedOf(piece, Math.max(start, soon)));
         if (start < soon) {
           source.stop(endAt(soon, rate));
@@ -154,6 +165,7 @@ export class Tape {
         left.push(() => this.add(track, sound, track === tracks[0], played));
       }
     }
+
     if (isJump) {
       const [heard] = tracks;
       const end = this.#last ? this.#last.end / this.#last.sound.buffer.sampleRate : 0;
@@ -162,6 +174,7 @@ export class Tape {
       this.#notBefore = this.#last?.end ?? 0;
       this.#last = undefined;
     }
+
     this.#late = isJump ? 0 : late;
     for (const add of left) add();
     this.#notBefore = 0;
@@ -177,6 +190,7 @@ export class Tape {
     const start = Math.max(this.#endFor(speaker), soonest, this.#notBefore);
     const wanted = this.#wanted();
     if (this.#last !== undefined || wanted === undefined || !isCurrent) return { start, skip };
+
     const { sampleRate: rate } = speaker.context;
     const there = Math.round((wanted - heardTime(speaker.context)) * rate) + start - at;
     return there < 0 ? { start: start - there, skip: 0 } : { start, skip: there };

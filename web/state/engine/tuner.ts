@@ -70,10 +70,12 @@ const canFeed = (type: string): boolean => !isWebKit() && window.MediaSource?.is
 /** A retry always fetches the stream first, because an element doesn't tell why a computer has refused. */
 async function connect(tuning: Tuning, { isRetry = false, isPlain = false }): Promise<Connection> {
   if (!isRetry && !canFeed('audio/mpeg')) return addressOf(tuning);
+
   const { id, signal } = tuning;
   const { url, headers, body } = await ask(urlOf('GET /api/stations/:id/audio', { params: { id } }), { signal });
   const relay = new URL(url).origin;
   const type = headers.get('content-type') ?? '';
+
   if (body && !isPlain && canFeed(type)) return { relay, src: mediaSourceUrl(body, type) };
   await body?.cancel();
   return addressOf(tuning, relay);
@@ -92,6 +94,7 @@ async function listen(
   onSound: () => void,
 ): Promise<boolean> {
   signal.throwIfAborted();
+
   URL.revokeObjectURL(audio.src);
   audio.src = src;
   let isRefused = false;
@@ -99,19 +102,23 @@ async function listen(
     isRefused = name === 'NotAllowedError';
     if (isRefused) refusals.value += 1;
   });
+
   // A phone may stop this page's timers as soon as a call begins, so polling would miss it.
   audio.onpause = () => signal.aborted || !audio.paused || audio.ended || audio.error || onInterrupt();
   for (let seconds = 0, stalls = 0; stalls * WATCH_MS < (seconds > 0 ? STALL_MS : START_MS);) {
     await wait(WATCH_MS);
     if (signal.aborted || audio.error || audio.ended) break;
     if (isRefused) return false;
+
     stalls = audio.currentTime === seconds ? stalls + 1 : 0;
     seconds = audio.currentTime;
     onState(stalls === 0 ? 'playing' : 'waiting');
     if (stalls === 0) onSound();
+
     const isProbeDue = (stalls * WATCH_MS) % RETRY_MS === WATCH_MS;
     if (isProbeDue && !(await responds(relay, seconds > 0 ? PROBE_MS : STALL_MS / 2))) break;
   }
+
   return true;
 }
 
@@ -119,6 +126,7 @@ async function listen(
 export async function stayTuned(tuning: Tuning, onFailing: (isFailing: boolean) => void): Promise<void> {
   const { audio, signal, onState } = tuning;
   signal.addEventListener('abort', () => onFailing(false));
+
   let heardAt = Date.now();
   let attempts = 0;
   let undecoded = 0;
@@ -126,6 +134,7 @@ export async function stayTuned(tuning: Tuning, onFailing: (isFailing: boolean) 
     [heardAt, attempts, undecoded] = [Date.now(), 0, 0];
     onFailing(false);
   };
+
   while (!signal.aborted) {
     try {
       // A MediaSource is stricter than an element, for example about a wrong content type.
@@ -135,9 +144,11 @@ export async function stayTuned(tuning: Tuning, onFailing: (isFailing: boolean) 
     } catch (error) {
       if (error instanceof ApiError && FINAL_CODES.includes(error.code)) throw error;
     }
+
     if (signal.aborted) return;
     if (undecoded >= UNDECODED_MAX) throw new ApiError(0, 'FORMAT', "this browser can't decode the station");
     if (Date.now() - heardAt > STATION_OUTAGE_MS_MAX) throw new Error('the station has been silent for too long');
+
     onState('waiting');
     if (attempts < 2) continue;
     onFailing(true);

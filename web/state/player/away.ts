@@ -49,12 +49,14 @@ const forReplay = (update: Update): Update =>
 /** The devices are left out, since someone may be using them by the time this page reconnects. */
 function record({ devices: _devices, ...update }: Update): void {
   if (update.playing) becomePlayerTab();
+
   if (applyLocally(update)) missed = undefined;
   // The earlier updates may have been meant for someone else's queue.
   if (update.songs && !missed?.every(isPlace)) missed = undefined;
   // An update can't be replayed if it may name an entry that the peers lack.
   if (queue.peek().entries.some(({ id, isLocal }) => isLocal && (id === update.entry || !isPlace(update))))
     missed = undefined;
+
   hasChosen ||= update.playing !== undefined;
   // These fields needn't be replayed, because their final values are sent anyway.
   const isState = Object.keys(update).every((field) => ['sleep', 'repeat', 'ended'].includes(field));
@@ -62,12 +64,14 @@ function record({ devices: _devices, ...update }: Update): void {
     if (isPlace(update) && isPlace(missed.at(-1) ?? {})) missed.pop();
     if (missed.push(forReplay(update)) > REPLAYED_UPDATES_MAX) missed = undefined;
   }
+
   unsent.value = missed?.every(isPlace) ? 'place' : 'list';
   now.remember();
 }
 
 function leave(): void {
   if (queueSync.isDetached) return;
+
   const waiting = queueSync.detach(record);
   // A radio can't start without a computer, and a new list makes earlier updates pointless.
   const possible = waiting.filter(({ songs }) => songs?.length !== 0);
@@ -78,6 +82,7 @@ function leave(): void {
   const updates = wasRemote && !takesOver ? [] : possible.slice(Math.max(0, start));
   if (updates.length === 0 && waiting.some(({ source }) => !(source?.isLibrary && hasDownloads())))
     showToast(common.needsComputer);
+
   now.quietly(() => {
     if (wasRemote && now.state.peek() !== 'idle') {
       const pressedAtMs = updates.findLast(({ positionMs }) => positionMs !== undefined)?.positionMs;
@@ -87,6 +92,7 @@ function leave(): void {
     activeDevices.value = [device];
     if (wasRemote && takesOver) now.begin(now.position.peek());
   });
+
   if (hasDownloads()) queue.value = withWholeList(queue.peek());
   if (wasRemote || possible.some(({ insert }, i) => i < start && insert?.place === 'queue')) missed = undefined;
   updates.forEach(record);
@@ -106,6 +112,7 @@ function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer:
   const replay = isSameList && !isUsedElsewhere(home, device) ? missed : undefined;
   const snapshot = replay ? undefined : snapshotOf(list);
   const owner: Owner = replay ? shown.peek() : { ...ownQueue.peek(), id: freeQueueId(all.filter(isMine), device) };
+
   queueSync.attach(owner);
   for (const update of replay ?? snapshot?.updates ?? []) void queueSync.update(update);
   now.keep({ devices: [device] }, snapshot && { index: snapshot.index, song: current.peek()?.id });
@@ -147,9 +154,11 @@ const comeHome = oneAtATime(async () => {
   const sentAt = performance.now();
   const all = await api('GET /api/queues');
   if (!isConnected.peek()) return;
+
   const timer = sleepUpdate();
   if (all[0]) applyTimeSample(all[0].placeAtMs, sentAt);
   queues.value = all;
+
   const home = all.find((one) => isSame(one, shown.peek()));
   const isStillThere = home?.playing === true && home.devices.includes(device);
   const rejoins = isStillThere && (unsent.peek() === undefined || (!hasChosen && isUsedElsewhere(home, device)));
@@ -159,9 +168,11 @@ const comeHome = oneAtATime(async () => {
   const hasChanged = isPlaying.peek() || unsent.peek() !== undefined;
   const hasMoved = maySend && (hasChanged || isAsLeft) && moveToLatestPlace();
   const hasNews = maySend && (hasChanged || hasMoved);
+
   const sent = hasNews ? sendHome(all, home, timer) : queueSync.attach();
   [missed, hasChosen] = [[], false];
   await sent;
+
   if (queueSync.isDetached || unsent.peek() === undefined) return;
   unsent.value = undefined;
   now.remember();
@@ -171,13 +182,16 @@ const comeHome = oneAtATime(async () => {
 export function restorePlace(): void {
   const kept = keptPlace();
   if (kept === undefined || current.peek() !== undefined) return;
+
   queueSync.show(kept.owner);
   if (kept.unsent) leave();
   if (kept.unsent === 'list' || (queueSync.isDetached && kept.owner.id !== device)) missed = undefined;
+
   unsent.value = kept.unsent;
   queue.value = kept.queue;
   repeat.value = kept.repeat ?? 'off';
   sleep.value = kept.sleep && (kept.sleep.atMs ?? Infinity) > networkNow() ? kept.sleep : null;
+
   now.heard.begin(current.value, false);
   // The stored audio may not have been read yet, so it is loaded when someone presses Play.
   if (isConnected.peek()) now.begin(kept.seconds, { paused: true });

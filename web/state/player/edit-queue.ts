@@ -28,6 +28,7 @@ function edit(update: Update, added?: readonly SongJson[]): boolean {
     else changeParty(songsAhead(before), songsAhead(list));
     return false;
   }
+
   queue.value = list;
   void queueSync.update(update);
   if (isOtherSong) {
@@ -87,9 +88,11 @@ export function moveEntry(id: edits.EntryId, to: number): void {
   const at = Math.min(Math.max(to, list.index + 1), others.length);
   const after = others[at - 1]?.id;
   if (after === undefined || entry === undefined || entry === currentOf(list)) return;
+
   const boundary = list.index + 1 + edits.nextInQueue({ ...list, entries: others }).length;
   const isAdded = at === boundary ? entry.isAdded : at < boundary;
   if (isAdded === entry.isAdded) return void edit({ move: { entry: id, after } });
+
   // A song that is dragged into the other part of the queue belongs to that part from then on.
   const where = { place: 'next', after } as const;
   const insert = { ...where, songs: [entry.song.id], firstEntry: id, isAdded };
@@ -101,6 +104,7 @@ async function allAdded(): Promise<readonly (edits.Listed & { readonly song: Son
   const list = queue.peek();
   const known = edits.nextInQueue(list);
   if (!isConnected.peek() || list.after === 0 || known.at(-1) !== list.entries.at(-1)) return known;
+
   const all = [];
   for (let offset = list.before + list.index + 1; ; offset += HTTP_PAGE_SONGS_MAX) {
     const query = { offset, limit: HTTP_PAGE_SONGS_MAX };

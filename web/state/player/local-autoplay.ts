@@ -30,9 +30,11 @@ export async function autoplayDownloads(): Promise<void> {
   const setting = await askDownloads('GET /api/autoplay', { query: { profile: profile.peek() } });
   const { entries, source } = queue.peek();
   if (!(setting?.isDefault ? source.autoplay : setting?.isOn) || isConnected.peek() || !isRunningOut()) return;
+
   const seed = entries.findLast(({ reason }) => !reason)?.song ?? current.peek();
   const unheard = new Map(shuffledDownloads().map((song) => [recordingOf(song), song]));
   for (const { song } of entries) unheard.delete(recordingOf(song));
+
   const firstEntry = newEntryId();
   const more = Array.from(unheard.values(), (song) => ({ song, reason: reasonFor(song, seed) }))
     .sort((a, b) => Number(a.reason.kind === 'rest') - Number(b.reason.kind === 'rest'))

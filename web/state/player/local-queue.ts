@@ -49,6 +49,7 @@ export function applyLocally({ insert, shuffle, songs, sleep: timer, ended, play
   if (timer?.afterMs !== undefined) sleep.value = { atMs: Math.round(networkNow() + timer.afterMs) };
   else if (timer && !timer.afterSong) sleep.value = null;
   if (ended !== undefined && !isPlaying.peek()) stopAfterSong();
+
   const before = queue.peek();
   const { isShuffled, isLibrary, radio } = before.source;
   if (insert?.place === 'end' && insert.isAdded === false) {
@@ -57,6 +58,7 @@ export function applyLocally({ insert, shuffle, songs, sleep: timer, ended, play
     queue.value = withUpdate(before, { insert }, allowed);
     return isShuffled;
   }
+
   // If part of the list is unknown here, the peer shuffles it later.
   if (shuffle === undefined || songs || isLibrary || radio || before.before + before.after > 0) return false;
   // The button has switched already, but the list still has its earlier order.
@@ -133,6 +135,7 @@ function noteFinish(): void {
 
 export function runLocalQueue(): void {
   jumps.subscribe(noteFinish);
+
   effect(() => {
     if (isConnected.value || !isPlaying.value) return undefined;
     const timer = setInterval(savePosition, SAVE_MS);
@@ -141,6 +144,7 @@ export function runLocalQueue(): void {
       if (state.peek() === 'paused') savePosition();
     };
   });
+
   whenAway(
     () =>
       queue.value.source.isLibrary && isPlaying.value && indexAfter(queue.value, 'off', { isSkipped }) === undefined,
@@ -151,6 +155,7 @@ export function runLocalQueue(): void {
     () => isPlaying.value && state.value !== 'playing' && current.value !== undefined && isSkipped(current.value),
     skipStalled,
   );
+
   effect(() => {
     const atMs = sleep.value?.atMs;
     if (isConnected.value || atMs == null) return undefined;

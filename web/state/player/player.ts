@@ -121,6 +121,7 @@ export const fitted = (source: SourceUpdate): SourceUpdate => ({
 function withoutLeftOut(songs: readonly SongJson[], start: Start): [readonly SongJson[], Start] {
   const { at, rest, source, isShuffled = isMine(shown.peek()) && queue.peek().source.isShuffled } = start;
   if (!isShuffled) return [songs, start];
+
   const wanted = new Set(songsToShuffle(songs, ({ id }) => isLeftOutOfShuffle(id), source?.href));
   const kept = [...songs.entries()].filter(([i, song]) => i === at || wanted.has(song));
   const wantedRest = async (): Promise<readonly string[]> => {
@@ -128,6 +129,7 @@ function withoutLeftOut(songs: readonly SongJson[], start: Start): [readonly Son
     const all = new Set(songsToShuffle([...songs.map(({ id }) => id), ...ids], isLeftOutOfShuffle, source?.href));
     return ids.filter((id) => all.has(id));
   };
+
   const keptAt = at === undefined ? undefined : kept.findIndex(([i]) => i === at);
   return [kept.map(([, song]) => song), { ...start, at: keptAt, ...(rest && { rest: wantedRest }) }];
 }
@@ -183,6 +185,7 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
   const shufflesHere = isShuffled && (hasDownloads() || !isConnected.peek());
   const firstOnly = { songs: ids.slice(index, index + 1), firstEntry: firstEntry + index, keepAdded: true };
   const list = queues.withUpdate(before, isShuffled && !shufflesHere ? firstOnly : update, songs);
+
   const { name = '', href = '', isLibrary = false } = source ? fitted(source) : {};
   queue.value = {
     ...queues.EMPTY,
@@ -190,6 +193,7 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
     index: list.index,
     source: { ...queues.EMPTY.source, name, href, isShuffled, isLibrary },
   };
+
   heard.begin(current.value, true);
   quietly(() => {
     queueSync.showOwn();
@@ -197,6 +201,7 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
     restoreSpeed();
     begin(start.seconds ?? (current.value && resumeSeconds(current.value)));
   });
+
   const how = { devices: activeDevices.value, isJump: true };
   if (shufflesHere) {
     for (const update of snapshotOf(queue.peek()).updates) void queueSync.update(update);
@@ -245,8 +250,10 @@ export function toggle(): void {
     engine.pause();
     return keep({ isToggle: true });
   }
+
   if (state.value === 'idle' && !canPlay(current.value))
     return jumpTo(queues.indexAfter(queue.value, repeat.value, { isSkipped }) ?? queue.value.index);
+
   soundWhereShown();
   if (state.value === 'idle') begin(position.value);
   else engine.resume();

@@ -274,6 +274,7 @@ export class QueueSync {
    *  @param isListed whether the peer is known to have it. Release 0.2 has the queue, but not this route. */
   async fetchShown(isListed = true): Promise<void> {
     if (this.#local) return;
+
     const owner = shown.peek();
     const count = this.#updates.count;
     const before = this.#fetched?.page;
@@ -283,6 +284,7 @@ export class QueueSync {
     });
     if (this.#hasChangedSince(count) || !isShown(owner)) return;
     if (response === undefined) return isListed ? undefined : this.#leave(owner);
+
     const page = { entries: before?.entries ?? [], ...response };
     const state = JSON.stringify([stateOf(page), page.version, page.length, page.source, page.next?.id, page.speed]);
     const isNew = state !== this.#fetched?.state;
@@ -293,28 +295,34 @@ export class QueueSync {
   async #fetchAll(): Promise<void> {
     await playerTabChosen;
     if (this.#local) return;
+
     // The shown queue is usually the one that has changed, and its devices should not have to wait.
     const hasFetched = this.#hasListed && queues.peek().some(isShown);
     if (hasFetched) await this.fetchShown();
+
     const count = this.#updates.count;
     const sentAt = performance.now();
     const all = await api('GET /api/queues');
     if (all[0]) applyTimeSample(all[0].placeAtMs, sentAt);
     else if (!isTimed()) await learnTime();
     if (this.#hasChangedSince(count)) return;
+
     queues.value = all;
     const present = all.find(isShown);
     const other = this.#queueToShow(all, present);
     const queue = other ?? present;
+
     // A press that came before this response has started the music already.
     const isUntouched = !this.#hasListed && this.#updates.count === 0;
     this.#hasListed = true;
     if (isUntouched && isPlayerTab.peek() && queue?.playing && queue.devices.includes(device))
       return this.#stayPaused(queue);
+
     if (other) {
       this.show(other);
       this.#wasSentHere = other.devices.includes(device);
     }
+
     const isNeeded = queue === undefined ? this.#player.position() !== undefined : other !== undefined || !hasFetched;
     if (isNeeded) await this.fetchShown(queue !== undefined);
   }
@@ -360,6 +368,7 @@ export class QueueSync {
       before?.playing === page.playing &&
       (before.entry === page.entry || this.#player.position()?.entry.song.id === page.song?.id);
     const expectedSeconds = continues ? secondsAt(before, now) : undefined;
+
     this.#timeline = page;
     // The devices change first, so that a page that only controls the music never tries to play it.
     if (!page.devices.includes(device)) this.#handOff(page.devices);

@@ -35,11 +35,13 @@ export function rememberList(entries: readonly (Listed & { readonly song: SongJs
 export async function followList(owner: Owner, queue: () => Queue): Promise<void> {
   const { entries, index, before, after } = queue();
   if (before + after === 0) return rememberList(entries, index);
+
   const length = before + entries.length + after;
   const known = allRows()
     .slice(before - span.offset, span.length - after - span.offset)
     .filter(([, song]) => song !== '');
   if (known.length === entries.length && known.every(([id], i) => entries[i]?.id === id)) return;
+
   const from = firstKept(before + index, length);
   const all = [];
   let total = length;
@@ -49,6 +51,7 @@ export async function followList(owner: Owner, queue: () => Queue): Promise<void
     all.push(...(page.entries ?? []));
     total = page.length;
   }
+
   const current = queue().entries[queue().index]?.id;
   if (!all.some(({ id }) => id === current)) return;
   rememberList(all);
@@ -58,11 +61,13 @@ export async function followList(owner: Owner, queue: () => Queue): Promise<void
 /** The queue with the remembered entries before and after its own. It is unchanged if they belong to another list. */
 export function withWholeList(queue: Queue): Queue {
   if (queue.before + queue.after === 0) return queue;
+
   const shown = new Set(queue.entries.map(({ id }) => id));
   const places = new Map(allRows().map(([id], at) => [id, at]));
   const first = queue.entries.map(({ id }) => places.get(id)).find((at) => at !== undefined);
   if (first === undefined) return queue;
   const last = allRows().findLastIndex(([id]) => shown.has(id));
+
   const entriesIn = (start: number, end?: number): Entry[] =>
     allRows()
       .slice(start, end)
@@ -70,6 +75,7 @@ export function withWholeList(queue: Queue): Queue {
         const song = songs.get(songId) ?? downloaded.peek().songs.get(songId);
         return song && !shown.has(id) ? { id, song, isAdded } : [];
       });
+
   const earlier = entriesIn(0, first);
   const entries = [...earlier, ...queue.entries, ...entriesIn(last + 1)];
   return { source: queue.source, entries, index: earlier.length + queue.index, before: 0, after: 0 };

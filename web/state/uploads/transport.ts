@@ -29,6 +29,7 @@ export const sendFromBrowser: UploadTransport<ChosenFile> = async ({ method, pat
   request.setRequestHeader('content-type', 'application/octet-stream');
   if (url !== location.origin && accessToken.peek() !== null)
     request.setRequestHeader('authorization', `Bearer ${accessToken.peek()}`);
+
   const abort = (): void => request.abort();
   let stall = setTimeout(abort, STALL_MS);
   request.upload.onprogress = ({ loaded }) => {
@@ -37,12 +38,14 @@ export const sendFromBrowser: UploadTransport<ChosenFile> = async ({ method, pat
     piece.onSent(loaded);
   };
   signal?.addEventListener('abort', abort);
+
   await new Promise((resolve) => {
     request.onloadend = resolve;
     request.send(body);
   });
   clearTimeout(stall);
   signal?.removeEventListener('abort', abort);
+
   if (request.status === 0) throw new Error('the connection was lost');
   return { status: request.status, text: request.responseText };
 };

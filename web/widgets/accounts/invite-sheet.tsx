@@ -26,14 +26,17 @@ const GUEST_DAYS = [1, 2, 7, 30];
 export function Link({ path, about }: { readonly path: string; readonly about: string }): VNode | null {
   const { value: addresses, error } = useQuery('GET /api/addresses', {}, ['network']).value;
   const isReady = addresses !== undefined || error !== undefined;
+
   const intro = useRef<HTMLParagraphElement>(null);
   // The form that had the focus is gone.
   useLayoutEffect(() => intro.current?.focus(), [isReady]);
   if (!isReady) return null;
+
   const origin = isRemote.value ? location.origin : (addresses?.[0]?.url ?? originForPhones.value);
   const url = (origin ?? location.origin) + path;
   const isReachable = origin !== undefined && !status.value?.network.away;
   const hasSharedAddress = status.value?.gatewayName && computers.value.length > 1 && server.value !== origin;
+
   return (
     <div class="invite-link">
       <p ref={intro} tabIndex={-1}>

@@ -57,21 +57,26 @@ function OwnerStep(): VNode {
   const heldBack = useSignal<readonly string[] | undefined>(undefined);
   const disks = houseDisks.value.filter(({ withData }) => withData);
   const keepsSaving = useSignal(true);
+
   const send = async (_: string, form: FormData): Promise<void> => {
     const owner = loginIn(form);
     const wasOpen = session.value?.open;
+
     // An account may not change Guest's data, so what this browser saved there has to move first.
     if (wasOpen && !hasName.value && guestActivity().actions.length > 0) {
       await moveGuestActivity(owner.name);
       setProfile(owner.name);
     }
+
     if (!keepsSaving.value) for (const disk of disks) await setWithData(disk, false);
     await change('close', { body: { owner, restorePrivate: form.has('restorePrivate') } });
     heldBack.value = wasOpen ? changed.value?.network.heldBack : undefined;
     if (heldBack.value) return;
+
     await enter(owner.name, owner.password);
     openSheet(<LastStep />);
   };
+
   const own = hasName.value ? profile.value : '';
   return (
     <ChangeSheet title={words.title} action={words.makePrivate} onSend={send} reasons={{ FORBIDDEN: words.hasOwner }}>

@@ -28,9 +28,11 @@ function AddDiskSheet(): VNode {
   /** The folder that turned out to have another library's backup. */
   const taken = useSignal<string | undefined>(undefined);
   const { isBusy, attempt, fault } = useAttempt();
+
   const folder = chosen.value.trim();
   const isTaken = taken.value === folder;
   const keepsChoice = drives.value?.some(({ path, isInUse }) => isInUse && path === folder);
+
   useEffect(() => {
     const list = (): void => void apiHere('GET /api/storage/drives').then((now) => (drives.value = now), console.warn);
     list();

@@ -97,6 +97,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
   const isOn = activeDevices.value.includes(device.id);
   const other = otherQueueOn(device.id);
   const isEmpty = current.value === undefined;
+
   const move = (): void => {
     closeSheet();
     // Moving someone else's music takes it away from where they are listening.
@@ -104,19 +105,23 @@ function Row({ device }: { readonly device: DeviceJson }) {
     const affected = isBorrowed ? [device.id, ...activeDevices.peek()] : [device.id];
     unlessInUse({ devices: affected, isMove: !isBorrowed }, () => transferPlayback([device.id]));
   };
+
   const addOrRemove = (): void => {
     const others = activeDevices.value.filter((id) => id !== device.id);
     if (isOn) transferPlayback(others);
     else unlessInUse({ devices: [device.id], isMove: true }, () => transferPlayback([...others, device.id]));
   };
+
   const takeControl = (queue: QueueJson): void => {
     queueSync.control(queue).then(closeSheet, showError);
   };
+
   const isTogether = isOn && !isEmpty && !current.value?.isStation && activeDevices.value.length > 1;
   const off = isTogether && device.offMs !== null ? number(Math.round(Math.abs(device.offMs) * 10) / 10) : undefined;
   const state = off !== undefined ? words.inStep(off) : isPlaying.value ? words.soundsNow : words.selected;
   const what = other?.song ? words.playsThere(other.person, titleOf(other.song)) : isOn ? state : words.nothing;
   const canAddOrRemove = isOn ? activeDevices.value.length > 1 : canSync([device.id, ...activeDevices.value]);
+
   return (
     <li class={`device ${isOn && !isEmpty ? 'is-on' : ''}`}>
       <div class="line">
@@ -188,6 +193,7 @@ function DevicesSheet() {
     refreshDevices();
     return pollWhileVisible(refreshDevices, LOOK_MS);
   }, []);
+
   // Guests play on devices that they brought along.
   const isOffered = ({ person }: DeviceJson): boolean => !isGuest.value || isSameName(person, profile.value);
   const ordered = devices.value.filter(isOffered).sort((a, b) => Number(b.id === here) - Number(a.id === here));

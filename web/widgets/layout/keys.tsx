@@ -135,25 +135,30 @@ export function followKeys(): void {
   addEventListener('keydown', ({ key }) => /^(Tab|ArrowUp|ArrowDown)$/.test(key) && (isFocusByPointer = false), {
     capture: true,
   });
+
   // Firefox presses a button when Space is released, whatever happened when it went down.
   addEventListener('keyup', (event) => {
     const { key, target } = event;
     const isOnPage = target instanceof HTMLButtonElement && target.closest('dialog, .menu') === null;
     if (key === ' ' && isFocusByPointer && isOnPage) event.preventDefault();
   });
+
   addEventListener('keydown', (event) => {
     const { key, shiftKey, ctrlKey, metaKey, altKey, target } = event;
     if (isSheetOpen() || isMenuOpen()) return;
     if (isTyping(target) || altKey || event.defaultPrevented) return;
     if (hasOwnUse(target, key)) return;
+
     if (key === 'ArrowDown' && (target === document.body || target === document.getElementById('main'))) {
       const song = firstSong();
       if (song !== undefined) event.preventDefault();
       return song?.focus();
     }
+
     const name = ctrlKey || metaKey ? `Ctrl ${key}` : shiftKey && key.startsWith('Arrow') ? `Shift ${key}` : key;
     const act = ACTIONS[name.length === 1 ? name.toLowerCase() : name];
     if (act === undefined) return;
+
     event.preventDefault();
     act();
   });

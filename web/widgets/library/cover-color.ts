@@ -11,6 +11,7 @@ const lights = signal<ReadonlyMap<string, Rgb>>(new Map());
 async function look(cover: string): Promise<void> {
   const answer = await fetchWithFailover(urlOf('GET /api/covers/:id', { params: { id: cover }, query: { size: 96 } }));
   if (!answer.ok) return;
+
   const picture = await createImageBitmap(await answer.blob());
   const canvas = document.createElement('canvas');
   canvas.width = canvas.height = 1;
@@ -18,6 +19,7 @@ async function look(cover: string): Promise<void> {
   // Otherwise the browser samples only the middle of the picture.
   if (context) context.imageSmoothingQuality = 'high';
   context?.drawImage(picture, 0, 0, 1, 1);
+
   const [red = 0, green = 0, blue = 0] = context?.getImageData(0, 0, 1, 1).data ?? [];
   lights.value = new Map([...lights.value, [cover, [red, green, blue]]]);
 }

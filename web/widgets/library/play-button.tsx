@@ -38,12 +38,15 @@ export function PlayButton(options: PlayLampProps) {
   const isSource = queue.value.source.href === source.href && !isAutoplayed(currentOf(queue.value), queue.value.source);
   const isHere = options.isLoaded ?? (isSource && !options.isFiltered);
   const sounds = isHere && isPlaying.value;
+
   const press = (): unknown => (isHere ? toggle() : attempt(play));
   const label = sounds ? common.pause : words.playNow(source.name);
   const props = { isPlaying: sounds, disabled, onClick: press };
   const round = <RoundButton {...props} class={sounds ? 'sounds' : ''} aria-label={label} />;
+
   const button = useRef<HTMLButtonElement>(null);
   useTitleBar(button, source.name, round);
+
   if (isOnCover) return round;
   return (
     <RoundButton {...props} buttonRef={isInRow ? undefined : button}>

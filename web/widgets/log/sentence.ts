@@ -88,8 +88,10 @@ export function thingsIn(group: Group): Part {
   if (event['what'] === 'song') return songsIn(group);
   if (event['what'] === 'genre') return genresIn(group);
   if (event['what'] === 'playlist') return listIn(group[0]);
+
   const isAlbum = event['what'] === 'album';
   if (group.length > 1) return say(isAlbum ? common.albums(group.length) : words.artists(group.length));
+
   const name = textIn(event, isAlbum ? 'album' : 'artist');
   if (name === undefined) return say(isAlbum ? words.anAlbum : words.anArtist);
   const id = String(event['id']);

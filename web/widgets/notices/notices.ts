@@ -89,14 +89,17 @@ function tellLeftOut(): void {
 
 const look = oneAtATime(async () => {
   if (document.hidden || !hasAccess.value) return;
+
   const person = profile.value;
   const safe = await api('GET /api/safe');
   let albums = await albumsBy(SOME);
   const before = known()[person];
   if (before !== undefined && learnAlbums(before, albums).added.length === SOME) albums = await albumsBy(ALL);
+
   await sleep(Math.random() * WINDOWS_MS);
   // No other window can come between the next lines.
   tellLeftOut();
+
   const all = known();
   const mine = all[person];
   const troubles = troublesIn(safe);
@@ -106,10 +109,12 @@ const look = oneAtATime(async () => {
       store(STORED, JSON.stringify({ ...all, [person]: firstVisit(albums, troubles.keys(), Date.now()) }));
     return;
   }
+
   const { known: knowsAlbums, added } = learnAlbums(mine, albums);
   const { known: knowsAll, due, nextMs } = learnTroubles(knowsAlbums, troubles, Date.now());
   store(STORED, JSON.stringify({ ...all, [person]: knowsAll }));
   if (nextMs !== undefined) lookWithin(nextMs);
+
   if (added.length > 0 && isWanted('music')) queueToast(await musicOf(added));
   if (due.includes(ALONE) && isWanted('alone')) queueToast(words.alone(unsafeOnOneComputer(safe)));
   const folders = safe.foldersMissing.filter(({ id }) => due.includes(id));

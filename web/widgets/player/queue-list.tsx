@@ -53,6 +53,7 @@ function UpNext(): VNode {
   const { entries, index, after, source } = queue.value;
   const upcoming = entries.slice(index + 1, index + 1 + SHOWN);
   const more = Math.max(0, entries.length - index - 1 - SHOWN) + after;
+
   const [firstAutoplayed] = autoplayed(queue.value);
   const added = nextInQueue(queue.value).length;
   const nextFrom = source.name === '' || upcoming.length === 0 ? words.comesNext : words.nextFrom(source.name);
@@ -60,6 +61,7 @@ function UpNext(): VNode {
     if (firstAutoplayed && upcoming[i] === firstAutoplayed) return words.autoplayed;
     return i === added ? nextFrom : undefined;
   };
+
   const list: List<Entry> = {
     ...listOf(upcoming, words.comesNext),
     heading: (_, i) => (i > 0 ? headingAt(i) : undefined),
@@ -72,6 +74,7 @@ function UpNext(): VNode {
       for (const { item, to } of moves) moveEntry(item.id, queue.peek().index + 1 + to);
     },
   };
+
   return (
     <>
       <div class="heading">

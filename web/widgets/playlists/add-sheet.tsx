@@ -70,14 +70,17 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const typed = useSignal('');
   const ids = songs.map(({ id }) => id);
   const { value: listed, error } = usePlaylists({ song: ids.length === 1 ? ids[0] : undefined });
+
   // Offline, that list only has the downloaded playlists.
   const known = useSignal<readonly PlaylistJson[]>([]);
   useSignalEffect(() => {
     if (owner.value && lacksComputer()) knownPlaylists(owner.value).then((some) => (known.value = some), showError);
   });
+
   const isOffline = lacksComputer();
   const canCreate = !isOffline || isFromDownloads.value;
   const all = isOffline && known.value.length > 0 ? known.value : listed;
+
   const name = typed.value.trim();
   const found = inLibraryOrder(all ?? [])
     .filter((one) => name !== '' || !isHidden(one))
@@ -90,6 +93,7 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
     await addChosen(playlist, songs);
   };
   const make = async (): Promise<void> => add({ id: await createEmptyPlaylist(name), name });
+
   const groups = [
     { title: words.yours, some: found.filter(isMine) },
     { title: words.ofTheHouse, some: found.filter((one) => !isMine(one)) },
@@ -100,6 +104,7 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
     if (name === '' || (!canCreate && first === undefined)) return;
     (first === undefined ? make() : add(first)).catch(showError);
   };
+
   return (
     <Sheet worksOffline title={words.addTitle} onClose={closeSheet}>
       <What songs={songs} />

@@ -25,6 +25,7 @@ function FolderSheet({ ids, renamed }: FolderSheetProps): VNode {
   const [typed, setTyped] = useState(renamed ?? '');
   const { attempt, fault } = useAttempt();
   const others = folderNames.value.filter((name) => name !== renamed);
+
   const moveTo = (folder: string): void =>
     void attempt(async () => {
       const before = placementOf(ids[0] ?? '').folder ?? '';
@@ -32,10 +33,12 @@ function FolderSheet({ ids, renamed }: FolderSheetProps): VNode {
       closeSheet();
       showToast(words.movedToFolder(folder), () => place(ids, { folder: before }));
     });
+
   const submit = (event: Event): void => {
     event.preventDefault();
     moveTo(others.find((name) => comparable(name) === comparable(folded(typed))) ?? typed.trim());
   };
+
   const label = renamed ? words.folderName : words.newFolder;
   return (
     <Sheet title={renamed ? words.renameFolder : words.toFolder} onClose={closeSheet}>
@@ -73,6 +76,7 @@ function FolderSheet({ ids, renamed }: FolderSheetProps): VNode {
 
 export function placementItems(playlist: PlaylistJson): MenuItem[] {
   if (isGuest.value) return [];
+
   const ids = [playlist.id];
   const { isPinned, isHidden: wasHidden, folder } = placementOf(playlist.id);
   const show = (): Promise<void> => place(ids, { isHidden: false });
@@ -80,6 +84,7 @@ export function placementItems(playlist: PlaylistJson): MenuItem[] {
     await place(ids, { isHidden: true });
     showToast(words.isHidden(playlist.name), show);
   };
+
   const items: MenuItem[] = [
     {
       icon: 'pin',

@@ -30,12 +30,14 @@ function Banner({ problem }: { readonly problem: Problem }): VNode | null {
     snoozedAtMs.value = Date.now();
     store(key, String(snoozedAtMs.value));
   };
+
   const canWait = problem.severity === 'critical' && !['database-damaged', 'cannot-save'].includes(problem.kind);
   const action = actionOf(problem);
   const isOnItsPage = action.kind === 'page' && action.path.split('#')[0] === path;
   if (canWait && (isOnItsPage || Date.now() - snoozedAtMs.value < SNOOZE_MS)) return null;
   // The first-run page has its own offer to join.
   if (problem.kind === 'private-nearby' && isFirstRun.value && path === '/') return null;
+
   const [heading, ...details] = sentencesOf(problem);
   return (
     <div class="network-banner line wrap" role="status">

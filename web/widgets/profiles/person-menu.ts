@@ -25,6 +25,7 @@ effect(() => {
 export function openPersonMenu(event: MouseEvent): void {
   const { open, user } = session.value ?? {};
   const hasSpeaker = devices.value.some(({ type }) => type === 'speaker');
+
   const items: MenuItem[] = [];
   if (open) items.push({ icon: 'artist', text: words.switchPerson, act: openProfileSheet });
   items.push(linkItem({ icon: 'clock', text: common.historyPage, href: '/history' }));
@@ -33,5 +34,6 @@ export function openPersonMenu(event: MouseEvent): void {
   items.push(linkItem({ icon: 'settings', text: common.settingsPage, worksOffline: true, href: '/settings' }));
   // Log out comes last because it removes the downloads, and the first item has the focus.
   if (user) items.push({ icon: 'door', text: words.logOut, act: logOut });
+
   openMenu(event, displayName(profile.value), items);
 }

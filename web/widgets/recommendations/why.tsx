@@ -16,6 +16,7 @@ export function sayWhy(reason: ReasonJson, song: SongJson): string {
   const { kind, title: named, times = 0, genre = '', year = 0, lastAtMs = 0 } = reason;
   const title = named || common.unknownTitle;
   const person = nameOf(reason.person);
+
   if (kind === 'sound') return words.sound(title);
   if (kind === 'played') return words.played(title, times);
   if (kind === 'playlists') return words.playlists(title, times);
@@ -24,6 +25,7 @@ export function sayWhy(reason: ReasonJson, song: SongJson): string {
   if (kind === 'genre') return words.genre(genre, year);
   if (kind === 'favourite') return lastAtMs > 0 ? words.lastHeard(person, month(lastAtMs)) : words.favourite(person);
   if (kind === 'both') return words.both(person ?? '');
+
   return kind === 'start' || kind === 'rest' ? words[kind] : '';
 }
 

@@ -55,27 +55,33 @@ function RestoreDiskSheet({ disk, folder, onlyMissing }: Props): VNode {
   const { from, house } = disk;
   const withData = useSignal(disk.backup !== null);
   const asked = useSignal<RebuiltJson | undefined>(undefined);
+
   // The card counts the songs that were never here, but a restore also writes those of computers that are off.
   const songs = useSignal(onlyMissing && disk.songs > 0 ? undefined : disk.songs);
   const onCount = onlyMissing ? (count: number) => (songs.value = count) : undefined;
   const hasMusic = (songs.value ?? disk.missing.songs) > 0;
+
   const goPrivate = withData.value && disk.isPrivate && session.value?.open;
   const savingDisks = goPrivate ? houseDisks.value.filter((one) => one.withData) : [];
   const keepsSaving = useSignal(true);
+
   const hasUnreadable = useSignal(false);
   useEffect(() => {
     const listing = apiHere('POST /api/backup-disk/list', { body: { from } });
     listing.then(({ unreadable }) => (hasUnreadable.value = unreadable.length > 0), console.warn);
   }, [from]);
+
   const restore = async (_: string, form: FormData): Promise<void> => {
     const to = disk.songs > 0 ? String(form.get('to') ?? folder).trim() : undefined;
     const backup = (withData.value && disk.backup) || undefined;
     const owner = form.has('password') ? loginIn(form) : undefined;
     const body = { from, house, to, backup, onlyMissing, goPrivate, owner, samePeople: form.has('samePeople') };
+
     if (!keepsSaving.value) for (const one of savingDisks) await setWithData(one, false);
     // The house may have become private even if a later step failed.
     const result = await apiHere('POST /api/backup-disk/rebuild', { body }).finally(openSession);
     if (result.question) return void (asked.value = result);
+
     // A restore that continues an interrupted one also reports what that one brought back.
     const earlier = diskRestore.value?.disk.from === from ? diskRestore.value : undefined;
     const invitations = [...(earlier?.invitations ?? []), ...result.invitations];
@@ -83,13 +89,16 @@ function RestoreDiskSheet({ disk, folder, onlyMissing }: Props): VNode {
     const data = result.data && hasMusic ? { ...result.data, unknownSongs: 0 } : result.data;
     latestRestore.value = result.music;
     setDiskRestore({ disk, awaitsMusic: hasMusic, invitations, data: data ?? earlier?.data ?? null });
+
     if (owner) await enter(owner.name, owner.password).catch(showError);
     reconnections.value += 1;
     changes.network.value += 1;
+
     closeSheet();
     finishFirstRun();
     navigate('/restore');
   };
+
   const Question = asked.value?.question === 'samePeople' ? Namesakes : Owner;
   return (
     <ChangeSheet

@@ -82,18 +82,22 @@ function Problems({
 export function RestoreProgress({ isExpected }: { readonly isExpected?: boolean }): VNode | null {
   const restore = latest.value;
   const isRunning = restore?.state === 'running';
+
   useEffect(() => {
     // The computer may be restarting, and the next poll tells.
     const poll = (): void => void apiHere('GET /api/restore').then((now) => (latest.value = now), console.warn);
     poll();
     return isRunning || isExpected ? pollWhileVisible(poll, POLL_MS) : undefined;
   }, [isRunning, isExpected]);
+
   if (restore === null || (restore.songs === 0 && restore.problems.length === 0)) return null;
+
   const { state, error, to, shared, songs, bytes, doneBytes, secondsLeft, missing, unverified = 0, problems } = restore;
   const done = restore.restored + restore.existing;
   // A restore counts audio files, which are only as many as the songs if no song has several.
   const total = restore.extraFiles === 0 ? common.songs(songs) : words.files(songs);
   const cancel = (): void => void apiHere('POST /api/restore/cancel').then((now) => (latest.value = now), showError);
+
   return (
     <section class="setting-note restore-progress" role="status">
       {isRunning ? (

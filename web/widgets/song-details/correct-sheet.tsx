@@ -101,6 +101,7 @@ function CorrectForm({ songs, earlier }: FormProps) {
   const trouble = useSignal<string | undefined>(undefined);
   const isSaving = useSignal(false);
   const form = useRef<HTMLFormElement>(null);
+
   if (first === undefined) return null;
   const ids = idsOf(songs);
 
@@ -133,6 +134,7 @@ function CorrectForm({ songs, earlier }: FormProps) {
     }
     isSaving.value = false;
   };
+
   const save = (): Promise<void> =>
     attempt(async () => {
       const cover = picture.value && (await base64Of(picture.value));
@@ -142,6 +144,7 @@ function CorrectForm({ songs, earlier }: FormProps) {
       close();
       showToast(words.saved(songs.length), () => restore(ids, earlier));
     });
+
   const undo = (of: readonly string[]): Promise<void> =>
     attempt(async () => {
       await revertCorrections(of);
@@ -237,10 +240,12 @@ function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJso
   const album = useQuery('GET /api/albums/:id', single?.albumId == null ? null : { params: { id: single.albumId } })
     .value.value;
   const corrections = useQuery('GET /api/corrections', {}, ['corrections', 'catalog']).value.value?.corrections ?? [];
+
   // A track knows the other encodings of its song.
   const track = album?.tracks.find(({ id, versions }) => id === single?.id || versions.includes(single?.id ?? ''));
   const wanted = isWhole.value && album !== undefined ? album.tracks : track !== undefined ? [track] : songs;
   const ids = new Set(idsOf(wanted));
+
   return (
     <Sheet title={words.title} isWide onClose={closeSheet}>
       <p class="soft">{words.about}</p>

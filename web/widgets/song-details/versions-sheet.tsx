@@ -43,6 +43,7 @@ function VersionsSheet({ id, name: title }: Subject): VNode {
   const [name, setName] = useState('');
   const [q, setQuery] = useState(title);
   const { attempt, fault } = useAttempt();
+
   const params = { id };
   const body = { profile: profile.value };
   const isAlbum = id.startsWith('al-');
@@ -72,6 +73,7 @@ function VersionsSheet({ id, name: title }: Subject): VNode {
       closeSheet();
       showToast(words.regrouped);
     });
+
   return (
     <Sheet title={words.splitOrMerge} onClose={closeSheet}>
       <p class="soft">{words.splitOrMergeMore}</p>

@@ -47,8 +47,10 @@ function targetAt(x: number, y: number, { songs, grid, onGap }: Dragged): Target
     const gap = Number(row.dataset['index']) + Number(isAfter);
     return onGap && { element: row, look: isAfter ? 'after' : 'before', drop: () => onGap(gap) };
   }
+
   const element = under?.closest<HTMLElement>('.side a, .queue-panel');
   if (!element || element.contains(grid) || songs.length === 0) return undefined;
+
   const into = (drop: Target['drop']): Target => ({ element, look: 'into', drop });
   const href = element.getAttribute('href');
   if (href === null) return into(() => addToQueue(songs));
@@ -82,11 +84,13 @@ export function drag(down: PointerEvent, begin: () => Dragged): void {
     target = next;
     if (next) next.element.dataset['drop'] = next.look;
   };
+
   const scrolling = setInterval(() => {
     if (dragged?.onGap === undefined) return;
     scrollNearEdges(dragged.grid, x, y);
     aim(targetAt(x, y, dragged));
   }, FRAME_MS);
+
   const end = (chosen?: Target): void => {
     listening.abort();
     clearInterval(scrolling);
@@ -94,19 +98,23 @@ export function drag(down: PointerEvent, begin: () => Dragged): void {
     aim(undefined);
     Promise.resolve(chosen?.drop()).catch(showError);
   };
+
   const follow = (event: PointerEvent): void => {
     if (event.buttons === 0) return end();
     ({ clientX: x, clientY: y } = event);
     if (dragged === undefined && Math.hypot(x - down.clientX, y - down.clientY) < START_PIXELS) return;
+
     if (dragged === undefined) {
       dragged = begin();
       const [first, second] = dragged.songs;
       label.textContent = first && !second ? titleOf(first) : common.songs(dragged.songs.length);
       document.body.append(label);
     }
+
     label.style.translate = `${x}px ${y}px`;
     aim(targetAt(x, y, dragged));
   };
+
   addEventListener('pointermove', follow, { signal });
   addEventListener('pointerup', () => end(target), { signal });
   addEventListener('pointercancel', () => end(), { signal });

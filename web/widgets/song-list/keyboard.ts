@@ -32,6 +32,7 @@ function step<T>(
 ): boolean {
   const index = Math.min(Math.max(0, row.index + by), lengthOf(list) - 1);
   if (index === row.index) return false;
+
   const item = itemAt(list, index);
   if (event.shiftKey) selection.range(list, index).catch(showError);
   else if (item === undefined) selection.clear();
@@ -53,11 +54,13 @@ function move<T>(row: Picked<T>, by: number, { list, selection, focusRow }: Keyb
 function handle<T>(event: KeyboardEvent, row: Picked<T>, keyboard: Keyboard<T>): boolean {
   const { list, selection, focusRow } = keyboard;
   const { key } = event;
+
   if (event.ctrlKey || event.metaKey) {
     if (key.toLowerCase() !== 'a') return false;
     selection.range(list, lengthOf(list) - 1, 0).catch(showError);
     return true;
   }
+
   const by = STEPS[key];
   const isRemoval = key === 'Delete' || key === 'Backspace';
   const isEdit = isRemoval ? list.remove : by !== undefined && event.altKey && list.onMove;
@@ -65,12 +68,14 @@ function handle<T>(event: KeyboardEvent, row: Picked<T>, keyboard: Keyboard<T>):
     showToast(common.needsComputer);
     return true;
   }
+
   if (by !== undefined)
     return event.altKey ? Math.abs(by) === 1 && move(row, by, keyboard) : step(event, row, by, keyboard);
   if (key === 'Enter' && event.target === event.currentTarget) {
     playRow(list, row);
     return true;
   }
+
   const picked = selection.around(list, row);
   if (isRemoval && list.remove) {
     const left = lengthOf(list) - picked.length;
@@ -79,6 +84,7 @@ function handle<T>(event: KeyboardEvent, row: Picked<T>, keyboard: Keyboard<T>):
     focusRow(Math.min(picked[0]?.index ?? 0, left - 1));
     return true;
   }
+
   songKeys(event, songsOf(list, picked));
   return false;
 }

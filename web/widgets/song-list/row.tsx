@@ -38,31 +38,37 @@ export function Row<T>({ item: loaded, index, isStop, ...keyboard }: RowProps<T>
   const latest = useRef(loaded);
   const item = loaded ?? latest.current;
   latest.current = item;
+
   const place = { role: 'row', 'aria-rowindex': index + 1, 'aria-busy': loaded === undefined || undefined } as const;
   const skeleton = loaded === undefined && (
     <span role="gridcell" class="waiting later" style={{ width: `${30 + ((index * 17) % 40)}%` }} />
   );
   if (item === undefined) return <div {...place} class="song with-cover" children={skeleton} />;
+
   const { list, selection } = keyboard;
   const row = { item, index };
   const song = list.songOf(item);
   const missing = song ? undefined : list.missing?.(item);
   const title = song ? titleOf(song) : missing?.title || common.unknownTitle;
   const durationMs = song?.durationMs ?? missing?.durationMs ?? 0;
+
   const isCurrent = list.isCurrent?.(item) ?? (song !== null && current.value?.id === song.id);
   const isSounding = isCurrent && isPlaying.value;
   const number = list.numberOf?.(item);
   const detail =
     missing?.detail ?? list.detail?.(item) ?? (song && number === undefined && <ArtistLinks song={song} />);
+
   const isOutOfReach = song !== null && isSongOutOfReach(song);
   const isAway = song === null || isOutOfReach || (song.machines === 0 && !isStored(song.id)) || isHidden(song);
   const look = [number === undefined && 'with-cover', isAway && 'away', isOutOfReach && 'not-downloaded'];
+
   const play = (): void => playRow(list, row);
   const pressButton = (): void => {
     if (selection.isByTouch.peek()) selection.toggle(list, row);
     else if (isCurrent) toggle();
     else play();
   };
+
   const attributes = loaded !== undefined && {
     class: `song ${look.filter(Boolean).join(' ')} ${list.classOf?.(item) ?? ''}`,
     tabIndex: isStop ? 0 : -1,
@@ -73,6 +79,7 @@ export function Row<T>({ item: loaded, index, isStop, ...keyboard }: RowProps<T>
     onKeyDown: (event: KeyboardEvent) => pressKey(event, row, keyboard),
     ...pointerHandlers(row, { list, selection, title, play }),
   };
+
   return (
     <div {...place} class="song with-cover" {...attributes}>
       {skeleton}

@@ -50,10 +50,12 @@ export class Selection<T> {
     const first = Math.min(anchor, index);
     const end = Math.max(anchor, index);
     const last = Math.min(end, first + SELECTED_MAX - 1);
+
     const turn = ++this.#turn;
     this.#anchor = anchor;
     const some = isShort(items) ? items.slice(first, last + 1) : await items.between(first, last);
     if (turn !== this.#turn) return;
+
     this.#set(some.map((item, i) => [list.keyOf(item), { item, index: first + i }]));
     if (last < end) showToast(words.selectedSome(number(SELECTED_MAX)));
   }

@@ -61,6 +61,7 @@ export class StoredLibrary implements Downloaded {
 
   get pages(): ReadonlyMap<string, DownloadState> {
     if (this.#pages) return this.#pages;
+
     const pages = new Map<string, DownloadState>();
     // This runs after each song that arrives, so it avoids the work of grouping.
     const albums = new Set<string>();
@@ -69,13 +70,16 @@ export class StoredLibrary implements Downloaded {
       if (song.albumId) albums.add(song.albumId);
       for (const { id } of creditsOf(song)) artists.add(id);
     }
+
     for (const id of albums) pages.set(`/albums/${id}`, 'partial');
     for (const id of artists) pages.set(`/artists/${id}`, 'partial');
+
     for (const { href, songs, playlist } of this.lists.values()) {
       const done = songs.filter(({ id }) => this.songs.has(id)).length;
       if (done > 0 || (playlist && songs.length === 0))
         pages.set(href, done === songs.length ? 'downloaded' : 'partial');
     }
+
     return (this.#pages = pages);
   }
 
@@ -126,11 +130,13 @@ export class StoredLibrary implements Downloaded {
   artist(id: string): ArtistJson | undefined {
     const credits = this.#credits().get(id);
     if (!credits) return undefined;
+
     const name = commonest(credits.map((credit) => credit.name));
     const albums = this.albumsBy(id);
     const songs = this.#byArtist().get(id) ?? [];
     const picture = commonest((this.#pictures().get(id) ?? []).map((one) => one.picture)) || undefined;
     const cover = picture ?? albums.findLast((album) => album.cover)?.cover ?? null;
+
     return {
       id,
       name,

@@ -37,6 +37,7 @@ export function withChanges(list: Download, all: readonly PlaylistChange[]): Dow
   const storedIds = new Set(stored.map(({ id }) => id));
   const added = changes.flatMap((one) => (one.kind === 'addition' && !storedIds.has(one.item) ? one : []));
   const removed = new Set(changes.flatMap((one) => (one.kind === 'removal' ? one.items : [])));
+
   const end = list.playlist?.songs ?? stored.length;
   const items = [...stored, ...added.map(({ item, at }, i) => ({ id: item, addedAtMs: at, index: end + i }))];
   const songs = [...list.songs, ...added.map(({ track }) => track)];
@@ -58,6 +59,7 @@ export function itemsInView(
     .map((song, index) => ({ id: `stored-${index}`, songId: song.id, addedAtMs: 0, index, ...items?.[index], song }))
     .filter(({ song }) => matches(song));
   if (sort === undefined) return found;
+
   const rows = found.map((item) => ({
     ...item.song,
     disc: discOf(item.song),

@@ -24,11 +24,13 @@ const BLOCKS_MAX = 1_000;
 function sampleAt(bytes: Uint8Array, at: number, blockSize: number): number | undefined {
   const [, strategy = 0, codes = 0, format = 0, first = 0] = bytes.subarray(at, at + 5);
   if ((strategy & 0xfe) !== 0xf8 || codes < 16 || (codes & 15) === 15 || (format & 1) !== 0) return undefined;
+
   // The number is coded as UTF-8 codes characters.
   const ones = Math.clz32(~(first << 24));
   if (ones === 1 || ones > 7) return undefined;
   let number = first & (0xff >>> (ones + 1));
   for (let i = 1; i < ones; i += 1) number = number * 64 + ((bytes[at + 4 + i] ?? 0) & 63);
+
   const sizeCode = codes >> 4;
   const rateCode = codes & 15;
   const length =
@@ -37,12 +39,14 @@ function sampleAt(bytes: Uint8Array, at: number, blockSize: number): number | un
     (sizeCode === 6 ? 1 : sizeCode === 7 ? 2 : 0) +
     (rateCode < 12 ? 0 : rateCode === 12 ? 1 : 2);
   if (crc8(bytes.subarray(at, at + length)) !== bytes[at + length]) return undefined;
+
   return strategy === 0xf9 ? number : number * blockSize;
 }
 
 export const cutFlac: Cutter = async (bytes, seconds) => {
   const head = await bytes.read(0, 8 + INFO_BYTES);
   if (textAt(head, 0) !== 'fLaC' || head.length < 8 + INFO_BYTES) throw new NotCut('no FLAC header');
+
   const info = viewOf(head.subarray(8));
   const blockSize = info.getUint16(0);
   const samplesPerSecond = info.getUint32(10) >>> 12;
@@ -56,6 +60,7 @@ export const cutFlac: Cutter = async (bytes, seconds) => {
     isLast = (block[0] as number) >= 0x80;
     offset += 4 + (viewOf(block).getUint32(0) & 0xff_ffff);
   }
+
   // The header of all slices says nothing about length, frames and checksum.
   const header = new Uint8Array(8 + INFO_BYTES);
   header.set(head.subarray(0, 8 + 4));
@@ -94,6 +99,7 @@ export const cutFlac: Cutter = async (bytes, seconds) => {
       const after = (offset: number): Promise<Point | undefined> => frameAfter(bytes, offset, { start: 0, end });
       const wanted = first.sample + Math.floor(from * samplesPerSecond);
       let point: Point | undefined = await pointBefore(wanted, { first, last, near: samplesPerSecond, after });
+
       while (point !== undefined && point.offset < bytes.size) {
         const { offset, sample }: Point = point;
         const start = sample + Math.round(length() * samplesPerSecond);

@@ -47,10 +47,12 @@ function codingOf(stsd: Box): Coding {
   // Tag 5 holds the settings, behind a length of up to four bytes.
   let at = esds.indexOf(5, esds.indexOf(4, 4) + 14);
   while (((esds[at + 1] ?? 0) & 0x80) !== 0) at += 1;
+
   const settings = ((esds[at + 2] ?? 0) << 8) | (esds[at + 3] ?? 0);
   const objectType = settings >> 11;
   const rateIndex = (settings >> 7) & 15;
   const channels = (settings >> 3) & 15;
+
   const isPlain = objectType === 2 && (RATES[rateIndex] ?? 0) >= PLAIN_RATE_MIN && channels > 0 && channels < 8;
   if (textAt(stsd, 12) !== 'mp4a' || !isPlain) throw new NotCut('not plain AAC');
   return { rateIndex, channels };
@@ -63,10 +65,12 @@ function framesOf(table: Box, fileBytes: number): { readonly starts: Float64Arra
   const isLong = boxAt(table, 'stco').length === 0;
   const chunks = numbersOf(boxAt(table, isLong ? 'co64' : 'stco'), 8);
   const chunkCount = chunks.byteLength / (isLong ? 8 : 4);
+
   const sameSize = sizes.getUint32(0);
   const count = sizes.getUint32(4);
   if (sameSize > 0 ? count * sameSize > fileBytes : count * 4 > sizes.byteLength - 8)
     throw new NotCut('tables longer than the file');
+
   const starts = new Float64Array(count);
   const ends = new Float64Array(count);
   let frame = 0;
@@ -79,6 +83,7 @@ function framesOf(table: Box, fileBytes: number): { readonly starts: Float64Arra
       ends[frame] = at;
     }
   }
+
   if (frame === 0) throw new NotCut('no frames');
   return { starts: starts.subarray(0, frame), ends: ends.subarray(0, frame) };
 }
@@ -93,16 +98,19 @@ function songIn(
   const comments = textOf(boxAt(moov, 'udta').subarray(0, 2 ** 20));
   const [, delay, samplesLong] = / 0{8} ([\dA-F]{8}) [\dA-F]{8} ([\dA-F]{16}) /.exec(comments) ?? [];
   if (delay && samplesLong) return { front: parseInt(delay, 16), total: parseInt(samplesLong, 16) };
+
   const durations = numbersOf(boxAt(track, 'mdia minf stbl stts'), 8);
   let samples = 0;
   for (let at = 0; at + 8 <= durations.byteLength; at += 8)
     samples += durations.getUint32(at) * durations.getUint32(at + 4);
   const total = Math.min(samples || Infinity, frames * FRAME_SAMPLES);
+
   // The first edit says how long the song is, and where it begins.
   const edits = boxAt(track, 'edts elst');
   const edit = numbersOf(edits, 8);
   const isLong = edits[0] === 1;
   if (edit.byteLength < (isLong ? 20 : 12)) return { front: 0, total };
+
   const [length, begin] = isLong
     ? [Number(edit.getBigUint64(0)), Number(edit.getBigInt64(8))]
     : [edit.getUint32(0), edit.getInt32(4)];
@@ -127,6 +135,7 @@ export const cutM4a: Cutter = async (bytes) => {
       moov = (await bytes.read(offset, offset + size)).slice(8);
     offset += size;
   }
+
   const track = boxAt(moov, 'trak');
   const table = boxAt(track, 'mdia minf stbl');
   const { rateIndex, channels } = codingOf(boxAt(table, 'stsd'));
@@ -155,11 +164,13 @@ export const cutM4a: Cutter = async (bytes) => {
       let frame = Math.max(0, wanted - LEAD_FRAMES);
       let lead: Uint8Array[] = [];
       let start: number = wanted;
+
       while (frame < starts.length) {
         const isLead = frame < wanted;
         const end = isLead
           ? wanted
           : Math.min(starts.length, frame + Math.ceil((length() * samplesPerSecond) / FRAME_SAMPLES));
+
         const frames: Uint8Array[] = [];
         for (; frame < end; frame += 1) {
           const at = starts[frame] as number;
@@ -168,6 +179,7 @@ export const cutM4a: Cutter = async (bytes) => {
           if (body.length < until - at || body.length > 8_184) return;
           frames.push(joined([header(body.length), body]));
         }
+
         if (!isLead) {
           yield trimmed(
             {

@@ -31,9 +31,11 @@ export function frameAt(bytes: Uint8Array, at: number): Frame | undefined {
   const rate = RATES[(b2 >> 2) & 3];
   const isFirst = version === 3;
   const kbit = KBIT[isFirst ? 0 : 1][b2 >> 4];
+
   // Layer III has the code 1.
   if (b0 !== 0xff || b1 < 0xe0 || version === 1 || ((b1 >> 1) & 3) !== 1 || rate === undefined || !kbit)
     return undefined;
+
   const samplesPerSecond = isFirst ? rate : version === 2 ? rate / 2 : rate / 4;
   const samples = isFirst ? 1152 : 576;
   const bytesLong = Math.floor((samples * 125 * kbit) / samplesPerSecond) + ((b2 >> 1) & 1);
@@ -97,14 +99,17 @@ function tagOf(frame: Uint8Array, at: number): Tag | undefined {
 export const cutMp3: Cutter = async (bytes, seconds) => {
   const start = await findFrame(bytes, await tagBytes(bytes));
   if (start === undefined) throw new NotCut('no MP3 frames');
+
   const head = await bytes.read(start, start + FRAME_BYTES_MAX + 4);
   const frame = frameAt(head, 0) as Frame;
   const { samples, samplesPerSecond } = frame;
   const tag = tagOf(head.subarray(0, frame.bytes), frame.xingAt);
   const isVbri = textAt(head, 36) === 'VBRI';
+
   const first = start + (tag || isVbri ? frame.bytes : 0);
   const front = tag?.added ? tag.added[0] + DECODER_DELAY : 0;
   const behind = tag?.added ? Math.max(0, tag.added[1] - DECODER_DELAY) : 0;
+
   // ffmpeg may give the frame with the tag a lower bit rate than the audio has.
   const { kbit } = frameAt(head, first - start) ?? frame;
   const frameBytes = (samples * 125 * kbit) / samplesPerSecond;
@@ -134,6 +139,7 @@ export const cutMp3: Cutter = async (bytes, seconds) => {
         at = found;
         if (!isVariable) index = Math.round((at - first) / frameBytes);
       }
+
       let lead: Uint8Array[] = [];
       for (; index < wanted; index += 1) {
         const next = frameAt(await bytes.read(at, at + 4), 0);
@@ -141,6 +147,7 @@ export const cutMp3: Cutter = async (bytes, seconds) => {
         lead.push(await bytes.read(at, at + next.bytes));
         at += next.bytes;
       }
+
       for (let isOver = false; !isOver;) {
         const frames: Uint8Array[] = [];
         const count = (length() * samplesPerSecond) / samples;
@@ -158,6 +165,7 @@ export const cutMp3: Cutter = async (bytes, seconds) => {
           }
           if (isOver) break;
         }
+
         const begin = index * samples - front;
         index += frames.length;
         const end = index * samples - front;

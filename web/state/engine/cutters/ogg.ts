@@ -31,11 +31,13 @@ interface Page {
 async function pageAt(bytes: Bytes, at: number): Promise<Page | undefined> {
   const window = await bytes.read(at, at + PAGE_HEADER_BYTES + 255);
   if (window.length < PAGE_HEADER_BYTES || textAt(window, 0) !== 'OggS' || window[4] !== 0) return undefined;
+
   const view = viewOf(window);
   const sizes = window.subarray(PAGE_HEADER_BYTES, PAGE_HEADER_BYTES + view.getUint8(26));
   const length = PAGE_HEADER_BYTES + sizes.length + sizes.reduce((sum, size) => sum + size, 0);
   const page = await bytes.read(at, at + length);
   if (page.length < length) return undefined;
+
   const high = view.getInt32(10, true);
   return {
     bytes: page,
@@ -60,6 +62,7 @@ export const cutOgg: Cutter = async (bytes, seconds) => {
   const isOpus = packet !== undefined && textAt(packet, 0, 8) === 'OpusHead';
   const isVorbis = packet !== undefined && textAt(packet, 0, 7) === '\x01vorbis';
   if (packet === undefined || packet.length < 19 || !(isOpus || isVorbis)) throw new NotCut('neither Vorbis nor Opus');
+
   const view = viewOf(packet);
   const samplesPerSecond = isOpus ? 48_000 : view.getUint32(12, true);
   const skipped = isOpus ? view.getUint16(10, true) : 0;
@@ -98,6 +101,7 @@ export const cutOgg: Cutter = async (bytes, seconds) => {
         near: samplesPerSecond,
         after: (guess) => pageEnd(bytes, guess),
       });
+
       /** Pages before the slice, with the sample at which each ends. */
       let lead: { readonly bytes: Uint8Array; readonly end: number }[] = [];
       let isLead = at > offset;
@@ -116,11 +120,13 @@ export const cutOgg: Cutter = async (bytes, seconds) => {
           if (next === undefined || isOver) break;
           at = next;
         }
+
         const place = Math.max(0, start - skipped);
         if (!isLead && sample > start) {
           const file = joined([...header, ...[...lead, ...pages].map((page) => page.bytes)]);
           yield { file, at: place, samples: sample - skipped - place, after: 0 };
         }
+
         isLead = false;
         const before = [...lead, ...pages];
         const firstLead = before.findLastIndex(({ end }) => end <= sample - LEAD_SECONDS * samplesPerSecond);

@@ -27,6 +27,7 @@ export const wavFile = (format: Uint8Array, samples: Uint8Array): Uint8Array<Arr
 export const cutWav: Cutter = async (bytes) => {
   const head = await bytes.read(0, 12);
   if (textAt(head, 0) !== 'RIFF' || textAt(head, 8) !== 'WAVE') throw new NotCut('no WAV header');
+
   let format: Uint8Array | undefined;
   let offset = 12;
   let size = 0;
@@ -39,12 +40,14 @@ export const cutWav: Cutter = async (bytes) => {
     if (textAt(part, 0) === 'fmt ') format = part.slice(8, 8 + size);
     offset += size + (size % 2);
   }
+
   if (format === undefined || format.length < 16) throw new NotCut('no format');
   const view = viewOf(format);
   const samplesPerSecond = view.getUint32(4, true);
   const sampleBytes = view.getUint16(12, true);
   if (!FORMATS.includes(view.getUint16(0, true)) || sampleBytes === 0 || samplesPerSecond === 0)
     throw new NotCut('a coded WAV');
+
   // A recorder that was switched off leaves a length of 0 or of 4 GB.
   const end = size === 0 || size === 0xffff_ffff ? bytes.size : Math.min(bytes.size, offset + size);
   const total = Math.floor((end - offset) / sampleBytes);

@@ -7,7 +7,7 @@ const PARTIAL_ASSERTION =
   /^(match|matchStrict|has|hasStrict|notMatch|notMatchStrict|notHas|notHasStrict|resolveMatch|throws|rejects)$/;
 
 /** @typedef {{type: string, [key: string]: any}} Node */
-/** @typedef {{filename: string, report(problem: {node: Node, message: string}): void}} Context */
+/** @typedef {{filename: string, sourceCode: {text: string}, report(problem: {node: Node, message: string}): void}} Context */
 
 /**
  * The empty array literals that become part of a pattern's value.
@@ -167,12 +167,63 @@ const noPackedDeclarations = {
   },
 };
 
+const ORIGINAL_FILES = new Set(
+  readFileSync(join(ROOT, 'scripts/original-files.txt'), 'utf8')
+    .split(/\r?\n/)
+    .map((line) => join(ROOT, line)),
+);
+
+const STATEMENTS_IN_A_ROW_MAX = 8;
+const BLANK_LINE = /\n[ \t\r]*\n/;
+
+/**
+ * Divides statements at the blank lines between them.
+ * @param {Node[]} statements
+ * @param {string} text the source of the file
+ * @returns {Node[][]}
+ */
+function paragraphsOf(statements, text) {
+  /** @type {Node[][]} */
+  const paragraphs = [];
+  for (const statement of statements) {
+    const paragraph = paragraphs.at(-1);
+    const previous = paragraph?.at(-1);
+    if (previous && !BLANK_LINE.test(text.slice(previous.end, statement.start))) paragraph?.push(statement);
+    else paragraphs.push([statement]);
+  }
+  return paragraphs;
+}
+
+/** Blank lines show a reader the steps of a function. */
+const noLongParagraph = {
+  /** @param {Context} context */
+  create(context) {
+    if (ORIGINAL_FILES.has(context.filename)) return {};
+
+    /** @param {Node[]} statements */
+    function check(statements) {
+      for (const { 0: node, length } of paragraphsOf(statements, context.sourceCode.text)) {
+        const message = `${length} statements follow without a blank line. Separate the steps.`;
+        if (node && length > STATEMENTS_IN_A_ROW_MAX) context.report({ node, message });
+      }
+    }
+
+    return {
+      /** @param {Node} node */
+      BlockStatement: (node) => check(node.body),
+      /** @param {Node} node */
+      SwitchCase: (node) => check(node.consequent),
+    };
+  },
+};
+
 export default {
   meta: { name: 'project' },
   rules: {
     'no-bare-timer': noBareTimer,
     'no-empty-array-pattern': noEmptyArrayPattern,
     'no-location-path': noLocationPath,
+    'no-long-paragraph': noLongParagraph,
     'no-packed-declarations': noPackedDeclarations,
     'no-typed-listing': noTypedListing,
     'no-wait-for-string': noWaitForString,

@@ -73,11 +73,11 @@ const RULES = [
   },
 ];
 
-function lint(t: Test, folder: string, code: string, unformatted = '') {
+function lint(t: Test, folder: string, code: string, { unformatted = '', original = '' } = {}) {
   const cwd = t.testdir({
     '.oxlintrc.json': readFileSync(join(ROOT, '.oxlintrc.json')),
     '.oxfmtignore': unformatted,
-    scripts: { 'lint-rules.mjs': readFileSync(join(ROOT, 'scripts/lint-rules.mjs')) },
+    scripts: { 'lint-rules.mjs': readFileSync(join(ROOT, 'scripts/lint-rules.mjs')), 'original-files.txt': original },
     [folder]: { 'sample.ts': code },
   });
   const oxlint = join(ROOT, 'node_modules/oxlint/bin/oxlint');
@@ -85,8 +85,20 @@ function lint(t: Test, folder: string, code: string, unformatted = '') {
 }
 
 t.test('a file that is older than the formatter may keep its packed declarations', async (t) => {
-  const { status, stdout } = lint(t, 'lib', 'export const [low, high] = [0, 1];', '/lib/sample.ts\n');
+  const { status, stdout } = lint(t, 'lib', 'export const [low, high] = [0, 1];', { unformatted: '/lib/sample.ts\n' });
   t.equal(status, 0, stdout);
+});
+
+t.test('the source may have eight statements in a row, and more need a blank line', async (t) => {
+  const calls = (count: number): string => "console.log('é');\n".repeat(count);
+  const isRefused = (folder: string, body: string, original = ''): boolean =>
+    lint(t, folder, `export function run() {\n${body}}`, { original }).stdout.includes('no-long-paragraph');
+
+  t.notOk(isRefused('lib', `${calls(8)}\n${calls(8)}`));
+  t.ok(isRefused('web', `${calls(4)}// A comment is no blank line.\n${calls(5)}`));
+  t.ok(isRefused('peer', `switch (Date.now()) {\ncase 1:\n${calls(9)}}`));
+  t.notOk(isRefused('test', calls(9)), 'tests are free');
+  t.notOk(isRefused('lib', calls(9), 'lib/sample.ts\n'), 'and so are the files that are older than the linter');
 });
 
 for (const { rule, mistake, folder = 'test', forbidden, allowed } of RULES)

@@ -41,10 +41,10 @@ function page<T extends string>(
 
 // These two are in the first file, so they don't wait for anything that loads later.
 const Home = lazy(() => import('./pages/home/home.tsx').then((module) => module.Home));
-const Login = lazy(() => import('./pages/home/login.tsx').then((module) => module.Login));
+const Login = lazy(() => import('./pages/login/login.tsx').then((module) => module.Login));
 
-const Refused = page(() => import('./pages/home/refused.tsx'), 'Refused', WORKS_OFFLINE);
-const Invitation = page(() => import('./pages/home/invitation.tsx'), 'InvitationPage', WORKS_OFFLINE);
+const Refused = page(() => import('./pages/login/refused.tsx'), 'Refused', WORKS_OFFLINE);
+const Invitation = page(() => import('./pages/login/invitation.tsx'), 'InvitationPage', WORKS_OFFLINE);
 const Albums = page(() => import('./pages/library/albums.tsx'), 'Albums', WORKS_OFFLINE);
 const Album = page(() => import('./pages/library/album.tsx'), 'Album', WORKS_OFFLINE);
 const Artists = page(() => import('./pages/library/artists.tsx'), 'Artists', WORKS_OFFLINE);
@@ -77,7 +77,7 @@ const Charts = page(() => import('./pages/recommendations/charts.tsx'), 'Charts'
 const Similar = page(() => import('./pages/recommendations/similar.tsx'), 'Similar');
 const Settings = page(() => import('./pages/settings/settings.tsx'), 'Settings', WORKS_OFFLINE);
 const MusicApp = page(() => import('./pages/settings/music-app.tsx'), 'MusicApp');
-const Recovery = page(() => import('./pages/recovery/recovery.tsx'), 'Recovery');
+const Trash = page(() => import('./pages/trash/trash-page.tsx'), 'TrashPage');
 const Restore = page(() => import('./pages/restore/restore-page.tsx'), 'RestorePage');
 const Import = page(() => import('./pages/imports/import-page.tsx'), 'ImportPage');
 const Upload = page(() => import('./pages/uploads/upload-page.tsx'), 'UploadPage');
@@ -170,7 +170,7 @@ function Page() {
           <Route path="/settings/house" component={House} />
           <Route path="/settings/advanced" component={Computer} />
           <Route path="/music-app" component={MusicApp} />
-          <Route path="/recovery" component={Recovery} />
+          <Route path="/recovery" component={Trash} />
           <Route path="/restore" component={Restore} />
           <Route path="/import" component={Import} />
           <Route path="/upload" component={Upload} />

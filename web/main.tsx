@@ -3,7 +3,7 @@ import { render } from 'preact';
 import { App } from './app.tsx';
 import { followKeys } from './widgets/layout/keys.tsx';
 import { followPageTitle } from './widgets/layout/page-title.ts';
-import './api/theme.ts';
+import './state/theme.ts';
 import { listen } from './api/live.ts';
 import { arriveFromMove } from './state/player/move.ts';
 import { waitForAccess, openSession, session } from './api/session.ts';

@@ -114,7 +114,7 @@ export default defineConfig({
             },
             { ...textFiles('first'), priority: 3 },
             { ...textFiles('later'), priority: 2 },
-            { name: 'first', test: /web[\\/](main\.tsx|pages[\\/]home[\\/](home|login)\.tsx)$/, priority: 1 },
+            { name: 'first', test: /web[\\/](main\.tsx|pages[\\/](home[\\/]home|login[\\/]login)\.tsx)$/, priority: 1 },
             { name: 'rest' },
           ],
         },

@@ -1,15 +1,15 @@
 // Describes a computer's state in a few words.
-import type { Room } from '../api/rooms.ts';
+import type { HouseComputer } from './house-computers.ts';
 import { status } from '../api/status.ts';
 import { timeOrDay } from '../locales/format.ts';
 import { house as words } from '../locales/later-texts.ts';
 
 /** Empty for a computer that is simply online. */
-export function stateOf(room: Room): string {
-  if (room.isUnreachable) return words.unreachable;
-  if (!room.isOnline) return room.heardAt > 0 ? words.offSince(timeOrDay(room.heardAt)) : words.off;
-  const member = status.value?.members.find(({ id }) => id === room.id);
+export function stateOf(computer: HouseComputer): string {
+  if (computer.isUnreachable) return words.unreachable;
+  if (!computer.isOnline) return computer.heardAt > 0 ? words.offSince(timeOrDay(computer.heardAt)) : words.off;
+  const member = status.value?.members.find(({ id }) => id === computer.id);
   if (member?.state === 'suspect') return words.noAnswer;
   if (member?.leaving) return words.leaving;
-  return room.isRemote ? words.remote : '';
+  return computer.isRemote ? words.remote : '';
 }

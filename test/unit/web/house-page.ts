@@ -120,23 +120,26 @@ t.test('each problem is one item, whose button leads to the computer that can fi
 });
 
 t.test('a computer may only be switched off once its songs, alarms and listeners have been checked', async (t) => {
-  const room = { name: 'laptop', isOnline: true, only: 0 };
+  const computer = { name: 'laptop', isOnline: true, only: 0 };
   const outage = { responded: true, listeners: [{ person: 'Anna', silent: false }], speakers: [], alarms: 0 };
   const say = (changes = {}): string => {
-    const { tone, text } = verdictOf({ room, outage, vanishing: { total: 0, scanning: false }, ...changes });
+    const { tone, text } = verdictOf({ computer, outage, vanishing: { total: 0, scanning: false }, ...changes });
     return `${tone}: ${text}`;
   };
   t.equal(say(), 'yes: You can switch off laptop. All songs stay available.');
   t.match(say({ outage: { ...outage, speakers: ['Den'] } }), /^yes: .* can’t play on the speaker Den without it/);
   t.equal(
-    say({ room: { ...room, only: 2 }, outage: { ...outage, alarms: 1, listeners: [{ person: 'Ben', silent: true }] } }),
+    say({
+      computer: { ...computer, only: 2 },
+      outage: { ...outage, alarms: 1, listeners: [{ person: 'Ben', silent: true }] },
+    }),
     'no: Keep laptop on: 2 songs would be unavailable, 1 alarm wouldn’t ring and the music would be interrupted for Ben.',
   );
   t.match(say({ vanishing: { total: 1 } }), /^no: .* 1 song would/);
   t.match(say({ vanishing: { total: 0, scanning: true } }), /^no: .* still scanning/);
   t.match(say({ isLast: true }), /^no: .* only computer/);
-  t.match(say({ room: { ...room, isUnreachable: true } }), /^no: .* can’t be checked/);
-  t.match(say({ room: { ...room, isOnline: false, only: 2 } }), /^no: laptop is offline, so 2 songs/);
+  t.match(say({ computer: { ...computer, isUnreachable: true } }), /^no: .* can’t be checked/);
+  t.match(say({ computer: { ...computer, isOnline: false, only: 2 } }), /^no: laptop is offline, so 2 songs/);
   for (const unchecked of [{ outage: undefined }, { vanishing: undefined }, { outage: { listeners: [] } }])
     t.match(say(unchecked), /^neutral: /);
 });

@@ -47,7 +47,7 @@ export const house = {
       : `${number(on)} online${also(off, 'offline')}${also(unreachable, 'unreachable')}.`,
   listen: (people: number): string => plural(people, { one: 'is listening', other: 'are listening' }),
   more: (count: number): string => `${number(count)} more transfers`,
-  rooms: 'Your computers',
+  computers: 'Your computers',
   offSince: (time: string): string => `Offline since ${time}`,
   off: 'Offline',
   remote: 'In another location',

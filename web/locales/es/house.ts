@@ -39,7 +39,7 @@ export const house: Texts['house'] = {
       : `${number(on)} en línea${also(off, 'sin conexión')}${also(unreachable, plural(unreachable, { one: 'inaccesible', other: 'inaccesibles' }))}.`,
   listen: (people) => plural(people, { one: 'está escuchando', other: 'están escuchando' }),
   more: (count) => `${number(count)} transferencias más`,
-  rooms: 'Tus ordenadores',
+  computers: 'Tus ordenadores',
   offSince: (time) => `Sin conexión (${time})`,
   off: 'Sin conexión',
   remote: 'En otra ubicación',

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { useRoute } from 'preact-iso';
-import { isOnlyComputer, type Room, rooms } from '../../api/rooms.ts';
+import { isOnlyComputer, type HouseComputer, houseComputers } from '../../state/house-computers.ts';
 import { session } from '../../api/session.ts';
 import { refreshStatus, status } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -28,7 +28,7 @@ function loginsNeeded(name: string): string {
 }
 
 /** A browser has a separate login for each computer, so another computer's settings open at its own address. */
-function SettingsElsewhere({ id, name }: Room): VNode | null {
+function SettingsElsewhere({ id, name }: HouseComputer): VNode | null {
   const section = useLinkedId();
   const address = addressOn(id, section === '' ? THIS_COMPUTER : `${THIS_COMPUTER}#${section}`);
   if (!mayOpenComputerSettings.value) return null;
@@ -46,38 +46,38 @@ function SettingsElsewhere({ id, name }: Room): VNode | null {
   );
 }
 
-function Heading({ room }: { readonly room: Room }): VNode {
+function Heading({ computer }: { readonly computer: HouseComputer }): VNode {
   const facts = [
-    stateOf(room) || words.online,
-    room.songs !== undefined && common.songs(room.songs),
-    room.version && house.version(room.version),
+    stateOf(computer) || words.online,
+    computer.songs !== undefined && common.songs(computer.songs),
+    computer.version && house.version(computer.version),
   ];
   return (
     <header>
-      <h1 dir="auto">{room.name}</h1>
+      <h1 dir="auto">{computer.name}</h1>
       <p class="soft">{facts.filter(Boolean).join(' · ')}</p>
     </header>
   );
 }
 
-function Details({ room }: { readonly room: Room }): VNode {
+function Details({ computer }: { readonly computer: HouseComputer }): VNode {
   const sections = useRef<HTMLDivElement>(null);
   useScrollToLinked(sections);
-  const outage = useOutage(room.id);
+  const outage = useOutage(computer.id);
   const isDemo = Boolean(useQuery('GET /api/demo', {}, ['members']).value.value?.computers.length);
   return (
     <>
-      <Heading room={room} />
-      {!isOnlyComputer.value && <SwitchOff room={room} outage={outage} isDemo={isDemo} />}
+      <Heading computer={computer} />
+      {!isOnlyComputer.value && <SwitchOff computer={computer} outage={outage} isDemo={isDemo} />}
       <div class="settings" ref={sections}>
-        {servesPage(room) ? (
+        {servesPage(computer) ? (
           <OwnSettings isDemo={isDemo} />
-        ) : room.isOnline || room.isUnreachable ? (
-          <SettingsElsewhere {...room} />
+        ) : computer.isOnline || computer.isUnreachable ? (
+          <SettingsElsewhere {...computer} />
         ) : (
-          !isDemo && <Forget {...room} />
+          !isDemo && <Forget {...computer} />
         )}
-        {!isOnlyComputer.value && <Roles room={room} outage={outage} />}
+        {!isOnlyComputer.value && <Roles computer={computer} outage={outage} />}
       </div>
     </>
   );
@@ -104,7 +104,7 @@ function Absent({ id }: { readonly id: string }): VNode | null {
 
 export function Computer(): VNode {
   const id = useRoute().params['id'] ?? status.value?.peer.id;
-  const room = rooms.value.find((one) => one.id === id);
+  const computer = houseComputers.value.find((one) => one.id === id);
   useEffect(() => void refreshStatus(), []);
   return (
     <div class="computer-page">
@@ -114,7 +114,7 @@ export function Computer(): VNode {
           {common.housePage}
         </a>
       </div>
-      {room ? <Details key={room.id} room={room} /> : status.value && id && <Absent id={id} />}
+      {computer ? <Details key={computer.id} computer={computer} /> : status.value && id && <Absent id={id} />}
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { Button } from '../../components/controls.tsx';
 import { CollapsedSection } from '../../components/forms/section.tsx';
 import { backups as words } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
-import { askWhereToRestore } from '../../widgets/recovery/restore.tsx';
+import { askWhereToRestore } from '../../widgets/restore/restore.tsx';
 
 export function CopyOnlySongs(): VNode | null {
   const { songs = 0, leftBehind = 0 } = status.value?.copyOnly ?? {};

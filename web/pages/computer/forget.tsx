@@ -4,7 +4,7 @@ import { useEffect } from 'preact/hooks';
 import { shownName } from '../../api/computer-names.ts';
 import { apiHere } from '../../api/client.ts';
 import { isAtOwnAddress } from '../../api/machines.ts';
-import { rooms } from '../../api/rooms.ts';
+import { houseComputers } from '../../state/house-computers.ts';
 import { isGuest, session } from '../../api/session.ts';
 import type { Computer } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -76,7 +76,8 @@ export function NotFound({ id }: Pick<Computer, 'id'>): VNode | null {
 export function useAbsentComputers(): readonly Named[] | undefined {
   return useQuery('GET /api/computers', {}, ['members', 'catalog'])
     .value.value?.filter(
-      ({ id, online, forgotten }) => !online && !forgotten && !rooms.value.some((room) => room.id === id),
+      ({ id, online, forgotten }) =>
+        !online && !forgotten && !houseComputers.value.some((computer) => computer.id === id),
     )
     .map(({ id, name }) => ({ id, name: shownName({ id, name }) }));
 }

@@ -1,7 +1,7 @@
 // The settings of the computer that serves this page, with the only explanation of its login.
 import type { VNode } from 'preact';
 import { isGuest, session } from '../../api/session.ts';
-import { RestoreProgress } from '../../widgets/recovery/restore.tsx';
+import { RestoreProgress } from '../../widgets/restore/restore.tsx';
 import { mayOpenComputerSettings } from '../../widgets/settings/computer-settings.ts';
 import { Controls } from './controls.tsx';
 import { Copies } from './copies.tsx';

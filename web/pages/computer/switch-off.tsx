@@ -6,7 +6,7 @@ import type { OutageJson } from '../../../lib/api/house.ts';
 import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import type { Room } from '../../api/rooms.ts';
+import type { HouseComputer } from '../../state/house-computers.ts';
 import { computers } from '../../api/status.ts';
 import { device } from '../../api/this-device.ts';
 import { useQuery } from '../../api/use-query.ts';
@@ -39,30 +39,30 @@ export function useOutage(id: string): OutageJson | undefined {
 }
 
 interface Props {
-  readonly room: Room;
+  readonly computer: HouseComputer;
   readonly outage: OutageJson | undefined;
   /** The demo's computers are simulated, so no browser runs on one of them. */
   readonly isDemo: boolean;
 }
 
-function listenerNotes({ room, outage, isDemo }: Props): readonly string[] {
+function listenerNotes({ computer, outage, isDemo }: Props): readonly string[] {
   const notes = (outage?.listeners ?? [])
     .filter(({ silent }) => !silent)
     .map(({ player, person, local }) => {
-      if (local && !isDemo) return words.browserOn(displayName(person), room.name);
+      if (local && !isDemo) return words.browserOn(displayName(person), computer.name);
       return player === device ? words.yourSong : words.songOf(displayName(person));
     });
   return [...new Set(notes)];
 }
 
 export function SwitchOff(props: Props): VNode {
-  const { room, outage } = props;
-  const isLast = computers.value.every(({ id, isOnline }) => !isOnline || id === room.id);
-  const isInQuestion = room.isOnline && !room.isUnreachable && !isLast;
+  const { computer, outage } = props;
+  const isLast = computers.value.every(({ id, isOnline }) => !isOnline || id === computer.id);
+  const isInQuestion = computer.isOnline && !computer.isUnreachable && !isLast;
   // The full check is costly, so it only confirms what the status already suggests.
-  const input = isInQuestion && room.only === 0 ? { query: { peer: room.id } } : null;
+  const input = isInQuestion && computer.only === 0 ? { query: { peer: computer.id } } : null;
   const { value: safe, error } = useQuery('GET /api/safe', input, ['members', 'catalog', 'scan', 'cache']).value;
-  const { tone, text } = verdictOf({ room, isLast, outage, vanishing: (!error && safe?.vanishing) || undefined });
+  const { tone, text } = verdictOf({ computer, isLast, outage, vanishing: (!error && safe?.vanishing) || undefined });
   return (
     <section class="switch-off" aria-live="polite">
       <p class={`verdict ${tone}`} dir="auto">

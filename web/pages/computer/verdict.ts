@@ -1,11 +1,11 @@
 // Decides whether a computer may be switched off.
 import type { SafeJson } from '../../../lib/api/copies.ts';
 import type { OutageJson } from '../../../lib/api/house.ts';
-import type { Room } from '../../api/rooms.ts';
+import type { HouseComputer } from '../../state/house-computers.ts';
 import { switchOff as words } from '../../locales/later-texts.ts';
 
 export interface Facts {
-  readonly room: Pick<Room, 'isOnline' | 'isUnreachable' | 'name' | 'only'>;
+  readonly computer: Pick<HouseComputer, 'isOnline' | 'isUnreachable' | 'name' | 'only'>;
   /** Whether no other computer is online. */
   readonly isLast: boolean;
   /** `outage` and `vanishing` are undefined until they have loaded. */
@@ -18,12 +18,12 @@ export interface Verdict {
   readonly text: string;
 }
 
-export function verdictOf({ room, isLast, outage, vanishing }: Facts): Verdict {
-  const { name, only } = room;
+export function verdictOf({ computer, isLast, outage, vanishing }: Facts): Verdict {
+  const { name, only } = computer;
   const keepOn = (reasons: readonly string[]): Verdict => ({ tone: 'no', text: words.keepOn(name, reasons) });
   // An unreachable computer may still be playing music for others.
-  if (room.isUnreachable) return { tone: 'no', text: words.unreachable(name) };
-  if (!room.isOnline)
+  if (computer.isUnreachable) return { tone: 'no', text: words.unreachable(name) };
+  if (!computer.isOnline)
     return only > 0 ? { tone: 'no', text: words.isMissed(name, only) } : { tone: 'neutral', text: words.isOff(name) };
   if (isLast) return keepOn([words.isLast]);
 

@@ -86,7 +86,7 @@ function RecentlyPlayed({ sources }: { readonly sources: readonly RecentSourceJs
 
 const loadWelcome = lazyModule(() => import('./welcome.tsx'));
 const Welcome = lazy(() => loadWelcome().then((module) => module.Welcome));
-const loadRestoreCard = lazyModule(() => import('../../widgets/recovery/restore-card.tsx'));
+const loadRestoreCard = lazyModule(() => import('../../widgets/restore/restore-card.tsx'));
 const RestoreCard = lazy(() => loadRestoreCard().then((module) => module.HomeRestoreCard));
 const loadUnreadable = lazyModule(() => import('../../widgets/setup/unreadable-folders.tsx'));
 const UnreadableFolders = lazy(() => loadUnreadable().then((module) => module.UnreadableFoldersNotice));

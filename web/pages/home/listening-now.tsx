@@ -1,7 +1,7 @@
 // Shows what other people are listening to now, and on which devices.
 import { computed } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
-import { type Listener, type Room, rooms } from '../../api/rooms.ts';
+import { type Listener, type HouseComputer, houseComputers } from '../../state/house-computers.ts';
 import { api } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { device } from '../../api/this-device.ts';
@@ -37,21 +37,21 @@ const queueOn = (player: string): QueueJson | undefined =>
   isGuest.value || !canSync([player]) ? undefined : queues.value.find(({ devices }) => devices.includes(player));
 
 /** A computer is only named if the sound comes out of it, and not for a phone that it serves. */
-function whereOf({ person, player, here }: Listener, room: Room): string {
+function whereOf({ person, player, here }: Listener, computer: HouseComputer): string {
   const used = deviceWith(player);
-  const place = used?.name ?? (here ? room.name : undefined);
+  const place = used?.name ?? (here ? computer.name : undefined);
   if (place !== undefined) return words.listens(displayName(person), place);
   return used ? nameOfDevice(used) : displayName(person);
 }
 
-const Sounding = ({ room, listener }: { readonly room: Room; readonly listener: Listener }) => {
+const Sounding = ({ computer, listener }: { readonly computer: HouseComputer; readonly listener: Listener }) => {
   const { song, player } = listener;
   return (
     <li>
       <Cover id={song.cover} name={song.album || song.title} pixels={96} />
       <span class="sounding-song">
         <span class="small" dir="auto">
-          {whereOf(listener, room)}
+          {whereOf(listener, computer)}
         </span>
         <b class="cut" dir="auto">
           {song.title || common.unknownTitle}
@@ -71,14 +71,14 @@ const Sounding = ({ room, listener }: { readonly room: Room; readonly listener: 
 const isShownHere = (player: string): boolean => player === device || activeDevices.value.includes(player);
 
 interface Elsewhere {
-  readonly room: Room;
+  readonly computer: HouseComputer;
   readonly listener: Listener;
 }
 
 /** Music that sounds elsewhere. */
 export const othersListening = computed<readonly Elsewhere[]>(() =>
-  rooms.value
-    .flatMap((room) => room.listeners.map((listener) => ({ room, listener })))
+  houseComputers.value
+    .flatMap((computer) => computer.listeners.map((listener) => ({ computer, listener })))
     .filter(({ listener }) => !isShownHere(listener.player)),
 );
 
@@ -94,8 +94,8 @@ export function ListeningNow() {
         <a href="/house">{words.seeHouse}</a>
       </div>
       <ul class="sounding">
-        {others.map(({ room, listener }) => (
-          <Sounding key={listener.player} room={room} listener={listener} />
+        {others.map(({ computer, listener }) => (
+          <Sounding key={listener.player} computer={computer} listener={listener} />
         ))}
       </ul>
     </section>

@@ -5,7 +5,7 @@ import { useEffect } from 'preact/hooks';
 import type { DemoJson } from '../../../lib/api/demo.ts';
 import { api } from '../../api/client.ts';
 import { machines } from '../../api/machines.ts';
-import { type Job, JOBS, rooms } from '../../api/rooms.ts';
+import { type Job, JOBS, houseComputers } from '../../state/house-computers.ts';
 import { refreshStatus } from '../../api/status.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { pollWhileVisible } from '../../api/visibility.ts';
@@ -36,7 +36,7 @@ const holdersAmong = (computers: Computers): Holders =>
   new Map(
     // The gateway needs the usual port, which the demo leaves free.
     JOBS.filter((job) => job !== 'gateway').map((job) => {
-      const holder = rooms.value.find(({ jobs }) => jobs.includes(job));
+      const holder = houseComputers.value.find(({ jobs }) => jobs.includes(job));
       return [job, computers.find(({ id }) => id === holder?.id)];
     }),
   );
@@ -83,7 +83,7 @@ export function Demo({ computers: listed }: { readonly computers: Computers }): 
   };
 
   // The player names the same computer as the song's source.
-  const source = rooms.value.find(({ id }) => id === machines.value[0]?.id);
+  const source = houseComputers.value.find(({ id }) => id === machines.value[0]?.id);
   const isCopied = source?.songs !== undefined && source.only === 0;
   const next: Step = off
     ? { text: words.isOff(off.name), label: words.switchOn(off.name), act: () => setPower(off.id, true) }

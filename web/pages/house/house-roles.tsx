@@ -1,6 +1,6 @@
 // Which computer holds each role.
 import type { VNode } from 'preact';
-import { type Job, JOBS, rooms } from '../../api/rooms.ts';
+import { type Job, JOBS, houseComputers } from '../../state/house-computers.ts';
 import { CollapsedSection } from '../../components/forms/section.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { house as words, jobs as jobNames } from '../../locales/later-texts.ts';
@@ -14,7 +14,7 @@ const JOB_ICONS = {
 } as const satisfies Readonly<Record<Job, IconName>>;
 
 function Roles(): VNode {
-  const all = rooms.value;
+  const all = houseComputers.value;
   const held = JOBS.flatMap((job) => {
     const holder = all.find(({ jobs }) => jobs.includes(job));
     return holder === undefined ? [] : [[job, holder.name] as const];

@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { useActivityPolling } from '../../api/activity.ts';
-import { type Room, rooms, wires } from '../../api/rooms.ts';
+import { type HouseComputer, houseComputers, wires } from '../../state/house-computers.ts';
 import { api } from '../../api/client.ts';
 import { refreshStatus, status } from '../../api/status.ts';
 import { isVisible, pollWhileVisible } from '../../api/visibility.ts';
@@ -27,7 +27,7 @@ function recheck(): void {
   if (isVisible.peek()) api('GET /api/house', { query: { wake: true } }).catch(console.warn);
 }
 
-function Presence({ all }: { readonly all: readonly Room[] }): VNode {
+function Presence({ all }: { readonly all: readonly HouseComputer[] }): VNode {
   const on = all.filter(({ isOnline }) => isOnline).length;
   const unreachable = all.filter(({ isOnline, isUnreachable }) => !isOnline && isUnreachable).length;
   const people = [...new Set(all.flatMap(({ listeners }) => listeners.map(({ person }) => person)))];
@@ -47,7 +47,7 @@ function Presence({ all }: { readonly all: readonly Room[] }): VNode {
 }
 
 function Scene({ now }: { readonly now: StatusJson }): VNode {
-  const all = rooms.value;
+  const all = houseComputers.value;
   const demo = useDemo();
   useActivityPolling(ACTIVITY_MS);
   useEffect(() => {
@@ -60,7 +60,7 @@ function Scene({ now }: { readonly now: StatusJson }): VNode {
       <div class="house-say">
         <Safety now={now} />
       </div>
-      <Facade rooms={all} wires={wires.value} />
+      <Facade computers={all} wires={wires.value} />
       <Presence all={all} />
     </div>
   );

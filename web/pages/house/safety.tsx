@@ -9,7 +9,7 @@ import { useRestoreDisks } from '../../state/restore.ts';
 import { RemedyButton } from '../../widgets/problems/remedy-button.tsx';
 import { sentencesOf } from '../../widgets/problems/texts.ts';
 import { reliesOn } from '../../widgets/protection.tsx';
-import { RestoreCard } from '../../widgets/recovery/restore-card.tsx';
+import { RestoreCard } from '../../widgets/restore/restore-card.tsx';
 
 export function Safety({ now }: { readonly now: StatusJson }): VNode {
   const backups = useRestoreDisks();

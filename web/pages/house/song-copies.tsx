@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { api } from '../../api/client.ts';
-import { isOnlyComputer, rooms } from '../../api/rooms.ts';
+import { isOnlyComputer, houseComputers } from '../../state/house-computers.ts';
 import { status } from '../../api/status.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Choice } from '../../components/forms/choice.tsx';
@@ -46,7 +46,7 @@ function Copies(): VNode | null {
   const copies = status.value?.copies;
   if (!copies) return null;
   const counts = Object.entries(copies.songs).map(([on, songs]) => [Number(on), songs] as const);
-  const hasUnsafe = rooms.value.some(({ onlyUnsafe }) => onlyUnsafe > 0);
+  const hasUnsafe = houseComputers.value.some(({ onlyUnsafe }) => onlyUnsafe > 0);
   return (
     <>
       <p class="soft">{house.keepsMore(copies.wanted)}</p>

@@ -1,6 +1,6 @@
 // A computer drawn as a window, with its playback and songs. It links to the computer's page.
-import type { Listener, Room, Wire } from '../../api/rooms.ts';
-import { isOnlyComputer, isPlayingAudio } from '../../api/rooms.ts';
+import type { Listener, HouseComputer, Wire } from '../../state/house-computers.ts';
+import { isOnlyComputer, isPlayingAudio } from '../../state/house-computers.ts';
 import { nameOf, status } from '../../api/status.ts';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -55,7 +55,13 @@ const Song = ({ listener: { person, song } }: { readonly listener: Listener }) =
   </span>
 );
 
-const Shelf = ({ room: { songs, only, isOnline }, share }: { readonly room: Room; readonly share: number }) => (
+const Shelf = ({
+  computer: { songs, only, isOnline },
+  share,
+}: {
+  readonly computer: HouseComputer;
+  readonly share: number;
+}) => (
   <span class="window-shelf" style={{ '--share': share }}>
     <i />
     <span class="small number">
@@ -65,7 +71,7 @@ const Shelf = ({ room: { songs, only, isOnline }, share }: { readonly room: Room
 );
 
 interface WindowProps {
-  readonly room: Room;
+  readonly computer: HouseComputer;
   /** Those that end here. */
   readonly wires: readonly Wire[];
   /** Its songs beside those of the computer that has most: 0 to 1. */
@@ -77,41 +83,41 @@ interface WindowProps {
 /** More do not fit in a window. */
 const PEOPLE_SHOWN = 2;
 
-export function RoomWindow({ room, wires, share, isSmall, showsVersion }: WindowProps) {
-  const listener = room.listeners.find(({ here }) => here);
-  const light = !room.isOnline ? 'off' : isPlayingAudio(room) ? 'plays' : 'idle';
+export function ComputerWindow({ computer, wires, share, isSmall, showsVersion }: WindowProps) {
+  const listener = computer.listeners.find(({ here }) => here);
+  const light = !computer.isOnline ? 'off' : isPlayingAudio(computer) ? 'plays' : 'idle';
   // A small window has no room for both a song and the version.
-  const version = showsVersion && room.version && !(isSmall && listener) ? words.version(room.version) : '';
-  const isHere = isThisComputer(room);
-  const state = stateOf(room) || (isSmall && light === 'idle' && !isHere ? words.quiet : '');
+  const version = showsVersion && computer.version && !(isSmall && listener) ? words.version(computer.version) : '';
+  const isHere = isThisComputer(computer);
+  const state = stateOf(computer) || (isSmall && light === 'idle' && !isHere ? words.quiet : '');
   const notes = [isHere && thisComputer.title, state, version].filter(Boolean);
 
   return (
-    <a class={`window ${light}`} href={pageOf(room.id)}>
+    <a class={`window ${light}`} href={pageOf(computer.id)}>
       <span class="window-sign">
         <span>
           <b class="window-name" dir="auto">
-            {room.name}
+            {computer.name}
           </b>
           <span class="small">{notes.join(' · ')}</span>
         </span>
-        {!isSmall && <Rate id={room.id} wires={wires} />}
+        {!isSmall && <Rate id={computer.id} wires={wires} />}
       </span>
-      {listener !== undefined ? <Song listener={listener} /> : !isSmall && <Shelf room={room} share={share} />}
+      {listener !== undefined ? <Song listener={listener} /> : !isSmall && <Shelf computer={computer} share={share} />}
       {!isSmall && (
         <span class="window-floor">
-          {room.listeners.slice(0, PEOPLE_SHOWN).map(({ player, person, here }) => (
+          {computer.listeners.slice(0, PEOPLE_SHOWN).map(({ player, person, here }) => (
             <span key={player} class="window-person">
               <Person name={person} isBig />
               {!here && <Icon name="phone" />}
             </span>
           ))}
-          {room.listeners.length > PEOPLE_SHOWN && <b>+{number(room.listeners.length - PEOPLE_SHOWN)}</b>}
+          {computer.listeners.length > PEOPLE_SHOWN && <b>+{number(computer.listeners.length - PEOPLE_SHOWN)}</b>}
           <span class="window-jobs">
-            {room.isOnline && room.onlyUnsafe > 0 && !isOnlyComputer.value && (
+            {computer.isOnline && computer.onlyUnsafe > 0 && !isOnlyComputer.value && (
               <span class="job only">
                 <Panes computers={1} />
-                {number(room.onlyUnsafe)} {words.onlyHere}
+                {number(computer.onlyUnsafe)} {words.onlyHere}
               </span>
             )}
             <Icon name="down" />

@@ -1,6 +1,6 @@
 // Wires between the windows. Each leaves its window, takes a lane of the shaft, and enters the other one. Dots are songs,
 // squares are copies.
-import type { Room, Wire } from '../../api/rooms.ts';
+import type { HouseComputer, Wire } from '../../state/house-computers.ts';
 import { house as words } from '../../locales/later-texts.ts';
 
 /** More lines than that nobody can follow. */
@@ -8,7 +8,7 @@ const WIRES_MAX = 5;
 const ROW = 200;
 const TIP = 7;
 
-const rowsOf = (rooms: number, isMany: boolean): number => Math.ceil(rooms / (isMany ? 6 : 2));
+const rowsOf = (computers: number, isMany: boolean): number => Math.ceil(computers / (isMany ? 6 : 2));
 
 interface Shaft {
   readonly width: number;
@@ -86,20 +86,25 @@ const Drawing = ({
 
 export function Wires({
   wires,
-  rooms,
+  computers,
   isMany,
 }: {
   readonly wires: readonly Wire[];
-  readonly rooms: readonly Room[];
+  readonly computers: readonly HouseComputer[];
   readonly isMany: boolean;
 }) {
-  const places = new Map(rooms.map(({ id }, place) => [id, place]));
+  const places = new Map(computers.map(({ id }, place) => [id, place]));
   const shown = wires.slice(0, WIRES_MAX);
   const broad = isMany ? MANY : BROAD;
   return (
     <>
-      <Drawing lines={linesOf(shown, places, broad)} shaft={broad} rows={rowsOf(rooms.length, isMany)} name="broad" />
-      {!isMany && <Drawing lines={linesOf(shown, places, SLIM)} shaft={SLIM} rows={rooms.length} name="narrow" />}
+      <Drawing
+        lines={linesOf(shown, places, broad)}
+        shaft={broad}
+        rows={rowsOf(computers.length, isMany)}
+        name="broad"
+      />
+      {!isMany && <Drawing lines={linesOf(shown, places, SLIM)} shaft={SLIM} rows={computers.length} name="narrow" />}
       {wires.length > WIRES_MAX && <span class="wires-more small">{words.more(wires.length - WIRES_MAX)}</span>}
     </>
   );

@@ -9,7 +9,7 @@ import { IconButton } from '../../components/controls.tsx';
 import { titleOf } from '../../components/names.ts';
 import { showError } from '../../components/toast.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
-import { addChosen } from '../../state/playlists/edit-playlists.ts';
+import { addChosen } from '../../widgets/playlists/duplicates-sheet.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 

@@ -6,7 +6,7 @@ import { useScrollToLinked } from '../../components/forms/linked-section.ts';
 import { restore as words } from '../../locales/later-texts.ts';
 import { diskRestore, isDiskRestored, latestRestore } from '../../state/restore.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
-import { RestoreProgress } from '../../widgets/recovery/restore.tsx';
+import { RestoreProgress } from '../../widgets/restore/restore.tsx';
 import { Backups } from './backups.tsx';
 import { RestoreResult } from './restore-result.tsx';
 import { Disks, LostComputers } from './sources.tsx';

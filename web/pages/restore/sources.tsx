@@ -11,9 +11,9 @@ import { navigate, withQuery } from '../../components/navigate.ts';
 import { size } from '../../locales/format.ts';
 import { backupDisks, backups, restore as words } from '../../locales/later-texts.ts';
 import { useRestoreDisks } from '../../state/restore.ts';
-import { RestoreOffers } from '../../widgets/recovery/restore-card.tsx';
-import { openRestoreDisk } from '../../widgets/recovery/restore-disk-sheet.tsx';
-import { askWhereToRestore } from '../../widgets/recovery/restore.tsx';
+import { RestoreOffers } from '../../widgets/restore/restore-card.tsx';
+import { openRestoreDisk } from '../../widgets/restore/restore-disk-sheet.tsx';
+import { askWhereToRestore } from '../../widgets/restore/restore.tsx';
 import { SourceRow } from './source-row.tsx';
 
 function lookInFolder(event: Event & { readonly currentTarget: HTMLFormElement }): void {

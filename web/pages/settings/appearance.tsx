@@ -1,7 +1,7 @@
 // This browser's theme and language, and the way to the keyboard shortcuts.
 import type { VNode } from 'preact';
 import { store, stored } from '../../api/stored.ts';
-import { chosenTheme } from '../../api/theme.ts';
+import { chosenTheme } from '../../state/theme.ts';
 import { Choice } from '../../components/forms/choice.tsx';
 import { Section } from '../../components/forms/section.tsx';
 import { Icon } from '../../components/icon.tsx';

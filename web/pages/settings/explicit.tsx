@@ -1,7 +1,7 @@
 // A person's own switch for explicit songs.
 import type { VNode } from 'preact';
 import { api } from '../../api/client.ts';
-import { rooms } from '../../api/rooms.ts';
+import { houseComputers } from '../../state/house-computers.ts';
 import { profile } from '../../api/session.ts';
 import { useQuery } from '../../api/use-query.ts';
 import { Switch } from '../../components/forms/switch.tsx';
@@ -11,7 +11,9 @@ import { settings as words } from '../../locales/later-texts.ts';
 const WITHOUT_FILTER = /^0\.[123]\b/;
 
 function scope(): string {
-  const older = rooms.value.filter(({ version }) => WITHOUT_FILTER.test(version ?? '')).map(({ name }) => name);
+  const older = houseComputers.value
+    .filter(({ version }) => WITHOUT_FILTER.test(version ?? ''))
+    .map(({ name }) => name);
   return older.length === 0 ? words.explicitMore : `${words.explicitMore} ${words.explicitOlder(older.join(', '))}`;
 }
 

@@ -9,7 +9,7 @@ import { settings as words } from '../../locales/later-texts.ts';
 import { OwnExplicit } from './explicit.tsx';
 import { StreamingQuality } from './streaming-quality.tsx';
 import { hasFixedVolume } from '../../state/engine/fixed-volume.ts';
-import { canProcessAudio, isIos } from '../../api/platform.ts';
+import { canProcessAudio, isIos } from '../../components/platform.ts';
 import { isConnected } from '../../api/connection.ts';
 import { player } from '../../locales/texts.ts';
 import { Equaliser } from '../../widgets/player/equaliser.tsx';

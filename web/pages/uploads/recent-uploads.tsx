@@ -13,7 +13,7 @@ import { timeOrDay } from '../../locales/format.ts';
 import { uploads as words } from '../../locales/later-texts.ts';
 import { dropReceipt } from '../../state/uploads/receipts.ts';
 import { undoKeyOf } from '../../state/uploads/undo-keys.ts';
-import { unlessStopped } from '../../widgets/recovery/obstacle.ts';
+import { unlessStopped } from '../../widgets/trash/obstacle.ts';
 import { AlbumLinks } from './results.tsx';
 
 type Upload = UploadsJson['recent'][number];

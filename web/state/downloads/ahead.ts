@@ -1,5 +1,5 @@
 // The part of the queue that a phone stores, so that its music goes on outside the house.
-import { isAndroid } from '../../api/platform.ts';
+import { isAndroid } from '../../components/platform.ts';
 import { deviceType } from '../../api/this-device.ts';
 import { BITRATES } from '../engine/quality.ts';
 import { engine, quality, queue, repeat, state } from '../player/now.ts';

@@ -5,7 +5,7 @@ import { isConnected } from '../../api/connection.ts';
 import { isAtOwnAddress, machines, networkTags, ownAddressState } from '../../api/machines.ts';
 import { canOpenOffline } from '../../api/offline.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { isWebKit } from '../../api/platform.ts';
+import { isWebKit } from '../../components/platform.ts';
 import { describeListener, hasName, isGuest, profile, session } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
 import { frame } from '../../locales/texts.ts';

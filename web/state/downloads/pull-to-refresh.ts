@@ -1,6 +1,6 @@
 // Turns pull-to-refresh off on iOS, where Safari refreshes whatever `overscroll-behavior` in app.css says. Other
 // browsers get no listener, because one that may cancel a touch delays scrolling.
-import { isIos } from '../../api/platform.ts';
+import { isIos } from '../../components/platform.ts';
 
 let start = { x: 0, y: 0 };
 

@@ -1,5 +1,5 @@
 // Equalises an <audio> element and makes it louder than its file, neither of which it can do by itself.
-import { canProcessAudio } from '../../api/platform.ts';
+import { canProcessAudio } from '../../components/platform.ts';
 import { connectEqualised, isFlat } from './equaliser.ts';
 
 /** An element that plays through Web Audio can never leave it again, so it only goes there for a song that needs it. */

@@ -12,7 +12,7 @@ import { idsToTry } from './versions.ts';
 import { signal } from '@preact/signals';
 import { TRANSCODED_WHOLE_MS_MAX } from '../../../lib/limits.ts';
 import { offline } from '../../api/offline.ts';
-import { isWebKit } from '../../api/platform.ts';
+import { isWebKit } from '../../components/platform.ts';
 import { prepareForIos } from './ios-audio.ts';
 
 /** Time without progress after which another machine is asked. An element does not say that its server died. */

@@ -11,7 +11,7 @@ import { SilentBackend } from './silent.ts';
 import { canPlayOpus } from './transcoded.ts';
 import type { Conversion, Emit, Engine, EngineEvent, Playable, PlayOptions, State, Backend } from './types.ts';
 import { idsToTry } from './versions.ts';
-import { isIos } from '../../api/platform.ts';
+import { isIos } from '../../components/platform.ts';
 
 const SLICED = ['mp3', 'aac', 'flac', 'vorbis', 'opus', 'wav'];
 /** Containers that have no cutter, whatever their codec. */

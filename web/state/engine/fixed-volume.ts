@@ -1,6 +1,6 @@
 // Finds out whether this browser ignores the volume of an <audio> element. iPhones do, and so do older iPads.
 import { signal } from '@preact/signals';
-import { isIos } from '../../api/platform.ts';
+import { isIos } from '../../components/platform.ts';
 
 /** WebKit accepts a volume that it has locked, and resets it a moment later. */
 const RESET_MS = 100;

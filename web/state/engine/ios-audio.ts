@@ -1,5 +1,5 @@
 // Keeps an <audio> element playing on a locked iPhone or iPad.
-import { isIos } from '../../api/platform.ts';
+import { isIos } from '../../components/platform.ts';
 
 /** `timeupdate` fires about four times a second. */
 const EARLY_SECONDS = 0.3;

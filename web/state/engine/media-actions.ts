@@ -1,5 +1,5 @@
 // The buttons of the lock screen and of headphones.
-import { isIos } from '../../api/platform.ts';
+import { isIos } from '../../components/platform.ts';
 
 const STEP_SECONDS = 10;
 

@@ -3,7 +3,7 @@ import { prepare } from '../../../lib/api/request.ts';
 import { STATION_OUTAGE_MS_MAX } from '../../../lib/limits.ts';
 import { ApiError, readApiError, urlOf } from '../../api/client.ts';
 import { type FailoverRequest, fetchWithFailover, markUnresponsive } from '../../api/machines.ts';
-import { isWebKit } from '../../api/platform.ts';
+import { isWebKit } from '../../components/platform.ts';
 import { SIGN } from '../../api/requests.ts';
 import { refusals } from './element.ts';
 import type { Tuning } from './live.ts';

@@ -8,7 +8,7 @@ import { current, isBook, isPlaying, jumps, position, speed } from './now.ts';
 import { seek, toggle } from './player.ts';
 import { playsHere } from './shared-queue.ts';
 import { skipBack, skipForward, stepBy } from './skip.ts';
-import { isAndroid } from '../../api/platform.ts';
+import { isAndroid } from '../../components/platform.ts';
 import { setMediaActions } from '../engine/media-actions.ts';
 
 /** The size of artwork in Android's media notification. */

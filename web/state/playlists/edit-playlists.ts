@@ -13,7 +13,6 @@ import { downloader } from '../downloads/downloads.ts';
 import { additionOf, createLater, editLater, knownSongs, withdraw } from '../downloads/playlist-changes.ts';
 import { isAtHome, type Owner, owner as deviceOwner } from '../downloads/owner.ts';
 import { recordingOf } from '../library/marks.ts';
-import { addOrAsk } from './duplicates-sheet.tsx';
 import { lastUsed, setLastUsed } from './last-used.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
 
@@ -172,10 +171,19 @@ async function duplicatesIn(id: string, songs: readonly string[]): Promise<Reado
 
 type Target = Pick<PlaylistJson, 'id' | 'name'>;
 
-/** Adds songs that somebody chose. If the playlist already has some of them, opens a dialog that asks what to do. */
-export async function addChosen(playlist: Target, songs: readonly SongJson[]): Promise<void> {
+export interface PreparedAddition {
+  /** Name of the playlist. */
+  readonly name: string;
+  readonly songs: readonly SongJson[];
+  /** Those of the songs that the playlist doesn't have yet. */
+  readonly others: readonly SongJson[];
+  readonly add: (songs: readonly SongJson[]) => Promise<void>;
+}
+
+/** Finds out which of the songs the playlist lacks. Nothing changes until the caller calls `add`. */
+export async function prepareAddition(playlist: Target, songs: readonly SongJson[]): Promise<PreparedAddition> {
   const who = deviceOwner.peek();
-  if (who && mustWait(who, playlist)) return addChosenOffline(who, playlist, songs);
+  if (who && mustWait(who, playlist)) return prepareOfflineAddition(who, playlist, songs);
   let duplicates: ReadonlySet<string>;
   try {
     duplicates = await duplicatesIn(
@@ -183,14 +191,18 @@ export async function addChosen(playlist: Target, songs: readonly SongJson[]): P
       songs.map(({ id }) => id),
     );
   } catch (error) {
-    if (who && error instanceof NoResponseError) return addChosenOffline(who, playlist, songs);
+    if (who && error instanceof NoResponseError) return prepareOfflineAddition(who, playlist, songs);
     throw error;
   }
   const others = songs.filter(({ id }) => !duplicates.has(id));
-  return addOrAsk({ name: playlist.name, songs, others, add: (chosen) => addWithUndo(playlist, chosen) });
+  return { name: playlist.name, songs, others, add: (chosen) => addWithUndo(playlist, chosen) };
 }
 
-async function addChosenOffline(who: Owner, playlist: Target, songs: readonly SongJson[]): Promise<void> {
+async function prepareOfflineAddition(
+  who: Owner,
+  playlist: Target,
+  songs: readonly SongJson[],
+): Promise<PreparedAddition> {
   const present = new Set((await knownSongs(who, playlist.id)).map(recordingOf));
   const others = songs.filter((song) => !present.has(recordingOf(song)));
   const add = async (chosen: readonly SongJson[]): Promise<void> => {
@@ -202,7 +214,7 @@ async function addChosenOffline(who: Owner, playlist: Target, songs: readonly So
       return removeItems(playlist, sent);
     });
   };
-  return addOrAsk({ name: playlist.name, songs, others, add });
+  return { name: playlist.name, songs, others, add };
 }
 
 async function addWithUndo(playlist: Target, chosen: readonly SongJson[]): Promise<void> {

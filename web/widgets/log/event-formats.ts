@@ -20,7 +20,7 @@ import {
   thingsIn,
   who,
 } from './sentence.ts';
-import type { Job } from '../../api/rooms.ts';
+import type { Job } from '../../state/house-computers.ts';
 
 export interface EventFormat {
   readonly icon: IconName;

@@ -1,7 +1,7 @@
 // The player's button for the equaliser, which loads after the first screen.
 import { computed } from '@preact/signals';
 import type { VNode } from 'preact';
-import { canProcessAudio } from '../../api/platform.ts';
+import { canProcessAudio } from '../../components/platform.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { lazyModule } from '../../components/lazy-module.ts';
 import { showError } from '../../components/toast.tsx';

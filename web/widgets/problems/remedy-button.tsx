@@ -11,7 +11,7 @@ import { common } from '../../locales/texts.ts';
 import { openJoinNearby } from '../accounts/join-sheets.tsx';
 import { askToTrust } from '../accounts/network-access.tsx';
 import { openAddDisk } from '../backup-disks/add-disk.tsx';
-import { openRecoverDatabase } from '../recovery/recover-database.tsx';
+import { openRecoverDatabase } from '../restore/recover-database.tsx';
 import { addressOn } from '../settings/computer-settings.ts';
 import { openNetworkCheck } from '../this-computer/network-check.tsx';
 import { actionOf } from './actions.ts';

@@ -13,7 +13,7 @@ import { askToConfirm } from '../../components/forms/confirm-sheet.tsx';
 import { showError, showToast } from '../../components/toast.tsx';
 import { day } from '../../locales/format.ts';
 import { recovery, replacement as words } from '../../locales/later-texts.ts';
-import { askForFolder, RestoreProgress } from '../recovery/restore.tsx';
+import { askForFolder, RestoreProgress } from '../restore/restore.tsx';
 import { SettingsLink } from '../settings/settings-link.tsx';
 
 const POLL_MS = 1_000;

@@ -11,7 +11,7 @@ import { addToQueue } from './song-menu.ts';
 import { titleOf } from '../../components/names.ts';
 import './drag.css';
 
-const making = lazyModule(() => import('../../state/playlists/edit-playlists.ts'));
+const adding = lazyModule(() => import('../playlists/duplicates-sheet.tsx'));
 
 /** A mouse has to move this far before a click becomes a drag. */
 const START_PIXELS = 6;
@@ -35,7 +35,7 @@ interface Target {
 
 export async function addToPlaylist(id: string, songs: readonly SongJson[]): Promise<void> {
   const playlist = await api('GET /api/playlists/:id', { params: { id }, query: { limit: 1 } });
-  await (await making()).addChosen(playlist, songs);
+  await (await adding()).addChosen(playlist, songs);
 }
 
 function targetAt(x: number, y: number, { songs, grid, onGap }: Dragged): Target | undefined {

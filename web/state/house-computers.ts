@@ -1,9 +1,9 @@
-// The model behind the House page: each computer is a room, with its listeners, songs and roles.
+// The computers of the house, each with its listeners, songs and roles, and the transfers between them.
 import { computed } from '@preact/signals';
 import type { HouseJson } from '../../lib/api/house.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
-import { activity } from './activity.ts';
-import { type Computer, computers, status, statusAt } from './status.ts';
+import { activity } from '../api/activity.ts';
+import { type Computer, computers, status, statusAt } from '../api/status.ts';
 
 export type Listener = HouseJson[number]['listeners'][number];
 
@@ -11,7 +11,7 @@ export type Listener = HouseJson[number]['listeners'][number];
 export type Job = 'coordinator' | keyof StatusJson['roles'];
 export const JOBS: readonly Job[] = ['gateway', 'coordinator', 'music', 'users', 'recommendations'];
 
-export interface Room extends Computer {
+export interface HouseComputer extends Computer {
   readonly jobs: readonly Job[];
   readonly listeners: readonly Listener[];
   /** Number of songs; undefined until they are counted. */
@@ -39,7 +39,7 @@ export interface Wire {
   readonly bytesPerSecond: number;
 }
 
-export const rooms = computed<readonly Room[]>(() => {
+export const houseComputers = computed<readonly HouseComputer[]>(() => {
   const now = status.value;
   if (now === undefined) return [];
 
@@ -71,7 +71,7 @@ export const rooms = computed<readonly Room[]>(() => {
 });
 
 /** A house with one computer has no copies or roles to explain. */
-export const isOnlyComputer = computed(() => rooms.value.length === 1);
+export const isOnlyComputer = computed(() => houseComputers.value.length === 1);
 
 /** The busiest first. */
 export const wires = computed<readonly Wire[]>(() => {
@@ -85,4 +85,5 @@ export const wires = computed<readonly Wire[]>(() => {
 });
 
 /** Whether sound comes out of a computer, and not only of phones that it serves. */
-export const isPlayingAudio = ({ listeners }: Pick<Room, 'listeners'>): boolean => listeners.some(({ here }) => here);
+export const isPlayingAudio = ({ listeners }: Pick<HouseComputer, 'listeners'>): boolean =>
+  listeners.some(({ here }) => here);

@@ -1,6 +1,6 @@
 // The light or dark theme of this browser.
 import { effect, signal } from '@preact/signals';
-import { store, stored } from './stored.ts';
+import { store, stored } from '../api/stored.ts';
 
 export type Theme = 'dark' | 'device' | 'light';
 

@@ -7,7 +7,7 @@ import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { showToast } from '../../components/toast.tsx';
 import { recovery as words } from '../../locales/later-texts.ts';
-import { unlessStopped } from '../../widgets/recovery/obstacle.ts';
+import { unlessStopped } from '../../widgets/trash/obstacle.ts';
 
 interface Props {
   /** The album or song. Without one, the button is for everything that is listed. */

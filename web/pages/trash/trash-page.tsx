@@ -5,10 +5,10 @@ import { recovery as words } from '../../locales/later-texts.ts';
 import '../../components/forms/forms.css';
 import { DeletedPlaylists } from './deleted-playlists.tsx';
 import { DeletedSongs } from './deleted-songs.tsx';
-import { RestoreProgress } from '../../widgets/recovery/restore.tsx';
+import { RestoreProgress } from '../../widgets/restore/restore.tsx';
 import './trash.css';
 
-export function Recovery(): VNode {
+export function TrashPage(): VNode {
   return (
     <>
       <h1>{words.title}</h1>

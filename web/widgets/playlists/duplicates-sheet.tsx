@@ -1,20 +1,13 @@
 // The dialog that warns before songs are added to a playlist that already has them.
+import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { showError } from '../../components/toast.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
+import { prepareAddition, type PreparedAddition } from '../../state/playlists/edit-playlists.ts';
 
-interface Duplicates {
-  /** Name of the playlist. */
-  readonly name: string;
-  readonly songs: readonly SongJson[];
-  /** Those of the songs that the playlist doesn't have yet. */
-  readonly others: readonly SongJson[];
-  readonly add: (songs: readonly SongJson[]) => Promise<void>;
-}
-
-function DuplicatesSheet({ name, songs, others, add }: Duplicates) {
+function DuplicatesSheet({ name, songs, others, add }: PreparedAddition) {
   const choose = (chosen: readonly SongJson[]): void => {
     closeSheet();
     if (chosen.length > 0) add(chosen).catch(showError);
@@ -32,9 +25,12 @@ function DuplicatesSheet({ name, songs, others, add }: Duplicates) {
   );
 }
 
-/** Adds the songs straight away unless some are duplicates. */
-export async function addOrAsk(duplicates: Duplicates): Promise<void> {
-  const { songs, others, add } = duplicates;
-  if (others.length === songs.length) return add(songs);
-  openSheet(<DuplicatesSheet {...duplicates} />);
+/** Adds songs that somebody chose. If the playlist already has some of them, opens a dialog that asks what to do. */
+export async function addChosen(
+  playlist: Pick<PlaylistJson, 'id' | 'name'>,
+  songs: readonly SongJson[],
+): Promise<void> {
+  const addition = await prepareAddition(playlist, songs);
+  if (addition.others.length === songs.length) return addition.add(songs);
+  openSheet(<DuplicatesSheet {...addition} />);
 }

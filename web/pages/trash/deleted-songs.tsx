@@ -17,7 +17,7 @@ import { FilterField } from '../../components/filter-field.tsx';
 import { ComputerNotice } from '../../components/needs-computer.tsx';
 import { askToDelete, EmptyTrashButton } from './empty-trash.tsx';
 import { PutBackButton } from './put-back.tsx';
-import { askWhereToRestore } from '../../widgets/recovery/restore.tsx';
+import { askWhereToRestore } from '../../widgets/restore/restore.tsx';
 import { SettingsLink } from '../../widgets/settings/settings-link.tsx';
 
 const TOPICS = ['catalog', 'cache', 'members'] as const;

@@ -11,6 +11,7 @@ import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { ADD_DISK, backupDiskLines, onlyThereText, runOn } from '../output/backup-disks.ts';
 import { otherFilesLines } from '../output/other-files.ts';
+import { print } from '../output/print.ts';
 import { missingText } from '../output/restore-offers.ts';
 import { printable, quoted } from '../output/text.ts';
 import { program } from '../program.ts';
@@ -26,7 +27,6 @@ interface Options extends DataOptions, Answers {
   readonly json?: boolean;
 }
 
-const print = (text: string): void => void process.stdout.write(`${text}\n`);
 const note = (text: string): void => void process.stderr.write(`${printable(text)}\n`);
 
 async function fetchDisks(client: Client): Promise<readonly DiskJson[]> {

@@ -7,6 +7,7 @@ import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseSize } from '../options/sizes.ts';
 import { heldSongsIn } from '../output/left-out.ts';
+import { print } from '../output/print.ts';
 import { formatBytes, plural, printable } from '../output/text.ts';
 import { program } from '../program.ts';
 
@@ -14,8 +15,6 @@ interface FolderOptions extends DataOptions {
   readonly json?: boolean;
   readonly yes?: boolean;
 }
-
-const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
 /** An empty path would mean the current folder, which is often the home folder. */
 function pathOf(typed: string): string {

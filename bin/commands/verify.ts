@@ -4,6 +4,7 @@ import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { followJob } from '../follow-job.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { print } from '../output/print.ts';
 import { verifiedText, verifyingText } from '../output/verification.ts';
 import { chooseSongs, SONGS_MAX } from '../resolve/songs.ts';
 
@@ -14,8 +15,6 @@ export interface VerifyOptions extends DataOptions {
   readonly cancel?: boolean;
   readonly json?: boolean;
 }
-
-const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
 export async function verify(
   words: readonly string[],

@@ -6,6 +6,7 @@ import { Client } from '../../client.ts';
 import { confirm } from '../../confirm.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { checkOutcome } from '../../output/obstacles.ts';
+import { print } from '../../output/print.ts';
 import { type Column, lookOf, table } from '../../output/table.ts';
 import { formatAge, plural, printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
@@ -17,7 +18,6 @@ interface Options extends DataOptions {
 
 type Upload = UploadsJson['recent'][number];
 
-const print = (text: string): void => void process.stdout.write(`${text}\n`);
 /** An upload's ID starts with its computer's ID, so the short form uses the last characters. */
 const shortIdOf = ({ id }: Upload): string => id.slice(-8);
 const albumsOf = ({ albums }: Upload): string => albums.map(({ title }) => title || 'Unknown album').join(', ');

@@ -10,6 +10,7 @@ import { codeOf, type ErrorCode, messageOf, PeerError } from '../../../lib/error
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { profileOf, type ProfileOptions } from '../../options/profile.ts';
+import { print } from '../../output/print.ts';
 import { progressLine } from '../../output/progress-line.ts';
 import { formatBytes, printable } from '../../output/text.ts';
 import { resultLines, safetyLines } from '../../output/upload.ts';
@@ -98,9 +99,9 @@ export async function upload(typed: readonly string[], options: UploadOptions): 
   const client = await Client.any(dataFolder(options));
 
   const progress = progressLine(process.stderr);
-  const print = (lines: readonly string[]): void => {
+  const report = (lines: readonly string[]): void => {
     progress.clear();
-    if (!options.json) for (const line of lines) process.stdout.write(`${printable(line)}\n`);
+    if (!options.json) for (const line of lines) print(printable(line));
   };
 
   let result: UploadJson;
@@ -122,7 +123,7 @@ export async function upload(typed: readonly string[], options: UploadOptions): 
         progress.show(`${doing}: ${formatBytes(sentBytes)} of ${formatBytes(totalBytes)}`);
       },
     });
-    print(resultLines(result));
+    report(resultLines(result));
 
     while (options.wait && result.isCopying) {
       progress.show('Waiting for a second computer to verify its copy. Press Ctrl+C to stop waiting.');
@@ -137,7 +138,7 @@ export async function upload(typed: readonly string[], options: UploadOptions): 
     throw new PeerError(error.code as ErrorCode, printable(message));
   }
 
-  print(safetyLines(result));
+  report(safetyLines(result));
   if (options.json) process.stdout.write(`${JSON.stringify(result)}\n`);
   if (result.songs === 0)
     throw new PeerError('NOT_AUDIO', 'nothing was added, because none of the files is playable music');

@@ -8,6 +8,7 @@ import { comparable } from '../../../lib/typed-names.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { hintAtNewProfile, profileOf, type ProfileOptions } from '../../options/profile.ts';
+import { print } from '../../output/print.ts';
 import { lookOf, table } from '../../output/table.ts';
 import { printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
@@ -28,7 +29,6 @@ const WARNINGS = {
 };
 
 const usage = (message: string): PeerError => new PeerError('BAD_USAGE', printable(message));
-const print = (line: string): void => void process.stdout.write(`${line}\n`);
 const when = (at: number, { timeZone }: AlarmJson): string =>
   new Date(at).toLocaleString('en-GB', { timeZone, dateStyle: 'medium', timeStyle: 'short' });
 

@@ -2,14 +2,15 @@
 import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
+import { print } from '../../output/print.ts';
 import { lookOf, table } from '../../output/table.ts';
 import { printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
 import { fetchOnlineDevices, findDevice, shortDeviceId } from '../../resolve/device.ts';
 import type { DevicesOptions } from './devices.ts';
 
-function print({ json }: DevicesOptions, value: unknown, text: string): void {
-  process.stdout.write(`${json ? JSON.stringify(value) : text}\n`);
+function printResult({ json }: DevicesOptions, value: unknown, text: string): void {
+  print(json ? JSON.stringify(value) : text);
 }
 
 export async function hide(words: readonly string[], options: DevicesOptions): Promise<void> {
@@ -17,7 +18,7 @@ export async function hide(words: readonly string[], options: DevicesOptions): P
   const { id, called: name } = findDevice(await fetchOnlineDevices(client), words.join(' '));
   await client.api('POST /api/devices/:id', { params: { id }, body: { isHidden: true } });
   const text = `${name} is now hidden. To show it again, run: ${program} devices unhide ${shortDeviceId(id)}`;
-  print(options, { id, name, isHidden: true }, printable(text));
+  printResult(options, { id, name, isHidden: true }, printable(text));
 }
 
 export async function unhide(words: readonly string[], options: DevicesOptions): Promise<void> {
@@ -30,7 +31,7 @@ export async function unhide(words: readonly string[], options: DevicesOptions):
     `no hidden speaker named '${asked}' is online; see: ${program} devices hidden`,
   );
   await client.api('POST /api/devices/:id', { params: { id }, body: { isHidden: false } });
-  print(options, { id, name, isHidden: false }, printable(`${name} is no longer hidden`));
+  printResult(options, { id, name, isHidden: false }, printable(`${name} is no longer hidden`));
 }
 
 export async function listHidden(options: DevicesOptions): Promise<void> {
@@ -42,7 +43,7 @@ export async function listHidden(options: DevicesOptions): Promise<void> {
   ] as const;
   const rows = hidden.map(({ id, name }) => [name, shortDeviceId(id)]);
   const lines = rows.length > 0 ? table(columns, rows, lookOf(process.stdout)) : ['No hidden speakers are online.'];
-  print(options, hidden, lines.join('\n'));
+  printResult(options, hidden, lines.join('\n'));
 }
 
 /** @param state `on` or `off`; undefined only shows the setting */
@@ -52,5 +53,5 @@ export async function discovery(state: string | undefined, options: DevicesOptio
   const client = await Client.any(dataFolder(options));
   if (state !== undefined) await client.api('POST /api/network-speakers', { body: { isOn: state === 'on' } });
   const { isOn } = await client.api('GET /api/network-speakers');
-  print(options, { isOn }, `Discovery of UPnP and Cast speakers is ${isOn ? 'on' : 'off'}`);
+  printResult(options, { isOn }, `Discovery of UPnP and Cast speakers is ${isOn ? 'on' : 'off'}`);
 }

@@ -6,6 +6,7 @@ import { Client } from '../../client.ts';
 import { base64Of } from '../../input-file.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { profileOf } from '../../options/profile.ts';
+import { print } from '../../output/print.ts';
 import { plural, printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
 import { type DeviceOptions, playStationOn } from '../../player/play-on.ts';
@@ -22,19 +23,23 @@ type Named = Pick<StationJson, 'name' | 'url'>;
 const connect = (options: Options): Promise<Client> => Client.any(dataFolder(options));
 
 /** A table would cut off the addresses, which people need to copy. */
-function print(stations: readonly Named[], none: string, { json }: Options): void {
+function printStations(stations: readonly Named[], none: string, { json }: Options): void {
   const lines = stations.flatMap(({ name, url }) => [name, `  ${url}`]).map(printable);
-  process.stdout.write(`${json ? JSON.stringify(stations) : lines.join('\n') || none}\n`);
+  print(json ? JSON.stringify(stations) : lines.join('\n') || none);
 }
 
 export async function list(options: Options): Promise<void> {
   const stations = await (await connect(options)).api('GET /api/stations');
-  print(stations, `No stations yet. To add one, run: ${program} station add NAME URL`, options);
+  printStations(stations, `No stations yet. To add one, run: ${program} station add NAME URL`, options);
 }
 
 export async function search(words: readonly string[], options: Options): Promise<void> {
   const body = { words: words.join(' ') };
-  print(await (await connect(options)).api('POST /api/stations/search', { body }), 'No stations found', options);
+  printStations(
+    await (await connect(options)).api('POST /api/stations/search', { body }),
+    'No stations found',
+    options,
+  );
 }
 
 export async function add(body: Named, options: Options): Promise<void> {

@@ -17,6 +17,7 @@ import { base64Of } from '../../input-file.ts';
 import { confirm } from '../../confirm.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { previewText } from '../../output/backups.ts';
+import { print } from '../../output/print.ts';
 import { mergedText, restoreQuestion } from '../../output/recovery.ts';
 import { formatBytes, printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
@@ -28,8 +29,6 @@ export interface BackupOptions extends DataOptions, Selection {
   readonly yes?: boolean;
   readonly json?: boolean;
 }
-
-const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
 /** Refuses a file that was named by mistake before all of it is uploaded.
  *  @returns undefined for a pipe, which can only be read once

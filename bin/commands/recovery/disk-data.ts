@@ -7,6 +7,7 @@ import { Client } from '../../client.ts';
 import { agrees } from '../../confirm.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { diskBackupText } from '../../output/backups.ts';
+import { print } from '../../output/print.ts';
 import { mergedText } from '../../output/recovery.ts';
 import { plural, printable, quoted } from '../../output/text.ts';
 import { program } from '../../program.ts';
@@ -17,7 +18,6 @@ export const USER_DATA_QUESTION =
   "Also save everyone's playlists, likes and history on this disk, including private ones? " +
   'They are unencrypted, so anyone who has the disk can read them.';
 
-const print = (text: string): void => void process.stdout.write(`${text}\n`);
 const warn = (text: string): void => void process.stderr.write(`${printable(text)}\n`);
 
 /** @returns undefined if the running release is too old, and nothing was asked of it */

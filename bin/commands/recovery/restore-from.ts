@@ -12,6 +12,7 @@ import { Client } from '../../client.ts';
 import { FAILED } from '../../exit.ts';
 import { followJob } from '../../follow-job.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { print } from '../../output/print.ts';
 import { isIncomplete, progressText, restoredText } from '../../output/recovery.ts';
 import { formatBytes, plural, printable } from '../../output/text.ts';
 import { followRestore } from './follow-restore.ts';
@@ -23,8 +24,6 @@ export interface RestoreFromOptions extends DataOptions {
   readonly deleted?: boolean;
   readonly json?: boolean;
 }
-
-const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
 function houseText({ computers, usedAtMs }: DiskHouse): string {
   const date = new Date(usedAtMs).toLocaleDateString('en-GB', { dateStyle: 'long' });

@@ -9,6 +9,7 @@ import { Client } from '../../client.ts';
 import { FAILED } from '../../exit.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { checkOutcome } from '../../output/obstacles.ts';
+import { print } from '../../output/print.ts';
 import {
   COPIES_DISK_MISSING,
   deletedSongsText,
@@ -45,8 +46,6 @@ export interface RestoreOptions extends DataOptions {
   readonly to?: string;
   readonly json?: boolean;
 }
-
-const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
 const UNDONE_IN_PLACE = 'To put back the songs of an undone upload, use --in-place instead of --to.';
 

@@ -6,6 +6,7 @@ import { lookUpFolder, NO_ANSWER } from '../../../storage/gate/look-up.ts';
 import type { Client } from '../../client.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { parseStart, type StartOptions } from '../../options/start.ts';
+import { print } from '../../output/print.ts';
 import { printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
 import { accessProblems } from '../../service/access-problems.ts';
@@ -26,7 +27,7 @@ export interface InstallOptions extends StartOptions {
   readonly user?: string;
 }
 
-const print = (line: string): void => void process.stdout.write(`${printable(line)}\n`);
+const report = (line: string): void => print(printable(line));
 
 export async function install(given: readonly string[], options: InstallOptions): Promise<void> {
   const system = options.system === true;
@@ -50,14 +51,14 @@ export async function install(given: readonly string[], options: InstallOptions)
 
   const wasRunning = await stopEarlier(earlier);
   const hasStopped = await stopPeer(data);
-  if (hasStopped) print('Stopped the running spotify-peer so that the service can take over.');
+  if (hasStopped) report('Stopped the running spotify-peer so that the service can take over.');
 
   try {
     const warnings = await firstStart(job, { account, folders, args: rememberedArguments(options), networkKey });
-    for (const warning of warnings) print(`! ${warning}`);
+    for (const warning of warnings) report(`! ${warning}`);
   } catch (error) {
     if (earlier && wasRunning) await startService(earlier).catch(() => undefined);
-    else if (hasStopped) print(`The service wasn't installed. To start spotify-peer again, run: ${program} open`);
+    else if (hasStopped) report(`The service wasn't installed. To start spotify-peer again, run: ${program} open`);
     throw error;
   }
 
@@ -66,13 +67,13 @@ export async function install(given: readonly string[], options: InstallOptions)
   const client = await startService({ service, installation });
   await verifyAccess(client, service);
 
-  print(`${earlier ? 'Replaced' : 'Installed'} the ${service.title}.`);
-  print(
+  report(`${earlier ? 'Replaced' : 'Installed'} the ${service.title}.`);
+  report(
     `spotify-peer is running at ${client.url} and starts ${startsText(await service.startsAt(), service, account)}`,
   );
   if (account.uid === 0)
-    print('! It runs as root. To run it as an ordinary user, uninstall it and use --system --user NAME.');
-  print(`To open the web app, run: ${program} open`);
+    report('! It runs as root. To run it as an ordinary user, uninstall it and use --system --user NAME.');
+  report(`To open the web app, run: ${program} open`);
 }
 
 /** The first start had this terminal's permissions, so only the service can say what it is allowed to do. It is left
@@ -80,7 +81,7 @@ export async function install(given: readonly string[], options: InstallOptions)
 async function verifyAccess(client: Client, { title }: Service): Promise<void> {
   const access = await client.api('POST /api/diagnostics/access');
   if (access.sends.length === 0)
-    print("! Network access wasn't checked, because the service isn't using a local network at the moment.");
+    report("! Network access wasn't checked, because the service isn't using a local network at the moment.");
 
   const problems = accessProblems(access);
   if (problems.length === 0) return;

@@ -67,6 +67,9 @@ export interface OwnMusicOptions {
   readonly onChange: (what: 'scan' | 'catalog') => void;
 }
 
+/** @param folders those in which files may have changed; undefined means any folder */
+type LookListener = (folders: ReadonlySet<string> | undefined) => void;
+
 export class OwnMusic implements MachineMusic {
   readonly files: FileStore;
   readonly local: LocalFiles;
@@ -81,12 +84,11 @@ export class OwnMusic implements MachineMusic {
   readonly graceMs: Millis | undefined;
   /** Music for a house that has none yet. */
   readonly sample: Sample;
-  /** Called when files in these folders may have changed; undefined means any folder. */
-  onLook: (folders: ReadonlySet<string> | undefined) => void = () => undefined;
   readonly #options: OwnMusicOptions;
   readonly #openFiles = new OpenFiles();
   readonly #scanner: Scanner;
   readonly #announcer: FileAnnouncer;
+  readonly #lookListeners: LookListener[] = [];
   readonly #checking = new Set<string>();
   readonly #completion: ScanCompletion;
   readonly #announcements = new SerialQueue();
@@ -148,11 +150,11 @@ export class OwnMusic implements MachineMusic {
       onHeld: (songs) => log('held-songs', { songs }),
       onFolderProblems: () => {
         this.#tellUnreadable();
-        this.onLook(undefined);
+        this.#emitLook(undefined);
       },
       onLook: (looked) => {
         void this.foldersInBackups.prune();
-        this.onLook(looked);
+        this.#emitLook(looked);
       },
       onOtherFiles: () => onChange('scan'),
       onProgress: (progress) => {
@@ -210,6 +212,15 @@ export class OwnMusic implements MachineMusic {
   /** Closes files that were open for listeners, after the last session has ended. */
   close(): Promise<void> {
     return this.#openFiles.close();
+  }
+
+  /** Subscribes to the scanner's looks at the music folders, and to changes in which of them can be read. */
+  onLook(listener: LookListener): void {
+    this.#lookListeners.push(listener);
+  }
+
+  #emitLook(folders: ReadonlySet<string> | undefined): void {
+    for (const listener of this.#lookListeners) listener(folders);
   }
 
   get progress(): ScanProgress {

@@ -70,10 +70,10 @@ function openFollowedFiles({ core, music, clock, tasks, trouble, shutdown }: Fea
 
 /** Tells the followers about changes to the music folders, the library and the playlists. */
 function keepFollowing({ follower, folderFollower }: FollowedFiles, { core, music }: FeatureContext): void {
-  music.onLook = (folders) => {
+  music.onLook((folders) => {
     follower.foldersChanged(folders);
     folderFollower.scanChanged();
-  };
+  });
   music.files.onChange(() => folderFollower.scanChanged());
   core.hooks.afterRescan = async () => {
     await unlessStalled(follower.checkNow());

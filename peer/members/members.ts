@@ -174,7 +174,7 @@ export class Members extends EventEmitter<MembersEvents> {
 
     // New computers take a while to agree on their network, and their web apps may already be open.
     if (otherNetworks.of(peer) === undefined) neighbours.webPages.lives(peer);
-    else neighbours.webPages.isForeign(peer);
+    else neighbours.webPages.forget(peer);
 
     this.emit('beat', peer, beat, isOurs);
   }

@@ -115,8 +115,8 @@ export class WebPages {
     this.#onRemember(this.remember());
   }
 
-  /** A peer turned out to be in another network of the same name. */
-  isForeign(peer: PeerId): void {
+  /** Forgets the addresses of a peer that turned out to be in another network of the same name. */
+  forget(peer: PeerId): void {
     this.#heard.delete(peer);
     for (const address of this.#originsOf(peer)) this.#addresses.delete(formatAddress(address));
   }

@@ -164,7 +164,7 @@ export class Trash {
       .flatMap((id) => {
         const wiped = this.#wipedFilesOf(library, id);
         const files = wiped.length > 0 ? wiped : deletionsOf(library, id);
-        const times = files.filter((file) => this.isRestorable(file)).map((file) => this.#timeOf(file).atMs);
+        const times = files.filter((file) => this.isRestorable(file)).map((file) => this.#noticeAndGetTime(file).atMs);
         if (times.length === 0) return [];
 
         const isUnplugged = files.some(({ payload }) => this.#options.isUnplugged?.(payload));
@@ -178,7 +178,7 @@ export class Trash {
   /** Whether a deleted file has neither expired nor been emptied. A file that only grew is never in the trash. */
   isRestorable(file: DeletedFile): boolean {
     if (file.grewInto) return false;
-    return this.#timeOf(file).ageMs < TRASH_KEPT_MS && !this.#emptyings.has(file);
+    return this.#noticeAndGetTime(file).ageMs < TRASH_KEPT_MS && !this.#emptyings.has(file);
   }
 
   isEmptied(deletion: Deletion): boolean {
@@ -213,7 +213,7 @@ export class Trash {
 
   /** How long ago this computer saw the deletion of a cached payload; undefined unless its song was deleted. */
   ageOf(payload: PayloadId): Millis | undefined {
-    const ages = this.#deletionsOf(payload).map((file) => this.#timeOf(file).ageMs);
+    const ages = this.#deletionsOf(payload).map((file) => this.#noticeAndGetTime(file).ageMs);
     return ages.length === 0 ? undefined : Math.min(...ages);
   }
 
@@ -372,7 +372,7 @@ export class Trash {
     if (isNews || cache.has(file.payload)) seen.add(deletionName(file), { isNews });
   }
 
-  #timeOf(file: DeletedFile): DeletionTime {
+  #noticeAndGetTime(file: DeletedFile): DeletionTime {
     // The cache may ask before the deletion was reviewed, and a copy may arrive after that, as during a restore.
     this.#notice(file);
     return this.#options.seen.timeOf(deletionName(file), file.goneAtMs);

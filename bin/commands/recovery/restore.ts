@@ -1,6 +1,7 @@
 // Restores deleted songs or a lost computer's songs from their copies.
 import { resolve } from 'node:path';
 import type { DeletedSongJson, RestoreJson } from '../../../lib/api/recovery.ts';
+import type { StatusJson } from '../../../lib/api/status.ts';
 import { putBack } from '../../../lib/api/trash-client.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { RESTORE_SONGS_MAX } from '../../../lib/limits.ts';
@@ -45,6 +46,14 @@ export interface RestoreOptions extends DataOptions {
   readonly cancel?: boolean;
   readonly to?: string;
   readonly json?: boolean;
+}
+
+/** What a mode asks the peer to restore. Without `machine`, `songs` or `copyOnly`, that is the whole trash. */
+interface Selection {
+  readonly machine?: string;
+  readonly songs?: string[] | undefined;
+  readonly copyOnly?: true;
+  readonly inPlace?: true;
 }
 
 const UNDONE_IN_PLACE = 'To put back the songs of an undone upload, use --in-place instead of --to.';
@@ -97,65 +106,117 @@ function checkUsage(words: readonly string[], options: RestoreOptions): void {
 
 export async function restore(words: readonly string[], options: RestoreOptions): Promise<void> {
   checkUsage(words, options);
-  const { machine, copyOnly, backup, cancel, from, to, inPlace, originalNames, json } = options;
+
+  const { backup, from, machine } = options;
   if (options.database) return (await import('./restore-database.ts')).restoreDatabase(options);
   if (backup !== undefined) return (await import('./backup.ts')).restoreBackup(backup, options);
   if (from !== undefined) return (await import('./disk-data.ts')).restoreDisk(from, options);
 
   const client = await Client.local(dataFolder(options));
-  if (cancel) {
-    const wasRunning = (await client.api('GET /api/restore'))?.state === 'running';
-    const stopped = await client.api('POST /api/restore/cancel');
-    return print(json ? JSON.stringify(stopped) : wasRunning ? 'Cancelled the restore.' : 'No restore is running.');
-  }
+  if (options.cancel) return cancelRestore(client, options);
+  if (machine !== undefined) return restoreComputer(client, machine, options);
+  if (options.copyOnly) return runRestore(client, { copyOnly: true }, options);
 
-  if (to === undefined && !inPlace) {
-    const deleted = await deletedSongs(client, words);
-    listDeleted(deleted, words, options);
-    if (!json && deleted.some(({ copy }) => copy === 'none') && (await client.status()).copiesDiskMissing)
-      print(COPIES_DISK_MISSING);
-    const isFolderMissing = !json && (await client.api('GET /api/folders')).some(({ problem }) => problem !== null);
-    if (isFolderMissing) print(missingFolderHint((await client.status()).peer.id));
-    return;
-  }
+  // Only --deleted is left, which lists the songs unless it is told where to put them.
+  if (options.inPlace) return restoreDeletedInPlace(client, words, options);
+  if (options.to !== undefined) return restoreDeletedToFolder(client, words, options);
+  return listDeleted(client, words, options);
+}
 
-  const lost =
-    machine === undefined
-      ? undefined
-      : await findComputer(client, machine, [({ files }) => files > 0, ({ online }) => !online]);
+async function cancelRestore(client: Client, { json }: RestoreOptions): Promise<void> {
+  const wasRunning = (await client.api('GET /api/restore'))?.state === 'running';
+  const stopped = await client.api('POST /api/restore/cancel');
 
-  const listed = options.deleted ? await deletedSongs(client, words) : [];
+  if (json) print(JSON.stringify(stopped));
+  else print(wasRunning ? 'Cancelled the restore.' : 'No restore is running.');
+}
+
+async function restoreComputer(client: Client, name: string, options: RestoreOptions): Promise<void> {
+  const lost = await findComputer(client, name, [({ files }) => files > 0, ({ online }) => !online]);
+
+  await runRestore(client, { machine: lost.id }, options, (result, { peer, trash }) => {
+    const isUnfinished = result.missing > 0 || result.state !== 'done' || (trash?.songs ?? 0) > 0;
+    return lost.id === peer.id && result.shared && isUnfinished ? REST_IN_TRASH : undefined;
+  });
+}
+
+async function restoreDeletedInPlace(client: Client, words: readonly string[], options: RestoreOptions): Promise<void> {
+  const listed = await deletedSongs(client, words);
   const uploaded = listed.filter(({ isUndoneUpload }) => isUndoneUpload);
-  const rest = inPlace ? listed.filter(({ isUndoneUpload }) => !isUndoneUpload) : listed;
-  if (inPlace && uploaded.length > 0) {
+  const rest = listed.filter(({ isUndoneUpload }) => !isUndoneUpload);
+
+  // The files of an undone upload are put back by their upload, instead of being restored from copies.
+  if (uploaded.length > 0) {
     const outcome = await putBack(client, uploaded);
     checkOutcome(outcome);
-    if (!json) print(`Put back ${plural(outcome.songs, 'song')} from undone uploads.`);
-    if (rest.length === 0) return json ? print(JSON.stringify(asRestore(uploaded))) : undefined;
+    if (!options.json) print(`Put back ${plural(outcome.songs, 'song')} from undone uploads.`);
+    if (rest.length === 0) return options.json ? print(JSON.stringify(asRestore(uploaded))) : undefined;
   }
 
-  const songs = words.length > 0 || rest.length < listed.length ? rest.map(({ id }) => id) : undefined;
-  if (songs && songs.length > RESTORE_SONGS_MAX)
+  const isWholeTrash = words.length === 0 && uploaded.length === 0;
+  await runRestore(client, { songs: isWholeTrash ? undefined : checkedIds(rest), inPlace: true }, options);
+}
+
+async function restoreDeletedToFolder(
+  client: Client,
+  words: readonly string[],
+  options: RestoreOptions,
+): Promise<void> {
+  const listed = await deletedSongs(client, words);
+  const hasUndoneUploads = listed.some(({ isUndoneUpload }) => isUndoneUpload);
+  const songs = words.length === 0 ? undefined : checkedIds(listed);
+
+  await runRestore(client, { songs }, options, ({ missing }) =>
+    missing > 0 && hasUndoneUploads ? UNDONE_IN_PLACE : undefined,
+  );
+}
+
+async function listDeleted(client: Client, words: readonly string[], { json }: RestoreOptions): Promise<void> {
+  const songs = await deletedSongs(client, words);
+  if (json) return print(JSON.stringify(songs));
+
+  printDeleted(songs, words);
+
+  const lacksCopies = songs.some(({ copy }) => copy === 'none');
+  if (lacksCopies && (await client.status()).copiesDiskMissing) print(COPIES_DISK_MISSING);
+
+  const isFolderMissing = (await client.api('GET /api/folders')).some(({ problem }) => problem !== null);
+  if (isFolderMissing) print(missingFolderHint((await client.status()).peer.id));
+}
+
+/** Restores songs from their copies, waits for the end and prints the result.
+ *  @param adviceFor gives a last paragraph for people, if the mode has one for this result */
+async function runRestore(
+  client: Client,
+  selection: Selection,
+  { to, originalNames, json }: RestoreOptions,
+  adviceFor?: (result: RestoreJson, status: StatusJson) => string | undefined,
+): Promise<void> {
+  const body = { to: to && resolve(to), ...selection, originalNames };
+  const result = await followRestore(client, await client.api('POST /api/restore', { body }), json);
+  print(json ? JSON.stringify(result) : restoredText(result));
+
+  if (!json) {
+    const status = await client.status();
+    if (result.missing > 0 && status.copiesDiskMissing) print(`\n${COPIES_DISK_MISSING}`);
+    const advice = adviceFor?.(result, status);
+    if (advice) print(`\n${advice}`);
+  }
+
+  if (isIncomplete(result)) process.exitCode = FAILED;
+}
+
+/** @throws PeerError if one request can't name so many songs */
+function checkedIds(songs: readonly DeletedSongJson[]): string[] {
+  if (songs.length > RESTORE_SONGS_MAX)
     throw new PeerError(
       'BAD_USAGE',
       `more than ${plural(RESTORE_SONGS_MAX, 'song')} match; add search terms, or leave them out`,
     );
-  const body = { to: to && resolve(to), machine: lost?.id, songs, copyOnly, inPlace, originalNames };
-  const result = await followRestore(client, await client.api('POST /api/restore', { body }), json);
-
-  print(json ? JSON.stringify(result) : restoredText(result));
-  if (!json) {
-    const { peer, trash, copiesDiskMissing } = await client.status();
-    if (result.missing > 0 && copiesDiskMissing) print(`\n${COPIES_DISK_MISSING}`);
-    if (result.missing > 0 && !inPlace && uploaded.length > 0) print(`\n${UNDONE_IN_PLACE}`);
-    const isUnfinished = result.missing > 0 || result.state !== 'done' || (trash?.songs ?? 0) > 0;
-    if (lost?.id === peer.id && result.shared && isUnfinished) print(`\n${REST_IN_TRASH}`);
-  }
-  if (isIncomplete(result)) process.exitCode = FAILED;
+  return songs.map(({ id }) => id);
 }
 
-function listDeleted(songs: readonly DeletedSongJson[], words: readonly string[], { json }: RestoreOptions): void {
-  if (json) return print(JSON.stringify(songs));
+function printDeleted(songs: readonly DeletedSongJson[], words: readonly string[]): void {
   if (songs.length === 0) return print('There are no songs in the trash.');
 
   print(deletedSongsText(songs, lookOf(process.stdout)));

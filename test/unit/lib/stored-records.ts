@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import t from 'tap';
 import { outcomesOfDamage } from '../../fixtures/stored-records/damage.ts';
 import { loadDeclarations, readable } from '../../fixtures/stored-records/declarations.ts';
+import { loadKeyReaders, loadUndeclared } from '../../fixtures/stored-records/undeclared.ts';
 
 interface Example {
   readonly writtenBy: string;
@@ -16,9 +17,12 @@ const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
 const EXAMPLES_FILE = 'test/fixtures/stored-records/examples.json';
 const DAMAGE_FILE = 'test/fixtures/stored-records/damaged.json';
 
+const QUEUE = `session/anna/${'ab'.repeat(16)}`;
+const UNDECLARED_KEYS = [`${QUEUE}/songs/0`, `${QUEUE}/source`, 'session/anna/started/liked'];
+
 const readJson = (path: string) => JSON.parse(readFileSync(join(ROOT, path), 'utf8'));
 
-const declarations = await loadDeclarations(ROOT);
+const declarations = new Map([...(await loadDeclarations(ROOT)), ...(await loadUndeclared(ROOT))]);
 const examples: Record<string, Example[]> = readJson(EXAMPLES_FILE);
 
 const cases = [...declarations].flatMap(([name, declaration]) =>
@@ -50,6 +54,14 @@ t.test('the same damaged, shorter and longer forms are accepted', async (t) => {
   const outcomes = Object.fromEntries(
     cases.map(({ title, declaration, stored }) => [title, outcomesOfDamage(declaration, stored)]),
   );
+
+  const readerOf = await loadKeyReaders(ROOT);
+  const keys = cases.filter(({ declaration }) => declaration.kind === 'key').map(({ stored }) => stored);
+  for (const key of [...keys, ...UNDECLARED_KEYS]) {
+    const reader = readerOf(key);
+    if (reader) outcomes[`the register of ${key}`] = outcomesOfDamage(reader, key);
+  }
+
   if (process.env['UPDATE']) writeFileSync(join(ROOT, DAMAGE_FILE), `${JSON.stringify(outcomes, null, 2)}\n`);
 
   const expected = readJson(DAMAGE_FILE);

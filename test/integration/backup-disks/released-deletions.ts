@@ -1,12 +1,12 @@
-// The files of a backup disk are judged as they were before the rules got their names.
+// The files of a backup disk are judged as in release 0.8.
+import { isDeepStrictEqual } from 'node:util';
 import t from 'tap';
 import type { Random } from '../../../lib/random.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import { indexOf, stored } from '../../fixtures/backup-index.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
-import { watchBranches } from '../../fixtures/records/branches.ts';
-import { compare } from '../../fixtures/records/compare.ts';
-import { earlier, needsHistory, type Untyped } from '../../fixtures/records/earlier.ts';
+import { watchBranches } from '../../fixtures/branches.ts';
+import { moduleOfEighth, releasedMissing } from '../../fixtures/released.ts';
 
 const PATH = 'peer/backup-disks/deletions.ts';
 const DAY_MS = 86_400_000;
@@ -49,7 +49,7 @@ function situationOf(random: Random) {
 
 type Situation = ReturnType<typeof situationOf>;
 
-function sourcesOf({ entries, live, deleted, nested }: Situation): Untyped {
+function sourcesOf({ entries, live, deleted, nested }: Situation): any {
   const holders = {
     filesOf: (song: string) =>
       live.filter(({ file }) => file[0] === song).map(({ file, ...rest }) => ({ ...rest, description: { file } })),
@@ -66,11 +66,11 @@ function sourcesOf({ entries, live, deleted, nested }: Situation): Untyped {
 }
 
 /** Everything that the module decides in a situation. */
-const decisionsWith = (code: Untyped, judgeFor: (sources: Untyped) => Untyped) => (situation: Situation) => {
+const decisionsOf = (code: any, situation: Situation) => {
   const { entries, newSongs } = situation;
   const sources = sourcesOf(situation);
-  const judge = judgeFor(sources);
-  const verdicts = new Map(entries.map((entry) => [entry, judge(entry)]));
+  const judge = new code.DeletionJudge(sources);
+  const verdicts = new Map(entries.map((entry) => [entry, judge.verdictOn(entry)]));
   return {
     verdicts: [...verdicts.values()],
     liveFiles: SONGS.map((song) => code.liveFilesOf(song, sources.library)),
@@ -80,22 +80,14 @@ const decisionsWith = (code: Untyped, judgeFor: (sources: Untyped) => Untyped) =
   };
 };
 
-t.test('every file gets the same verdict and the same new state', needsHistory, async (t) => {
+t.test('every file gets the same verdict and the same new state', { skip: releasedMissing() }, async (t) => {
   const random = seeded(t);
   const unreached = await watchBranches(PATH);
-  const before = await earlier(PATH);
+  const before = await moduleOfEighth(PATH);
   const now = await import('../../../peer/backup-disks/deletions.ts');
   const situations = Array.from({ length: effort({ short: 3_000, long: 100_000 }) }, () => situationOf(random));
 
-  compare(t, 'decides the same', situations, {
-    before: decisionsWith(before, ({ index, library, trash, nesting }) =>
-      before.judgeOf(index, library, trash, nesting),
-    ),
-    now: decisionsWith(now, (sources) => {
-      const judge = new now.DeletionJudge(sources);
-      return (entry: IndexedSong) => judge.verdictOn(entry);
-    }),
-  });
-  // This fallback in the earlier `longerSongsOf` only satisfied the compiler.
-  t.strictSame(await unreached(), ['?? []'], 'the situations reach every other branch of both versions');
+  const differing = situations.find((one) => !isDeepStrictEqual(decisionsOf(now, one), decisionsOf(before, one)));
+  t.equal(differing, undefined, 'no situation is decided differently');
+  t.strictSame(await unreached(), [], 'the situations reach every branch of both versions');
 });

@@ -1,4 +1,4 @@
-// A backup disk offers the same files to a restore as it did before the rules got their names.
+// A backup disk offers the same files to a restore as in release 0.8.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, renameSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
@@ -13,8 +13,8 @@ import type { DiskFile, DiskSidecar, FindCopy } from '../../../peer/recovery/dis
 import { IndexFile } from '../../../storage/backup-disk/index-file.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
-import { watchBranches } from '../../fixtures/records/branches.ts';
-import { earlier, needsHistory, type Untyped } from '../../fixtures/records/earlier.ts';
+import { watchBranches } from '../../fixtures/branches.ts';
+import { moduleOfEighth, releasedMissing } from '../../fixtures/released.ts';
 
 const PATHS = ['contents', 'copies', 'paths'].map((name) => `peer/recovery/disk/backup-${name}.ts`);
 const WRITTEN_MS = 1_700_000_000_000;
@@ -107,7 +107,7 @@ async function writeBackup(root: string, random: Random): Promise<void> {
   });
   for (const path of some(STRAYS, 0.2)) put(root, path, Buffer.from(path), 1_000);
   mkdirSync(join(root, '.spotify-peer'), { recursive: true });
-  await new IndexFile(root).append([...songs, ...sidecars].map((entry) => [entry.key, entry as Untyped]));
+  await new IndexFile(root).append([...songs, ...sidecars].map((entry) => [entry.key, entry as any]));
 }
 
 /** Adds a link, a pipe and a folder that can't be read, because its path is too long.
@@ -146,7 +146,7 @@ async function describe({ copies, sidecars, ...facts }: DiskSidecar & Partial<Di
 }
 
 /** Every file that a restore is offered, with the outcome of reading each of its copies. */
-async function offersOf({ BackupContents }: Untyped, root: string): Promise<unknown> {
+async function offersOf({ BackupContents }: any, root: string): Promise<unknown> {
   const contents = await BackupContents.of(root);
   const files = contents.songs((file: string) => [() => Promise.reject(`the spare of ${file}`)]);
   for await (const file of contents.unlisted()) files.push(file);
@@ -157,13 +157,13 @@ async function offersOf({ BackupContents }: Untyped, root: string): Promise<unkn
 }
 
 const options = {
-  skip: needsHistory.skip || (process.platform !== 'linux' && 'needs the file names and path limit of Linux'),
+  skip: releasedMissing() || (process.platform !== 'linux' && 'needs the file names and path limit of Linux'),
 };
 
 t.test('a restore is offered the same files, and the same copies in the same order', options, async (t) => {
   const random = seeded(t);
   const unreached = await watchBranches(...PATHS);
-  const before = await earlier('peer/recovery/disk/backup-contents.ts');
+  const before = await moduleOfEighth('peer/recovery/disk/backup-contents.ts');
   const now = await import('../../../peer/recovery/disk/backup-contents.ts');
   const folder = t.testdir();
 
@@ -174,6 +174,5 @@ t.test('a restore is offered the same files, and the same copies in the same ord
     t.strictSame(await offersOf(now, root), await offersOf(before, root), `backup ${number}`);
     cleanUp?.();
   }
-  // The earlier code's fallback for a sidecar's twins only satisfied the compiler.
-  t.strictSame(await unreached(), ['?? []'], 'the backups reach every other branch of both versions');
+  t.strictSame(await unreached(), [], 'the backups reach every branch of both versions');
 });

@@ -109,7 +109,13 @@ const handlers: Handlers = {
   'GET /api/genres/:id': async (call) => {
     const found = await genreOf(call);
     const albums = sortedAlbums(call.library.albumsWith(found?.songs ?? []));
-    return found && { genre: found.genre, total: albums.length, albums: pageOf(albums, call.query) };
+    return (
+      found && {
+        genre: { ...found.genre, covers: undefined },
+        total: albums.length,
+        albums: pageOf(albums, call.query),
+      }
+    );
   },
   'GET /api/genres/:id/songs': async (call) => {
     const found = await genreOf(call);

@@ -1,4 +1,5 @@
-// Every declared record still reads and writes the bytes that earlier releases stored.
+// Every declared record still reads and writes the bytes that earlier releases stored. The module hook that finds the
+// declarations needs a process of its own, so this isn't a unit test.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,5 +1,5 @@
 /**
- * What the web app shows in the address bar in place of `/`, over plain HTTP. A browser deletes its cached copy of an
+ * The address that the web app shows in place of `/`, over plain HTTP. A browser deletes its cached copy of an
  * address when a reload of it is given up, and the copy under `/` is what opens the downloads away from home.
  */
 export const SECOND_ADDRESS = '/?app';

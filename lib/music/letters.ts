@@ -39,7 +39,8 @@ export interface LetterOffset {
   readonly offset: number;
 }
 
-/** Where each letter first occurs in a list. @param sorts the results of `sortText` that the list is ordered by */
+/** The first offset of each letter in a list.
+ *  @param sorts the results of `sortText` that the list is ordered by */
 export function letterOffsets(sorts: readonly string[]): LetterOffset[] {
   const offsets = new Map<string, number>();
   sorts.forEach((sort, offset) => {

@@ -12,7 +12,7 @@ export interface ArtistFilter {
   readonly albumArtists?: boolean | undefined;
 }
 
-/** One list with authors, and one without. */
+/** The cached lists of album artists, with and without authors. */
 const albumArtistLists = followingByKey<readonly Artist[]>(2);
 
 export function selectArtists(library: Library, { books, albumArtists }: ArtistFilter): readonly Artist[] {

@@ -1,4 +1,4 @@
-// What the library's lists know about audiobooks and podcasts: their authors, their dates, and a person's progress.
+// Finds the authors, episode dates and listening progress of audiobooks and podcasts, for the library's lists.
 import type { SongId } from '../../lib/ids.ts';
 import { type BookPart, timeLeftIn } from '../../lib/playback/book-progress.ts';
 import { isPodcastGenre } from '../../lib/playback/resumable.ts';

@@ -182,7 +182,7 @@ export class AutoBookmarks {
 const advanced = (progress: Progress, now: Millis): Progress =>
   progress.playing ? { ...progress, positionMs: positionMsAt({ ...progress, placeAtMs: progress.at }, now) } : progress;
 
-/** A book remembers another part at once. Otherwise it would continue in the one that was left, or has just finished. */
+/** A book's new part is saved at once, or Continue would lead to the one that was left or has just finished. */
 function hasEnteredPart(before: Progress | undefined, after: Progress): boolean {
   if (!after.isChapter || !after.playing || before?.song === after.song) return false;
 

@@ -35,7 +35,7 @@ export class Absence {
     const now = { at: clock.now(), wall: clock.wall() };
     this.#checked = now;
 
-    // The monotonic clock stands still during sleep on some systems.
+    // The monotonic clock stops during sleep on some systems.
     const gapMs = before ? Math.max(now.at - before.at, now.wall - before.wall) : Infinity;
     // Reading the queues only fails while the peer stops or switches networks.
     if (gapMs > GAP_MS_MAX) this.#renewals = this.#comeBack().catch(() => new Map());

@@ -37,7 +37,7 @@ export const finished = defineAnnotations(
     /** @param song any id of the recording @returns undefined if the person hasn't finished it */
     timeOf: (profile: Profile, song: SongId): WallClock | undefined => stored.get(profile, song)?.finishedAt,
 
-    /** What a person has finished, the latest first. Each recording is listed once, under the id that stands for it. */
+    /** A person's finished recordings, the latest first. Each is listed once, under the id that stands for it. */
     of: (profile: Profile): readonly Finished[] =>
       stored
         .of(profile)

@@ -30,7 +30,7 @@ function correct({ least, most }: ClockOffset, isSmooth = false): void {
 export function applyTimeSample(houseMs: number, askedAt: number): void {
   const least = houseMs - networkNow();
   const most = least + performance.now() - askedAt;
-  // On some systems the page's clock stands still while the device sleeps.
+  // On some systems the page's clock stops while the device sleeps.
   const hasFallenBehind = least > errorNow() + BEHIND_MS;
   if (!isKept && (hasFallenBehind || (most - least) / 2 < errorNow())) correct({ least, most });
 }

@@ -19,7 +19,7 @@ interface CoverProps {
   /** Name of the album, for the placeholder's initials and colour. */
   readonly name: string;
   readonly pixels?: CoverPixels;
-  /** What the placeholder shows in place of the name's initials. */
+  /** A symbol for the placeholder, in place of the name's initials. */
   readonly symbol?: string | undefined;
 }
 

@@ -48,7 +48,7 @@ export interface RestoreOptions extends DataOptions {
   readonly json?: boolean;
 }
 
-/** What a mode asks the peer to restore. Without `machine`, `songs` or `copyOnly`, that is the whole trash. */
+/** The songs to restore. Without `machine`, `songs` or `copyOnly`, it selects the whole trash. */
 interface Selection {
   readonly machine?: string;
   readonly songs?: string[] | undefined;

@@ -33,7 +33,7 @@ async function getBookmarks(call: Call): Promise<Content> {
   return { bookmarks: { bookmark } };
 }
 
-/** Apps bookmark any song at any position. A bookmark also finishes a long recording, or starts a finished one again. */
+/** Apps bookmark any song at any position. A bookmark also finishes a long recording, or restarts a finished one. */
 async function createBookmark({ peer, who, parameters }: Call): Promise<Content> {
   const song = songIdOf(parameters.text('id'));
   const positionMs = parameters.whole('position');

@@ -1,4 +1,4 @@
-// What people have finished, through the API and music apps, and in a private house with a computer of release 0.8.
+// Finished recordings, through the API and music apps, and in a private house with a computer of release 0.8.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';

@@ -95,7 +95,7 @@ export const isAudiobook = (song: SongJson | undefined): boolean =>
   bookmarks.value.get(song?.id ?? '')?.audiobook ?? song?.genre.some(isAudiobookGenre) ?? false;
 
 /** The part and position at which an audiobook continues: where the person stopped, or in the next unfinished part.
- *  Undefined for music, and for a book that isn't begun or is finished. An effect that calls this follows the changes. */
+ *  Undefined for music, and for a book that isn't begun or is finished. Effects that call it follow the changes. */
 export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds: number } | undefined {
   const parts = new Map(songs.flatMap((song, i) => (isAudiobook(song) ? [[song.id, i] as const] : [])));
   const indexOf = (entry: Entry | undefined): number =>

@@ -207,8 +207,8 @@ export class QueueSync {
     return isNormal ? {} : { speed };
   }
 
-  /** Moves the queue to this page's position if it is playing alone and has drifted, as it does after buffering. It also
-   *  renews the position in a long recording when that is due. */
+  /** Moves the queue to this page's position if it is playing alone and has drifted, as it does after buffering.
+   *  It also renews the position in a long recording when that is due. */
   correct(seconds: number): void {
     const timeline = this.#timeline;
     if (!timeline?.playing || !isTimed() || !this.#updates.isEmpty || this.#handoff || this.#local) return;

@@ -1,4 +1,4 @@
-// Notices that the device has slept. Browsers don't say so, but the clock has then moved on while the sound stood still.
+// Notices that the device has slept. Browsers don't say so, but the clock then moves on while playback doesn't.
 
 /** A page that is merely busy or hidden checks late too, but its sound plays on meanwhile. */
 const UNHEARD_SECONDS_MAX = 15;

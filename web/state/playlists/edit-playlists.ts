@@ -175,7 +175,7 @@ export interface PreparedAddition {
   /** Name of the playlist. */
   readonly name: string;
   readonly songs: readonly SongJson[];
-  /** Those of the songs that the playlist doesn't have yet. */
+  /** The songs that the playlist doesn't have yet. */
   readonly others: readonly SongJson[];
   readonly add: (songs: readonly SongJson[]) => Promise<void>;
 }

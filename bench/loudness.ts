@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { albumLoudnessOf, levelsOf, type Measurement, trackLoudnessOf } from '../lib/music/measured-loudness.ts';
 import { SoundReader } from '../storage/sound/sound-reader.ts';
 import { externalPath } from '../test/fixtures/external-data.ts';
-import { loudgain, requestFor } from '../test/fixtures/loudgain.ts';
+import { loudgain, requestFor } from '../test/fixtures/music/loudgain.ts';
 
 const ALBUM_SONGS = 10;
 const MS_PER_TICK = 10;

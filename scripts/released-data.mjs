@@ -11,7 +11,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { placeholder } from '../build/peer/library/placeholder.js';
 import { opus } from '../build/test/fixtures/audio.js';
-import { Browser } from '../build/test/fixtures/browser.js';
+import { Browser } from '../build/test/fixtures/clients/browser.js';
 import { release as edition } from '../build/test/fixtures/lookup/releases.js';
 import { lookupServices } from '../build/test/fixtures/lookup/services.js';
 import {
@@ -25,7 +25,7 @@ import {
   startProgram,
   THIRD,
 } from '../build/test/fixtures/released.js';
-import { scrobbleServer, SECRETS } from '../build/test/fixtures/scrobble-server.js';
+import { scrobbleServer, SECRETS } from '../build/test/fixtures/internet/scrobble-server.js';
 
 const [release, inside] = process.argv.slice(2);
 if (!RELEASES.includes(release)) {

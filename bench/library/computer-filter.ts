@@ -6,7 +6,7 @@ import { contentId, type PeerId } from '../../lib/ids.ts';
 import { LibraryApi, type Page } from '../../peer/library/browse.ts';
 import { SongList, type SongListOptions } from '../../peer/library/song-list.ts';
 import { SongOrders } from '../../storage/library/song-orders.ts';
-import { emptyLibrary, file } from '../../test/fixtures/library.ts';
+import { emptyLibrary, file } from '../../test/fixtures/parts/library.ts';
 import { quantile } from '../figures.ts';
 
 const SONGS = Number(process.argv[2] ?? 200_000);

@@ -3,7 +3,7 @@
 import { contentId, type SongId } from '../../lib/ids.ts';
 import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { describeFile } from '../../test/fixtures/description.ts';
-import { libraryWith } from '../../test/fixtures/library.ts';
+import { libraryWith } from '../../test/fixtures/parts/library.ts';
 import { CATALOG, readTable } from '../catalog-rows.ts';
 
 const SAMPLE = 50;

@@ -15,7 +15,7 @@ import { stateOf } from '../../storage/stores/network-states.ts';
 import { OperationStore } from '../../storage/operation-store.ts';
 import { SoundStore } from '../../storage/stores/sound-store.ts';
 import { replicaOptions } from '../../test/fixtures/replica.ts';
-import { testTasks } from '../../test/fixtures/tasks.ts';
+import { testTasks } from '../../test/fixtures/parts/tasks.ts';
 
 async function ownerOfFiles(store: OperationStore): Promise<PeerId> {
   for await (const operations of store.registers('holding/'))

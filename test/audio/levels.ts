@@ -7,7 +7,7 @@ import t, { type Test } from 'tap';
 import type { DeviceJson, QueueJson } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { findChromium } from '../fixtures/chromium.ts';
-import { withFfmpeg } from '../fixtures/images.ts';
+import { withFfmpeg } from '../fixtures/music/images.ts';
 import { networkOf, songsOf, startPeerOf } from '../fixtures/whole-peer.ts';
 import { openBrowser } from '../lab/browser.ts';
 import { type Host, Lab } from '../lab/lab.ts';

@@ -7,7 +7,7 @@ import t, { type Test } from 'tap';
 import type { DeviceJson } from '../../lib/api/playback.ts';
 import { wav } from '../fixtures/audio.ts';
 import { findChromium } from '../fixtures/chromium.ts';
-import { icecastCommand, icecastMissing, sourceCommand } from '../fixtures/icecast.ts';
+import { icecastCommand, icecastMissing, sourceCommand } from '../fixtures/internet/icecast.ts';
 import { Api } from '../lab/api.ts';
 import { openBrowser, openPage } from '../lab/browser.ts';
 import { type Host, Lab } from '../lab/lab.ts';

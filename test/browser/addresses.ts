@@ -1,6 +1,6 @@
 // Page addresses on a phone over plain HTTP: reopening a tab away from home, Back, the tabs and pull-to-refresh.
 import t from 'tap';
-import { eventually } from '../fixtures/listener.ts';
+import { eventually } from '../fixtures/clients/listener.ts';
 import { WINDOW } from './app-parts/house.ts';
 import { labels } from './app-parts/labels.ts';
 import { Phone } from './away-parts/phone.ts';

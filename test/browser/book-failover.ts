@@ -1,9 +1,9 @@
 // A book plays on when its computer goes offline, also if the next one has release 0.8, but not after a power cut.
 import type { Test } from 'tap';
-import { fill } from '../fixtures/backup-disks.ts';
-import { oneFileBook } from '../fixtures/book-files.ts';
+import { fill } from '../fixtures/backups/backup-disks.ts';
+import { oneFileBook } from '../fixtures/music/book-files.ts';
 import { SkippingClock } from '../fixtures/clocks.ts';
-import { Listener } from '../fixtures/listener.ts';
+import { Listener } from '../fixtures/clients/listener.ts';
 import { releasedComputer } from '../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT } from '../fixtures/released.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';

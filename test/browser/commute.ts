@@ -1,6 +1,6 @@
 // A book of 40 MP3s on a commute, while somebody listens to the same book at home.
 import t from 'tap';
-import { eventually } from '../fixtures/listener.ts';
+import { eventually } from '../fixtures/clients/listener.ts';
 import { SALT } from './app-parts/house.ts';
 import { Phone } from './away-parts/phone.ts';
 import { LISTENER, toneHouse } from './away-parts/phone-music.ts';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import type { Test } from 'tap';
 import { contentId, type DeviceId } from '../../lib/ids.ts';
-import { asMachine, closedPeer } from '../fixtures/closed-house.ts';
-import { fillForSlowScan, holdScan } from '../fixtures/slow-scan.ts';
+import { asMachine, privateHouse } from '../fixtures/private-house.ts';
+import { fillForSlowScan, holdScan } from '../fixtures/houses/slow-scan.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { appTest } from './app-parts/app-test.ts';
@@ -91,7 +91,7 @@ appTest("a playlist's search shows a waiting song by itself", async (t, watch) =
 appTest("a party guest's search shows a waiting song by itself, without live events", async (t, watch) => {
   const folders = await home(t);
   await fillForSlowScan(folders.music);
-  const attic = await closedPeer(t, { Nora: 'owner' }, folders, { name: 'attic', background: holdScan() });
+  const attic = await privateHouse(t, { Nora: 'owner' }, folders, { name: 'attic', background: holdScan() });
   const { value: songs } = await until(
     'a song is scanned',
     SOON_MS,

@@ -5,7 +5,7 @@ import type { Browser } from 'playwright-core';
 import t, { type Test } from 'tap';
 import { findProgram } from '../../lib/programs.ts';
 import { TESTS_AT_ONCE } from '../fixtures/concurrency.ts';
-import { decoded, writeNoise } from '../fixtures/images.ts';
+import { decoded, writeNoise } from '../fixtures/music/images.ts';
 import { callIn, EngineBrowser, openBrowser, shell, withChromium } from './engine-parts/browser.ts';
 import { KilledPeer } from './engine-parts/peers.ts';
 import { withFfmpeg } from './engine-parts/sounds.ts';

@@ -1,7 +1,7 @@
 // Tests which data stays with Guest when a listener enters a name. The browser's record of what it saved as Guest is
 // written directly here; app-parts/phones.ts creates one through the interface.
 import t from 'tap';
-import { asMachine } from '../fixtures/closed-house.ts';
+import { asMachine } from '../fixtures/private-house.ts';
 import { SOON_MS } from '../fixtures/whole-peer.ts';
 import { machineWith, WINDOW } from './app-parts/house.ts';
 import { openBrowser, shell, withChromium } from './engine-parts/browser.ts';

@@ -1,8 +1,8 @@
 // The way to another computer's settings, the settings of the whole house, and how House and Settings are drawn.
 import type { Locator, Page } from 'playwright-core';
-import { asMachine, closedPeer, joined, PASSWORD } from '../fixtures/closed-house.ts';
+import { asMachine, privateHouse, joined, PASSWORD } from '../fixtures/private-house.ts';
 import { computer } from '../fixtures/computer.ts';
-import { eventually } from '../fixtures/listener.ts';
+import { eventually } from '../fixtures/clients/listener.ts';
 import { home, songsOf } from '../fixtures/whole-peer.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
@@ -125,7 +125,7 @@ appTest('an open house with two computers', async (t, watch) => {
 });
 
 appTest('in a private house, a name in a link logs nobody in', async (t, watch) => {
-  const study = await closedPeer(t, { Nora: 'owner' }, undefined, { name: 'study', ...LISTED });
+  const study = await privateHouse(t, { Nora: 'owner' }, undefined, { name: 'study', ...LISTED });
   const laptop = await joined(t, study, { name: 'laptop', ...LISTED });
   const page = await watch.open();
   await visit(page, `${laptop.httpUrl}/settings/advanced?from=${study.core.id}#listener=Nora&section=computer`);

@@ -1,9 +1,9 @@
 // The library's lists: their orders, letters and chips, album artists, genres and decades, also on 0.8 and offline.
 import type { Page } from 'playwright-core';
 import type { Test } from 'tap';
-import { fill } from '../fixtures/backup-disks.ts';
-import { asMachine } from '../fixtures/closed-house.ts';
-import { BANDS, recordShelf } from '../fixtures/record-shelf.ts';
+import { fill } from '../fixtures/backups/backup-disks.ts';
+import { asMachine } from '../fixtures/private-house.ts';
+import { BANDS, recordShelf } from '../fixtures/music/record-shelf.ts';
 import { releasedComputer } from '../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT } from '../fixtures/released.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';

@@ -1,5 +1,5 @@
 // A newcomer imports before adding music, finds the wishlist from other pages, and takes it to a shop.
-import { closedPeer, PASSWORD } from '../fixtures/closed-house.ts';
+import { privateHouse, PASSWORD } from '../fixtures/private-house.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { machineWith, SALT, WINDOW } from './app-parts/house.ts';
 import { labels } from './app-parts/labels.ts';
@@ -39,7 +39,7 @@ const STORED_RECORDS = `(async () => {
 })()`;
 
 appTest('pages lead to the wishlist, which opens away from home until its owner logs out', async (t, watch) => {
-  const peer = await closedPeer(t, { Anna: 'owner' });
+  const peer = await privateHouse(t, { Anna: 'owner' });
   const link = await Link.to(t, peer.httpUrl);
   const url = `http://127.0.0.1:${link.port}`;
   const page = await watch.open(PHONE);

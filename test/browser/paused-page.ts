@@ -1,6 +1,6 @@
 // Pausing on a phone, and what a paused page costs its battery.
 import t from 'tap';
-import { eventually } from '../fixtures/listener.ts';
+import { eventually } from '../fixtures/clients/listener.ts';
 import { WINDOW } from './app-parts/house.ts';
 import { labels } from './app-parts/labels.ts';
 import { Phone } from './away-parts/phone.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import t, { type Test } from 'tap';
 import { TESTS_AT_ONCE } from '../fixtures/concurrency.ts';
-import { writeNoise } from '../fixtures/images.ts';
+import { writeNoise } from '../fixtures/music/images.ts';
 import { until } from '../lab/until.ts';
 import { labels } from './app-parts/labels.ts';
 import { secondOf, visit, Watch } from './app-parts/visitor.ts';

@@ -1,10 +1,10 @@
 // Recovering a damaged database with the button on House.
 import { encode } from '../../lib/codec.ts';
 import { openDatabase } from '../../storage/database.ts';
-import { song, withMusic } from '../fixtures/backup-disks.ts';
-import { addPeople } from '../fixtures/closed-house.ts';
+import { song, withMusic } from '../fixtures/backups/backup-disks.ts';
+import { addPeople } from '../fixtures/private-house.ts';
 import { PROGRAM, quickly } from '../fixtures/command.ts';
-import { hasSongs } from '../fixtures/lost-house.ts';
+import { hasSongs } from '../fixtures/houses/lost-house.ts';
 import { startProgram } from '../fixtures/released.ts';
 import { GROUP } from '../fixtures/whole-peer.ts';
 import { appTest } from './app-parts/app-test.ts';

@@ -2,8 +2,8 @@
 import { chromium, type Page } from 'playwright-core';
 import t, { type Test } from 'tap';
 import type { Peer } from '../../peer/peer.ts';
-import { joined } from '../fixtures/closed-house.ts';
-import { withHostname } from '../fixtures/hostname.ts';
+import { joined } from '../fixtures/private-house.ts';
+import { withHostname } from '../fixtures/faults/hostname.ts';
 import { home, startPeerOf } from '../fixtures/whole-peer.ts';
 import { knowsSongs, machineWith, WINDOW } from './app-parts/house.ts';
 import { logIn, makePrivate } from './app-parts/login.ts';

@@ -1,8 +1,8 @@
 // A playlist's cover away from home, the banners while joining a house, and how a restore counts.
-import { BEST_OF, STANDARD, writeAlbum } from '../fixtures/album-files.ts';
-import { addPeople, asMachine, PASSWORD } from '../fixtures/closed-house.ts';
+import { BEST_OF, STANDARD, writeAlbum } from '../fixtures/music/album-files.ts';
+import { addPeople, asMachine, PASSWORD } from '../fixtures/private-house.ts';
 import { computer, protectedSongs } from '../fixtures/computer.ts';
-import { eventually } from '../fixtures/listener.ts';
+import { eventually } from '../fixtures/clients/listener.ts';
 import { home, startPeerOf } from '../fixtures/whole-peer.ts';
 import { faultsOf } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';

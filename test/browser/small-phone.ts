@@ -1,6 +1,6 @@
 // The app's own labels fit a phone that is 360 pixels wide.
 import type { Page } from 'playwright-core';
-import { asMachine } from '../fixtures/closed-house.ts';
+import { asMachine } from '../fixtures/private-house.ts';
 import { home, songsOf, startPeerOf } from '../fixtures/whole-peer.ts';
 import { go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';

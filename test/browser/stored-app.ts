@@ -1,7 +1,7 @@
 // The app that a phone stores for opening without a network, and what an upgrade from 0.4 does to a phone's data.
 import { cpSync, readFileSync } from 'node:fs';
 import t from 'tap';
-import { eventually } from '../fixtures/listener.ts';
+import { eventually } from '../fixtures/clients/listener.ts';
 import { FOURTH, releasedMissing, releasedProgramWithWebApp, startProgram } from '../fixtures/released.ts';
 import { GROUP, home, networkNamed, startPeerOf } from '../fixtures/whole-peer.ts';
 import { WINDOW } from './app-parts/house.ts';

@@ -1,8 +1,8 @@
 // Every part of the player, a row and a tile does what it looks like, and dialogs take the keyboard and give it back.
 import type { Locator, Page } from 'playwright-core';
-import { fill } from '../fixtures/backup-disks.ts';
-import { ONE_FILE_BOOK, oneFileBook } from '../fixtures/book-files.ts';
-import { Listener } from '../fixtures/listener.ts';
+import { fill } from '../fixtures/backups/backup-disks.ts';
+import { ONE_FILE_BOOK, oneFileBook } from '../fixtures/music/book-files.ts';
+import { Listener } from '../fixtures/clients/listener.ts';
 import { home, songsOf, startPeerOf } from '../fixtures/whole-peer.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';

@@ -3,11 +3,11 @@
 import { appendFileSync, cpSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { PASSWORD } from '../fixtures/closed-house.ts';
+import { PASSWORD } from '../fixtures/private-house.ts';
 import { PROGRAM, quickly } from '../fixtures/command.ts';
 import { hashesIn } from '../fixtures/computer.ts';
-import { playlistsOn } from '../fixtures/followed-playlist.ts';
-import { eventually, Listener } from '../fixtures/listener.ts';
+import { playlistsOn } from '../fixtures/music/followed-playlist.ts';
+import { eventually, Listener } from '../fixtures/clients/listener.ts';
 import {
   FIFTH,
   FOURTH,

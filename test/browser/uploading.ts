@@ -9,7 +9,7 @@ import type { Locator, Page } from 'playwright-core';
 import type { Test } from 'tap';
 import { Client } from '../../bin/client.ts';
 import type { SongId } from '../../lib/ids.ts';
-import { closedPeer, PASSWORD } from '../fixtures/closed-house.ts';
+import { privateHouse, PASSWORD } from '../fixtures/private-house.ts';
 import { home, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
 import { sha256, wav } from '../lab/music.ts';
 import { until } from '../lab/until.ts';
@@ -196,7 +196,7 @@ appTest('dropped folders and ZIPs can be refused, cancelled, and continued after
 });
 
 appTest('a guest is told that guests cannot upload', async (t, watch) => {
-  const peer = await closedPeer(t, { Nora: 'owner', Gil: 'guest' });
+  const peer = await privateHouse(t, { Nora: 'owner', Gil: 'guest' });
   const page = await watch.open();
   await page.request.post(`${peer.httpUrl}/api/login`, { data: { name: 'Gil', password: PASSWORD } });
   await page.goto(`${peer.httpUrl}/upload`);

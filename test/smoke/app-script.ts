@@ -1,7 +1,7 @@
 // A phone only replaces its stored app with a whole one that fits.
 import { readFileSync } from 'node:fs';
 import t from 'tap';
-import { webModule } from '../fixtures/web-module.ts';
+import { webModule } from '../fixtures/parts/web-module.ts';
 
 const script = readFileSync(new URL('../../web/offline-player.js', import.meta.url), 'utf8');
 const { fetchApp, replaceApp } = await webModule('storage/app-script.ts');

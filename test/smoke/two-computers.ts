@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { wav } from '../fixtures/audio.ts';
 import { PROGRAM, run } from '../fixtures/command.ts';
-import { eventually, Listener } from '../fixtures/listener.ts';
+import { eventually, Listener } from '../fixtures/clients/listener.ts';
 import { startProgram } from '../fixtures/released.ts';
 import { GROUP, type Home, home, networkOf, tags } from '../fixtures/whole-peer.ts';
 

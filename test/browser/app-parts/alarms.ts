@@ -1,5 +1,5 @@
 // The alarms page, and snoozing from another page.
-import { alarmHouse, eventually } from '../../fixtures/alarm-house.ts';
+import { alarmHouse, eventually } from '../../fixtures/houses/alarm-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { logIn, makePrivate } from './login.ts';

@@ -3,7 +3,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { hostName } from '../../../discovery/instance.ts';
-import { DELUXE, writeAlbum } from '../../fixtures/album-files.ts';
+import { DELUXE, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { faultsOf } from './accessibility.ts';

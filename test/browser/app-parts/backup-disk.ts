@@ -2,7 +2,7 @@
 import { mkdir, readdir, rename } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
+import { dataOn, hasSongs, lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { faultsOf } from './accessibility.ts';

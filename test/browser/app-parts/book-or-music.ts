@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { m4a } from '../../fixtures/audio.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { visit } from './visitor.ts';

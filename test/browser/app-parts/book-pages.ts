@@ -2,10 +2,10 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { fill } from '../../fixtures/backup-disks.ts';
-import { partsOf, podcast } from '../../fixtures/book-shelf.ts';
-import { MARKS } from '../../fixtures/chapters.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
+import { fill } from '../../fixtures/backups/backup-disks.ts';
+import { partsOf, podcast } from '../../fixtures/music/book-shelf.ts';
+import { MARKS } from '../../fixtures/music/chapters.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';

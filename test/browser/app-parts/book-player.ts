@@ -2,9 +2,9 @@
 import { rename } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import type { Test } from 'tap';
-import { fill, type Files } from '../../fixtures/backup-disks.ts';
-import { manyFileBook, MANY_FILE_BOOK, ONE_FILE_BOOK, oneFileBook, PARTS } from '../../fixtures/book-files.ts';
-import { Listener } from '../../fixtures/listener.ts';
+import { fill, type Files } from '../../fixtures/backups/backup-disks.ts';
+import { manyFileBook, MANY_FILE_BOOK, ONE_FILE_BOOK, oneFileBook, PARTS } from '../../fixtures/music/book-files.ts';
+import { Listener } from '../../fixtures/clients/listener.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';

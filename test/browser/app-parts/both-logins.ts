@@ -1,6 +1,6 @@
 // An account and the computer's own login in one browser, and what the pages say when one of them is missing.
 import type { Page } from 'playwright-core';
-import { asMachine, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
@@ -10,7 +10,7 @@ import { PHONE, REFUSED, visit } from './visitor.ts';
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 appTest('the owner has both logins, and stays logged in after removing the computer’s', async (t, watch) => {
-  const peer = await closedPeer(t, { Anna: 'owner' });
+  const peer = await privateHouse(t, { Anna: 'owner' });
   const page = await watch.open();
   await page.goto(peer.loginLink());
   await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
@@ -30,7 +30,7 @@ appTest('the owner has both logins, and stays logged in after removing the compu
 });
 
 appTest('the computer login warns that it shows private data, until an account logs in', async (t, watch) => {
-  const peer = await closedPeer(t, { Anna: 'owner', Ben: 'member' });
+  const peer = await privateHouse(t, { Anna: 'owner', Ben: 'member' });
   await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'Diary', visibility: 'private' });
   await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'Road trip' });
   const page = await watch.open();
@@ -73,7 +73,7 @@ appTest('the link to join a private house leads to how to get the computer’s l
 
 appTest('the login page sends someone without an account to an owner', async (t, watch) => {
   const page = await watch.open(PHONE);
-  await page.goto((await closedPeer(t, { Anna: 'owner' })).httpUrl);
+  await page.goto((await privateHouse(t, { Anna: 'owner' })).httpUrl);
   await page.getByText('Ask an owner to invite you').waitFor();
   t.notOk(await page.getByText('spotify-peer login').isVisible());
   await page.getByText('Setting up spotify-peer?').click();

@@ -1,5 +1,5 @@
 // Tests the choice of one computer's music.
-import { replaceComputer, twoCollections } from '../../fixtures/two-collections.ts';
+import { replaceComputer, twoCollections } from '../../fixtures/houses/two-collections.ts';
 import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';

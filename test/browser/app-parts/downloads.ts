@@ -1,7 +1,7 @@
 // Downloads on localhost, where there is a service worker. test/audio/phone-offline.ts covers plain HTTP.
 import type { Page } from 'playwright-core';
-import { PASSWORD } from '../../fixtures/closed-house.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';

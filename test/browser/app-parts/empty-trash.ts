@@ -1,8 +1,8 @@
 // Deleting part of the trash, and then all of it.
 import { rm } from 'node:fs/promises';
-import { DELUXE, writeAlbum } from '../../fixtures/album-files.ts';
+import { DELUXE, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { visit } from './visitor.ts';

@@ -1,7 +1,7 @@
 // The mark of explicit songs, and the switches that turn them off.
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { ALL_SONGS, labelOf, writeExplicitSongs } from '../../fixtures/explicit-songs.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { ALL_SONGS, labelOf, writeExplicitSongs } from '../../fixtures/music/explicit-songs.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { logIn, makePrivate } from './login.ts';

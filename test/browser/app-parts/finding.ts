@@ -1,5 +1,5 @@
 // Finding music again: likes, filters, search and links.
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
 import { heardTo, shows, titlesBecome, visit } from './visitor.ts';

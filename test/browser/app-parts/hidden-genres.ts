@@ -1,6 +1,6 @@
 // Hiding a genre and an album in the web app.
 import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
-import { Caller } from '../../fixtures/private-house.ts';
+import { Caller } from '../../fixtures/houses/every-role.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';

@@ -1,7 +1,7 @@
 // Someone brings a Spotify export to the import page.
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { homeWithPlaylist, save } from '../../fixtures/followed-playlist.ts';
+import { homeWithPlaylist, save } from '../../fixtures/music/followed-playlist.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 import { faultsOf } from './accessibility.ts';

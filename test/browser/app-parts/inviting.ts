@@ -7,7 +7,7 @@ import {
   type AccountId,
   type InvitationId,
 } from '../../../peer/user-data/accounts/account-records.ts';
-import { asMachine, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
@@ -124,7 +124,7 @@ appTest('what an unnamed browser saved belongs to the owner afterwards', async (
 });
 
 appTest('an owner invites a person in four taps on a phone, and the link works once', async (t, watch) => {
-  const peer = await closedPeer(t, { Nora: 'owner' });
+  const peer = await privateHouse(t, { Nora: 'owner' });
   await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'His' });
   const page = await watch.open(SMALL_PHONE);
   const ben = await watch.open(SMALL_PHONE);
@@ -169,7 +169,7 @@ appTest('an owner invites a person in four taps on a phone, and the link works o
 });
 
 appTest('an owner is told that an invitation was used twice, and invites the person again', async (t, watch) => {
-  const peer = await closedPeer(t, { Nora: 'owner' });
+  const peer = await privateHouse(t, { Nora: 'owner' });
   const page = await watch.open(SMALL_PHONE);
   await page.goto(peer.httpUrl);
   await logIn(page, 'Nora');

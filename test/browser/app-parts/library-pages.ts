@@ -1,6 +1,6 @@
 // The library's chips and filters, the pages of albums and playlists, and the layout of search results.
 import type { Page } from 'playwright-core';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';

@@ -1,7 +1,7 @@
 // Liked Songs, Recently played, the listening history, genres in search, and albums without covers.
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';

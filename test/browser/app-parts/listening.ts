@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Request, Route } from 'playwright-core';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { asMachine } from '../../fixtures/closed-house.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';

@@ -1,7 +1,7 @@
 // A private network, and its login form.
 import type { Page } from 'playwright-core';
 import type { Peer } from '../../../peer/peer.ts';
-import { addPeople, PASSWORD } from '../../fixtures/closed-house.ts';
+import { addPeople, PASSWORD } from '../../fixtures/private-house.ts';
 
 /** Nora becomes an owner, and Gast a guest. */
 export async function makePrivate(peer: Peer): Promise<void> {

@@ -1,6 +1,6 @@
 // Tests that the navigation leaves most of the screen for music.
 import type { Locator, Page } from 'playwright-core';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { go } from './accessibility.ts';

@@ -1,5 +1,5 @@
 // Network speakers in the device list, the player and Settings. They are only listed here; test/lab has real ones.
-import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
+import { ListedSpeaker } from '../../fixtures/speakers/listed-speaker.ts';
 import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';

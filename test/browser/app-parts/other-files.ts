@@ -1,5 +1,5 @@
 // The files that backup disks don't get.
-import { fill, laptopWithDisk, song } from '../../fixtures/backup-disks.ts';
+import { fill, laptopWithDisk, song } from '../../fixtures/backups/backup-disks.ts';
 import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { PHONE, visit } from './visitor.ts';

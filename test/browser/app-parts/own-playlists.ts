@@ -1,5 +1,5 @@
 // A person's own playlists come first, and other people can't remove them unnoticed.
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
 import { titlesBecome, visit } from './visitor.ts';

@@ -1,6 +1,6 @@
 // Every page of the app in a closed house: who may enter, what guests see, and whether everybody can use it.
 import type { Peer } from '../../../peer/peer.ts';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { isLong } from '../../fixtures/effort.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

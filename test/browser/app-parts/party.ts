@@ -1,7 +1,7 @@
 // Parties on a private and on an open network, as the person who starts one and a guest with a phone see them.
 import type { Page } from 'playwright-core';
 import { contentId } from '../../../lib/ids.ts';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';

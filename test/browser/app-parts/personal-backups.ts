@@ -2,13 +2,13 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { computer } from '../../fixtures/computer.ts';
-import { PASSWORD } from '../../fixtures/closed-house.ts';
-import { privateHouse } from '../../fixtures/private-house.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
+import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { appTest } from './app-test.ts';
 import { PHONE } from './visitor.ts';
 
 appTest('a person exports their data, and another house asks whose it is', async (t, watch) => {
-  const { peer, as, songs } = await privateHouse(t);
+  const { peer, as, songs } = await houseWithEveryRole(t);
   await as.Anna.ask('POST /api/plays', { body: { profile: 'Anna', song: songs[0], listenedMs: 1_000 } });
   const phone = await watch.open(PHONE);
   await phone.request.post(`${peer.httpUrl}/api/login`, { data: { name: 'Anna', password: PASSWORD } });

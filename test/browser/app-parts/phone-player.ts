@@ -1,7 +1,7 @@
 // Now playing, song menus and reordering on a small phone.
 import type { Locator, Page } from 'playwright-core';
 import type { Test } from 'tap';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';

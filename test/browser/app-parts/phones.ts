@@ -1,7 +1,7 @@
 // A new phone on an open network: its profile, the Back button, lyrics and the home-screen icon. Also many windows at once.
 import type { Locator, Page, Request } from 'playwright-core';
 import type { Test } from 'tap';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';

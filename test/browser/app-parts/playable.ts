@@ -1,8 +1,8 @@
 // Whatever can be played can be found, and its tile has its menu.
 import type { Locator } from 'playwright-core';
 import { mp3 } from '../../fixtures/audio.ts';
-import { asMachine } from '../../fixtures/closed-house.ts';
-import { head, stationServer, TEST_INTERNET } from '../../fixtures/station-server.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
+import { head, stationServer, TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { go } from './accessibility.ts';

@@ -3,7 +3,7 @@ import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';

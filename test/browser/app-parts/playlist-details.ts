@@ -3,8 +3,8 @@ import { readFile, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { AxeResults } from 'axe-core';
-import { STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
-import { asMachine, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
+import { STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
+import { asMachine, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
@@ -19,7 +19,7 @@ appTest('a playlist is sorted, filtered and described, and a song is rated and d
   const original = await readFile(join(lossless, 'Gust.flac'));
   // A peer that only listens on loopback is not offered for failover.
   const http = { port: 0 };
-  const attic = await closedPeer(t, { Nora: 'owner' }, folders, { name: 'attic', http });
+  const attic = await privateHouse(t, { Nora: 'owner' }, folders, { name: 'attic', http });
   const hall = await joined(t, attic, { name: 'hall', http });
   const ask = async (path: string, body?: object): Promise<any> => (await asMachine(hall, `/api/${path}`, body)).json;
   const eventually = (what: string, read: () => Promise<unknown>, wanted: unknown): Promise<unknown> =>

@@ -1,12 +1,12 @@
 // Privacy in the web app: a private playlist, private listening, and the warnings that go with them.
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { appTest } from './app-test.ts';
 import { visit } from './visitor.ts';
 
 appTest('an owner makes a playlist and her listening private, and is warned about the limits', async (t, watch) => {
   const page = await watch.open();
-  const peer = await closedPeer(t, { Ida: 'owner', Bo: 'member' });
+  const peer = await privateHouse(t, { Ida: 'owner', Bo: 'member' });
   await peer.core.people(({ accounts }) => accounts.remove(accounts.all()[1]!.id));
   await page.route('**/api/privacy?*', async (route) => {
     const response = await route.fetch();

@@ -1,11 +1,11 @@
 // Putting an album back and undoing an upload, on a phone that has no computer's login.
 import { rm } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
-import { DELUXE, writeAlbum } from '../../fixtures/album-files.ts';
+import { DELUXE, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
+import { privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
@@ -41,7 +41,7 @@ appTest("an owner's phone puts an album back and undoes an upload on another com
   const folders = await home(t);
   const album = await writeAlbum(folders.music, DELUXE);
   await writeAlbum(folders.music, { ...DELUXE, album: 'Lessons', titles: ['Scales'] });
-  const attic = await closedPeer(t, { Nora: 'owner' }, folders, { name: 'attic', graceMs: 100 });
+  const attic = await privateHouse(t, { Nora: 'owner' }, folders, { name: 'attic', graceMs: 100 });
   const hall = await joined(t, attic, { name: 'hall' });
   await attic.features.uploads.uploads.change(folders.music, undefined);
   await eventually(async () => (await hall.core.status()).copies?.protected, 6);

@@ -1,7 +1,7 @@
 // A phone with downloads and unsent changes meets its rebuilt house before anything has been restored.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, knowsSongs, machineWith, WINDOW } from './house.ts';

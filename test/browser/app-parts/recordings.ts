@@ -1,7 +1,7 @@
 // A recording that is on several albums, and one whose files are gone.
 import { rm } from 'node:fs/promises';
-import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
-import { Listener } from '../../fixtures/listener.ts';
+import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
+import { Listener } from '../../fixtures/clients/listener.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { visit } from './visitor.ts';

@@ -2,9 +2,9 @@
 import { readFile, rename, rm, truncate } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { DELUXE, writeAlbum } from '../../fixtures/album-files.ts';
+import { DELUXE, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { visit } from './visitor.ts';

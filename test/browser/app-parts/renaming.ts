@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { wav } from '../../fixtures/audio.ts';
-import { asMachine, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
@@ -47,7 +47,7 @@ appTest('a corrected name keeps its likes and its music, on all devices', async 
 });
 
 appTest('a member renames their account on a phone and stays logged in', async (t, watch) => {
-  const peer = await closedPeer(t, { Ida: 'owner', Bo: 'member' });
+  const peer = await privateHouse(t, { Ida: 'owner', Bo: 'member' });
   const page = await watch.open(PHONE);
   watch.expect(/status of 409/);
   await visit(page, `${peer.httpUrl}/settings`);

@@ -1,8 +1,8 @@
 // "Does this replace old-laptop?" on a new computer.
 import type { Locator, Page } from 'playwright-core';
-import { browserOf, PASSWORD } from '../../fixtures/closed-house.ts';
+import { browserOf, PASSWORD } from '../../fixtures/private-house.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { lostLaptop } from '../../fixtures/lost-laptop.ts';
+import { lostLaptop } from '../../fixtures/houses/lost-laptop.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';

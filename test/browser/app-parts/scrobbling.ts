@@ -1,10 +1,10 @@
 // Connecting to scrobbling services in the settings.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { asMachine } from '../../fixtures/closed-house.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { longSong, scrobbleServer, SECRETS } from '../../fixtures/scrobble-server.ts';
-import { TEST_INTERNET } from '../../fixtures/station-server.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { longSong, scrobbleServer, SECRETS } from '../../fixtures/internet/scrobble-server.ts';
+import { TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { PHONE, visit } from './visitor.ts';

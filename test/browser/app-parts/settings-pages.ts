@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import type { Peer } from '../../../peer/peer.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
@@ -32,7 +32,7 @@ appTest('no page of Settings is longer than three phone screens, whichever secti
     await writeFile(join(folder, 'song.wav'), wav({ seconds: i + 1 }));
   }
   const people = { Nora: 'owner', Ben: 'member', Clara: 'member', David: 'member', Eva: 'guest' } as const;
-  const peer = await closedPeer(t, people, where, { folders, name: 'kitchen' });
+  const peer = await privateHouse(t, people, where, { folders, name: 'kitchen' });
   const page = await watch.open({ ...SMALL_PHONE, locale: 'es' });
   const settled = trackRequests(page);
   await logInAs(page, peer, 'Nora');
@@ -63,7 +63,7 @@ appTest('no page of Settings is longer than three phone screens, whichever secti
 });
 
 appTest('Settings shows people only what they can use and the house has', async (t, watch) => {
-  const peer = await closedPeer(t, { Nora: 'owner', Ben: 'member', Eva: 'guest' }, undefined, { name: 'kitchen' });
+  const peer = await privateHouse(t, { Nora: 'owner', Ben: 'member', Eva: 'guest' }, undefined, { name: 'kitchen' });
   const page = await watch.open(PHONE);
   const settled = trackRequests(page);
   /** The test fails if one of the sections makes a request that is refused. */

@@ -1,12 +1,12 @@
 // The settings: finishing a house that was left without an owner, music apps, and the language.
-import { asMachine, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { appTest } from './app-test.ts';
 import { modulesOf, modulesOn } from './qr-codes.ts';
 import { REFUSED, visit } from './visitor.ts';
 
 appTest('someone becomes the owner of a private house that has none, and lets a music app in', async (t, watch) => {
   const page = await watch.open();
-  const peer = await closedPeer(t, { Bo: 'member' }, undefined, { name: 'porch' });
+  const peer = await privateHouse(t, { Bo: 'member' }, undefined, { name: 'porch' });
   // The name of a house belongs to machines at the usual port.
   await page.route('**/api/status', async (route) => {
     const response = await route.fetch();

@@ -1,6 +1,6 @@
 // Advice in the setup forms that depends on what the computer reports.
 import { join } from 'node:path';
-import { startLonePeer } from '../../fixtures/lone-peer.ts';
+import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
 import { appTest } from './app-test.ts';
 import { PHONE, visit } from './visitor.ts';
 

@@ -1,6 +1,6 @@
 // Keyboard shortcuts, and the menus behind a right-click.
 import type { Locator } from 'playwright-core';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { SOON_MS, until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';

@@ -1,7 +1,7 @@
 // Managing stations on the Internet radio page.
 import { mp3 } from '../../fixtures/audio.ts';
-import { asMachine } from '../../fixtures/closed-house.ts';
-import { head, stationDirectory, stationServer, TEST_INTERNET } from '../../fixtures/station-server.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
+import { head, stationDirectory, stationServer, TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';

@@ -3,7 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { wav } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { refusedFolders } from '../../fixtures/refused-folders.ts';
+import { refusedFolders } from '../../fixtures/faults/refused-folders.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { visit } from './visitor.ts';

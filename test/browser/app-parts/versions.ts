@@ -1,7 +1,7 @@
 // Splitting and merging by hand.
 import { flac } from '../../fixtures/audio.ts';
-import { withMusic } from '../../fixtures/backup-disks.ts';
-import { BOOKS } from '../../fixtures/named-parts.ts';
+import { withMusic } from '../../fixtures/backups/backup-disks.ts';
+import { BOOKS } from '../../fixtures/music/named-parts.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';

@@ -1,6 +1,6 @@
 // Tests the sections and controls that each kind of visitor gets, in House and on the serving computer's page.
 import type { Page } from 'playwright-core';
-import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
@@ -32,7 +32,7 @@ async function seenBy(page: Page, settled: () => Promise<void>): Promise<string[
 }
 
 appTest('in a private house, each rank sees only what it may use', async (t, watch) => {
-  const peer = await closedPeer(t, { Nora: 'owner', Ben: 'member', Eva: 'guest' });
+  const peer = await privateHouse(t, { Nora: 'owner', Ben: 'member', Eva: 'guest' });
   const page = await watch.open();
   const settled = trackRequests(page);
   const visitors = [

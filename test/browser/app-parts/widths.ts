@@ -1,5 +1,5 @@
 // Every page fits the screen, even with long names.
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
 import { drawn, shows, visit } from './visitor.ts';

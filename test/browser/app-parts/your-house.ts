@@ -1,8 +1,8 @@
 // Finding out from a phone whether the music is safe, and whether a computer may be switched off.
-import { caughtUp, laptopWithDisk } from '../../fixtures/backup-disks.ts';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { caughtUp, laptopWithDisk } from '../../fixtures/backups/backup-disks.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
+import { ListedSpeaker } from '../../fixtures/speakers/listed-speaker.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';

@@ -1,6 +1,6 @@
 // Arranging playlists, finding what was played, and the two parts of the queue.
 import type { Page } from 'playwright-core';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { chooseInLibraryMenu } from './library-menu.ts';

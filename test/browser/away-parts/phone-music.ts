@@ -5,7 +5,7 @@ import type { Test } from 'tap';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { id3v2, mp3 } from '../../fixtures/audio.ts';
-import { TEST_INTERNET } from '../../fixtures/station-server.ts';
+import { TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { COVER, knowsSongs, type MadeAlbum, SALT, WINDOW } from '../app-parts/house.ts';
 

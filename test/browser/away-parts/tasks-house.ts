@@ -3,7 +3,7 @@ import type { Test } from 'tap';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import { contentId } from '../../../lib/ids.ts';
 import { mp3 } from '../../fixtures/audio.ts';
-import { head, stationServer } from '../../fixtures/station-server.ts';
+import { head, stationServer } from '../../fixtures/internet/station-server.ts';
 import { LISTENER } from './phone-music.ts';
 import type { Library } from './tasks-library.ts';
 

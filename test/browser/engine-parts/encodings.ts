@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { Test } from 'tap';
 import { wav } from '../../fixtures/audio.ts';
-import { writeNoise } from '../../fixtures/images.ts';
+import { writeNoise } from '../../fixtures/music/images.ts';
 import type { EngineBrowser } from './browser.ts';
 import type { ServedFile } from './server.ts';
 import { songOf } from './sounds.ts';

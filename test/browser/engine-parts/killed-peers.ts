@@ -3,7 +3,7 @@ import { link, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Test } from 'tap';
 import { flac, wav } from '../../fixtures/audio.ts';
-import { writeNoise } from '../../fixtures/images.ts';
+import { writeNoise } from '../../fixtures/music/images.ts';
 import { callIn, type EngineBrowser } from './browser.ts';
 import { KilledPeer, twoPeers } from './peers.ts';
 import { writeLargeTone } from './sounds.ts';

@@ -5,7 +5,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { findProgram } from '../../../lib/programs.ts';
-import { dsf } from '../../fixtures/dsf-matroska.ts';
+import { dsf } from '../../fixtures/music/dsf-matroska.ts';
 
 const run = promisify(execFile);
 

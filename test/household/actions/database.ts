@@ -1,5 +1,5 @@
 // A computer's database is damaged and recovered. The model stays as it is, because nothing may be lost or revived.
-import { damageUnusedRow } from '../../fixtures/damaged-database.ts';
+import { damageUnusedRow } from '../../fixtures/faults/damaged-database.ts';
 import { action, computersThat } from '../action.ts';
 import { stuck } from '../checks.ts';
 import { takeAway } from '../drill.ts';

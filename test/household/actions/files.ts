@@ -1,7 +1,7 @@
 // Actions on music files, copies and music disks.
 import { mkdirSync, renameSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { damage } from '../../fixtures/damage.ts';
+import { damage } from '../../fixtures/faults/damage.ts';
 import { action, computersThat, withEach } from '../action.ts';
 import { COPYING_MS, met } from '../checks.ts';
 import { takeAway } from '../drill.ts';

@@ -1,6 +1,6 @@
 // Actions in which a music folder or a backup disk hangs or gives I/O errors for a while, and then works again.
 import { sep } from 'node:path';
-import { failWith, stall } from '../../fixtures/faulty-disk.ts';
+import { failWith, stall } from '../../fixtures/faults/faulty-disk.ts';
 import { action, computersThat, withEach, type World } from '../action.ts';
 import { met, stuck, synced } from '../checks.ts';
 import { fetchAll } from '../drill.ts';

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { LeavingJson } from '../../../lib/api/copies.ts';
 import type { UploadJson } from '../../../lib/api/uploads.ts';
-import { caughtUp, onDisk, song, withMusic } from '../../fixtures/backup-disks.ts';
+import { caughtUp, onDisk, song, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { stall } from '../../fixtures/faulty-disk.ts';
+import { stall } from '../../fixtures/faults/faulty-disk.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { uploadTo } from '../../fixtures/uploading.ts';
+import { uploadTo } from '../../fixtures/clients/uploading.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

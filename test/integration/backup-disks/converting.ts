@@ -15,12 +15,12 @@ import {
   onDisk,
   song,
   withMusic,
-} from '../../fixtures/backup-disks.ts';
+} from '../../fixtures/backups/backup-disks.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { damage } from '../../fixtures/damage.ts';
-import { failWith } from '../../fixtures/faulty-disk.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { damage } from '../../fixtures/faults/damage.ts';
+import { failWith } from '../../fixtures/faults/faulty-disk.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { FIFTH, FOURTH, releasedMissing } from '../../fixtures/released.ts';
 import { type Home, home, networkOf, tags } from '../../fixtures/whole-peer.ts';

@@ -15,9 +15,9 @@ import {
   onDisk,
   song,
   withMusic,
-} from '../../fixtures/backup-disks.ts';
+} from '../../fixtures/backups/backup-disks.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { cueSheet } from '../../fixtures/cue.ts';
+import { cueSheet } from '../../fixtures/music/cue.ts';
 import { home, tags } from '../../fixtures/whole-peer.ts';
 
 const DAY_MS = 86_400_000;

@@ -12,7 +12,7 @@ import {
   musicOn,
   song as otherSong,
   withMusic,
-} from '../../fixtures/backup-disks.ts';
+} from '../../fixtures/backups/backup-disks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 
 const WHOLE = wav({ seconds: 30 });

@@ -3,8 +3,8 @@ import { cp, rename, writeFile } from 'node:fs/promises';
 import t, { type Test } from 'tap';
 import { randomId } from '../../../lib/ids.ts';
 import { Gate } from '../../../storage/gate/gate.ts';
-import { caughtUp, fill, laptopWithDisk, musicOn, onDisk, song } from '../../fixtures/backup-disks.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { caughtUp, fill, laptopWithDisk, musicOn, onDisk, song } from '../../fixtures/backups/backup-disks.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
 
 const LOOK_MS = 5_000;

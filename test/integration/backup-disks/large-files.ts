@@ -6,7 +6,7 @@ import { RestoreJob } from '../../../peer/recovery/restore-job.ts';
 import { callInPool } from '../../../storage/gate/calls.ts';
 import { BLOCK_BYTES_MAX, routeCalls } from '../../../storage/gate/fs.ts';
 import { gateOf } from '../../../storage/gate/gates.ts';
-import { caughtUp, withMusic } from '../../fixtures/backup-disks.ts';
+import { caughtUp, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { hashesIn } from '../../fixtures/computer.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';

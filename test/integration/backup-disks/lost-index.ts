@@ -11,7 +11,7 @@ import {
   musicOn,
   onDisk,
   song,
-} from '../../fixtures/backup-disks.ts';
+} from '../../fixtures/backups/backup-disks.ts';
 import { hashesIn } from '../../fixtures/computer.ts';
 
 t.test('a lost index takes back renamed and deleted songs, and leaves folders for the car alone', async (t) => {

@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { IndexFile } from '../../../storage/backup-disk/index-file.ts';
-import { caughtUp, fill, onDisk, song } from '../../fixtures/backup-disks.ts';
+import { caughtUp, fill, onDisk, song } from '../../fixtures/backups/backup-disks.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';

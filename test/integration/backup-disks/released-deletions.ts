@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import t from 'tap';
 import type { Random } from '../../../lib/random.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
-import { indexOf, stored } from '../../fixtures/backup-index.ts';
+import { indexOf, stored } from '../../fixtures/backups/backup-index.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { watchBranches } from '../../fixtures/branches.ts';
 import { moduleOfEighth, releasedMissing } from '../../fixtures/released.ts';

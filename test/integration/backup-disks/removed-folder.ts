@@ -6,7 +6,7 @@ import { callInPool } from '../../../storage/gate/calls.ts';
 import { routeCalls } from '../../../storage/gate/fs.ts';
 import { gateOf } from '../../../storage/gate/gates.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 

@@ -5,7 +5,15 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Gate } from '../../../storage/gate/gate.ts';
 import { holdGate } from '../../../storage/gate/gates.ts';
-import { caughtUp, fill, laptopWithDisk, musicOn, onDisk, song, withMusic } from '../../fixtures/backup-disks.ts';
+import {
+  caughtUp,
+  fill,
+  laptopWithDisk,
+  musicOn,
+  onDisk,
+  song,
+  withMusic,
+} from '../../fixtures/backups/backup-disks.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { settled } from '../../fixtures/settled.ts';

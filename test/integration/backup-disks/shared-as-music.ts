@@ -2,7 +2,15 @@
 import { cp, readFile, rename, rm, stat, symlink, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { caughtUp, fill, laptopWithDisk, musicOn, onDisk, song, withMusic } from '../../fixtures/backup-disks.ts';
+import {
+  caughtUp,
+  fill,
+  laptopWithDisk,
+  musicOn,
+  onDisk,
+  song,
+  withMusic,
+} from '../../fixtures/backups/backup-disks.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 

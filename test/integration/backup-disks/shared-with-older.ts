@@ -1,9 +1,9 @@
 // A music folder inside a backup, where either the folder's computer or the disk's runs release 0.6.
 import { rename } from 'node:fs/promises';
 import t from 'tap';
-import { ALBUMS, caughtUp, laptopWithDisk, musicOn, onDisk, withMusic } from '../../fixtures/backup-disks.ts';
+import { ALBUMS, caughtUp, laptopWithDisk, musicOn, onDisk, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { eventually, type Listener } from '../../fixtures/listener.ts';
+import { eventually, type Listener } from '../../fixtures/clients/listener.ts';
 import { expectProblem } from '../../fixtures/problems.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { releasedMissing, SIXTH } from '../../fixtures/released.ts';

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Gate } from '../../../storage/gate/gate.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { ALBUMS, caughtUp, fill, laptopWithDisk, musicOn, withMusic } from '../../fixtures/backup-disks.ts';
+import { ALBUMS, caughtUp, fill, laptopWithDisk, musicOn, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { cueSheet } from '../../fixtures/cue.ts';
+import { cueSheet } from '../../fixtures/music/cue.ts';
 import { home, tags } from '../../fixtures/whole-peer.ts';
 
 const MUSIC = {

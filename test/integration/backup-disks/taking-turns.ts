@@ -14,7 +14,7 @@ import {
   onDisk,
   song,
   withMusic,
-} from '../../fixtures/backup-disks.ts';
+} from '../../fixtures/backups/backup-disks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

@@ -2,9 +2,9 @@
 import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
-import { deletedOn, fill, inodesOn, song, withMusic } from '../../fixtures/backup-disks.ts';
+import { deletedOn, fill, inodesOn, song, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { hashesIn } from '../../fixtures/computer.ts';
-import { eventually, type Listener } from '../../fixtures/listener.ts';
+import { eventually, type Listener } from '../../fixtures/clients/listener.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { releasedMissing, SIXTH } from '../../fixtures/released.ts';
 import { home } from '../../fixtures/whole-peer.ts';

@@ -4,8 +4,8 @@ import { basename } from 'node:path';
 import t, { type Test } from 'tap';
 import { type Disk, UNKNOWN_DISK } from '../../../storage/disks/disk.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
-import { protectionIs } from '../../fixtures/protection.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
+import { protectionIs } from '../../fixtures/backups/protection.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 

@@ -5,7 +5,7 @@ import t from 'tap';
 import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
 import { USER_DATA } from '../../../storage/backup-disk/layout.ts';
-import { laptopWithDisk, onDisk, song } from '../../fixtures/backup-disks.ts';
+import { laptopWithDisk, onDisk, song } from '../../fixtures/backups/backup-disks.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';

@@ -4,9 +4,9 @@ import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
-import { ALBUMS, caughtUp, onDisk, withMusic } from '../../fixtures/backup-disks.ts';
+import { ALBUMS, caughtUp, onDisk, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { carryOut } from '../../fixtures/command.ts';
-import { inTerminal, terminalMissing } from '../../fixtures/terminal.ts';
+import { inTerminal, terminalMissing } from '../../fixtures/clients/terminal.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 async function laptopAndDisk(t: Test, { isPrivate = false } = {}) {

@@ -1,9 +1,9 @@
 // `--on` before a command's own words, as in `play --on kitchen slack water`.
 import t from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
-import { type CommandHouse, commandHouse, KITCHEN } from '../../fixtures/command-house.ts';
+import { type CommandHouse, commandHouse, KITCHEN } from '../../fixtures/houses/command-house.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
 
 const as =

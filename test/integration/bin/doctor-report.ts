@@ -9,7 +9,7 @@ import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { NetworkSpeakers } from '../../../peer/speakers/network-speakers.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { run } from '../../fixtures/command.ts';
-import { MockRenderer } from '../../fixtures/renderer.ts';
+import { MockRenderer } from '../../fixtures/speakers/renderer.ts';
 import { home, homeIn, networkNamed, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -1,14 +1,14 @@
 // Commands find music that a scan hasn't reached yet, and say that the library is incomplete.
 import { join } from 'node:path';
 import t from 'tap';
-import { song } from '../../fixtures/backup-disks.ts';
+import { song } from '../../fixtures/backups/backup-disks.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { fillForSlowScan, holdScan, WAITING_ALBUMS } from '../../fixtures/slow-scan.ts';
+import { fillForSlowScan, holdScan, WAITING_ALBUMS } from '../../fixtures/houses/slow-scan.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const INCOMPLETE = /library is incomplete: attic is still scanning \(\d+ of 206 files/;

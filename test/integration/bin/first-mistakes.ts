@@ -10,7 +10,7 @@ import { waitForSound } from '../../../bin/player/wait-for-sound.ts';
 import { version } from '../../../bin/program.ts';
 import { findOnlineDevice } from '../../../bin/resolve/device.ts';
 import { findProgram } from '../../../lib/programs.ts';
-import { commandHouse, KITCHEN } from '../../fixtures/command-house.ts';
+import { commandHouse, KITCHEN } from '../../fixtures/houses/command-house.ts';
 import { PROGRAM, quickly } from '../../fixtures/command.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';

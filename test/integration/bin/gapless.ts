@@ -13,9 +13,9 @@ import { findProgram } from '../../../lib/programs.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { cueTrack } from '../../fixtures/cue.ts';
-import { decoded, withFfmpeg, writeNoise } from '../../fixtures/images.ts';
-import { writeScript } from '../../fixtures/mpv.ts';
+import { cueTrack } from '../../fixtures/music/cue.ts';
+import { decoded, withFfmpeg, writeNoise } from '../../fixtures/music/images.ts';
+import { writeScript } from '../../fixtures/speakers/mpv.ts';
 import { home, type Home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

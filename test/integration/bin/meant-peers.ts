@@ -4,8 +4,8 @@ import { Client } from '../../../bin/client.ts';
 import { isMeant } from '../../../bin/resolve/peer.ts';
 import type { MemberJson } from '../../../lib/api/status.ts';
 import { quickly } from '../../fixtures/command.ts';
-import { STATUS } from '../../fixtures/example-json.ts';
-import { startLonePeer } from '../../fixtures/lone-peer.ts';
+import { STATUS } from '../../fixtures/parts/example-json.ts';
+import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
 import { replace } from '../../fixtures/replace.ts';
 
 const { peer: kitchen, core, data } = await startLonePeer(t, { songs: [] });

@@ -3,7 +3,7 @@ import t from 'tap';
 import { bestSong } from '../../../bin/resolve/songs.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { quickly, run } from '../../fixtures/command.ts';
-import { startLonePeer } from '../../fixtures/lone-peer.ts';
+import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
 import { replace } from '../../fixtures/replace.ts';
 
 const song = (title: string, artist = 'Nora'): SongJson => ({ title, artist }) as SongJson;

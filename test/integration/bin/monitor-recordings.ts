@@ -17,7 +17,7 @@ import { GROUP_BASE, GROUP_PORT } from '../../../discovery/group.ts';
 import { MDNS_ADDRESS, MDNS_PORT } from '../../../discovery/mdns-socket.ts';
 import { codeOf } from '../../../lib/errors.ts';
 import { MARK } from '../../../peer/user-data/mark-records.ts';
-import { keysOf, Talker } from '../../fixtures/talker.ts';
+import { keysOf, Talker } from '../../fixtures/faults/talker.ts';
 import { run } from '../../fixtures/command.ts';
 
 const BEGIN = Date.UTC(2026, 2, 5, 20);

@@ -7,7 +7,7 @@ import t from 'tap';
 import { recorded, recordingHead } from '../../../bin/monitor/recording.ts';
 import { GROUP_BASE, GROUP_PORT } from '../../../discovery/group.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { Talker } from '../../fixtures/talker.ts';
+import { Talker } from '../../fixtures/faults/talker.ts';
 
 /** util-linux has a `script` that gives a command a terminal; that of other systems has other options. */
 const skip = spawnSync('script', ['--version']).stdout?.includes('util-linux')

@@ -7,8 +7,8 @@ import t from 'tap';
 import { findProgram } from '../../../lib/programs.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
-import { startLonePeer } from '../../fixtures/lone-peer.ts';
-import { memorySource, replaceAudio } from '../../fixtures/memory-source.ts';
+import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
+import { memorySource, replaceAudio } from '../../fixtures/parts/memory-source.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

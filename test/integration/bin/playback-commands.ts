@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import type { QueuePageJson } from '../../../lib/api/playback.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { type CommandHouse, commandHouse, KITCHEN, TITLES } from '../../fixtures/command-house.ts';
+import { type CommandHouse, commandHouse, KITCHEN, TITLES } from '../../fixtures/houses/command-house.ts';
 import { carryOut, type Ended, quickly } from '../../fixtures/command.ts';
 import { releasedMissing, releasedProgram, SECOND, startProgram } from '../../fixtures/released.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';

@@ -8,7 +8,7 @@ import { choosePlayer, play, playerArguments } from '../../../bin/player/player.
 import { findProgram, thisSystem } from '../../../lib/programs.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { withoutScripting, writeScript } from '../../fixtures/mpv.ts';
+import { withoutScripting, writeScript } from '../../fixtures/speakers/mpv.ts';
 
 /** Lines of ffplay 5 and 7, recorded. */
 const CLOCK = '    nan    :  0.000 fd=   0 aq=    0KB vq=    0KB sq=    0B f=0/0   \\r';

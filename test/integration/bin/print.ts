@@ -10,7 +10,7 @@ import { parseSize } from '../../../bin/options/sizes.ts';
 import { eventLine } from '../../../bin/output/event-line.ts';
 import { EventNames } from '../../../bin/output/event-names.ts';
 import { roleTable } from '../../../bin/output/status.ts';
-import { statusText } from '../../fixtures/printed-status.ts';
+import { statusText } from '../../fixtures/parts/printed-status.ts';
 import { colorsFor, columnsOf, songTable } from '../../../bin/output/table.ts';
 import { fit, formatAge, formatBytes, formatSpan, printable, widthOf } from '../../../bin/output/text.ts';
 import { playlistTable, playlistText } from '../../../bin/output/user-data.ts';
@@ -41,7 +41,7 @@ import { ACCOUNT_PASSWORD } from '../../../peer/user-data/accounts/account-recor
 import { describeEvent } from '../../../peer/user-data/describe-event.ts';
 import type { Names } from '../../../peer/user-data/base/kind.ts';
 import { MARK } from '../../../peer/user-data/mark-records.ts';
-import { ROLE_HOLDERS, SONGS, STATUS } from '../../fixtures/example-json.ts';
+import { ROLE_HOLDERS, SONGS, STATUS } from '../../fixtures/parts/example-json.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { NO_OFFER, NO_PULSE } from '../../sim/pulse.ts';
 

@@ -1,7 +1,7 @@
 // The profile that commands use, other people's playlists, and edited genres.
 import t from 'tap';
-import { addPeople } from '../../fixtures/closed-house.ts';
-import { commandHouse } from '../../fixtures/command-house.ts';
+import { addPeople } from '../../fixtures/private-house.ts';
+import { commandHouse } from '../../fixtures/houses/command-house.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

@@ -5,7 +5,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import t, { type Test } from 'tap';
-import { terminalMissing } from '../../fixtures/terminal.ts';
+import { terminalMissing } from '../../fixtures/clients/terminal.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
 import { computer } from '../../fixtures/computer.ts';

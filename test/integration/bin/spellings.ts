@@ -5,7 +5,7 @@ import t from 'tap';
 import { allCommands, createCommandLine } from '../../../bin/command-line.ts';
 import { recorded, recordingHead } from '../../../bin/monitor/recording.ts';
 import { GROUP_BASE, GROUP_PORT } from '../../../discovery/group.ts';
-import { ALBUMS, caughtUp, musicOn, withMusic } from '../../fixtures/backup-disks.ts';
+import { ALBUMS, caughtUp, musicOn, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { quickly, run } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { home } from '../../fixtures/whole-peer.ts';

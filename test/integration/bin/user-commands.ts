@@ -1,7 +1,7 @@
 // What people type to manage who has an account. Passwords come from stdin, or from a terminal that does not show them.
 import { spawn, spawnSync } from 'node:child_process';
 import t from 'tap';
-import { addPeople, PASSWORD } from '../../fixtures/closed-house.ts';
+import { addPeople, PASSWORD } from '../../fixtures/private-house.ts';
 import { carryOut, type Ended, PROGRAM, quickly } from '../../fixtures/command.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 

@@ -5,7 +5,7 @@ import t, { type Test } from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, original, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 

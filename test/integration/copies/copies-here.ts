@@ -37,7 +37,7 @@ import { describeFile } from '../../fixtures/description.ts';
 import { fillCache, type MadeSong, madeSong, tagged } from '../../fixtures/made-song.ts';
 import { operationOf } from '../../fixtures/registers.ts';
 import { openReplica, type OpenReplica } from '../../fixtures/replica.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 import { until } from '../../lab/until.ts';
 import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
 

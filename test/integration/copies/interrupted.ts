@@ -4,8 +4,8 @@ import { BACKOFF_MS } from '../../../peer/copies/copier.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { computer, protectedSongs } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 

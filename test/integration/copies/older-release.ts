@@ -3,8 +3,8 @@ import { rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { cacheFiles, writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { cacheFiles, writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 

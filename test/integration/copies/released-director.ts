@@ -1,7 +1,7 @@
 // Copies are made in both directions between this version and each release, whichever of them plans the copies.
 import t from 'tap';
 import { computer } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
 import { releasedMissing, releasedProgram, RELEASES, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

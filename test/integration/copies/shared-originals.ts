@@ -8,11 +8,11 @@ import { ownAddresses } from '../../../storage/disks/file-server.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
-import { cacheFiles, SONG_BYTES, writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { protectionIs } from '../../fixtures/protection.ts';
+import { cacheFiles, SONG_BYTES, writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { protectionIs } from '../../fixtures/backups/protection.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { uploadTo } from '../../fixtures/uploading.ts';
+import { uploadTo } from '../../fixtures/clients/uploading.ts';
 import { home, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

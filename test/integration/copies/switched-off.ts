@@ -6,9 +6,9 @@ import type { PeerOptions } from '../../../peer/core/options.ts';
 import { systemDisks } from '../../../storage/disks/system.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { protectionIs } from '../../fixtures/protection.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { protectionIs } from '../../fixtures/backups/protection.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const DAY_MS = 86_400_000;

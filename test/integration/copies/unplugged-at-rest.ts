@@ -2,11 +2,11 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { song } from '../../fixtures/backup-disks.ts';
+import { song } from '../../fixtures/backups/backup-disks.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
-import { SONG_BYTES, writeSong } from '../../fixtures/damage.ts';
+import { SONG_BYTES, writeSong } from '../../fixtures/faults/damage.ts';
 import { fillCache, madeSong } from '../../fixtures/made-song.ts';
-import { unplug } from '../../fixtures/unplug.ts';
+import { unplug } from '../../fixtures/faults/unplug.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { SOON_MS, until } from '../../lab/until.ts';
 

@@ -5,8 +5,8 @@ import t, { type Test } from 'tap';
 import { closeNetwork, codeOf } from '../../../lib/crypto/network-key.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { cacheFiles, damage, writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { cacheFiles, damage, writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 

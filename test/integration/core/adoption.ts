@@ -13,11 +13,11 @@ import { IdleDetector } from '../../../peer/recommendations/idle.ts';
 import { TRUE } from '../../../peer/replication/replication.ts';
 import type { AudioSource } from '../../../peer/streaming/audio-source.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
-import { withFfmpeg } from '../../fixtures/images.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
+import { withFfmpeg } from '../../fixtures/music/images.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, original, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 

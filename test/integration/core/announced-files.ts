@@ -8,7 +8,7 @@ import { EMPTY_VECTOR } from '../../../lib/protocol/vector.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { cueSheet } from '../../fixtures/cue.ts';
+import { cueSheet } from '../../fixtures/music/cue.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

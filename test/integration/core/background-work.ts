@@ -9,7 +9,7 @@ import { flac } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { Listener } from '../../fixtures/listener.ts';
+import { Listener } from '../../fixtures/clients/listener.ts';
 import { startProgram } from '../../fixtures/released.ts';
 import { replace } from '../../fixtures/replace.ts';
 import { settled } from '../../fixtures/settled.ts';

@@ -2,7 +2,7 @@
 import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { exposureNotices } from '../../../bin/output/exposure.ts';
-import { serve } from '../../fixtures/http-server.ts';
+import { serve } from '../../fixtures/houses/http-server.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

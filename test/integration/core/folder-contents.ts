@@ -5,8 +5,8 @@ import t from 'tap';
 import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { flac, opus } from '../../fixtures/audio.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
 import { GROUP, type Home, home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 

@@ -2,7 +2,7 @@
 import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -2,8 +2,8 @@
 import t from 'tap';
 import { computer, protectedSongs } from '../../fixtures/computer.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { inTerminal, terminalMissing } from '../../fixtures/terminal.ts';
-import { contentsOf, laptopFromFriend, seesOtherHouse } from '../../fixtures/two-houses.ts';
+import { inTerminal, terminalMissing } from '../../fixtures/clients/terminal.ts';
+import { contentsOf, laptopFromFriend, seesOtherHouse } from '../../fixtures/houses/two-houses.ts';
 
 const AT_HOME = { people: ['Ben'], playlists: ['desk'], songs: ['desk', 'laptop'] };
 const WITH_ANNA = { ...AT_HOME, people: ['Anna', 'Ben'], playlists: ['desk', 'laptop'] };

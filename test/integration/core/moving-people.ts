@@ -18,7 +18,7 @@ import { carryOut } from '../../fixtures/command.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
-import { inTerminal, terminalMissing } from '../../fixtures/terminal.ts';
+import { inTerminal, terminalMissing } from '../../fixtures/clients/terminal.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -6,7 +6,7 @@ import t, { type Test } from 'tap';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { flac, id3v1, inMidStream, mp3, opus } from '../../fixtures/audio.ts';
-import { frame, latin1, tag, unsynchronise, utf16 } from '../../fixtures/id3v2-frames.ts';
+import { frame, latin1, tag, unsynchronise, utf16 } from '../../fixtures/music/id3v2-frames.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -11,8 +11,8 @@ import { isSystemMuted, unmuteSystem } from '../../../peer/speakers/mpv/system-m
 import { NO_DECODER } from '../../../storage/sound/decode-by-ffmpeg.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, songsOf } from '../../fixtures/whole-peer.ts';
 

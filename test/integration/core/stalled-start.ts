@@ -3,7 +3,7 @@ import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { planStart } from '../../../peer/core/startup/start-plan.ts';
-import { stall } from '../../fixtures/faulty-disk.ts';
+import { stall } from '../../fixtures/faults/faulty-disk.ts';
 
 t.test('a start remembers a folder that hangs, even if it has no songs yet', async (t) => {
   const root = realpathSync(t.testdir({ share: {}, local: {} }));

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { wav } from '../../fixtures/audio.ts';
 import { computer, protectedSongs } from '../../fixtures/computer.ts';
-import { writeScript } from '../../fixtures/mpv.ts';
+import { writeScript } from '../../fixtures/speakers/mpv.ts';
 import { home, original, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -1,7 +1,7 @@
 // A new computer on a LAN that has two open houses.
 import t from 'tap';
 import { computer } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 
 t.test('a new computer joins one house, and its status names the other', async (t) => {
   const houses = [];

@@ -6,7 +6,7 @@ import { musicOfOthersText } from '../../../bin/start/music-of-others.ts';
 import { describeScan, type ScanFacts } from '../../../bin/start/scan-line.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { refusedFolders } from '../../fixtures/refused-folders.ts';
+import { refusedFolders } from '../../fixtures/faults/refused-folders.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

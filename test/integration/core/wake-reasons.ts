@@ -9,13 +9,13 @@ import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { fetchAhead } from '../../../peer/features/alarms/music.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { withMusic } from '../../fixtures/backup-disks.ts';
-import { joined } from '../../fixtures/closed-house.ts';
+import { withMusic } from '../../fixtures/backups/backup-disks.ts';
+import { joined } from '../../fixtures/private-house.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
-import { demoPower } from '../../fixtures/demo-power.ts';
-import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
-import { Caller, privateHouse } from '../../fixtures/private-house.ts';
+import { demoPower } from '../../fixtures/parts/demo-power.ts';
+import { ListedSpeaker } from '../../fixtures/speakers/listed-speaker.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { recordCalls } from '../../fixtures/replace.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { original, songsOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
@@ -155,7 +155,7 @@ const APP_READS = ['ping', 'getNowPlaying', 'getPlayQueue', 'getPlaylists', 'get
 
 t.test('reading leaves a house resting', async (t) => {
   const options: Partial<PeerOptions> = { activeForMs, graceMs: 100 };
-  const { peer, songs, as, apps } = await privateHouse(t, options);
+  const { peer, songs, as, apps } = await houseWithEveryRole(t, options);
   const other = await joined(t, peer, options);
   const readStatus = () => other.core.status();
   await until('the songs are copied', SOON_MS, readStatus, ({ copies }) => copies?.protected === songs.length);

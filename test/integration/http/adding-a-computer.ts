@@ -10,11 +10,11 @@ import { JOIN_ATTEMPTS } from '../../../lib/limits.ts';
 import { fetchCode } from '../../../peer/http/auth/join-nearby.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { ACCOUNT_PASSWORD, PASSWORD_KEY } from '../../../peer/user-data/accounts/account-records.ts';
-import { asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { asMachine, browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { FIFTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { computerOf, contentsOf } from '../../fixtures/two-houses.ts';
+import { computerOf, contentsOf } from '../../fixtures/houses/two-houses.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 
 const ANNA = { name: 'Anna', password: PASSWORD };
@@ -48,8 +48,8 @@ async function capture(t: Test, port: number) {
 }
 
 t.test('neither the right computer nor a wrong one is sent a secret, and only the owner comes along', async (t) => {
-  const kitchen = await closedPeer(t, { Anna: 'owner' });
-  const flatmate = await closedPeer(t, { Anna: 'owner' });
+  const kitchen = await privateHouse(t, { Anna: 'owner' });
+  const flatmate = await privateHouse(t, { Anna: 'owner' });
   await setPassword(flatmate, 'a guess at hers');
   const laptop = await computerOf(t, 'laptop', 'Anna');
   await laptop.api.post('playlists', { profile: 'Fay', name: 'Not hers' });
@@ -73,7 +73,7 @@ t.test('neither the right computer nor a wrong one is sent a secret, and only th
 });
 
 t.test('a record works on every computer, but only with its password and its key', async (t) => {
-  const kitchen = await closedPeer(t, { Anna: 'owner' });
+  const kitchen = await privateHouse(t, { Anna: 'owner' });
   const hall = await joined(t, kitchen);
   await setPassword(kitchen, 'a new café'.normalize('NFD'));
   await settled(kitchen, hall);
@@ -97,7 +97,7 @@ t.test('a record works on every computer, but only with its password and its key
 });
 
 t.test('a proof counts once, and only while its password does', async (t) => {
-  const kitchen = await closedPeer(t, { Anna: 'owner' });
+  const kitchen = await privateHouse(t, { Anna: 'owner' });
   async function prepare() {
     const started = await opaque('startClient', ANNA);
     const { json } = await asMachine(kitchen, '/api/join-attempts', {
@@ -125,7 +125,7 @@ t.test('a proof counts once, and only while its password does', async (t) => {
 });
 
 t.test('attempts are limited, and those that succeed are not counted', async (t) => {
-  const kitchen = await closedPeer(t, { Anna: 'owner' });
+  const kitchen = await privateHouse(t, { Anna: 'owner' });
   t.equal(await ask(kitchen), await codeOf(kitchen));
   for (let i = 0; i < JOIN_ATTEMPTS.perAddress; i++)
     t.match(await asMachine(kitchen, '/api/join-attempts', { name: 'Anna', request: 'nonsense' }), { status: 400 });

@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { addPeople, asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
-import { MusicApp, type Values } from '../../fixtures/music-app.ts';
+import { addPeople, asMachine, browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
+import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
 import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -24,7 +24,7 @@ async function ping(peer: Peer, login: Values): Promise<'ok' | number> {
 }
 
 t.test('an app gets in with its own password, as its person alone, and nothing else gets in', async (t) => {
-  const peer = await closedPeer(t, {});
+  const peer = await privateHouse(t, {});
   const {
     value: [ofNetwork],
   } = await until(
@@ -68,7 +68,7 @@ t.test('an app gets in with its own password, as its person alone, and nothing e
 });
 
 t.test('the app of a guest plays, and changes nothing', async (t) => {
-  const peer = await closedPeer(t, { Anna: 'owner', Gil: 'guest' });
+  const peer = await privateHouse(t, { Anna: 'owner', Gil: 'guest' });
   const { json } = await (
     await browserOf(peer, 'Anna')
   ).ask('/api/users/app-password', { user: 'Gil', label: 'Phone' });
@@ -84,7 +84,7 @@ t.test('a revoked password ends the stream that runs and all new calls on anothe
   const where = await home(t);
   // long enough that a stream which nobody reads is not over
   await writeFile(join(where.music, 'long.wav'), wav({ seconds: 120, tags: tags('Long') }));
-  const here = await closedPeer(t, { Anna: 'owner', Ben: 'member' }, where);
+  const here = await privateHouse(t, { Anna: 'owner', Ben: 'member' }, where);
   const there = await joined(t, here);
   const {
     value: [song],

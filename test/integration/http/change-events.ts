@@ -1,11 +1,11 @@
 // Events say whose data has changed, and tell each person only about what they may see.
 import t, { type Test } from 'tap';
 import type { ApiEventData, UserDataChange } from '../../../lib/api/events.ts';
-import { type Caller, privateHouse } from '../../fixtures/private-house.ts';
+import { type Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-const { peer, as, songs, secret } = await privateHouse(t);
+const { peer, as, songs, secret } = await houseWithEveryRole(t);
 const [song] = songs;
 const WATCHERS = ['Anna', 'Ben', 'Gil', 'machine'] as const;
 const MARKER = { kind: 'corrections' } as const;

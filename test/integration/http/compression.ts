@@ -5,8 +5,8 @@ import { gunzipSync } from 'node:zlib';
 import fastify from 'fastify';
 import t from 'tap';
 import { acceptsGzip, compressResponse } from '../../../peer/http/server/compression.ts';
-import { startLonePeer } from '../../fixtures/lone-peer.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 
 const { peer, ids } = await startLonePeer(t);
 const app = await MusicApp.of(peer);

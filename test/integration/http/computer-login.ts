@@ -6,12 +6,12 @@ import t from 'tap';
 import { HTTP_SESSION_LIFE_MS } from '../../../lib/limits.ts';
 import { openHttp } from '../../../peer/http/server/server.ts';
 import type { Peer } from '../../../peer/peer.ts';
-import { Browser } from '../../fixtures/browser.ts';
+import { Browser } from '../../fixtures/clients/browser.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
+import { asMachine, browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { NO_FEATURES } from '../../fixtures/http-server.ts';
-import { lostHouse } from '../../fixtures/lost-house.ts';
+import { NO_FEATURES } from '../../fixtures/houses/http-server.ts';
+import { lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const FAMILY = { Anna: 'owner', Olaf: 'owner', Ben: 'member', Gil: 'guest' } as const;
@@ -52,7 +52,7 @@ t.test('the first owner keeps the computer login, also after a new link and a re
 });
 
 t.test('with both logins, a browser manages the computer but sees and acts only as the account', async (t) => {
-  const peer = await closedPeer(t, FAMILY);
+  const peer = await privateHouse(t, FAMILY);
   await asMachine(peer, '/api/playlists', { profile: 'Olaf', name: 'Diary', visibility: 'private' });
   t.equal((await (await linked(peer)).ask('/api/playlists')).json.length, 1);
   const ben = await browserOf(peer, 'Ben');
@@ -70,7 +70,7 @@ t.test('with both logins, a browser manages the computer but sees and acts only 
 });
 
 t.test('the next person to log in does not inherit the computer login', async (t) => {
-  const peer = await closedPeer(t, FAMILY);
+  const peer = await privateHouse(t, FAMILY);
   for (const [first, next] of [
     [undefined, 'Ben'],
     [undefined, 'Gil'],
@@ -89,7 +89,7 @@ t.test('the next person to log in does not inherit the computer login', async (t
 });
 
 t.test('the computer login stops working when the login of its account ends', async (t) => {
-  const peer = await closedPeer(t, FAMILY);
+  const peer = await privateHouse(t, FAMILY);
   const anna = await linked(peer, 'Anna');
   t.equal(await loginsOf(anna.without(peer.core.logins.cookieName)), 'none', 'expired');
   await asMachine(peer, '/api/users/password', { user: 'Anna', password: 'eight blue boats' });
@@ -115,7 +115,7 @@ t.test('the computer login stops working when the login of its account ends', as
 });
 
 t.test('other computers accept only the account, and logins made there follow the same rules', async (t) => {
-  const here = await closedPeer(t, FAMILY);
+  const here = await privateHouse(t, FAMILY);
   const there = await joined(t, here);
   const { pass } = (await (await linked(here, 'Anna')).ask('/api/machines')).json;
   const response = await fetch(`${there.httpUrl}/api/session`, { headers: { authorization: `Bearer ${pass}` } });
@@ -131,7 +131,7 @@ t.test('other computers accept only the account, and logins made there follow th
 });
 
 t.test('only the browser that switches networks keeps the computer login', async (t) => {
-  const peer = await closedPeer(t, { Anna: 'owner' });
+  const peer = await privateHouse(t, { Anna: 'owner' });
   const anna = await linked(peer, 'Anna');
   const other = await linked(peer, 'Anna');
   await anna.ask('/api/network/set', { copies: 3 });
@@ -146,7 +146,7 @@ t.test('only the browser that switches networks keeps the computer login', async
 
 t.test('a cookie from release 0.3 still works, and logging in does not extend it', async (t) => {
   const where = await home(t);
-  await (await closedPeer(t, { Anna: 'owner' }, where)).stop();
+  await (await privateHouse(t, { Anna: 'owner' }, where)).stop();
   // Earlier releases made a house private without setting a salt.
   const path = join(where.data, 'settings.json');
   await writeFile(path, JSON.stringify({ ...JSON.parse(await readFile(path, 'utf8')), loginSalt: undefined }));
@@ -180,7 +180,7 @@ async function scanned(peer: Peer, code: string): Promise<Browser> {
 }
 
 t.test('a code gives one phone the logins of the browser that shows it, and no more', async (t) => {
-  const peer = await closedPeer(t, FAMILY);
+  const peer = await privateHouse(t, FAMILY);
   t.equal(await loginsOf(await scanned(peer, await codeOf(await linked(peer)))), 'computer');
   const ben = await linked(peer, 'Ben');
   const code = await codeOf(ben);
@@ -195,7 +195,7 @@ t.test('a code gives one phone the logins of the browser that shows it, and no m
 
 t.test('logging out other browsers ends their logins, streams and codes, also after a restart', async (t) => {
   const where = await home(t);
-  const peer = await closedPeer(t, FAMILY, where);
+  const peer = await privateHouse(t, FAMILY, where);
   const browsers = [await linked(peer, 'Anna'), await linked(peer), await linked(peer, 'Ben')] as const;
   const unused = await codeOf(browsers[1]);
   const ended = t.rejects((await browsers[1].send('/api/events')).text());
@@ -211,7 +211,7 @@ t.test('logging out other browsers ends their logins, streams and codes, also af
 });
 
 t.test('a link starts its own session, unless the page is only moving to another address', async (t) => {
-  const peer = await closedPeer(t, { Anna: 'owner' });
+  const peer = await privateHouse(t, { Anna: 'owner' });
   const desktop = await linked(peer, 'Anna');
   async function logOutThrough(route: string): Promise<string> {
     const phone = await scanned(peer, (await desktop.ask(`/api/login-link${route}`, {})).json.url);
@@ -260,7 +260,7 @@ t.test('commands that enter a private house log browsers out, and say how to log
 
 t.test('starting with a join code logs browsers out only the first time', async (t) => {
   const where = await home(t);
-  const networkKey = (await (await closedPeer(t, {})).core.network.show()).code as string;
+  const networkKey = (await (await privateHouse(t, {})).core.network.show()).code as string;
   let peer = await startPeerOf(t, where);
   for (const expected of ['none', 'computer']) {
     const browser = await linked(peer);

@@ -11,26 +11,26 @@ import type { starRoutes } from '../../../lib/api/stars.ts';
 import { USER_KINDS } from '../../../lib/protocol/kinds.ts';
 import { putBack, readTrash, undoUpload } from '../../../lib/api/trash-client.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { uploadTo } from '../../fixtures/uploading.ts';
+import { uploadTo } from '../../fixtures/clients/uploading.ts';
 import { openapiOf } from '../../../peer/http/openapi.ts';
 import type { Handlers } from '../../../peer/http/route.ts';
 import { ratingHandlers } from '../../../peer/http/routes/ratings.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { REGISTERS } from '../../../peer/user-data/kinds.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { demoPower } from '../../fixtures/demo-power.ts';
-import { damagedHome } from '../../fixtures/damaged-database.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { demoPower } from '../../fixtures/parts/demo-power.ts';
+import { damagedHome } from '../../fixtures/faults/damaged-database.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { lostHouse } from '../../fixtures/lost-house.ts';
-import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { lostHouse } from '../../fixtures/houses/lost-house.ts';
+import { privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { responseProblem, validatedRoutes } from '../../fixtures/response-check.ts';
-import { scrobbleServer, SECRETS } from '../../fixtures/scrobble-server.ts';
-import { stationDirectory } from '../../fixtures/station-server.ts';
+import { scrobbleServer, SECRETS } from '../../fixtures/internet/scrobble-server.ts';
+import { stationDirectory } from '../../fixtures/internet/station-server.ts';
 import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
-import { Caller } from '../../fixtures/private-house.ts';
+import { Caller } from '../../fixtures/houses/every-role.ts';
 
 /** Enough for a daily mix. */
 const SIMULATED = 'd'.repeat(32);
@@ -130,7 +130,7 @@ async function useBackupDisk(t: Test): Promise<void> {
 }
 
 async function joinNearby(t: Test): Promise<void> {
-  const kitchen = await closedPeer(t, { Anna: 'owner' }, undefined, { http: { port: 0 } });
+  const kitchen = await privateHouse(t, { Anna: 'owner' }, undefined, { http: { port: 0 } });
   const api = clientOf(await startPeerOf(t, await home(t)));
   await until(
     'the private computer is found',

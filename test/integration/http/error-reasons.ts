@@ -2,8 +2,8 @@
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
-import { startLonePeer } from '../../fixtures/lone-peer.ts';
-import { translatedWebModule } from '../../fixtures/web-module.ts';
+import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
+import { translatedWebModule } from '../../fixtures/parts/web-module.ts';
 
 const { peer, core, music, data } = await startLonePeer(t);
 const token = (await readFile(join(data, 'token'), 'utf8')).trim();

@@ -1,8 +1,8 @@
 // Making a house private together with its owner, and adding its other computers with that owner's login.
 import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
-import { Browser } from '../../fixtures/browser.ts';
-import { addPeople, asMachine, browserOf, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { Browser } from '../../fixtures/clients/browser.ts';
+import { addPeople, asMachine, browserOf, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -40,7 +40,7 @@ t.test('a bad name or password changes nothing, and a good one becomes the owner
 });
 
 t.test('a house that was left private without an owner gets one, and keeps its join code', async (t) => {
-  const peer = await closedPeer(t, {});
+  const peer = await privateHouse(t, {});
   const { code } = await peer.core.network.show();
   t.equal(await close(peer, ANNA), 200);
   t.strictSame([await peopleOf(peer), (await peer.core.network.show()).code], [['Anna owner'], code]);
@@ -48,7 +48,7 @@ t.test('a house that was left private without an owner gets one, and keeps its j
 
 t.test("a computer joins the chosen private one with its own login and an owner's password", async (t) => {
   // A computer that only listens on loopback announces no web port.
-  const kitchen = await closedPeer(t, { Anna: 'owner', Ben: 'member' }, undefined, { http: { port: 0 } });
+  const kitchen = await privateHouse(t, { Anna: 'owner', Ben: 'member' }, undefined, { http: { port: 0 } });
   const neighbour = await startPeerOf(t, await home(t));
   await neighbour.core.network.close({ newKey: false });
   await addPeople(neighbour, { Anna: 'owner' });

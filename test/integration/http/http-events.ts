@@ -7,12 +7,12 @@ import type { ApiEvent } from '../../../lib/api/events.ts';
 import type { EventJson } from '../../../lib/api/log.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
-import { addAnnasData } from '../../fixtures/annas-data.ts';
-import { type Answer, failed, serve } from '../../fixtures/http-server.ts';
-import { startLonePeer } from '../../fixtures/lone-peer.ts';
-import { ANNAS_PLAYLIST } from '../../fixtures/people.ts';
+import { addAnnasData } from '../../fixtures/houses/annas-data.ts';
+import { type Answer, failed, serve } from '../../fixtures/houses/http-server.ts';
+import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
+import { ANNAS_PLAYLIST } from '../../fixtures/parts/people.ts';
 import { replace } from '../../fixtures/replace.ts';
-import { scriptLog } from '../../fixtures/scripted-log.ts';
+import { scriptLog } from '../../fixtures/parts/scripted-log.ts';
 
 const kitchen = await startLonePeer(t);
 const { core, ids } = kitchen;

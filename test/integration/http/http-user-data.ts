@@ -3,10 +3,10 @@ import t from 'tap';
 import type { ItemJson } from '../../../lib/api/playlists.ts';
 import type { StarJson } from '../../../lib/api/stars.ts';
 import { HTTP_SONGS_MAX } from '../../../lib/limits.ts';
-import { addAnnasData } from '../../fixtures/annas-data.ts';
-import { type Answer, failed, serve } from '../../fixtures/http-server.ts';
-import { startLonePeer } from '../../fixtures/lone-peer.ts';
-import { ANNAS_ITEMS, ANNAS_PLAYLIST } from '../../fixtures/people.ts';
+import { addAnnasData } from '../../fixtures/houses/annas-data.ts';
+import { type Answer, failed, serve } from '../../fixtures/houses/http-server.ts';
+import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
+import { ANNAS_ITEMS, ANNAS_PLAYLIST } from '../../fixtures/parts/people.ts';
 import { recordCalls } from '../../fixtures/replace.ts';
 
 t.test('what people make is read and written by name, by whoever may listen', async (t) => {

@@ -9,9 +9,9 @@ import { PeerError } from '../../../lib/errors.ts';
 import { ROLES } from '../../../lib/protocol/roles.ts';
 import { listen, mayBeGateway, parseHttpAddress, urlOf } from '../../../peer/http/listen.ts';
 import { compileInput } from '../../../peer/http/server/validate.ts';
-import { ROLE_HOLDERS, STATUS } from '../../fixtures/example-json.ts';
-import { failed, serve } from '../../fixtures/http-server.ts';
-import { numberedSongs, startLonePeer } from '../../fixtures/lone-peer.ts';
+import { ROLE_HOLDERS, STATUS } from '../../fixtures/parts/example-json.ts';
+import { failed, serve } from '../../fixtures/houses/http-server.ts';
+import { numberedSongs, startLonePeer } from '../../fixtures/houses/lone-peer.ts';
 import { recordCalls, replace } from '../../fixtures/replace.ts';
 
 const songs = numberedSongs(60).map((song, i) => (i < 8 ? { ...song, artist: '林小雨' } : song));

@@ -3,11 +3,11 @@ import { gunzipSync } from 'node:zlib';
 import t from 'tap';
 import { INVITATION_LIFE_MS } from '../../../lib/limits.ts';
 import type { Peer } from '../../../peer/peer.ts';
-import { type Asked, Browser } from '../../fixtures/browser.ts';
+import { type Asked, Browser } from '../../fixtures/clients/browser.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
-import { addPeople, asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
+import { addPeople, asMachine, browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { carryOut, type Ended } from '../../fixtures/command.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { expectFixed, expectProblem } from '../../fixtures/problems.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -39,7 +39,7 @@ const namesAt = async (peer: Peer, path: string): Promise<string[]> =>
   (await asMachine(peer, path)).json.map(({ name }: { name: string }) => name);
 
 t.test('an invitation logs in one person, with their own password and their earlier playlists', async (t) => {
-  const peer = await closedPeer(t, { Anna: 'owner' });
+  const peer = await privateHouse(t, { Anna: 'owner' });
   await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'His' });
   const secret = await invite(await browserOf(peer, 'Anna'), 'Ben');
   t.match(secret, /^[0-9a-f]{32}$/);
@@ -64,7 +64,7 @@ t.test('an invitation logs in one person, with their own password and their earl
 });
 
 t.test('only owners create, see and revoke invitations, and only a hash is stored', async (t) => {
-  const peer = await closedPeer(t, { Anna: 'owner', Ben: 'member' });
+  const peer = await privateHouse(t, { Anna: 'owner', Ben: 'member' });
   const anna = await browserOf(peer, 'Anna');
   const ben = await browserOf(peer, 'Ben');
   const replaced = await invite(anna, 'Cleopatra');
@@ -101,7 +101,7 @@ t.test('only owners create, see and revoke invitations, and only a hash is store
 });
 
 t.test('an invitation never opens an account that got its name later', async (t) => {
-  const peer = await closedPeer(t, { Anna: 'owner', Cleo: 'member' });
+  const peer = await privateHouse(t, { Anna: 'owner', Cleo: 'member' });
   const anna = await browserOf(peer, 'Anna');
   t.equal((await anna.ask('/api/invitations', { name: 'cleo' })).status, 409);
   const ben = await invite(anna, 'Ben');
@@ -120,7 +120,7 @@ t.test('an invitation never opens an account that got its name later', async (t)
 
 t.test("an invitation ends after a week, and with its owner; a guest's days start when they accept", async (t) => {
   const clock = new SkippingClock();
-  const peer = await closedPeer(t, { Anna: 'owner', Nora: 'owner' }, undefined, { clock });
+  const peer = await privateHouse(t, { Anna: 'owner', Nora: 'owner' }, undefined, { clock });
   const anna = await browserOf(peer, 'Anna');
   const late = await invite(anna, 'Ben');
   const guest = await invite(anna, 'Gil', { rank: 'guest', days: 2 });
@@ -140,7 +140,7 @@ t.test("an invitation ends after a week, and with its owner; a guest's days star
 });
 
 t.test('an invitation works once among all computers, also while its own is off', async (t) => {
-  const here = await closedPeer(t, { Anna: 'owner' });
+  const here = await privateHouse(t, { Anna: 'owner' });
   const there = await joined(t, here);
   const anna = await browserOf(here, 'Anna');
   const contested = await invite(anna, 'Ben');
@@ -158,7 +158,7 @@ t.test('an invitation works once among all computers, also while its own is off'
 
 t.test('two people who used one invitation on separated computers keep their own private data', async (t) => {
   const homes = [await home(t), await home(t)] as const;
-  const maker = await closedPeer(t, { Anna: 'owner' }, homes[0]);
+  const maker = await privateHouse(t, { Anna: 'owner' }, homes[0]);
   await asMachine(maker, '/api/playlists', { profile: 'Ben', name: 'His' });
   const anna = await browserOf(maker, 'Anna');
   const bens = await invite(anna, 'Ben');
@@ -193,7 +193,7 @@ t.test('two people who used one invitation on separated computers keep their own
 
 t.test('two accounts that got one profile are locked, and a new invitation gets all its data', async (t) => {
   const homes = [await home(t), await home(t)] as const;
-  const maker = await closedPeer(t, { Anna: 'owner' }, homes[0]);
+  const maker = await privateHouse(t, { Anna: 'owner' }, homes[0]);
   for (const profile of ['Ben', 'Cleo', 'Dora'])
     await asMachine(maker, '/api/playlists', { profile, name: 'Earlier', visibility: 'private' });
   const anna = await browserOf(maker, 'Anna');
@@ -260,7 +260,7 @@ t.test('two accounts that got one profile are locked, and a new invitation gets 
 
 t.test('an invitation survives a restart, and stays out of an open house and of a new key', async (t) => {
   const where = await home(t);
-  const before = await closedPeer(t, { Anna: 'owner' }, where);
+  const before = await privateHouse(t, { Anna: 'owner' }, where);
   const secret = await invite(await browserOf(before, 'Anna'), 'Ben');
   await before.stop();
   const peer = await startPeerOf(t, where);
@@ -277,7 +277,7 @@ t.test('an invitation survives a restart, and stays out of an open house and of 
 
 t.test('the commands print a link, warn about existing data, list and revoke', async (t) => {
   const where = await home(t);
-  const peer = await closedPeer(t, { Anna: 'owner' }, where);
+  const peer = await privateHouse(t, { Anna: 'owner' }, where);
   await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'His' });
   const user = (...args: string[]): Promise<Ended> =>
     carryOut({ args: ['user', ...args, '--data', where.data], input: `${PASSWORD}\n` });

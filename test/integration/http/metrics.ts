@@ -14,7 +14,7 @@ import { PayloadReader, RATE_VISIBLE_MS } from '../../../peer/sharing/payload-re
 import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { LocalFiles } from '../../../storage/local-files.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { STATUS } from '../../fixtures/example-json.ts';
+import { STATUS } from '../../fixtures/parts/example-json.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { PROFILE, PROFILE_KEY, profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { asMachine, browserOf, closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { asMachine, browserOf, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { carryOut } from '../../fixtures/command.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 
@@ -14,7 +14,7 @@ const namesOn = async (peer: Peer): Promise<string[]> =>
   (await asMachine(peer, '/api/profiles')).json.map(({ name }: { name: string }) => name);
 
 t.test('an account, an invitation or a rename cannot imitate a name with invisible characters', async (t) => {
-  const peer = await closedPeer(t, { Fred: 'owner', Ben: 'member' });
+  const peer = await privateHouse(t, { Fred: 'owner', Ben: 'member' });
   const fred = await browserOf(peer, 'Fred');
   await fred.ask('/api/profiles/rename', { from: 'Fred', to: 'Freddy' });
   for (const name of ['Fred\u200b', 'fr\u00adeddy', '\u2060 Fred\u3164', 'Guest\ufe0f']) {

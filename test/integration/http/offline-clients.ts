@@ -1,8 +1,8 @@
 // Server support for phones: late reports, the launcher, and byte ranges of transcoded songs.
 import t from 'tap';
 import { machineWith, WINDOW } from '../../browser/app-parts/house.ts';
-import { withFfmpeg } from '../../fixtures/images.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { withFfmpeg } from '../../fixtures/music/images.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 
 const peer = await machineWith(t, [{ ...WINDOW, songs: { Kettle: 3 } }]);

@@ -12,7 +12,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { decodeHello, encodeHello, PROTOCOL_VERSION } from '../../../peer/transport/stream/hello.ts';
 import { WebPages } from '../../../peer/transport/http-addresses.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
+import { browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { home, type Home, networkNamed, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -166,7 +166,7 @@ t.test('two networks of one name that are not made one read nothing of each othe
 });
 
 t.test('a login goes on at another machine when its own is off, and ends everywhere', async (t) => {
-  const here = await closedPeer(t, { Anna: 'owner', Gil: 'guest' }, undefined, { http });
+  const here = await privateHouse(t, { Anna: 'owner', Gil: 'guest' }, undefined, { http });
   const there = await joined(t, here, { http });
   const origin = here.httpUrl;
   const passOf = async (name: string): Promise<string> =>

@@ -4,11 +4,11 @@ import { request } from 'node:http';
 import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
 import { openHttp } from '../../../peer/http/server/server.ts';
-import { NO_FEATURES } from '../../fixtures/http-server.ts';
-import { startLonePeer } from '../../fixtures/lone-peer.ts';
+import { NO_FEATURES } from '../../fixtures/houses/http-server.ts';
+import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
 
 const openPeer = await startLonePeer(t, { songs: [] });
-const closedPeer = await startLonePeer(t, { songs: [], open: false });
+const privateHouse = await startLonePeer(t, { songs: [], open: false });
 
 interface Answer {
   readonly status: number | undefined;
@@ -20,7 +20,7 @@ interface Answer {
 type Get = (path: string, headers?: Record<string, string>, method?: string) => Promise<Answer>;
 
 async function serve(t: Test, { open }: { readonly open: boolean }): Promise<Get> {
-  const { core } = open ? openPeer : closedPeer;
+  const { core } = open ? openPeer : privateHouse;
   const server = await openHttp({ core, features: NO_FEATURES, address: { host: '127.0.0.1', port: 0 }, version: '0' });
   t.teardown(() => server.close());
   return (path, headers = {}, method = 'GET') =>

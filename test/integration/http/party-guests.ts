@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import t from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { Browser } from '../../fixtures/browser.ts';
-import { asMachine, closedPeer, joined } from '../../fixtures/closed-house.ts';
+import { Browser } from '../../fixtures/clients/browser.ts';
+import { asMachine, privateHouse, joined } from '../../fixtures/private-house.ts';
 import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -20,7 +20,7 @@ t.test('a guest', async (t) => {
   const where = await home(t);
   for (const [i, title] of ['One', 'Two', 'Three'].entries())
     await writeFile(join(where.music, `${i}.wav`), wav({ seconds: 3, frequency: 300 + i, tags: tags(title) }));
-  const peer = await closedPeer(t, { Nora: 'owner' }, where);
+  const peer = await privateHouse(t, { Nora: 'owner' }, where);
   const attic = await joined(t, peer);
   const songs = async (): Promise<string[]> => (await songsOf(attic)).map(({ id }) => id);
   const { value: known } = await until('songs are known', SOON_MS, songs, ({ length }) => length === 3);

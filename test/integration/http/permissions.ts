@@ -4,8 +4,8 @@ import { routes } from '../../../lib/api/index.ts';
 import type { AnyInput, RouteName } from '../../../lib/api/request.ts';
 import { routesOf } from '../../../peer/features/index.ts';
 import { ENDPOINTS } from '../../../peer/http/subsonic/endpoints.ts';
-import type { Values } from '../../fixtures/music-app.ts';
-import { ANNAS_PHONE, privateHouse, SECRET } from '../../fixtures/private-house.ts';
+import type { Values } from '../../fixtures/clients/music-app.ts';
+import { ANNAS_PHONE, houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
 
 /** Each role may do everything that the roles before it may do. The value names its caller in the fixture. */
 const ROLES = {
@@ -27,7 +27,7 @@ const DRY = 'dry';
 /** The lowest role that is admitted, and the input. A function receives the caller's profile name. */
 type Row = readonly [least: Role, input?: typeof DRY | AnyInput | ((profile: string) => AnyInput)];
 
-const { peer, songs, secret, as, apps } = await privateHouse(t);
+const { peer, songs, secret, as, apps } = await houseWithEveryRole(t);
 const [song, other] = songs;
 const { albumId, artists } = (await as.machine.ask('GET /api/songs/:id', { params: { id: song } })).json;
 const ofSong = { params: { id: song } };

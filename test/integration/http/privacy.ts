@@ -3,13 +3,13 @@ import t from 'tap';
 import type { RouteName } from '../../../lib/api/request.ts';
 import { contentId } from '../../../lib/ids.ts';
 import { speakerIdOf } from '../../../peer/playback/open-devices.ts';
-import { joined } from '../../fixtures/closed-house.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
-import { ANNAS_PHONE, Caller, privateHouse, SECRET } from '../../fixtures/private-house.ts';
+import { joined } from '../../fixtures/private-house.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { ANNAS_PHONE, Caller, houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-const { peer, songs, secret, as, apps } = await privateHouse(t);
+const { peer, songs, secret, as, apps } = await houseWithEveryRole(t);
 const [song, other] = songs;
 const speaker = speakerIdOf(peer.core.id);
 

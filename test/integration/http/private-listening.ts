@@ -5,8 +5,8 @@ import { routes } from '../../../lib/api/index.ts';
 import type { AnyInput, RouteName } from '../../../lib/api/request.ts';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { SONGS_MIN } from '../../../peer/recommendations/mixes.ts';
-import type { Values } from '../../fixtures/music-app.ts';
-import { ANNAS_PHONE, type Caller, privateHouse } from '../../fixtures/private-house.ts';
+import type { Values } from '../../fixtures/clients/music-app.ts';
+import { ANNAS_PHONE, type Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -14,7 +14,7 @@ const DAY_MS = 86_400_000;
 const KITCHEN = contentId<DeviceId>('speaker in the kitchen');
 
 // The holder of the recommendations role would make the day's mixes before anyone has listened.
-const { peer, as, apps } = await privateHouse(t, { moreSongs: SONGS_MIN, roles: ['users'] });
+const { peer, as, apps } = await houseWithEveryRole(t, { moreSongs: SONGS_MIN, roles: ['users'] });
 const { topSongs } = await apps.Nora.ask('getTopSongs', { artist: 'Somebody' });
 const songs: string[] = topSongs.song.map(({ id }: { id: string }) => id.replace('so-', ''));
 /** The last of the artist's top songs, so that plays would change the order. */

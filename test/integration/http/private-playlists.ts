@@ -1,11 +1,11 @@
 // Tests playlist permissions, and what becomes of private data when an account or the private network ends.
 import t from 'tap';
 import type { RouteName } from '../../../lib/api/request.ts';
-import { PASSWORD } from '../../fixtures/closed-house.ts';
-import type { Values } from '../../fixtures/music-app.ts';
-import { Caller, privateHouse, SECRET } from '../../fixtures/private-house.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
+import type { Values } from '../../fixtures/clients/music-app.ts';
+import { Caller, houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
 
-const { peer, songs, as, apps } = await privateHouse(t);
+const { peer, songs, as, apps } = await houseWithEveryRole(t);
 const [song] = songs;
 
 async function create(body: object): Promise<string> {

@@ -3,10 +3,10 @@ import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { toSubsonicSongId } from '../../../peer/http/subsonic/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
-import { browserOf, joined, PASSWORD } from '../../fixtures/closed-house.ts';
+import { browserOf, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { quickly } from '../../fixtures/command.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
-import { ANNAS_PHONE, Caller, privateHouse, SECRET } from '../../fixtures/private-house.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { ANNAS_PHONE, Caller, houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
 import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -15,7 +15,7 @@ const rename = (caller: Caller, from: string, to: string) =>
   caller.ask('POST /api/profiles/rename', { body: { from, to } });
 
 t.test('a renamed account keeps its data, its logins and its privacy', async (t) => {
-  const { peer, songs, secret, as, apps } = await privateHouse(t);
+  const { peer, songs, secret, as, apps } = await houseWithEveryRole(t);
   const [song, other] = songs;
   await as.Anna.ask('POST /api/stars', { body: { profile: 'Anna', songs: [song], starred: true } });
   await as.Anna.ask('POST /api/plays', { body: { profile: 'Anna', song, listenedMs: 1_000 } });

@@ -6,10 +6,10 @@ import { PLAY_URL_LIFE_MS } from '../../../lib/limits.ts';
 import { pictureTypeOf } from '../../../lib/pictures/picture-type.ts';
 import { WAV_HEADER_BYTES } from '../../../peer/streaming/cue/format.ts';
 import { flac, mp3 } from '../../fixtures/audio.ts';
-import { closedPeer } from '../../fixtures/closed-house.ts';
-import { cueSheet } from '../../fixtures/cue.ts';
-import { type Answer, failed, serve } from '../../fixtures/http-server.ts';
-import { decoded, withFfmpeg, writeNoise } from '../../fixtures/images.ts';
+import { privateHouse } from '../../fixtures/private-house.ts';
+import { cueSheet } from '../../fixtures/music/cue.ts';
+import { type Answer, failed, serve } from '../../fixtures/houses/http-server.ts';
+import { decoded, withFfmpeg, writeNoise } from '../../fixtures/music/images.ts';
 import { home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -23,7 +23,7 @@ const TYPES = ['audio/mp3', 'audio/x-flac', 'audio/x-wav'];
 async function library(t: Test, songCount: number, write: (folder: string) => Promise<unknown>) {
   const folders = await home(t);
   await write(folders.music);
-  const peer = await closedPeer(t, {}, folders);
+  const peer = await privateHouse(t, {}, folders);
   const { value: songs } = await until(
     'the songs are listed',
     SOON_MS,

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import t from 'tap';
 import { readNsp, toNsp } from '../../../peer/user-data/playlists/smart/nsp.ts';
 import { parseCondition } from '../../../peer/user-data/playlists/smart/words.ts';
-import { writeAlbum } from '../../fixtures/album-files.ts';
+import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
-import { flacFile } from '../../fixtures/tagged-files.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { flacFile } from '../../fixtures/music/tagged-files.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const one = await home(t);

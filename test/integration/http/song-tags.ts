@@ -3,8 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { artistIdOf } from '../../../storage/library/names.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
-import { flacFile } from '../../fixtures/tagged-files.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { flacFile } from '../../fixtures/music/tagged-files.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const RECORDING = '01234567-89ab-cdef-0123-456789abcdef';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { wav } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { home, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

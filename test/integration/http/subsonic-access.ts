@@ -5,8 +5,8 @@ import { request } from 'node:http';
 import t, { type Test } from 'tap';
 import { openHttp } from '../../../peer/http/server/server.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { NO_FEATURES } from '../../fixtures/http-server.ts';
-import { type LonePeer, startLonePeer } from '../../fixtures/lone-peer.ts';
+import { NO_FEATURES } from '../../fixtures/houses/http-server.ts';
+import { type LonePeer, startLonePeer } from '../../fixtures/houses/lone-peer.ts';
 import { recordCalls, replace } from '../../fixtures/replace.ts';
 
 /** Replaces the network's random password, so that tests can spell out its variants. */
@@ -38,10 +38,10 @@ interface World {
 }
 
 const openPeer = await startLonePeer(t);
-const closedPeer = await startLonePeer(t, { open: false });
+const privateHouse = await startLonePeer(t, { open: false });
 
 async function serve(t: Test, { open = true } = {}): Promise<World> {
-  const peer = open ? openPeer : closedPeer;
+  const peer = open ? openPeer : privateHouse;
   const { core } = peer;
   replace(t, core, 'appPasswords', async () => [PASSWORD]);
   const server = await openHttp({ core, features: NO_FEATURES, address: { host: '127.0.0.1', port: 0 }, version: '0' });

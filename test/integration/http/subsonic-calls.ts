@@ -8,7 +8,7 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { decodeRules } from '../../../peer/user-data/playlists/smart/rules.ts';
 import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
 import { mp3 } from '../../fixtures/audio.ts';
-import { MusicApp, type Values } from '../../fixtures/music-app.ts';
+import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
 import { home, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -10,7 +10,7 @@ import { ENDPOINTS } from '../../../peer/http/subsonic/endpoints.ts';
 import { Parameters } from '../../../peer/http/subsonic/parameters.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { mp3 } from '../../fixtures/audio.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { home, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { seed } from '../../fixtures/effort.ts';
 

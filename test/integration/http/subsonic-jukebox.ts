@@ -5,8 +5,8 @@ import t from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
-import { MusicApp, type Values } from '../../fixtures/music-app.ts';
+import { ListedSpeaker } from '../../fixtures/speakers/listed-speaker.ts';
+import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const SONGS = ['a', 'b', 'c', 'd'];

@@ -8,10 +8,10 @@ import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import { ChangeTimes } from '../../../peer/library/change-times.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { failWith } from '../../fixtures/faulty-disk.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
-import { privateHouse } from '../../fixtures/private-house.ts';
-import { flacFile } from '../../fixtures/tagged-files.ts';
+import { failWith } from '../../fixtures/faults/faulty-disk.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
+import { flacFile } from '../../fixtures/music/tagged-files.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -168,7 +168,7 @@ t.test('a failed disk is given as the reason, before and after it is known to be
 });
 
 t.test('private listening stays out of what other people see', async (t) => {
-  const { apps, songs, secret } = await privateHouse(t);
+  const { apps, songs, secret } = await houseWithEveryRole(t);
   const id = `so-${songs[0]}`;
   await apps.Anna.ask('scrobble', { id });
   for (const [app, rating] of [

@@ -8,8 +8,8 @@ import { placeholder } from '../../../peer/library/placeholder.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { NO_ARTIST } from '../../../storage/library/other-songs.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { Listener } from '../../fixtures/listener.ts';
-import { MusicApp, type Values } from '../../fixtures/music-app.ts';
+import { Listener } from '../../fixtures/clients/listener.ts';
+import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const OK = { status: 'ok' };

@@ -15,7 +15,7 @@ import {
   type SpecifiedCall,
   specifiedCalls,
   type Values,
-} from '../../fixtures/music-app.ts';
+} from '../../fixtures/clients/music-app.ts';
 import { home, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 
 // --- what an answer has to be

@@ -1,8 +1,8 @@
 // People of a closed network on the web page and the API: who gets in, and what each rank may do.
 import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
-import { Browser } from '../../fixtures/browser.ts';
-import { asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
+import { Browser } from '../../fixtures/clients/browser.ts';
+import { asMachine, browserOf, privateHouse, joined, PASSWORD } from '../../fixtures/private-house.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -10,7 +10,7 @@ import { until } from '../../lab/until.ts';
 const A_SECOND_MS = 990;
 
 t.test('a login on one machine counts on all, also while that machine is off, until it ends everywhere', async (t) => {
-  const here = await closedPeer(t, { Anna: 'owner' });
+  const here = await privateHouse(t, { Anna: 'owner' });
   const there = await joined(t, here);
   const anna = new Browser(here.httpUrl);
   t.equal((await anna.send('/')).status, 200, 'the app is for everybody, and shows the login');
@@ -39,7 +39,7 @@ t.test('a login on one machine counts on all, also while that machine is off, un
 });
 
 t.test('wrong passwords are answered late, and lock nobody out', async (t) => {
-  const peer = await closedPeer(t, { Anna: 'member' });
+  const peer = await privateHouse(t, { Anna: 'member' });
   const startedAt = performance.now();
   const wrong = Array.from({ length: 100 }, async (_, i) => {
     // most are too long to be hashed, which keeps the test quick
@@ -54,7 +54,7 @@ t.test('wrong passwords are answered late, and lock nobody out', async (t) => {
 });
 
 t.test('guests listen, members change the house, owners do everything, strangers nothing', async (t) => {
-  const peer = await closedPeer(t, { Anna: 'owner', Ben: 'member', Gil: 'guest' });
+  const peer = await privateHouse(t, { Anna: 'owner', Ben: 'member', Gil: 'guest' });
   const cases: readonly (readonly [path: string, body: object | undefined, allowed: string])[] = [
     ['/api/search', undefined, 'Anna Ben Gil'],
     ['/api/status', undefined, 'Anna Ben Gil'],
@@ -90,7 +90,7 @@ t.test('guests listen, members change the house, owners do everything, strangers
 });
 
 t.test('a person changes nothing under the name of another one, and the machine does', async (t) => {
-  const peer = await closedPeer(t, { Anna: 'owner', Ben: 'member' });
+  const peer = await privateHouse(t, { Anna: 'owner', Ben: 'member' });
   const ben = await browserOf(peer, 'Ben');
   const make = (profile: string, name: string) => ({ profile, name });
   t.equal((await ben.ask('/api/playlists', make('anna', 'Hers'))).status, 403);
@@ -105,7 +105,7 @@ t.test('a person changes nothing under the name of another one, and the machine 
 });
 
 t.test('the login of a machine makes the first owner, and then lets people claim their profiles', async (t) => {
-  const peer = await closedPeer(t, {});
+  const peer = await privateHouse(t, {});
   t.equal((await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'His' })).status, 200);
   const add = async (body: object): Promise<number> =>
     (await asMachine(peer, '/api/users/add', { password: PASSWORD, ...body })).status;
@@ -130,7 +130,7 @@ t.test('the login of a machine makes the first owner, and then lets people claim
 });
 
 t.test('only the machine on which an account was made sets a forgotten password anew', async (t) => {
-  const here = await closedPeer(t, { Anna: 'owner' });
+  const here = await privateHouse(t, { Anna: 'owner' });
   const there = await joined(t, here);
   const change = { user: 'Anna', password: 'eight blue boats' };
   const mayChange = async (peer: Peer): Promise<boolean> => (await asMachine(peer, '/api/users')).json[0].changeable;
@@ -143,7 +143,7 @@ t.test('only the machine on which an account was made sets a forgotten password 
 });
 
 t.test('a login link of an owner is no login of the machine, and ends with the account', async (t) => {
-  const peer = await closedPeer(t, { Anna: 'owner', Ben: 'owner' });
+  const peer = await privateHouse(t, { Anna: 'owner', Ben: 'owner' });
   const { json } = await (await browserOf(peer, 'Ben')).ask('/api/login-link', {});
   const phone = new Browser(peer.httpUrl);
   t.equal((await phone.ask(json.url)).status, 303);
@@ -153,7 +153,7 @@ t.test('a login link of an owner is no login of the machine, and ends with the a
 });
 
 t.test('a change that ends the own login is answered all the same', async (t) => {
-  const here = await closedPeer(t, { Anna: 'owner' });
+  const here = await privateHouse(t, { Anna: 'owner' });
   await joined(t, here);
   const change = { user: 'Anna', password: 'eight blue boats' };
   t.equal((await (await browserOf(here, 'Anna')).ask('/api/users/password', change)).status, 200);
@@ -162,7 +162,7 @@ t.test('a change that ends the own login is answered all the same', async (t) =>
 });
 
 t.test('whoever is removed hears no more, on any machine, and a guest until the last day', async (t) => {
-  const here = await closedPeer(t, { Anna: 'owner', Ben: 'member' });
+  const here = await privateHouse(t, { Anna: 'owner', Ben: 'member' });
   const there = await joined(t, here);
   const ben = await browserOf(there, 'Ben');
   const stream = await ben.send('/api/events');

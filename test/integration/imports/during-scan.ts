@@ -5,7 +5,7 @@ import { importText } from '../../../bin/output/import.ts';
 import { lookOf } from '../../../bin/output/table.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
 import { Import } from '../../../peer/features/imports/import.ts';
-import { writeAlbum } from '../../fixtures/album-files.ts';
+import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { computer } from '../../fixtures/computer.ts';
 
 const look = lookOf({});

@@ -5,12 +5,12 @@ import t, { type Test } from 'tap';
 import type { ImportJson } from '../../../lib/api/imports.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { writeAlbum } from '../../fixtures/album-files.ts';
+import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { flac, type FixtureTags } from '../../fixtures/audio.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { runImport } from '../../fixtures/imports.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
+import { runImport } from '../../fixtures/clients/imports.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, type Home, home, networkOf } from '../../fixtures/whole-peer.ts';
 

@@ -9,9 +9,9 @@ import { inNaturalOrder } from '../../../peer/features/imports/following/path-or
 import { flac } from '../../fixtures/audio.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
-import { cueSheet } from '../../fixtures/cue.ts';
-import { playlistsOn, shows } from '../../fixtures/followed-playlist.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
+import { cueSheet } from '../../fixtures/music/cue.ts';
+import { playlistsOn, shows } from '../../fixtures/music/followed-playlist.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { releasedMissing, releasedProgram, SIXTH, startProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';

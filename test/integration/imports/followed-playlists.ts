@@ -3,11 +3,19 @@ import { cp, mkdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t from 'tap';
 import { messageOf } from '../../../lib/errors.ts';
-import { writeAlbum } from '../../fixtures/album-files.ts';
+import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
-import { DUSK, homeWithPlaylist, m3u, playlistsOn, save, shows, storedOn } from '../../fixtures/followed-playlist.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
+import {
+  DUSK,
+  homeWithPlaylist,
+  m3u,
+  playlistsOn,
+  save,
+  shows,
+  storedOn,
+} from '../../fixtures/music/followed-playlist.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { replace } from '../../fixtures/replace.ts';
 import { settled } from '../../fixtures/settled.ts';

@@ -10,7 +10,7 @@ import t from 'tap';
 import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
 import { RECORDS_FILE_HEADER } from '../../../peer/features/imports/readers/records-file.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { commandHouse } from '../../fixtures/command-house.ts';
+import { commandHouse } from '../../fixtures/houses/command-house.ts';
 import { carryOut, type Ended } from '../../fixtures/command.ts';
 import { SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

@@ -8,10 +8,10 @@ import { RECORDS_FILE_HEADER } from '../../../peer/features/imports/readers/reco
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { VisibleChanges } from '../../../peer/user-data/visible-changes.ts';
-import { addPeople, asMachine, browserOf, closedPeer } from '../../fixtures/closed-house.ts';
+import { addPeople, asMachine, browserOf, privateHouse } from '../../fixtures/private-house.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { type Exports, runImport } from '../../fixtures/imports.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { type Exports, runImport } from '../../fixtures/clients/imports.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
@@ -65,7 +65,7 @@ const playlistsOn = (one: Peer) =>
   one.core.people(({ playlists }) => playlists.all().map(({ name, visibility, songs }) => [name, visibility, songs]));
 
 t.test('an import adds no songs to a playlist that was shared', async (t) => {
-  const attic = await closedPeer(t, { Anna: 'owner' });
+  const attic = await privateHouse(t, { Anna: 'owner' });
   await runImport(attic, 'Anna', mix(['Pier']));
   await attic.core.people(({ playlists }) =>
     playlists.changeDetails(playlists.all()[0]!.id, { visibility: 'visible' }),
@@ -88,7 +88,7 @@ t.test('a private playlist is stored as private without accounts too, even after
 });
 
 t.test("only the person and the computer's login list or undo an import", async (t) => {
-  const attic = await closedPeer(t, { Anna: 'owner', Ben: 'member' });
+  const attic = await privateHouse(t, { Anna: 'owner', Ben: 'member' });
   const { id } = await runImport(attic, 'Ben', mix(['Pier']));
   const owner = await browserOf(attic, 'Anna');
   const ben = await browserOf(attic, 'Ben');
@@ -160,7 +160,7 @@ t.test('a wishlist that was left out is held back if another computer joined the
 });
 
 t.test('only the person is notified of changes to their imports and wishlist', async (t) => {
-  const attic = await closedPeer(t, { Anna: 'owner', Max: 'member' });
+  const attic = await privateHouse(t, { Anna: 'owner', Max: 'member' });
   const changes = (['imports', 'wishlist', 'plays'] as const).map((kind) => ({ kind, profile: 'max' }));
   const seenBy = (name: string) =>
     attic.core.people((people) => new VisibleChanges({ kind: 'member', ...profileNamed(name) }).of(changes, people));

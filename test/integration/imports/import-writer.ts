@@ -6,7 +6,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import type { FormatRecord, ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { type Exports, runImport } from '../../fixtures/imports.ts';
+import { type Exports, runImport } from '../../fixtures/clients/imports.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

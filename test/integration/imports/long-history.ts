@@ -3,8 +3,8 @@ import { isDeepStrictEqual } from 'node:util';
 import t from 'tap';
 import type { ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { effort, seeded } from '../../fixtures/effort.ts';
-import { importingComputer } from '../../fixtures/importing-computer.ts';
-import { file } from '../../fixtures/library.ts';
+import { importingComputer } from '../../fixtures/parts/importing-computer.ts';
+import { file } from '../../fixtures/parts/library.ts';
 
 const SONGS = effort({ short: 2_500, long: 25_000 });
 const PLAYS = 8 * SONGS;

@@ -2,10 +2,10 @@
 import { cp, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
-import { writeAlbum } from '../../fixtures/album-files.ts';
+import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
-import { DUSK, homeWithPlaylist, playlistsOn, save, shows, storedOn } from '../../fixtures/followed-playlist.ts';
+import { DUSK, homeWithPlaylist, playlistsOn, save, shows, storedOn } from '../../fixtures/music/followed-playlist.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { type Home, home } from '../../fixtures/whole-peer.ts';
 

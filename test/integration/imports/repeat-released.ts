@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import t from 'tap';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { writeAlbum } from '../../fixtures/album-files.ts';
+import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { releasedMissing, releasedProgram, SIXTH } from '../../fixtures/released.ts';

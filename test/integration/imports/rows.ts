@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { RECORDS_FILE_HEADER } from '../../../peer/features/imports/readers/records-file.ts';
-import { commandHouse } from '../../fixtures/command-house.ts';
+import { commandHouse } from '../../fixtures/houses/command-house.ts';
 
 const timeOf = (i: number): string => `2021-03-${10 + i} 18:00`;
 const extended = (length: number, title: string, more: object = {}): object[] =>

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import t from 'tap';
 import { flac } from '../../fixtures/audio.ts';
-import { commandHouse } from '../../fixtures/command-house.ts';
+import { commandHouse } from '../../fixtures/houses/command-house.ts';
 import { carryOut, type Ended } from '../../fixtures/command.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';

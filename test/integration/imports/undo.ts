@@ -7,11 +7,11 @@ import type { PastImportJson, UndoneImportJson } from '../../../lib/api/imports.
 import type { SongId } from '../../../lib/ids.ts';
 import type { ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { writeAlbum } from '../../fixtures/album-files.ts';
+import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
-import { type Exports, runImport } from '../../fixtures/imports.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
+import { type Exports, runImport } from '../../fixtures/clients/imports.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { RELEASES, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 

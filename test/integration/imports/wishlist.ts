@@ -3,11 +3,11 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import type { WishlistJson } from '../../../lib/api/wishlist.ts';
-import { writeAlbum } from '../../fixtures/album-files.ts';
-import { commandHouse } from '../../fixtures/command-house.ts';
-import { runImport } from '../../fixtures/imports.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { Caller, privateHouse } from '../../fixtures/private-house.ts';
+import { writeAlbum } from '../../fixtures/music/album-files.ts';
+import { commandHouse } from '../../fixtures/houses/command-house.ts';
+import { runImport } from '../../fixtures/clients/imports.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 
 /** The library has only the first song. */
 const PLAYS = [
@@ -170,7 +170,7 @@ t.test('in an open house', async (t) => {
 });
 
 t.test('nobody else sees a wishlist, in responses, events or the log', async (t) => {
-  const { peer, as } = await privateHouse(t);
+  const { peer, as } = await houseWithEveryRole(t);
   const own = await as.Anna.follow(t, 'GET /api/events');
   const others = await as.Nora.follow(t, 'GET /api/events');
   const song = { artist: 'Ida Wren', album: 'Tides', title: 'Pier' };

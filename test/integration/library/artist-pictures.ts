@@ -4,11 +4,11 @@ import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { artistPictureId, coverId } from '../../../lib/music/sidecars.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { closedPeer } from '../../fixtures/closed-house.ts';
+import { privateHouse } from '../../fixtures/private-house.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, type Home, home, networkOf } from '../../fixtures/whole-peer.ts';
 
@@ -91,7 +91,7 @@ t.test(
 
 t.test("on a private network, a picture's address holds no login and opens nothing else", async (t) => {
   const folders = await filled(t);
-  const peer = await closedPeer(t, { Nora: 'owner' }, folders);
+  const peer = await privateHouse(t, { Nora: 'owner' }, folders);
   const { password } = await new Listener(peer.httpUrl, folders).post('users/app-password', {
     user: 'Nora',
     label: 'Phone',

@@ -6,10 +6,10 @@ import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { tasteOf } from '../../../peer/recommendations/mixes.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { isAudiobookGenre } from '../../../storage/library/audiobooks.ts';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { flac, m4a } from '../../fixtures/audio.ts';
-import { audiobookPeer, CHAPTERS, SONGS } from '../../fixtures/audiobook.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { audiobookPeer, CHAPTERS, SONGS } from '../../fixtures/houses/audiobook.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const ANNA = profileNamed('Anna');

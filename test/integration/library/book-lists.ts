@@ -1,10 +1,10 @@
 // The options that list books apart from music, on a computer and in the web app's downloads.
 import t from 'tap';
 import { mp3 } from '../../fixtures/audio.ts';
-import { fill } from '../../fixtures/backup-disks.ts';
-import { partsOf, podcast } from '../../fixtures/book-shelf.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
-import { webModules } from '../../fixtures/web-module.ts';
+import { fill } from '../../fixtures/backups/backup-disks.ts';
+import { partsOf, podcast } from '../../fixtures/music/book-shelf.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { webModules } from '../../fixtures/parts/web-module.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const where = await home(t);

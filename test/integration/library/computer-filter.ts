@@ -1,9 +1,9 @@
 // Tests the lists of one computer's music in a house of three.
 import t from 'tap';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { replaceComputer, twoCollections } from '../../fixtures/two-collections.ts';
+import { replaceComputer, twoCollections } from '../../fixtures/houses/two-collections.ts';
 
 const namesOf = (items: readonly { name?: string; title?: string }[]): unknown[] =>
   items.map(({ name, title }) => name ?? title).sort();

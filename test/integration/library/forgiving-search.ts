@@ -7,7 +7,7 @@ import { search } from '../../../bin/resolve/albums.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { type Ended, quickly } from '../../fixtures/command.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const SONGS = [

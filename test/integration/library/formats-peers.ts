@@ -4,8 +4,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { flac, wav } from '../../fixtures/audio.ts';
-import { dsf, matroska } from '../../fixtures/dsf-matroska.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { dsf, matroska } from '../../fixtures/music/dsf-matroska.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { home, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 
 const bodyOf = async (response: Response): Promise<Buffer> => Buffer.from(await response.arrayBuffer());

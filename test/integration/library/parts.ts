@@ -2,12 +2,12 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
-import { fill, withMusic } from '../../fixtures/backup-disks.ts';
+import { fill, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { equalParts, filesOf, songIdsIn, twoConductors, unorderedParts } from '../../fixtures/collections/books.ts';
 import { song } from '../../fixtures/collections/files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { settled } from '../../fixtures/settled.ts';
 
 const idsOf = (songs: readonly any[]) => songs.map(({ id }) => id.replace(/^so-/, ''));

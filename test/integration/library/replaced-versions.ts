@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import t from 'tap';
 import { song } from '../../fixtures/collections/files.ts';
 import { quickly } from '../../fixtures/command.ts';
-import { Listener } from '../../fixtures/listener.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { Listener } from '../../fixtures/clients/listener.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

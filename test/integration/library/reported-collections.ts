@@ -7,7 +7,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import * as collections from '../../fixtures/collections/collections.ts';
 import type { File } from '../../fixtures/collections/files.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

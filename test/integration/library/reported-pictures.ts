@@ -6,7 +6,7 @@ import { pixelsOf } from '../../../lib/pictures/picture-structure.ts';
 import { placeholder } from '../../../peer/library/placeholder.ts';
 import { type FixtureTags, flac } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const sharp = await import('sharp' as string).then(

@@ -1,14 +1,14 @@
 // Music that somebody searches for during a first scan is scanned next, on whichever computer has it.
 import { cp } from 'node:fs/promises';
 import t, { type Test } from 'tap';
-import { fill, song } from '../../fixtures/backup-disks.ts';
+import { fill, song } from '../../fixtures/backups/backup-disks.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT, programOfCommit, releasedMissing, startProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { fillForSlowScan, holdScan, SLOW_SCAN_SONGS, WAITING_ALBUMS } from '../../fixtures/slow-scan.ts';
+import { fillForSlowScan, holdScan, SLOW_SCAN_SONGS, WAITING_ALBUMS } from '../../fixtures/houses/slow-scan.ts';
 import { GROUP, type Home, home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 /** A computer that is in the middle of its first scan. */
@@ -99,7 +99,7 @@ t.test('a rescan that finds a few files leaves the library complete', async (t) 
 t.test("an 0.8 computer's scan is listed without its progress", { skip: releasedMissing() }, async (t) => {
   const { music, data } = await home(t);
   await fill(music, { 'held.flac': song(1) });
-  const hook = new URL('../../fixtures/interrupted-scan.js', import.meta.url).href;
+  const hook = new URL('../../fixtures/faults/interrupted-scan.js', import.meta.url).href;
   const env = { ...process.env, NODE_OPTIONS: `--import=${hook}`, HOLD_AT: 'held.flac' };
   const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
 

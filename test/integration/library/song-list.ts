@@ -8,7 +8,7 @@ import { SongIndex } from '../../../storage/library/search/song-index.ts';
 import { SongOrders } from '../../../storage/library/song-orders.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { describeFile } from '../../fixtures/description.ts';
-import { deleteSong, emptyLibrary, putSong } from '../../fixtures/library.ts';
+import { deleteSong, emptyLibrary, putSong } from '../../fixtures/parts/library.ts';
 
 const [self, other] = ['peer', 'other'].map((name) => contentId<PeerId>(name)) as [PeerId, PeerId];
 

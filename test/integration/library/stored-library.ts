@@ -1,7 +1,7 @@
 // The answers that the web app gives from its downloads, compared with those of a real peer.
 import t from 'tap';
 import { toneHouse } from '../../browser/away-parts/phone-music.ts';
-import { webModules } from '../../fixtures/web-module.ts';
+import { webModules } from '../../fixtures/parts/web-module.ts';
 
 const web = await webModules(...['library', 'listener', 'routes'].map((name) => `state/downloads/library/${name}.ts`));
 const house = await toneHouse(t, [

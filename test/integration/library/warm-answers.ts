@@ -6,8 +6,8 @@ import { contentId } from '../../../lib/ids.ts';
 import { descriptionKey, encodeHolding, type FileDescription } from '../../../lib/music/song.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { effort, seeded } from '../../fixtures/effort.ts';
-import { file } from '../../fixtures/library.ts';
-import { MusicApp, type Values } from '../../fixtures/music-app.ts';
+import { file } from '../../fixtures/parts/library.ts';
+import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

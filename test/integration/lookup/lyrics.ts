@@ -5,7 +5,7 @@ import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
-import { Caller, privateHouse } from '../../fixtures/private-house.ts';
+import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -33,7 +33,7 @@ async function songNamed(peer: Peer, title: string): Promise<{ params: { id: str
 }
 
 t.test('in a private house', async (t) => {
-  const { peer, as, apps } = await privateHouse(t);
+  const { peer, as, apps } = await houseWithEveryRole(t);
   const one = await songNamed(peer, 'One');
   const three = await songNamed(peer, 'Three');
   const listed = await apps.Ben.songs(3);

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
-import { commandHouse } from '../../fixtures/command-house.ts';
+import { commandHouse } from '../../fixtures/houses/command-house.ts';
 import { mbid } from '../../fixtures/lookup/releases.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
-import { Caller } from '../../fixtures/private-house.ts';
+import { Caller } from '../../fixtures/houses/every-role.ts';
 import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -7,7 +7,7 @@ import { MEASURED_GAIN_DB_MAX } from '../../../lib/limits.ts';
 import { albumLoudnessOf, levelsOf, type Measurement, trackLoudnessOf } from '../../../lib/music/measured-loudness.ts';
 import { SoundReader } from '../../../storage/sound/sound-reader.ts';
 import { externalMissing, externalPath } from '../../fixtures/external-data.ts';
-import { loudgain, loudgainMissing, requestFor } from '../../fixtures/loudgain.ts';
+import { loudgain, loudgainMissing, requestFor } from '../../fixtures/music/loudgain.ts';
 import { createTemporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const skip = spawnSync('ffmpeg', ['-version']).error !== undefined && 'ffmpeg is not installed';

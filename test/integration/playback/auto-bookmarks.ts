@@ -5,10 +5,10 @@ import { RENEWAL_MS } from '../../../lib/playback/follower.ts';
 import { AutoBookmarks, type WatchedQueue } from '../../../peer/playback/auto-bookmarks.ts';
 import { resumePosition } from '../../../peer/playback/resume.ts';
 import { PARTY, profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { audiobookPeer, CHAPTER_MS, SET_MS } from '../../fixtures/audiobook.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { audiobookPeer, CHAPTER_MS, SET_MS } from '../../fixtures/houses/audiobook.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { peopleInMemory } from '../../fixtures/people.ts';
+import { peopleInMemory } from '../../fixtures/parts/people.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const ANNA = profileNamed('Anna');

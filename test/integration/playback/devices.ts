@@ -5,7 +5,7 @@ import t, { type Test } from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { addPeople, PASSWORD } from '../../fixtures/closed-house.ts';
+import { addPeople, PASSWORD } from '../../fixtures/private-house.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

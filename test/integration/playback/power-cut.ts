@@ -10,7 +10,7 @@ import { Speaker } from '../../../peer/speakers/speaker.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { m4a } from '../../fixtures/audio.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
-import { Computer, mpvMissing } from '../../fixtures/computers.ts';
+import { PlaybackProgram, mpvMissing } from '../../fixtures/houses/playback-program.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
 import { EIGHTH_COMMIT, programOfCommit, releasedMissing } from '../../fixtures/released.ts';
 import { home, networkOf, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
@@ -23,7 +23,7 @@ const SLEEP_MS = 11_000;
 t.jobs = TESTS_AT_ONCE;
 
 t.test('after a power cut or sleep, a book stays paused where it was last heard', { skip: mpvMissing }, async (t) => {
-  let kitchen = await Computer.start(t, { network: networkOf(t), name: 'kitchen', isSpeaker: true, ...BOOK });
+  let kitchen = await PlaybackProgram.start(t, { network: networkOf(t), name: 'kitchen', isSpeaker: true, ...BOOK });
   const songs = await kitchen.songs();
   await kitchen.update({ songs, positionMs: 21_000, playing: true, devices: [await kitchen.speaker()] });
   const heard = await kitchen.queueWhen('it has played', (one) => one.renewedAtMs != null && one.positionMs > 24_000);
@@ -49,10 +49,10 @@ t.test('after a power cut or sleep, a book stays paused where it was last heard'
 
 t.test('the speed lapses when release 0.8 changes the queue', { skip: mpvMissing || releasedMissing() }, async (t) => {
   const shared = { network: networkOf(t), isSpeaker: true, ...BOOK };
-  const kitchen = await Computer.start(t, { ...shared, name: 'kitchen' });
+  const kitchen = await PlaybackProgram.start(t, { ...shared, name: 'kitchen' });
   const speaker = await kitchen.speaker();
   const mpv = await kitchen.observeMpv();
-  const attic = await Computer.start(t, { ...shared, name: 'attic', program: programOfCommit(EIGHTH_COMMIT) });
+  const attic = await PlaybackProgram.start(t, { ...shared, name: 'attic', program: programOfCommit(EIGHTH_COMMIT) });
 
   await kitchen.update({ songs: await kitchen.songs(), playing: true, devices: [speaker], speed: 1.5 });
   await until('mpv plays faster', SOON_MS, () => mpv.isPlaying && mpv.speed === 1.5, Boolean);
@@ -78,7 +78,12 @@ t.test(
   { skip: mpvMissing },
   async (t) => {
     const book = { ...BOOK, songSeconds: [30, 30, 30, 30] };
-    const kitchen = await Computer.start(t, { network: networkOf(t), name: 'kitchen', isSpeaker: true, ...book });
+    const kitchen = await PlaybackProgram.start(t, {
+      network: networkOf(t),
+      name: 'kitchen',
+      isSpeaker: true,
+      ...book,
+    });
     const songs = await kitchen.songs();
     const devices = [await kitchen.speaker()];
 

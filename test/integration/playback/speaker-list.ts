@@ -5,9 +5,9 @@ import { encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { DEVICE } from '../../../peer/user-data/device.ts';
-import { asMachine, browserOf, closedPeer, joined } from '../../fixtures/closed-house.ts';
-import { commandHouse, KITCHEN } from '../../fixtures/command-house.ts';
-import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
+import { asMachine, browserOf, privateHouse, joined } from '../../fixtures/private-house.ts';
+import { commandHouse, KITCHEN } from '../../fixtures/houses/command-house.ts';
+import { ListedSpeaker } from '../../fixtures/speakers/listed-speaker.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -20,7 +20,7 @@ t.test('hiding a device only appends to its record', async (t) => {
 });
 
 t.test('two computers that see one speaker', async (t) => {
-  const kitchen = await closedPeer(t, { Anna: 'owner', Gil: 'guest' });
+  const kitchen = await privateHouse(t, { Anna: 'owner', Gil: 'guest' });
   const attic = await joined(t, kitchen);
   const watched = new ListedSpeaker(kitchen, 'Amplifier', { volume: 5, problem: 'It stopped responding.' });
   const driven = new ListedSpeaker(attic, 'Amplifier', { isDriven: true });

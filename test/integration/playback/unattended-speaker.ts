@@ -4,7 +4,7 @@ import type { QueuePageJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { findShell } from '../../fixtures/chromium.ts';
 import { openBrowser } from '../../browser/engine-parts/browser.ts';
-import { Computer, mpvMissing } from '../../fixtures/computers.ts';
+import { PlaybackProgram, mpvMissing } from '../../fixtures/houses/playback-program.ts';
 import { networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -18,8 +18,8 @@ t.test(
   'a radio outlives its page and the other computers, then stops on its timer',
   { skip, timeout: 180_000 },
   async (t) => {
-    const start = (name: string, isSpeaker = false): Promise<Computer> =>
-      Computer.start(t, { network: networkOf(t), name, isSpeaker, songSeconds });
+    const start = (name: string, isSpeaker = false): Promise<PlaybackProgram> =>
+      PlaybackProgram.start(t, { network: networkOf(t), name, isSpeaker, songSeconds });
     const [desk, attic, kitchen] = await Promise.all([start('desk'), start('attic'), start('kitchen', true)]);
     const [[first], speaker] = await Promise.all([desk.songs(), desk.speaker()]);
     const mpv = await kitchen.observeMpv();
@@ -73,7 +73,7 @@ t.test(
 );
 
 t.test('a speaker stops at the end of the song with no page open', { skip: mpvMissing }, async (t) => {
-  const kitchen = await Computer.start(t, {
+  const kitchen = await PlaybackProgram.start(t, {
     network: networkOf(t),
     name: 'kitchen',
     isSpeaker: true,

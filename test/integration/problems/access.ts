@@ -1,10 +1,10 @@
 // Causes each problem with who belongs to a house or can reach it, and follows its remedy.
 import t from 'tap';
-import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { expectFixed, expectNoProblems, expectProblem } from '../../fixtures/problems.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { computerOf, contentsOf } from '../../fixtures/two-houses.ts';
+import { computerOf, contentsOf } from '../../fixtures/houses/two-houses.ts';
 
 const owner = { name: 'Anna', password: PASSWORD };
 

@@ -16,11 +16,11 @@ import {
   onDisk,
   song,
   withMusic,
-} from '../../fixtures/backup-disks.ts';
+} from '../../fixtures/backups/backup-disks.ts';
 import { hashesIn } from '../../fixtures/computer.ts';
-import { failWith } from '../../fixtures/faulty-disk.ts';
+import { failWith } from '../../fixtures/faults/faulty-disk.ts';
 import { expectFixed, expectNoProblems, expectProblem } from '../../fixtures/problems.ts';
-import { followOffers } from '../../fixtures/restore-offers.ts';
+import { followOffers } from '../../fixtures/backups/restore-offers.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const DAY_MS = 86_400_000;

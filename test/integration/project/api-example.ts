@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import t from 'tap';
 import { wav } from '../../fixtures/audio.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 
 t.test('the example makes a playlist, and needs the token on a private network', async (t) => {

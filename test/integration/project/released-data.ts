@@ -18,10 +18,10 @@ import type { SongId } from '../../../lib/ids.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { Browser } from '../../fixtures/browser.ts';
+import { Browser } from '../../fixtures/clients/browser.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
-import { playlistsOn } from '../../fixtures/followed-playlist.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
+import { playlistsOn } from '../../fixtures/music/followed-playlist.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { lookupServices } from '../../fixtures/lookup/services.ts';
 import {
   FIFTH,
@@ -34,7 +34,7 @@ import {
   SIXTH,
   THIRD,
 } from '../../fixtures/released.ts';
-import { scrobbleServer } from '../../fixtures/scrobble-server.ts';
+import { scrobbleServer } from '../../fixtures/internet/scrobble-server.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, original, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

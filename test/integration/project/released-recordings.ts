@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { flac, mp3 } from '../../fixtures/audio.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { cueSheet } from '../../fixtures/cue.ts';
+import { cueSheet } from '../../fixtures/music/cue.ts';
 import { releasedMissing, releasedProgram, SECOND, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

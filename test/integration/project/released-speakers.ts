@@ -3,7 +3,7 @@
 import t, { type Test } from 'tap';
 import type { WholeQueueJson } from '../../../lib/api/playback.ts';
 import { QUEUE_WINDOW_SONGS_MAX } from '../../../lib/limits.ts';
-import { Computer, mpvMissing, type MpvObserver, QUEUE_PATH } from '../../fixtures/computers.ts';
+import { PlaybackProgram, mpvMissing, type MpvObserver, QUEUE_PATH } from '../../fixtures/houses/playback-program.ts';
 import { releasedMissing, releasedProgram, SECOND } from '../../fixtures/released.ts';
 import { networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -15,15 +15,20 @@ const songSeconds = Array.from({ length: 13 }, () => SONG_SECONDS);
 async function startBoth(t: Test, speakerOn: 'old' | 'current') {
   const shared = { network: networkOf(t), songSeconds };
   const [old, current] = await Promise.all([
-    Computer.start(t, { ...shared, name: 'old', program: releasedProgram(SECOND), isSpeaker: speakerOn === 'old' }),
-    Computer.start(t, { ...shared, name: 'current', isSpeaker: speakerOn === 'current' }),
+    PlaybackProgram.start(t, {
+      ...shared,
+      name: 'old',
+      program: releasedProgram(SECOND),
+      isSpeaker: speakerOn === 'old',
+    }),
+    PlaybackProgram.start(t, { ...shared, name: 'current', isSpeaker: speakerOn === 'current' }),
   ]);
   const [songs] = await Promise.all([old.songs(), current.songs()]);
   const [speaker] = await Promise.all([old.speaker(), current.speaker()]);
   return { old, current, songs, speaker };
 }
 
-const songsOn = async (computer: Computer): Promise<readonly string[]> =>
+const songsOn = async (computer: PlaybackProgram): Promise<readonly string[]> =>
   (await computer.get<WholeQueueJson>(QUEUE_PATH)).songs;
 
 const hears = (mpv: MpvObserver, song: string | undefined): Promise<unknown> =>
@@ -35,7 +40,7 @@ const hears = (mpv: MpvObserver, song: string | undefined): Promise<unknown> =>
   );
 
 /** The released speaker can undo a seek that arrives while mpv is loading, so the seek is repeated if it was undone. */
-async function seekToEnd(remote: Computer, mpv: MpvObserver): Promise<void> {
+async function seekToEnd(remote: PlaybackProgram, mpv: MpvObserver): Promise<void> {
   const positionMs = SONG_SECONDS * 1_000 - 800;
   const { entry } = await remote.get<WholeQueueJson>(QUEUE_PATH);
   const { length } = mpv.songs;
@@ -52,7 +57,12 @@ async function seekToEnd(remote: Computer, mpv: MpvObserver): Promise<void> {
 }
 
 /** Lets the speaker reach the end of the song, and waits until both computers show the next one. */
-async function playOut(remote: Computer, other: Computer, mpv: MpvObserver, next: string | undefined): Promise<void> {
+async function playOut(
+  remote: PlaybackProgram,
+  other: PlaybackProgram,
+  mpv: MpvObserver,
+  next: string | undefined,
+): Promise<void> {
   await seekToEnd(remote, mpv);
   await hears(mpv, next);
   for (const computer of [remote, other])

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { writeNoise } from '../../fixtures/images.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
-import { taggerMissing, writeTags } from '../../fixtures/mutagen.ts';
+import { writeNoise } from '../../fixtures/music/images.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { taggerMissing, writeTags } from '../../fixtures/music/mutagen.ts';
 import {
   FIRST,
   FOURTH,

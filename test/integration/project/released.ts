@@ -11,9 +11,9 @@ import type { UserJson } from '../../../lib/api/users.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { flac, inMidStream, opus } from '../../fixtures/audio.ts';
-import { Browser } from '../../fixtures/browser.ts';
+import { Browser } from '../../fixtures/clients/browser.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import {
   RELEASES,
   releasedMissing,

@@ -6,7 +6,7 @@ import type { StatusJson } from '../../../lib/api/status.ts';
 import { type BootId, randomId } from '../../../lib/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { releasedMissing, releasedProgram, SECOND, startProgram, THIRD } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import t from 'tap';
 import { wav } from '../../fixtures/audio.ts';
-import { Browser } from '../../fixtures/browser.ts';
+import { Browser } from '../../fixtures/clients/browser.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import {
   FOURTH,
   RELEASES,
@@ -18,7 +18,7 @@ import {
   startProgram,
   THIRD,
 } from '../../fixtures/released.ts';
-import { scrobbleServer, SECRETS } from '../../fixtures/scrobble-server.ts';
+import { scrobbleServer, SECRETS } from '../../fixtures/internet/scrobble-server.ts';
 import { GROUP, home, networkOf, tags } from '../../fixtures/whole-peer.ts';
 
 const TITLES = [

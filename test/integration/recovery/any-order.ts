@@ -3,12 +3,12 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { integerBetween, type Random, seededRandom } from '../../../lib/random.ts';
-import { caughtUp, musicOn } from '../../fixtures/backup-disks.ts';
+import { caughtUp, musicOn } from '../../fixtures/backups/backup-disks.ts';
 import { hashesIn } from '../../fixtures/computer.ts';
 import { effort, oneOf, seed as firstSeed } from '../../fixtures/effort.ts';
-import { dataOn, lostHouse } from '../../fixtures/lost-house.ts';
-import { NewLaptop } from '../../fixtures/new-laptop.ts';
-import { followOffers, offerOn } from '../../fixtures/restore-offers.ts';
+import { dataOn, lostHouse } from '../../fixtures/houses/lost-house.ts';
+import { NewLaptop } from '../../fixtures/houses/new-laptop.ts';
+import { followOffers, offerOn } from '../../fixtures/backups/restore-offers.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 

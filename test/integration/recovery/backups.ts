@@ -8,10 +8,10 @@ import type { SongId } from '../../../lib/ids.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { AutomaticBackups } from '../../../peer/recovery/backup/automatic.ts';
-import { writeAlbum } from '../../fixtures/album-files.ts';
+import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const REEDS = { artist: 'Ida Marsh', album: 'Reeds', year: 2003, titles: ['Heron', 'Punt', 'Sluice'] };

@@ -4,9 +4,9 @@ import { dirname, join } from 'node:path';
 import t from 'tap';
 import { systemClock } from '../../../lib/time.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { caughtUp, fill } from '../../fixtures/backup-disks.ts';
+import { caughtUp, fill } from '../../fixtures/backups/backup-disks.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const THIS_YEAR = new Date().getUTCFullYear();

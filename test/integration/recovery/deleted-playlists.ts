@@ -4,11 +4,11 @@ import type { PlaylistId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { GONE, GONE_PLAYLIST_KEY, PLAYLIST_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
-import { STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
+import { STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
-import { privateHouse, SECRET } from '../../fixtures/private-house.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const deletedOn = async ({ api }: Computer): Promise<string[]> =>
@@ -94,7 +94,7 @@ t.test('a deletion without a record, as released versions write it, is restored 
 });
 
 t.test('a private playlist stays private in the trash and after it is restored', async (t) => {
-  const { as, secret } = await privateHouse(t);
+  const { as, secret } = await houseWithEveryRole(t);
   const params = { id: secret };
   await as.Anna.ask('POST /api/playlists/:id/delete', { params });
   t.match((await as.Anna.ask('GET /api/playlists/deleted')).json, [

@@ -5,9 +5,9 @@ import t, { type Test } from 'tap';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { carryOut } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { hasSongs, lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 

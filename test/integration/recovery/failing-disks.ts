@@ -3,11 +3,11 @@ import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t from 'tap';
 import { flac } from '../../fixtures/audio.ts';
-import { onDisk } from '../../fixtures/backup-disks.ts';
+import { onDisk } from '../../fixtures/backups/backup-disks.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { failWith, stall } from '../../fixtures/faulty-disk.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { uploadTo } from '../../fixtures/uploading.ts';
+import { failWith, stall } from '../../fixtures/faults/faulty-disk.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { uploadTo } from '../../fixtures/clients/uploading.ts';
 import { home, tags } from '../../fixtures/whole-peer.ts';
 
 const suite = t;

@@ -5,9 +5,9 @@ import t, { type Test } from 'tap';
 import { backupRootsIn } from '../../../storage/backup-disk/layout.ts';
 import { carryOut } from '../../fixtures/command.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { lostHouse } from '../../fixtures/lost-house.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 

@@ -3,12 +3,12 @@ import { readdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { closeNetwork, codeOf } from '../../../lib/crypto/network-key.ts';
-import { STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
+import { STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { cacheFiles, damage, writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { cacheFiles, damage, writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 

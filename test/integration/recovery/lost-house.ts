@@ -1,9 +1,9 @@
 // The only computer of a private house is lost, and its backup disk rebuilds it.
 import t from 'tap';
-import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
 import { effort } from '../../fixtures/effort.ts';
-import { COPYING_MS, dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
+import { COPYING_MS, dataOn, hasSongs, lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { until } from '../../lab/until.ts';
 
 const songs = effort({ short: 12, long: 2000 });

@@ -4,12 +4,12 @@ import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import { flac, ogg } from '../../fixtures/audio.ts';
-import { bytesIn, caughtUp, fill, limitSize, musicOn, onDisk } from '../../fixtures/backup-disks.ts';
+import { bytesIn, caughtUp, fill, limitSize, musicOn, onDisk } from '../../fixtures/backups/backup-disks.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { cueSheet } from '../../fixtures/cue.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { cueSheet } from '../../fixtures/music/cue.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, tags } from '../../fixtures/whole-peer.ts';
 
 const song = (title: string, frequency: number): Buffer => flac({ frequency, tags: tags(title) });

@@ -6,10 +6,10 @@ import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import { scanFile } from '../../../storage/scanner/scan-file.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
-import { put, writtenDisk } from '../../fixtures/written-disk.ts';
+import { put, writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
 t.test('it skips readable originals and deleted songs, and finishes its own sidecars', async (t) => {
   const { base, from, to, backup } = await writtenDisk(t);

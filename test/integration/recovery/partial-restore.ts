@@ -5,8 +5,8 @@ import t, { type Test } from 'tap';
 import { flac } from '../../fixtures/audio.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { Listener } from '../../fixtures/listener.ts';
-import { dataOn } from '../../fixtures/lost-house.ts';
+import { Listener } from '../../fixtures/clients/listener.ts';
+import { dataOn } from '../../fixtures/houses/lost-house.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 

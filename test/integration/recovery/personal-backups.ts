@@ -2,12 +2,12 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
-import { linesOf } from '../../fixtures/backups.ts';
-import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { linesOf } from '../../fixtures/backups/backups.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
 import { carryOut, quickly, run } from '../../fixtures/command.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { Listener } from '../../fixtures/listener.ts';
-import { privateHouse, SECRET } from '../../fixtures/private-house.ts';
+import { Listener } from '../../fixtures/clients/listener.ts';
+import { houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
 import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
@@ -59,7 +59,7 @@ t.test('only --profile makes a backup personal', async (t) => {
 });
 
 t.test("members can download their own data, and nobody else's", async (t) => {
-  const { as } = await privateHouse(t);
+  const { as } = await houseWithEveryRole(t);
   await as.Anna.ask('POST /api/profiles/rename', { body: { from: 'Anna', to: 'Annie' } });
   for (const profile of ['Anna', 'annie']) {
     for (const [name, caller] of Object.entries(as)) {

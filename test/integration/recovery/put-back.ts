@@ -2,11 +2,11 @@
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import t from 'tap';
-import { STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
+import { STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
-import { failWith } from '../../fixtures/faulty-disk.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
+import { failWith } from '../../fixtures/faults/faulty-disk.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 

@@ -5,10 +5,10 @@ import t, { type Test } from 'tap';
 import type { RebuildRequest, RebuiltJson } from '../../../lib/api/backups.ts';
 import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
 import { MUSIC } from '../../../storage/backup-disk/layout.ts';
-import { addPeople, PASSWORD } from '../../fixtures/closed-house.ts';
+import { addPeople, PASSWORD } from '../../fixtures/private-house.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { dataOn, hasSongs, lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { replace } from '../../fixtures/replace.ts';
 import { settled } from '../../fixtures/settled.ts';
 

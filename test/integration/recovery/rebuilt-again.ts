@@ -3,13 +3,13 @@ import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promise
 import { basename, dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { readBackupDisk } from '../../../peer/recovery/disk-data/on-disk.ts';
-import { writeAlbum } from '../../fixtures/album-files.ts';
-import { linesOf } from '../../fixtures/backups.ts';
+import { writeAlbum } from '../../fixtures/music/album-files.ts';
+import { linesOf } from '../../fixtures/backups/backups.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
-import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
-import { DUSK, homeWithPlaylist, playlistsOn, save, shows } from '../../fixtures/followed-playlist.ts';
-import { dataOn, hasSongs, lostHouse } from '../../fixtures/lost-house.ts';
+import { DUSK, homeWithPlaylist, playlistsOn, save, shows } from '../../fixtures/music/followed-playlist.ts';
+import { dataOn, hasSongs, lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

@@ -8,14 +8,14 @@ import { replaceDatabase, requestRecovery } from '../../../peer/recovery/databas
 import { callInPool } from '../../../storage/gate/calls.ts';
 import { routeCalls } from '../../../storage/gate/fs.ts';
 import { gateOf } from '../../../storage/gate/gates.ts';
-import { caughtUp, fill, musicOn, song, withMusic } from '../../fixtures/backup-disks.ts';
-import { addPeople, browserOf, PASSWORD } from '../../fixtures/closed-house.ts';
+import { caughtUp, fill, musicOn, song, withMusic } from '../../fixtures/backups/backup-disks.ts';
+import { addPeople, browserOf, PASSWORD } from '../../fixtures/private-house.ts';
 import { carryOut, PROGRAM, run } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
-import { damage, writeSong } from '../../fixtures/damage.ts';
-import { damageUnusedRow, destroy, tablesOf } from '../../fixtures/damaged-database.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
-import { dataOn, hasSongs } from '../../fixtures/lost-house.ts';
+import { damage, writeSong } from '../../fixtures/faults/damage.ts';
+import { damageUnusedRow, destroy, tablesOf } from '../../fixtures/faults/damaged-database.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { dataOn, hasSongs } from '../../fixtures/houses/lost-house.ts';
 import { startProgram } from '../../fixtures/released.ts';
 import { replace } from '../../fixtures/replace.ts';
 import { settled } from '../../fixtures/settled.ts';
@@ -157,7 +157,7 @@ for (const isAllLost of [false, true])
     },
   );
 
-async function privateHouse(t: Test) {
+async function stoppedPrivateHouse(t: Test) {
   const attic = await withBackup(t);
   await attic.api.post('network/close', {});
   await addPeople(attic.peer, { Anna: 'owner', Ben: 'member' });
@@ -175,7 +175,7 @@ const chooseAnna = ({ data }: Home, password = 'a brand new password') =>
   });
 
 t.test('a lone private house admits nobody until it has an owner again', async (t) => {
-  const attic = await privateHouse(t);
+  const attic = await stoppedPrivateHouse(t);
   await destroy(await tablesOf(attic.data));
   t.match(await recover(attic), { code: 2, stderr: /may lose passwords[^]*choose an owner \(Anna, Ben\)/ });
   const after = await computer(t, 'attic', attic);
@@ -189,7 +189,7 @@ t.test('a lone private house admits nobody until it has an owner again', async (
 });
 
 t.test('the advised command invites a person after a recovery on a stopped computer', async (t) => {
-  const attic = await privateHouse(t);
+  const attic = await stoppedPrivateHouse(t);
   await destroy(await tablesOf(attic.data));
   const { stdout } = await chooseAnna(attic);
   const advised = /Then run: .* (user invite .*)/.exec(stdout)?.[1]?.replaceAll(/['"]/g, '') ?? '';
@@ -202,7 +202,7 @@ t.test('the advised command invites a person after a recovery on a stopped compu
 });
 
 t.test('an open house never gets a daily backup that has private data', async (t) => {
-  const attic = await computer(t, 'attic', await privateHouse(t));
+  const attic = await computer(t, 'attic', await stoppedPrivateHouse(t));
   await attic.peer.core.network.open();
   await attic.peer.stop();
   await destroy(await tablesOf(attic.data));
@@ -214,7 +214,7 @@ t.test('an open house never gets a daily backup that has private data', async (t
 });
 
 t.test('a running private house gets its owner only after a failed merge is finished', async (t) => {
-  const attic = await recoverOnFullDisk(t, await privateHouse(t));
+  const attic = await recoverOnFullDisk(t, await stoppedPrivateHouse(t));
   t.match(await chooseAnna(attic), { code: 1, stderr: /disk is full/ });
   t.strictSame([await attic.api.get('users'), await attic.peer.core.appPasswords()], [[], []]);
   attic.freeSpace();
@@ -224,7 +224,7 @@ t.test('a running private house gets its owner only after a failed merge is fini
 });
 
 t.test('the browser keeps its login, and another computer sends the accounts back', async (t) => {
-  const folders = await privateHouse(t);
+  const folders = await stoppedPrivateHouse(t);
   const attic = await computer(t, 'attic', folders);
   const hall = await computer(t, 'hall', undefined, { networkKey: (await attic.api.get('network')).code });
   await eventually(async () => (await hall.api.get('users')).length, 2);
@@ -246,7 +246,7 @@ t.test('the browser keeps its login, and another computer sends the accounts bac
 });
 
 t.test('a running private house restarts by itself, and refuses strangers throughout', async (t) => {
-  const attic = await privateHouse(t);
+  const attic = await stoppedPrivateHouse(t);
   await damageUnusedRow(attic.data);
   await rm(join(attic.data, 'backups'), { recursive: true });
   const { http } = await startProgram(t, PROGRAM, ['--data', attic.data, '--group', `${GROUP.host}:${GROUP.port}`]);
@@ -285,7 +285,7 @@ for (const isAllLost of [false, true])
   });
 
 t.test("a private house's earlier backup comes first on its disk until the house has an owner again", async (t) => {
-  const attic = await computer(t, 'attic', await privateHouse(t));
+  const attic = await computer(t, 'attic', await stoppedPrivateHouse(t));
   await attic.api.post('storage/disks', { folder: (await home(t)).music, withData: true });
   await caughtUp(attic);
   await attic.peer.stop();

@@ -3,11 +3,11 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { speakerIdOf } from '../../../peer/playback/open-devices.ts';
-import type { Browser } from '../../fixtures/browser.ts';
-import { browserOf } from '../../fixtures/closed-house.ts';
+import type { Browser } from '../../fixtures/clients/browser.ts';
+import { browserOf } from '../../fixtures/private-house.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { lostLaptop } from '../../fixtures/lost-laptop.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { lostLaptop } from '../../fixtures/houses/lost-laptop.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 

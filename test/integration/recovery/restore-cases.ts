@@ -2,10 +2,10 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
-import { STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
+import { STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { privateHouse } from '../../fixtures/private-house.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const ALBUM = { ...STANDARD, titles: ['String'] };
@@ -84,7 +84,7 @@ t.test("after a reinstall under the same name, the name restores only the old co
 });
 
 t.test('only someone who could edit a playlist can restore it, and it returns with a new ID', async (t) => {
-  const { as } = await privateHouse(t);
+  const { as } = await houseWithEveryRole(t);
   const deleted = async (visibility: string): Promise<string> => {
     const body = { profile: 'Anna', name: visibility, visibility };
     const { id } = (await as.Anna.ask('POST /api/playlists', { body })).json;

@@ -4,8 +4,8 @@ import t from 'tap';
 import { restoredLibraries } from '../../../peer/recovery/disk/restored-libraries.ts';
 import { quickly } from '../../fixtures/command.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { put, writtenDisk } from '../../fixtures/written-disk.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { put, writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
 const { from, to, data, backup } = await writtenDisk(t);
 const { root, library, song } = await backup();

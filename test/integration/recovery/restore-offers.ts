@@ -6,11 +6,11 @@ import type { RestoreDiskJson } from '../../../lib/api/restore-offers.ts';
 import { callInPool } from '../../../storage/gate/calls.ts';
 import { routeCalls } from '../../../storage/gate/fs.ts';
 import { gateOf } from '../../../storage/gate/gates.ts';
-import { caughtUp, laptopWithDisk, onDisk, song, withMusic } from '../../fixtures/backup-disks.ts';
-import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { caughtUp, laptopWithDisk, onDisk, song, withMusic } from '../../fixtures/backups/backup-disks.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
 import { carryOut } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn } from '../../fixtures/computer.ts';
-import { dataOn, lostHouse } from '../../fixtures/lost-house.ts';
+import { dataOn, lostHouse } from '../../fixtures/houses/lost-house.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -5,13 +5,13 @@ import { dirname, join } from 'node:path';
 import t from 'tap';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import type { FileRange } from '../../../peer/sharing/file-reader.ts';
-import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
+import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { flac, ogg } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { cueSheet } from '../../fixtures/cue.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { cueSheet } from '../../fixtures/music/cue.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

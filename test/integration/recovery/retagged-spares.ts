@@ -6,9 +6,9 @@ import type { SongId } from '../../../lib/ids.ts';
 import { openDatabase, section } from '../../../storage/database.ts';
 import { flac, ogg } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
-import { caughtUp } from '../../fixtures/backup-disks.ts';
+import { caughtUp } from '../../fixtures/backups/backup-disks.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { bytesOf, home, original, songsOf, tags } from '../../fixtures/whole-peer.ts';
 
 const FILES = {

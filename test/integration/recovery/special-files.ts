@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { rename, rm, symlink } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import t from 'tap';
-import { writtenDisk } from '../../fixtures/written-disk.ts';
+import { writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
 const onLinux = { skip: process.platform !== 'linux' && 'needs Linux' };
 

@@ -9,8 +9,8 @@ import { sha256 } from '../../../lib/music/content.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, networkOf, original, songsOf } from '../../fixtures/whole-peer.ts';
 
 /** A song is retagged on the laptop while the NAS is too busy to copy the new tags. */

@@ -8,10 +8,10 @@ import type { SongId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
+import { STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const DAY_MS = 86_400_000;

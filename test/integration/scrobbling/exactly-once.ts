@@ -2,13 +2,13 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { carryOut, PROGRAM, run } from '../../fixtures/command.ts';
 import { effort } from '../../fixtures/effort.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
-import { longSong, scrobbleServer, SECRETS } from '../../fixtures/scrobble-server.ts';
+import { longSong, scrobbleServer, SECRETS } from '../../fixtures/internet/scrobble-server.ts';
 import { GROUP, home, networkOf, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

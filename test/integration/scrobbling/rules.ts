@@ -5,15 +5,15 @@ import t, { type Test } from 'tap';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { trackOf } from '../../../peer/features/scrobbling/track.ts';
 import { PROFILE_KEY } from '../../../peer/user-data/base/profile.ts';
-import { linesOf } from '../../fixtures/backups.ts';
+import { linesOf } from '../../fixtures/backups/backups.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
-import { addPeople, asMachine, closedPeer } from '../../fixtures/closed-house.ts';
+import { addPeople, asMachine, privateHouse } from '../../fixtures/private-house.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
-import { runImport } from '../../fixtures/imports.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { Caller, privateHouse } from '../../fixtures/private-house.ts';
-import { longSong, scrobbleServer, SECRETS } from '../../fixtures/scrobble-server.ts';
-import { TEST_INTERNET as internet } from '../../fixtures/station-server.ts';
+import { runImport } from '../../fixtures/clients/imports.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
+import { longSong, scrobbleServer, SECRETS } from '../../fixtures/internet/scrobble-server.ts';
+import { TEST_INTERNET as internet } from '../../fixtures/internet/station-server.ts';
 import { home, type Home, networkOf, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 
 const profile = 'Anna';
@@ -161,7 +161,7 @@ t.test('another computer takes over, or disconnects, while the sender is off', a
 t.test('a link survives closing the network, but passes to no namesake', async (t) => {
   const { where, clock, peer, links, connect, play, titles, shows } = await setUp(t);
   await connect();
-  const theirs = await closedPeer(t, { Anna: 'owner' }, undefined, { clock, network: `${networkOf(t)}-b` });
+  const theirs = await privateHouse(t, { Anna: 'owner' }, undefined, { clock, network: `${networkOf(t)}-b` });
   await peer.core.network.join((await theirs.core.network.show()).code as string, { bring: true });
   await play('Two', { on: theirs });
   t.strictSame([await links(), await theirs.core.people((people) => people.links.all())], [[], []]);
@@ -203,7 +203,7 @@ t.test('a namesake who joins an open network stops the sending', async (t) => {
 t.test("members connect only themselves, to public addresses, and may use an owner's API key", async (t) => {
   const { url } = await scrobbleServer(t);
   let isLocal = true;
-  const { as } = await privateHouse(t, { internet: { ...internet, isLocal: () => isLocal } });
+  const { as } = await houseWithEveryRole(t, { internet: { ...internet, isLocal: () => isLocal } });
   const connect = async (who: keyof typeof as, more = {}) => {
     const body = { profile: who, service: 'lastfm', url, ...more };
     return (await as[who].ask('POST /api/scrobbling/connect', { body })).json.error?.code;

@@ -10,7 +10,7 @@ import { flac, mp3 } from '../../fixtures/audio.ts';
 import { decodeTrack } from '../../fixtures/cast/decoder.ts';
 import type { CastReceiver } from '../../fixtures/cast/receiver.ts';
 import { castMedia, castPair } from '../../fixtures/cast/sender.ts';
-import { withFfmpeg } from '../../fixtures/images.ts';
+import { withFfmpeg } from '../../fixtures/music/images.ts';
 import { SOON_MS, until } from '../../lab/until.ts';
 
 /** Debian installs its packages for this interpreter only. */

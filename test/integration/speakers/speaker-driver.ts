@@ -12,8 +12,8 @@ import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { TESTS_AT_ONCE } from '../../fixtures/concurrency.ts';
-import { MockRenderer } from '../../fixtures/renderer.ts';
-import { head, stationServer } from '../../fixtures/station-server.ts';
+import { MockRenderer } from '../../fixtures/speakers/renderer.ts';
+import { head, stationServer } from '../../fixtures/internet/station-server.ts';
 import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

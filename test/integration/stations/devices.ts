@@ -4,8 +4,8 @@ import t from 'tap';
 import { stationAsSong } from '../../../lib/playback/station-id.ts';
 import { createMedia } from '../../../peer/speakers/renderer-media.ts';
 import { saveStation } from '../../../peer/features/stations/manage.ts';
-import { MockRenderer } from '../../fixtures/renderer.ts';
-import { head, stationServer, TEST_INTERNET } from '../../fixtures/station-server.ts';
+import { MockRenderer } from '../../fixtures/speakers/renderer.ts';
+import { head, stationServer, TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
 const AUDIO = 'the audio';

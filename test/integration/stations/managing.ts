@@ -5,12 +5,12 @@ import t from 'tap';
 import { Client } from '../../../bin/client.ts';
 import { STATION_PLAYLIST_BYTES_MAX } from '../../../lib/limits.ts';
 import { stationsIn } from '../../../peer/features/stations/station-file.ts';
-import { linesOf } from '../../fixtures/backups.ts';
-import { asMachine } from '../../fixtures/closed-house.ts';
+import { linesOf } from '../../fixtures/backups/backups.ts';
+import { asMachine } from '../../fixtures/private-house.ts';
 import { quickly } from '../../fixtures/command.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
-import { Caller, privateHouse } from '../../fixtures/private-house.ts';
-import { file, head, stationDirectory, stationServer } from '../../fixtures/station-server.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
+import { file, head, stationDirectory, stationServer } from '../../fixtures/internet/station-server.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -23,7 +23,7 @@ const { internet, paths } = await stationDirectory(t, [
   { name: 'Old', url: 'mms://radio.example' },
   null,
 ]);
-const { peer, as, apps } = await privateHouse(t, { internet });
+const { peer, as, apps } = await houseWithEveryRole(t, { internet });
 const listed = () =>
   peer.core.people(({ stations }) => stations.all().map(({ name, isLocal }) => (isLocal ? `${name} (local)` : name)));
 const add = async (who: Caller, body: object) => (await who.ask('POST /api/stations', { body })).json;

@@ -8,9 +8,9 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { stationIdOf } from '../../../peer/user-data/stations/station.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
-import { Computer, mpvMissing } from '../../fixtures/computers.ts';
+import { PlaybackProgram, mpvMissing } from '../../fixtures/houses/playback-program.ts';
 import { FIRST, releasedMissing, releasedProgram, SECOND, THIRD } from '../../fixtures/released.ts';
-import { head, stationServer } from '../../fixtures/station-server.ts';
+import { head, stationServer } from '../../fixtures/internet/station-server.ts';
 import { home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -54,9 +54,9 @@ t.test(
   async (t) => {
     const shared = { network: networkOf(t), songSeconds: [2, 60] };
     const [current, ...older] = await Promise.all([
-      Computer.start(t, { ...shared, name: 'current', isSpeaker: true }),
+      PlaybackProgram.start(t, { ...shared, name: 'current', isSpeaker: true }),
       ...([FIRST, SECOND, THIRD] as const).map((name) =>
-        Computer.start(t, { ...shared, name, program: releasedProgram(name) }),
+        PlaybackProgram.start(t, { ...shared, name, program: releasedProgram(name) }),
       ),
     ]);
     const [[short, long], speaker] = await Promise.all([current.songs(), current.speaker()]);

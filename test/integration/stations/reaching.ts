@@ -5,7 +5,7 @@ import type { Socket } from 'node:net';
 import t, { type Test } from 'tap';
 import { Internet } from '../../../peer/internet/internet.ts';
 import { searchDirectory } from '../../../peer/features/stations/directory.ts';
-import { file, redirect, stationServer, TEST_INTERNET } from '../../fixtures/station-server.ts';
+import { file, redirect, stationServer, TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
 
 const json = (value: unknown) => file('application/json', JSON.stringify(value));
 const SEARCH = '/json/stations/search?name=jazz&limit=40&hidebroken=true&order=votes&reverse=true';

@@ -13,7 +13,7 @@ import { StationRelay } from '../../../peer/features/stations/relay.ts';
 import { ICY_INTERVAL, withIcyBlocks, withoutIcyBlocks } from '../../../peer/features/stations/titles.ts';
 import { stationIdOf } from '../../../peer/user-data/stations/station.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
-import { file, head, redirect, stationServer, TEST_INTERNET } from '../../fixtures/station-server.ts';
+import { file, head, redirect, stationServer, TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
 import { until } from '../../lab/until.ts';
 
 const withFfmpeg = { skip: spawnSync('ffmpeg', ['-version']).error !== undefined && 'ffmpeg is not installed' };

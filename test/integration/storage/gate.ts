@@ -7,8 +7,8 @@ import t, { type Test } from 'tap';
 import * as fs from '../../../storage/gate/fs.ts';
 import { AWAY_MS, NotResponding } from '../../../storage/gate/gate.ts';
 import { exemptFromGates, gateOf, holdGate } from '../../../storage/gate/gates.ts';
-import { stall } from '../../fixtures/faulty-disk.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { stall } from '../../fixtures/faults/faulty-disk.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const LINUX = { skip: process.platform !== 'linux' && 'needs Linux' };

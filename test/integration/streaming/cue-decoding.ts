@@ -12,7 +12,7 @@ import { audioIdOf, streamedFormat, WAV_HEADER_BYTES } from '../../../peer/strea
 import { findLayout } from '../../../storage/scanner/formats/layout.ts';
 import { flac, wav } from '../../fixtures/audio.ts';
 import { describeFile } from '../../fixtures/description.ts';
-import { decoded, withFfmpeg, writeNoise } from '../../fixtures/images.ts';
+import { decoded, withFfmpeg, writeNoise } from '../../fixtures/music/images.ts';
 import { formatOf } from '../../../storage/library/table/shared-tags.ts';
 
 const formatStreamed = (file: FileDescription) =>

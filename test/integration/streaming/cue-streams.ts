@@ -13,8 +13,8 @@ import { WAV_HEADER_BYTES } from '../../../peer/streaming/cue/format.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { flac, wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
-import { decoded, withFfmpeg, writeNoise } from '../../fixtures/images.ts';
-import { MusicApp, type Values } from '../../fixtures/music-app.ts';
+import { decoded, withFfmpeg, writeNoise } from '../../fixtures/music/images.ts';
+import { MusicApp, type Values } from '../../fixtures/clients/music-app.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -6,8 +6,8 @@ import { Client } from '../../../bin/client.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { flac, mp3 } from '../../fixtures/audio.ts';
-import { decoded, withFfmpeg } from '../../fixtures/images.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { decoded, withFfmpeg } from '../../fixtures/music/images.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -22,7 +22,7 @@ import { OpenFiles } from '../../../storage/open-files.ts';
 import { mp3, wav } from '../../fixtures/audio.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { fillCache, madeSong } from '../../fixtures/made-song.ts';
-import { specification } from '../../fixtures/music-app.ts';
+import { specification } from '../../fixtures/clients/music-app.ts';
 import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -4,9 +4,9 @@ import t, { type Test } from 'tap';
 import type { UploadJson } from '../../../lib/api/uploads.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { ALL_FILES, BOOKS, ordersOn, RIGHT_ORDERS, ROADS } from '../../fixtures/named-parts.ts';
-import { type Files, uploadTo } from '../../fixtures/uploading.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { ALL_FILES, BOOKS, ordersOn, RIGHT_ORDERS, ROADS } from '../../fixtures/music/named-parts.ts';
+import { type Files, uploadTo } from '../../fixtures/clients/uploading.ts';
 
 async function withInbox(t: Test) {
   const nas = await computer(t, 'nas');

@@ -5,15 +5,15 @@ import { Readable } from 'node:stream';
 import t from 'tap';
 import type { UploadJson } from '../../../lib/api/uploads.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { Browser } from '../../fixtures/browser.ts';
+import { Browser } from '../../fixtures/clients/browser.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
-import { addPeople, browserOf, closedPeer } from '../../fixtures/closed-house.ts';
+import { addPeople, browserOf, privateHouse } from '../../fixtures/private-house.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { cueSheet } from '../../fixtures/cue.ts';
-import { failWith } from '../../fixtures/faulty-disk.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { cueSheet } from '../../fixtures/music/cue.ts';
+import { failWith } from '../../fixtures/faults/faulty-disk.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
-import { type Files, transportTo, uploadTo } from '../../fixtures/uploading.ts';
+import { type Files, transportTo, uploadTo } from '../../fixtures/clients/uploading.ts';
 import { home, songsOf } from '../../fixtures/whole-peer.ts';
 
 const DAY_MS = 86_400_000;
@@ -228,7 +228,7 @@ t.test("another computer's page undoes an upload, but only with the uploader's k
 
 t.test('in a private house, the uploader and owners may undo an upload, which is no mass deletion', async (t) => {
   const folders = await home(t);
-  const peer = await closedPeer(t, { Nora: 'owner', Anna: 'member', Ben: 'member' }, folders);
+  const peer = await privateHouse(t, { Nora: 'owner', Anna: 'member', Ben: 'member' }, folders);
   const { uploads } = peer.features.uploads;
   await uploads.change(folders.music, undefined);
   const undoAs = async (name: string, { id, undoKey }: UploadJson) =>

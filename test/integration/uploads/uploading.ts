@@ -9,12 +9,12 @@ import { STAGING } from '../../../peer/features/uploads/disk.ts';
 import { flac, mp3, wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
-import { encodeText } from '../../fixtures/code-pages.ts';
+import { encodeText } from '../../fixtures/music/code-pages.ts';
 import { computer, hashesIn } from '../../fixtures/computer.ts';
-import { cueSheet } from '../../fixtures/cue.ts';
-import { damage } from '../../fixtures/damage.ts';
-import { privateHouse } from '../../fixtures/private-house.ts';
-import { type Files, offered, transportTo, uploadTo, zipOf } from '../../fixtures/uploading.ts';
+import { cueSheet } from '../../fixtures/music/cue.ts';
+import { damage } from '../../fixtures/faults/damage.ts';
+import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
+import { type Files, offered, transportTo, uploadTo, zipOf } from '../../fixtures/clients/uploading.ts';
 import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -194,7 +194,7 @@ t.test('nothing is written to the mount point of an unplugged disk, and the inbo
 
 t.test("an upload is closed to other members, and is deleted when it's abandoned", async (t) => {
   const clock = new SkippingClock();
-  const { as } = await privateHouse(t, { clock });
+  const { as } = await houseWithEveryRole(t, { clock });
   const { music: path } = await home(t);
   await as.machine.ask('POST /api/inbox', { body: { path } });
   const { id } = (await as.Anna.ask('POST /api/uploads', { body: { profile: 'Anna', files: offered(ALBUM) } })).json;

@@ -5,11 +5,11 @@ import type { UploadJson } from '../../../lib/api/uploads.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { Computer } from '../../fixtures/computers.ts';
-import { damage } from '../../fixtures/damage.ts';
+import { PlaybackProgram } from '../../fixtures/houses/playback-program.ts';
+import { damage } from '../../fixtures/faults/damage.ts';
 import { releasedMissing, releasedProgram, THIRD } from '../../fixtures/released.ts';
-import { unplug } from '../../fixtures/unplug.ts';
-import { uploadTo } from '../../fixtures/uploading.ts';
+import { unplug } from '../../fixtures/faults/unplug.ts';
+import { uploadTo } from '../../fixtures/clients/uploading.ts';
 import { networkOf, SOON_MS, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -19,7 +19,12 @@ t.test(
   async (t) => {
     const clock = new SkippingClock();
     const nas = await computer(t, 'nas', undefined, { clock });
-    await Computer.start(t, { network: networkOf(t), name: 'old', program: releasedProgram(THIRD), songSeconds: [] });
+    await PlaybackProgram.start(t, {
+      network: networkOf(t),
+      name: 'old',
+      program: releasedProgram(THIRD),
+      songSeconds: [],
+    });
     await nas.run('folders', 'inbox', nas.music);
     const { id, results } = await uploadTo(nas.peer.httpUrl, {
       'a.flac': flac({ seconds: 20, tags: tags('Gust') }),

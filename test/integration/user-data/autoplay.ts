@@ -1,8 +1,8 @@
 // Autoplay's default, beside real older releases.
 import t from 'tap';
-import { song, withMusic } from '../../fixtures/backup-disks.ts';
+import { song, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { eventually, type Listener } from '../../fixtures/listener.ts';
+import { eventually, type Listener } from '../../fixtures/clients/listener.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { FIFTH, FOURTH, releasedMissing } from '../../fixtures/released.ts';
 

@@ -7,8 +7,8 @@ import { isDecided, isEvent } from '../../../lib/protocol/kinds.ts';
 import { BOOKMARK_KEY } from '../../../peer/user-data/bookmark.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
-import { peopleInMemory } from '../../fixtures/people.ts';
-import { privateHouse } from '../../fixtures/private-house.ts';
+import { peopleInMemory } from '../../fixtures/parts/people.ts';
+import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -21,7 +21,7 @@ const KEY = BOOKMARK_KEY.of({ profile: ANNA.profile, song: MP3 });
 const options = { knowsSong: () => true, onError: (error: unknown) => t.error(error) };
 
 // This comes before the first test, because tap would end the file if all tests so far finished while the peer starts.
-const { apps, as, songs } = await privateHouse(t);
+const { apps, as, songs } = await houseWithEveryRole(t);
 const id = `so-${songs[0]}`;
 
 t.test('the last write wins, including a removal, and unreadable values are ignored', async (t) => {

@@ -3,11 +3,11 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { flac } from '../../fixtures/audio.ts';
-import { audiobookPeer, CHAPTER_MS } from '../../fixtures/audiobook.ts';
-import { Browser } from '../../fixtures/browser.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
-import { privateHouse } from '../../fixtures/private-house.ts';
+import { audiobookPeer, CHAPTER_MS } from '../../fixtures/houses/audiobook.ts';
+import { Browser } from '../../fixtures/clients/browser.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { EIGHTH_COMMIT, releasedMissing } from '../../fixtures/released.ts';
 import { home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
@@ -68,7 +68,7 @@ t.test('a music app finishes a part at its end, and starts it again with a bookm
 });
 
 t.test('what is finished is as private as other listening', async (t) => {
-  const { as, songs } = await privateHouse(t);
+  const { as, songs } = await houseWithEveryRole(t);
   const [song] = songs;
   await as.machine.ask('POST /api/corrections', { body: { profile: 'Nora', songs: [song], genre: 'Audiobook' } });
   const events = await as.Nora.follow(t, 'GET /api/events');

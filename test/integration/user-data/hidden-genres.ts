@@ -6,12 +6,12 @@ import { Client } from '../../../bin/client.ts';
 import { heardSongs } from '../../../bin/player/listen.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { linesOf } from '../../fixtures/backups.ts';
-import { Browser } from '../../fixtures/browser.ts';
-import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { linesOf } from '../../fixtures/backups/backups.ts';
+import { Browser } from '../../fixtures/clients/browser.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { FOURTH, releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf } from '../../fixtures/whole-peer.ts';
 

@@ -5,12 +5,12 @@ import t from 'tap';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { winnersByKey } from '../../../peer/core/networks/people/stored-people.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { type Files, withMusic } from '../../fixtures/backup-disks.ts';
-import { linesOf } from '../../fixtures/backups.ts';
-import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { type Files, withMusic } from '../../fixtures/backups/backup-disks.ts';
+import { linesOf } from '../../fixtures/backups/backups.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
-import { eventually, type Listener } from '../../fixtures/listener.ts';
-import { Caller, privateHouse } from '../../fixtures/private-house.ts';
+import { eventually, type Listener } from '../../fixtures/clients/listener.ts';
+import { Caller, houseWithEveryRole } from '../../fixtures/houses/every-role.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { releasedMissing, SIXTH } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
@@ -148,7 +148,7 @@ t.test('a playlist stays hidden after the trash, a restore and a move', async (t
 });
 
 t.test('a hidden playlist is revealed only to those who see it and the listening', async (t) => {
-  const { peer, as, songs, secret } = await privateHouse(t);
+  const { peer, as, songs, secret } = await houseWithEveryRole(t);
   const hide = (profile: 'Anna' | 'Ben', id: string) =>
     as[profile].ask('POST /api/hidden', { body: { profile, playlists: [id], hidden: true } });
   const setVisibility = (visibility: string) =>

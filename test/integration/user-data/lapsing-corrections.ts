@@ -9,7 +9,7 @@ import { fingerprintsOf, hasLapsed } from '../../../storage/library/replaced-tag
 import { wav } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { describeFile } from '../../fixtures/description.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, songsOf, tags } from '../../fixtures/whole-peer.ts';
 
 t.test('a new edit lapses when its tag changes, also after a restore, and an existing one never does', async (t) => {

@@ -1,6 +1,6 @@
 // A phone can repeat an addition to a playlist on any computer, because it chooses the item's id itself.
 import t from 'tap';
-import { STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
+import { STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { SOON_MS, until } from '../../lab/until.ts';

@@ -2,10 +2,10 @@
 import { dirname, join } from 'node:path';
 import t from 'tap';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { writeAlbum } from '../../fixtures/album-files.ts';
+import { writeAlbum } from '../../fixtures/music/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { runImport } from '../../fixtures/imports.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { runImport } from '../../fixtures/clients/imports.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const THAW = { artist: 'Ruth Amsel', album: 'Thaw', year: 2003, titles: ['Icicle', 'Puddle'], format: 'flac' } as const;

@@ -1,9 +1,9 @@
 // The later action wins beside real older releases, and after a person's data has moved.
 import t from 'tap';
 import { closeNetwork, codeOf } from '../../../lib/crypto/network-key.ts';
-import { song, withMusic } from '../../fixtures/backup-disks.ts';
+import { song, withMusic } from '../../fixtures/backups/backup-disks.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { eventually, type Listener } from '../../fixtures/listener.ts';
+import { eventually, type Listener } from '../../fixtures/clients/listener.ts';
 import { releasedComputer } from '../../fixtures/released-computer.ts';
 import { FIFTH, FOURTH, releasedMissing } from '../../fixtures/released.ts';
 import { networkOf } from '../../fixtures/whole-peer.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { flac, mp3 } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 t.test(

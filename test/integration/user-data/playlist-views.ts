@@ -4,7 +4,7 @@ import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
+import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 

@@ -4,9 +4,9 @@ import { winnersByKey } from '../../../peer/core/networks/people/stored-people.t
 import { newest } from '../../../peer/user-data/base/merge.ts';
 import { elementsOf } from '../../../peer/user-data/base/move.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { closedPeer } from '../../fixtures/closed-house.ts';
+import { privateHouse } from '../../fixtures/private-house.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 
 const ANNA = profileNamed('Anna');
 const BEN = profileNamed('Ben');
@@ -49,7 +49,7 @@ t.test('a restriction beats a busier computer, moves to another household, and c
 
   await quiet.peer.stop();
   await busy.peer.core.network.close({ newKey: false });
-  const partner = await closedPeer(t, { Nora: 'owner' });
+  const partner = await privateHouse(t, { Nora: 'owner' });
   const code = (await partner.core.network.show()).code as string;
   t.match(await busy.run('network', 'join', code, '--bring', '--yes'), { code: 0 });
   t.strictSame(await settingsOn(busy), PRIVATE);

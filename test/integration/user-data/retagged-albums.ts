@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import t from 'tap';
 import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
-import { Caller } from '../../fixtures/private-house.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
+import { Caller } from '../../fixtures/houses/every-role.ts';
 import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -8,10 +8,10 @@ import { promisify } from 'node:util';
 import t from 'tap';
 import { findProgram } from '../../../lib/programs.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
-import { dsf } from '../../fixtures/dsf-matroska.ts';
-import { writeNoise } from '../../fixtures/images.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { taggerMissing, writeTags } from '../../fixtures/mutagen.ts';
+import { dsf } from '../../fixtures/music/dsf-matroska.ts';
+import { writeNoise } from '../../fixtures/music/images.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { taggerMissing, writeTags } from '../../fixtures/music/mutagen.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 import { home, original, songsOf } from '../../fixtures/whole-peer.ts';
 

@@ -2,10 +2,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import t, { type Test } from 'tap';
-import { addPeople, browserOf, PASSWORD } from '../../fixtures/closed-house.ts';
+import { addPeople, browserOf, PASSWORD } from '../../fixtures/private-house.ts';
 import { carryOut, PROGRAM } from '../../fixtures/command.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { LOOPBACK_NAME } from '../../fixtures/loopback.ts';
 import { networkOf } from '../../fixtures/whole-peer.ts';
 

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import t from 'tap';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { contentId } from '../../../lib/ids.ts';
-import { BEST_OF, DELUXE, STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
+import { BEST_OF, DELUXE, STANDARD, writeAlbum } from '../../fixtures/music/album-files.ts';
 import { quickly } from '../../fixtures/command.ts';
-import { eventually, Listener } from '../../fixtures/listener.ts';
-import { MusicApp } from '../../fixtures/music-app.ts';
+import { eventually, Listener } from '../../fixtures/clients/listener.ts';
+import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { releasedMissing, releasedProgram, SECOND, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 

@@ -1,11 +1,11 @@
 // Pins, folders and recent choices: who sees them, and what they survive.
 import t from 'tap';
 import type { RouteName } from '../../../lib/api/request.ts';
-import { startLonePeer } from '../../fixtures/lone-peer.ts';
-import { ANNAS_PHONE, Caller, privateHouse, SECRET } from '../../fixtures/private-house.ts';
+import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
+import { ANNAS_PHONE, Caller, houseWithEveryRole, SECRET } from '../../fixtures/houses/every-role.ts';
 import { SONGS_MIN } from '../../../peer/recommendations/mixes.ts';
 
-const { as, songs, secret } = await privateHouse(t, { moreSongs: SONGS_MIN, roles: ['users'] });
+const { as, songs, secret } = await houseWithEveryRole(t, { moreSongs: SONGS_MIN, roles: ['users'] });
 const profile = 'Anna';
 const queue = { person: profile, id: ANNAS_PHONE };
 const act = async (route: RouteName, body: object = {}, id?: string) =>

@@ -7,9 +7,9 @@ import { openDatabase, section } from '../../../storage/database.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { cacheFiles, damage, writeSong } from '../../fixtures/damage.ts';
-import { failWith } from '../../fixtures/faulty-disk.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { cacheFiles, damage, writeSong } from '../../fixtures/faults/damage.ts';
+import { failWith } from '../../fixtures/faults/faulty-disk.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { home, songsOf } from '../../fixtures/whole-peer.ts';
 

@@ -4,7 +4,7 @@ import t, { type Test } from 'tap';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { run } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { cacheFiles, damage, writeSong } from '../../fixtures/damage.ts';
+import { cacheFiles, damage, writeSong } from '../../fixtures/faults/damage.ts';
 import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

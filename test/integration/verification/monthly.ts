@@ -8,8 +8,8 @@ import { type Progress, ProgressStore } from '../../../peer/verification/progres
 import { openDatabase } from '../../../storage/database.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
-import { cacheFiles, damage, writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { cacheFiles, damage, writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

@@ -6,8 +6,8 @@ import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import type { PayloadId, SongId } from '../../../lib/ids.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { damage, writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { damage, writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { bytesOf, home, original, songsOf } from '../../fixtures/whole-peer.ts';
 
 const idsOn = async ({ peer }: Computer): Promise<string[]> => (await songsOf(peer)).map(({ id }) => id).sort();

@@ -5,8 +5,8 @@ import t from 'tap';
 import type { VerifyJson } from '../../../lib/api/recovery.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
-import { cacheFiles, damage, writeSong } from '../../fixtures/damage.ts';
-import { eventually } from '../../fixtures/listener.ts';
+import { cacheFiles, damage, writeSong } from '../../fixtures/faults/damage.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, original, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

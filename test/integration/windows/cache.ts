@@ -1,5 +1,5 @@
 // The tests of the cache, under Windows' file rules.
-import '../../fixtures/windows-rules.ts';
+import '../../fixtures/faults/windows-rules.ts';
 import '../../unit/storage/cache/chunk-cache.ts';
 import '../../unit/storage/cache/network-cache.ts';
 import '../../unit/storage/cache/companion-store.ts';

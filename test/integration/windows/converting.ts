@@ -1,3 +1,3 @@
 // The tests of converting a backup disk, under Windows' file rules.
-import '../../fixtures/windows-rules.ts';
+import '../../fixtures/faults/windows-rules.ts';
 import '../backup-disks/converting.ts';

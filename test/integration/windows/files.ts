@@ -1,5 +1,5 @@
 // File operations that work on Linux, and need care on Windows.
-import '../../fixtures/windows-rules.ts';
+import '../../fixtures/faults/windows-rules.ts';
 import { chmodSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -9,8 +9,8 @@ import { replaceDamagedFile } from '../../../storage/files/replace-damaged-file.
 import { mkdir, open, renameAtOnce } from '../../../storage/gate/fs.ts';
 import { withGate } from '../../../storage/gate/gates.ts';
 import { computer } from '../../fixtures/computer.ts';
-import { writeSong } from '../../fixtures/damage.ts';
-import { failWith } from '../../fixtures/faulty-disk.ts';
+import { writeSong } from '../../fixtures/faults/damage.ts';
+import { failWith } from '../../fixtures/faults/faulty-disk.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const contentsOf = (folder: string) =>

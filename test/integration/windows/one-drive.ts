@@ -17,10 +17,10 @@ import type { Listing } from '../../../storage/scanner/folders/folder.ts';
 import { Scanner } from '../../../storage/scanner/scanner.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../fixtures/file-store.ts';
-import { simulateOneDrive } from '../../fixtures/one-drive.ts';
+import { simulateOneDrive } from '../../fixtures/faults/one-drive.ts';
 import { replace } from '../../fixtures/replace.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
-import { put, writtenDisk } from '../../fixtures/written-disk.ts';
+import { put, writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
 const BUILD = join(import.meta.dirname, '../../..');
 
@@ -110,7 +110,7 @@ t.test('the scanner watches only the music folder and real links', async (t) => 
 
 t.test("the scanner's worker tells folders from links", async (t) => {
   const path = await syncedFolder(t, { 'Album/1.mp3': '' });
-  const fixture = new URL('../../fixtures/one-drive.js', import.meta.url);
+  const fixture = new URL('../../fixtures/faults/one-drive.js', import.meta.url);
   const listWorker = new URL('../../../storage/scanner/folders/list-worker.js', import.meta.url);
   const code = `import('${fixture}').then(({ simulateOneDrive }) => {
     simulateOneDrive(${JSON.stringify(path)});

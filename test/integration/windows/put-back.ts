@@ -1,3 +1,3 @@
 // The tests of putting songs back, under Windows' file rules.
-import '../../fixtures/windows-rules.ts';
+import '../../fixtures/faults/windows-rules.ts';
 import '../recovery/put-back.ts';

@@ -1,3 +1,3 @@
 // The tests of repairs, under Windows' file rules.
-import '../../fixtures/windows-rules.ts';
+import '../../fixtures/faults/windows-rules.ts';
 import '../verification/repair.ts';

@@ -1,3 +1,3 @@
 // The tests of restoring, under Windows' file rules.
-import '../../fixtures/windows-rules.ts';
+import '../../fixtures/faults/windows-rules.ts';
 import '../recovery/restore-from.ts';

@@ -1,3 +1,3 @@
 // The tests of uploads, under Windows' file rules.
-import '../../fixtures/windows-rules.ts';
+import '../../fixtures/faults/windows-rules.ts';
 import '../uploads/uploading.ts';

@@ -3,7 +3,7 @@ import { skip } from '../world.ts'; // first: it runs this file again in a world
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { ALBUMS, fill, onDisk } from '../../fixtures/backup-disks.ts';
+import { ALBUMS, fill, onDisk } from '../../fixtures/backups/backup-disks.ts';
 import { FIFTH, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { Lab } from '../lab.ts';

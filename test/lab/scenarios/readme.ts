@@ -6,7 +6,7 @@ import { stripVTControlCharacters } from 'node:util';
 import t from 'tap';
 import { findProgram } from '../../../lib/programs.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { terminalMissing } from '../../fixtures/terminal.ts';
+import { terminalMissing } from '../../fixtures/clients/terminal.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder, sha256, wav } from '../music.ts';
 import type { Running } from '../running.ts';

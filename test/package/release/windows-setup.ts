@@ -7,7 +7,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, symlink
 import { join } from 'node:path';
 import t from 'tap';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { damage } from '../../fixtures/damage.ts';
+import { damage } from '../../fixtures/faults/damage.ts';
 import { until } from '../../lab/until.ts';
 import { fileEndingIn, unpackedFolder } from '../parts/downloads.ts';
 import { createLab, PATIENCE_MS, TEST_MS } from '../parts/join-and-play.ts';

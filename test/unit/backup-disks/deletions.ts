@@ -4,7 +4,7 @@ import { DeletionJudge, longerSongsOf, newStates, type Verdict } from '../../../
 import { outgrown, partToKeep } from '../../../peer/backup-disks/tidy-plan.ts';
 import { Nesting } from '../../../peer/recovery/nesting.ts';
 import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
-import { indexOf, stored } from '../../fixtures/backup-index.ts';
+import { indexOf, stored } from '../../fixtures/backups/backup-index.ts';
 
 const DAY_MS = 86_400_000;
 const NOW = 100 * DAY_MS;

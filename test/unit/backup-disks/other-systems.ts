@@ -5,9 +5,9 @@ import t from 'tap';
 import { DiskPaths } from '../../../peer/backup-disks/disk-paths.ts';
 import { describeDrives } from '../../../peer/backup-disks/storage-json.ts';
 import { Backup } from '../../../storage/backup-disk/backup.ts';
-import { failWith } from '../../fixtures/faulty-disk.ts';
+import { failWith } from '../../fixtures/faults/faulty-disk.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
-import { writtenDisk } from '../../fixtures/written-disk.ts';
+import { writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
 t.test('new names are composed and allowed on Windows, but existing albums stay together', async (t) => {
   const paths = new DiskPaths();

@@ -4,7 +4,7 @@ import * as convert from '../../../peer/backup-disks/convert-plan.ts';
 import * as tidy from '../../../peer/backup-disks/tidy-plan.ts';
 import type { IndexEntry } from '../../../storage/backup-disk/entry.ts';
 import { OLD_TAGS } from '../../../storage/backup-disk/layout.ts';
-import { cover, indexOf, keysOf, stored } from '../../fixtures/backup-index.ts';
+import { cover, indexOf, keysOf, stored } from '../../fixtures/backups/backup-index.ts';
 
 const DAY_MS = 86_400_000;
 const NOW = 100 * DAY_MS;

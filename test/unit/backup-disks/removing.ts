@@ -10,7 +10,7 @@ import { BackupWriter } from '../../../storage/backup-disk/writer.ts';
 import { payloadOfName } from '../../../storage/cache/stored-copies.ts';
 import { readLabel, writeLabel } from '../../../storage/cache/labels.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
-import { writtenDisk } from '../../fixtures/written-disk.ts';
+import { writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
 const none = () => [];
 const HOLDERS = { filesOf: none, deletedFilesOf: none, audiosOf: none };

@@ -13,7 +13,7 @@ import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import { MUSIC, OLD_TAGS } from '../../../storage/backup-disk/layout.ts';
 import { openDatabase, section } from '../../../storage/database.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { file, libraryWith } from '../../fixtures/library.ts';
+import { file, libraryWith } from '../../fixtures/parts/library.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const self = contentId<PeerId>('peer');

@@ -3,7 +3,7 @@ import t from 'tap';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import { saveDelayMs, UserDataStates } from '../../../peer/backup-disks/user-data-states.ts';
 import type { ReplicaListener } from '../../../peer/replication/replica.ts';
-import { diskJson } from '../../fixtures/disk-json.ts';
+import { diskJson } from '../../fixtures/backups/disk-json.ts';
 
 const RED = { id: 'red', withData: true, savesData: true };
 

@@ -9,7 +9,7 @@ import type { IndexedSong } from '../../../storage/backup-disk/entry.ts';
 import { noteRenames } from '../../../storage/backup-disk/half-renames.ts';
 import { BackupWriter } from '../../../storage/backup-disk/writer.ts';
 import { holdGate } from '../../../storage/gate/gates.ts';
-import { failWith } from '../../fixtures/faulty-disk.ts';
+import { failWith } from '../../fixtures/faults/faulty-disk.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 async function connect(root: string, check = async () => {}) {

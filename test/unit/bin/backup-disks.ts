@@ -1,12 +1,12 @@
 // What `status` and `safe` say about backup disks, and about songs that aren't safe.
 import pc from 'picocolors';
 import t from 'tap';
-import { copiesLines, safeText } from '../../fixtures/printed-status.ts';
+import { copiesLines, safeText } from '../../fixtures/parts/printed-status.ts';
 import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import type { SafeJson } from '../../../lib/api/copies.ts';
 import type { ProtectionJson } from '../../../lib/api/protection.ts';
-import { diskJson, MARCH_3 } from '../../fixtures/disk-json.ts';
-import { STATUS } from '../../fixtures/example-json.ts';
+import { diskJson, MARCH_3 } from '../../fixtures/backups/disk-json.ts';
+import { STATUS } from '../../fixtures/parts/example-json.ts';
 
 /** The output of both commands, for a house in which 4 of 7 songs are safe. */
 function outputs(protection: Partial<ProtectionJson>, rest: Partial<SafeJson> = {}): string[] {

@@ -1,6 +1,6 @@
 // The rules of the demo's power switch.
 import t from 'tap';
-import { demoPower } from '../../fixtures/demo-power.ts';
+import { demoPower } from '../../fixtures/parts/demo-power.ts';
 
 t.test('a computer only loses power once its songs have copies', async (t) => {
   const { house, power, running } = demoPower('a', 'b', 'c');

@@ -1,7 +1,7 @@
 // Machines that can play a song now.
 import t from 'tap';
 import { onlineMachineCounts } from '../../../bin/output/availability.ts';
-import { STATUS } from '../../fixtures/example-json.ts';
+import { STATUS } from '../../fixtures/parts/example-json.ts';
 
 t.test('a song counts the machines that are on, and those that have it in their cache if no other is', async (t) => {
   const { peer: self, members } = STATUS;

@@ -18,7 +18,7 @@ import { MDNS_ADDRESS, MDNS_PORT } from '../../../discovery/mdns-socket.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { openNetwork } from '../../../lib/crypto/network-key.ts';
 import { MARK } from '../../../peer/user-data/mark-records.ts';
-import { keysOf, Talker } from '../../fixtures/talker.ts';
+import { keysOf, Talker } from '../../fixtures/faults/talker.ts';
 
 const BEGIN = Date.UTC(2026, 2, 5, 20);
 const [kitchen, study] = ['aa', 'bb'].map((byte) => byte.repeat(16) as PeerId) as [PeerId, PeerId];

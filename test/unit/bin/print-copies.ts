@@ -5,7 +5,7 @@ import { LeaveWait, SLOW_MS } from '../../../lib/leave-wait.ts';
 import { missingFolderLines } from '../../../bin/output/leaving.ts';
 import { STUCK_MS } from '../../../lib/hand-over.ts';
 import { isSafe, leavingText, pinsText, stuckText } from '../../../bin/output/copies.ts';
-import { copiesLines, safeText } from '../../fixtures/printed-status.ts';
+import { copiesLines, safeText } from '../../fixtures/parts/printed-status.ts';
 import { eventLine } from '../../../bin/output/event-line.ts';
 import { findPeer } from '../../../bin/resolve/peer.ts';
 import type { LeavingJson, SafeJson } from '../../../lib/api/copies.ts';

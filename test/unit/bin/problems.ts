@@ -6,9 +6,9 @@ import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import type { ProblemKind } from '../../../lib/problems/kinds.ts';
 import type { Extras, Headline } from '../../../lib/problems/problems.ts';
-import { diskJson, MARCH_3 } from '../../fixtures/disk-json.ts';
-import { STATUS } from '../../fixtures/example-json.ts';
-import { reportOf, statusText } from '../../fixtures/printed-status.ts';
+import { diskJson, MARCH_3 } from '../../fixtures/backups/disk-json.ts';
+import { STATUS } from '../../fixtures/parts/example-json.ts';
+import { reportOf, statusText } from '../../fixtures/parts/printed-status.ts';
 
 type Changes = Record<string, unknown> & Partial<Record<'copies' | 'protection' | 'network' | 'catalog', object>>;
 

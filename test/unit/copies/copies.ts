@@ -5,7 +5,7 @@ import { type FileId, type PayloadId, type PeerId, randomId, type SongId } from 
 import { COPIES_MAX, COPIES_QUEUED_MAX, HEALS_QUEUED_MAX, PLACED_SONGS_MAX, PLACED_TARGETS_MAX, SERVICE_MESSAGE_BYTES_MAX } from '../../../lib/limits.ts';
 import { BACKOFF_MS, BACKOFF_MS_MAX, BUSY_MS, Copier, type CopierEffect, type CopierInput, type Job, REFUSED_MS, SAVING_MAX, TRIES } from '../../../peer/copies/copier.ts';
 import { keptWithout } from '../../../peer/copies/protection/rule.ts';
-import { worthOf } from '../../fixtures/copy-facts.ts';
+import { worthOf } from '../../fixtures/parts/copy-facts.ts';
 import { Mending } from '../../../peer/copies/mending.ts';
 import { compareLacking, type Lacking, pageOf, place, type Target } from '../../../peer/copies/placement.ts';
 import { createRounds, LATE_MS, LATER_MS, LATER_MS_MAX, QUIET_MS, REST_FACTOR, REST_MS_MIN, type RoundsInput, SOON_MS, step } from '../../../peer/copies/rounds.ts';

@@ -7,7 +7,7 @@ import { type Counted, Survey } from '../../../peer/copies/survey.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
-import { deleteSong, emptyLibrary, putSongs } from '../../fixtures/library.ts';
+import { deleteSong, emptyLibrary, putSongs } from '../../fixtures/parts/library.ts';
 
 const [SELF, ANN, BEN] = ['0', 'a', 'b'].map((digit) => digit.repeat(32)) as [PeerId, PeerId, PeerId];
 

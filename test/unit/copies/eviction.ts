@@ -5,8 +5,8 @@ import type { PeerId } from '../../../lib/ids.ts';
 import { LAST_COPY_KEPT_MS } from '../../../lib/limits.ts';
 import { holdersAhead } from '../../../peer/copies/eviction/standing.ts';
 import { type CachedCopy, UNKNOWN_MS, verdictOn } from '../../../peer/copies/eviction/verdict.ts';
-import { copyAmong, houseOf } from '../../fixtures/copy-facts.ts';
-import { anyHouse, PEERS } from '../../fixtures/disk-layouts.ts';
+import { copyAmong, houseOf } from '../../fixtures/parts/copy-facts.ts';
+import { anyHouse, PEERS } from '../../fixtures/parts/disk-layouts.ts';
 
 const peers = (letters: string) => letters.split('') as PeerId[];
 

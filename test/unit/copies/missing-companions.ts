@@ -8,7 +8,7 @@ import { MissingCompanions } from '../../../peer/copies/fetching/missing-compani
 import { ANYWHERE } from '../../../peer/sharing/reach.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { describeFile } from '../../fixtures/description.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 
 const [SELF, ANN, BEN] = ['0', 'a', 'b'].map((digit) => digit.repeat(32)) as [PeerId, PeerId, PeerId];
 

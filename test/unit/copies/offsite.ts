@@ -4,7 +4,7 @@ import { parseRate } from '../../../bin/options/sizes.ts';
 import type { PayloadId, PeerId } from '../../../lib/ids.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import { Copier, type Job } from '../../../peer/copies/copier.ts';
-import { worthOf } from '../../fixtures/copy-facts.ts';
+import { worthOf } from '../../fixtures/parts/copy-facts.ts';
 import { isCopiedHere, type Lan } from '../../../peer/copies/holders/lans.ts';
 import { type OffsiteFacts, offsiteProgress } from '../../../peer/copies/fetching/offsite.ts';
 import type { Holders } from '../../../storage/library/song-view.ts';

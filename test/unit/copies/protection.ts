@@ -14,7 +14,7 @@ import {
   withoutMountsOf,
 } from '../../../peer/copies/protection/rule.ts';
 import { type Disk, UNKNOWN_DISK } from '../../../storage/disks/disk.ts';
-import { anyHouse, PEERS } from '../../fixtures/disk-layouts.ts';
+import { anyHouse, PEERS } from '../../fixtures/parts/disk-layouts.ts';
 
 const local = (...ids: string[]): Disk => ({ ids, isShare: false });
 const share = (...ids: string[]): Disk => ({ ids, isShare: true });

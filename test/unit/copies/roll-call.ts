@@ -6,7 +6,7 @@ import type { Vector } from '../../../lib/protocol/vector.ts';
 import { type CachedSong, Eviction } from '../../../peer/copies/eviction/eviction.ts';
 import { NO_DOUBTS, type Roll, RollCall } from '../../../peer/copies/holders/roll-call.ts';
 import type { Holders } from '../../../storage/library/song-view.ts';
-import { houseOf } from '../../fixtures/copy-facts.ts';
+import { houseOf } from '../../fixtures/parts/copy-facts.ts';
 
 const ATTIC = 'attic' as PeerId;
 const DESK = 'desk' as PeerId;

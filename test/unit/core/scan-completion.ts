@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import t from 'tap';
 import { RETRY_MS, ScanCompletion } from '../../../peer/core/this-computer/scan-completion.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 
 class Scan {
   readonly clock = new ManualClock();

@@ -3,7 +3,7 @@ import t, { type Test } from 'tap';
 import { contentId, type PeerId } from '../../../lib/ids.ts';
 import { SharedTrust } from '../../../peer/members/shared-trust.ts';
 import type { Connection, RequestContext } from '../../../peer/transport/stream/connection.ts';
-import { CAFE, computerOnLan, HIDDEN, type World } from '../../fixtures/simulated-lan.ts';
+import { CAFE, computerOnLan, HIDDEN, type World } from '../../fixtures/parts/simulated-lan.ts';
 
 const LAPTOP = contentId<PeerId>('laptop');
 const OTHER = contentId<PeerId>('other');

@@ -1,7 +1,7 @@
 // Detecting unreachable members, limiting the requests for that, and showing the result in `status`.
 import t from 'tap';
 import { privateNetworkHint } from '../../../bin/output/locations.ts';
-import { statusText } from '../../fixtures/printed-status.ts';
+import { statusText } from '../../fixtures/parts/printed-status.ts';
 import { colorsFor } from '../../../bin/output/table.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -9,7 +9,7 @@ import { contentId, type PeerId } from '../../../lib/ids.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { type Link, Reachability, type ReachabilityOptions } from '../../../peer/doctor/reachability.ts';
 import type { Handler } from '../../../peer/transport/stream/connection.ts';
-import { STATUS } from '../../fixtures/example-json.ts';
+import { STATUS } from '../../fixtures/parts/example-json.ts';
 
 const link = (name: string, facts: Partial<Link> = {}): Link => ({
   peer: contentId<PeerId>(name),

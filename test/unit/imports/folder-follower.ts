@@ -7,8 +7,8 @@ import { FolderFollower } from '../../../peer/features/imports/following/folder-
 import { readFolder } from '../../../peer/features/imports/following/folders.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { ANNAS_PLAYLIST, annasThings } from '../../fixtures/people.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { ANNAS_PLAYLIST, annasThings } from '../../fixtures/parts/people.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const songOf = (number: number) => contentId<SongId>(`${number}`);

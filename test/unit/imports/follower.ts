@@ -9,9 +9,9 @@ import { Follower } from '../../../peer/features/imports/following/follower.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { ANNAS_PLAYLIST, annasThings } from '../../fixtures/people.ts';
+import { ANNAS_PLAYLIST, annasThings } from '../../fixtures/parts/people.ts';
 import { replace } from '../../fixtures/replace.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const NAMES = ['heron.mp3', 'otter.mp3', 'willow.mp3'];

@@ -2,8 +2,8 @@
 import t from 'tap';
 import { withDateAdded } from '../../../peer/features/imports/readers/fields.ts';
 import type { ImportedSong } from '../../../peer/features/imports/readers/records.ts';
-import { anna, type ImportingComputer, importingComputer } from '../../fixtures/importing-computer.ts';
-import { audioNamed, deleteSong, file } from '../../fixtures/library.ts';
+import { anna, type ImportingComputer, importingComputer } from '../../fixtures/parts/importing-computer.ts';
+import { audioNamed, deleteSong, file } from '../../fixtures/parts/library.ts';
 
 const artist = 'Ida Marsh';
 const exported = (...songs: ImportedSong[]) => ({ Exportify: [{ type: 'playlist', name: 'Walk', songs } as const] });

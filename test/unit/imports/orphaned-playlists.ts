@@ -9,8 +9,8 @@ import { Follower } from '../../../peer/features/imports/following/follower.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { sourceChange, statusChange } from '../../../peer/user-data/playlists/follow-records.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { ANNAS_PLAYLIST, annasThings, HERE } from '../../fixtures/people.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { ANNAS_PLAYLIST, annasThings, HERE } from '../../fixtures/parts/people.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const LAPTOP = contentId<PeerId>('laptop');

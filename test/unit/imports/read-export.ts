@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { readExport } from '../../../peer/features/imports/read-export.ts';
 import type { ImportRecord } from '../../../peer/features/imports/readers/records.ts';
-import { zipOf as zip } from '../../fixtures/uploading.ts';
+import { zipOf as zip } from '../../fixtures/clients/uploading.ts';
 
 const path = join(t.testdir(), 'upload');
 

@@ -6,7 +6,7 @@ import { calledBy } from '../../../peer/user-data/playlists/files/entries.ts';
 import { MissingMusic } from '../../../peer/features/wishlist/missing-music.ts';
 import { Releases } from '../../../peer/features/wishlist/releases.ts';
 import { describeFile } from '../../fixtures/description.ts';
-import { anna, importingComputer } from '../../fixtures/importing-computer.ts';
+import { anna, importingComputer } from '../../fixtures/parts/importing-computer.ts';
 
 const rip = (album: string, title: string, payloadBytes: number): FileDescription => ({
   ...describeFile({ artist: 'Ada Reed', album, title }),

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { readExport } from '../../../peer/features/imports/read-export.ts';
-import { zipOf } from '../../fixtures/uploading.ts';
+import { zipOf } from '../../fixtures/clients/uploading.ts';
 
 const path = join(t.testdir(), 'upload');
 const song = { title: 'Oak', artist: 'Tess' };

@@ -5,7 +5,7 @@ import NodeId3 from 'node-id3';
 import t from 'tap';
 import { readRating } from '../../../storage/scanner/ratings/tag-rating.ts';
 import { mp3 } from '../../fixtures/audio.ts';
-import { asfFile, flacFile, id3File, mp4File } from '../../fixtures/tagged-files.ts';
+import { asfFile, flacFile, id3File, mp4File } from '../../fixtures/music/tagged-files.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 t.test('each scale is converted to stars, and anything else counts as unrated', async (t) => {

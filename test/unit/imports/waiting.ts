@@ -3,10 +3,10 @@ import t, { type Test } from 'tap';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { ImportRecord } from '../../../peer/features/imports/readers/records.ts';
 import { ownPlayTimes } from '../../../peer/user-data/imported-plays.ts';
-import { backupOf, restore } from '../../fixtures/backups.ts';
+import { backupOf, restore } from '../../fixtures/backups/backups.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
-import { anna, type ImportingComputer, importingComputer } from '../../fixtures/importing-computer.ts';
-import { albumFiles, file } from '../../fixtures/library.ts';
+import { anna, type ImportingComputer, importingComputer } from '../../fixtures/parts/importing-computer.ts';
+import { albumFiles, file } from '../../fixtures/parts/library.ts';
 
 const artist = 'Ida Marsh';
 const REEDS = albumFiles(['Heron', 'Punt']);

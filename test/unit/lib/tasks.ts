@@ -5,7 +5,7 @@ import type { AddedTaskOptions } from '../../../lib/async/tasks.ts';
 import { sleep } from '../../../lib/time.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 
 const RUN_MS = 10;
 

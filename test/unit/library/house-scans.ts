@@ -6,7 +6,7 @@ import { SCAN_WAIT_MS } from '../../../lib/limits.ts';
 import { HouseScans } from '../../../peer/library/house-scans.ts';
 import { SCAN_STATE } from '../../../peer/library/scan-states.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { file, libraryWith } from '../../fixtures/library.ts';
+import { file, libraryWith } from '../../fixtures/parts/library.ts';
 
 const IDLE = { hasWaitingFiles: false, isIncomplete: false, progress: null, disk: 'ok' } as const;
 const NEVER = new Promise<never>(() => undefined);

@@ -12,8 +12,8 @@ import { SmartLists } from '../../../peer/user-data/smart-lists.ts';
 import type { Correction } from '../../../storage/library/correction.ts';
 import { mergedAs, splitAs } from '../../../storage/library/manual-grouping.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
-import { audioNamed, deleted, deleteSong, emptyLibrary, file, putFiles } from '../../fixtures/library.ts';
-import { peopleInMemory } from '../../fixtures/people.ts';
+import { audioNamed, deleted, deleteSong, emptyLibrary, file, putFiles } from '../../fixtures/parts/library.ts';
+import { peopleInMemory } from '../../fixtures/parts/people.ts';
 
 const anna = profileNamed('Anna');
 const ben = profileNamed('Ben');

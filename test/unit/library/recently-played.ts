@@ -1,7 +1,7 @@
 // The songs that a person played last, from a history that is too long to be sorted in one batch.
 import t from 'tap';
 import { recentlyPlayed } from '../../../peer/library/listening-history.ts';
-import { audioNamed, emptyLibrary, file, putFiles } from '../../fixtures/library.ts';
+import { audioNamed, emptyLibrary, file, putFiles } from '../../fixtures/parts/library.ts';
 
 t.test('the latest songs are found behind any number of songs that are gone', async (t) => {
   const library = emptyLibrary();

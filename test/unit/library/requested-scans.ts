@@ -2,7 +2,7 @@ import t from 'tap';
 import type { PeerId } from '../../../lib/ids.ts';
 import { RequestedScans, SCAN_PAUSE_MS } from '../../../peer/library/requested-scans.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 
 t.test('requests during the pause share one later scan, and the status waits for other computers', async (t) => {
   const clock = new ManualClock();

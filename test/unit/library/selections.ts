@@ -16,7 +16,7 @@ import type { Album, Artist } from '../../../storage/library/album-artist-genre.
 import type { Library } from '../../../storage/library/library.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
 import { artistIdOf, genreIdOf } from '../../../storage/library/names.ts';
-import { audioNamed, deleteSong, file, type FileOptions, libraryWith, putFiles } from '../../fixtures/library.ts';
+import { audioNamed, deleteSong, file, type FileOptions, libraryWith, putFiles } from '../../fixtures/parts/library.ts';
 
 const JAZZ = genreIdOf('Jazz');
 const FOLK = genreIdOf('Folk');

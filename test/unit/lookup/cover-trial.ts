@@ -8,7 +8,7 @@ import type { FileDescription } from '../../../lib/music/song.ts';
 import { albumKeyOf } from '../../../storage/library/names.ts';
 import { effort } from '../../fixtures/effort.ts';
 import { externalMissing, externalPath } from '../../fixtures/external-data.ts';
-import { file } from '../../fixtures/library.ts';
+import { file } from '../../fixtures/parts/library.ts';
 import { CoverHouse, labelledCover } from '../../fixtures/lookup/cover-house.ts';
 import { mbid, type Release, release } from '../../fixtures/lookup/releases.ts';
 

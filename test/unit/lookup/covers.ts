@@ -4,7 +4,7 @@ import { contentId } from '../../../lib/ids.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { toAlbumJson } from '../../../peer/library/album-json.ts';
 import { albumQuery } from '../../../peer/lookup/covers/album-query.ts';
-import { albumFiles, file } from '../../fixtures/library.ts';
+import { albumFiles, file } from '../../fixtures/parts/library.ts';
 import { CoverHouse, labelledCover } from '../../fixtures/lookup/cover-house.ts';
 import { mbid, type Release, release } from '../../fixtures/lookup/releases.ts';
 

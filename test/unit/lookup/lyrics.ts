@@ -9,7 +9,7 @@ import { ThumbnailStore } from '../../../storage/cache/thumbnail-store.ts';
 import { corrected } from '../../../storage/library/correction.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
-import { file, type FileOptions } from '../../fixtures/library.ts';
+import { file, type FileOptions } from '../../fixtures/parts/library.ts';
 import { lrclib, type LrclibTrack } from '../../fixtures/lookup/lrclib.ts';
 import type { RecordedRequest } from '../../fixtures/lookup/server.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';

@@ -14,7 +14,7 @@ import { allUnmeasured } from '../../../peer/loudness/unmeasured.ts';
 import type { LibrarySong } from '../../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Gains } from '../../../storage/library/song-loudness.ts';
-import { audioNamed, file, libraryWith } from '../../fixtures/library.ts';
+import { audioNamed, file, libraryWith } from '../../fixtures/parts/library.ts';
 
 /** A constant level that lasts as long as the fixture's songs. */
 const steady = (lufs: number): Level[] => [{ lufs, blocks: 1_800 }];

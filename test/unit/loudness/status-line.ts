@@ -1,9 +1,9 @@
 // The line in `status` about audio analysis and loudness.
 import t from 'tap';
-import { statusText } from '../../fixtures/printed-status.ts';
+import { statusText } from '../../fixtures/parts/printed-status.ts';
 import { colorsFor } from '../../../bin/output/table.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
-import { STATUS } from '../../fixtures/example-json.ts';
+import { STATUS } from '../../fixtures/parts/example-json.ts';
 
 t.test('one line shows both analyses and why they wait, until both are done', async (t) => {
   const sounds = { described: 9, working: false, resting: null, unsupported: 0 };

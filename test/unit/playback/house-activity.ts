@@ -10,8 +10,8 @@ import { type Activity, encodeActivity, decodeActivity } from '../../../peer/pla
 import { House, type HouseSession } from '../../../peer/playback/house.ts';
 import { Players, type Playing } from '../../../peer/playback/players.ts';
 import { SentBytes } from '../../../peer/sharing/sent-bytes.ts';
-import { peopleInMemory } from '../../fixtures/people.ts';
-import { emptyLibrary } from '../../fixtures/library.ts';
+import { peopleInMemory } from '../../fixtures/parts/people.ts';
+import { emptyLibrary } from '../../fixtures/parts/library.ts';
 
 const peer = (name: string): PeerId => contentId<PeerId>(`peer/${name}`);
 const SONG = contentId<SongId>('song');

@@ -8,7 +8,7 @@ import { type Activity, encodeActivity } from '../../../peer/playback/activity.t
 import { House } from '../../../peer/playback/house.ts';
 import type { Playing } from '../../../peer/playback/players.ts';
 import { SentBytes } from '../../../peer/sharing/sent-bytes.ts';
-import { peopleInMemory } from '../../fixtures/people.ts';
+import { peopleInMemory } from '../../fixtures/parts/people.ts';
 
 const KITCHEN = randomId<PeerId>();
 const ATTIC = randomId<PeerId>();

@@ -6,9 +6,9 @@ import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { toQueuesJson } from '../../../peer/playback/queue-json.ts';
 import { QueueRunner } from '../../../peer/playback/queue-runner.ts';
 import { Absence } from '../../../peer/speakers/absence.ts';
-import { anna, annasQueue } from '../../fixtures/annas-queue.ts';
+import { anna, annasQueue } from '../../fixtures/parts/annas-queue.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { ATTIC, BOOK, DJ_SET, KITCHEN, PHONE } from '../../fixtures/house-in-memory.ts';
+import { ATTIC, BOOK, DJ_SET, KITCHEN, PHONE } from '../../fixtures/parts/house-in-memory.ts';
 
 const SONG = contentId<SongId>('song');
 const HOUR_MS = 3_600_000;

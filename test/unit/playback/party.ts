@@ -5,7 +5,7 @@ import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import { PARTY_QUEUE, type WaitingSong } from '../../../peer/user-data/party.ts';
 import { PARTY, profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { houseInMemory, KITCHEN, PHONE, songNamed } from '../../fixtures/house-in-memory.ts';
+import { houseInMemory, KITCHEN, PHONE, songNamed } from '../../fixtures/parts/house-in-memory.ts';
 import { SOON_MS, until } from '../../lab/until.ts';
 
 const NAMES = ['one', 'two', 'three', 'four', 'five'];

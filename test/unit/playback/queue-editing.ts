@@ -4,9 +4,9 @@ import t from 'tap';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import { editedContents } from '../../../peer/playback/edit-queue.ts';
-import { anna, annasQueue, numbered, song, songs } from '../../fixtures/annas-queue.ts';
+import { anna, annasQueue, numbered, song, songs } from '../../fixtures/parts/annas-queue.ts';
 import { trials } from '../../fixtures/effort.ts';
-import { PHONE, START } from '../../fixtures/house-in-memory.ts';
+import { PHONE, START } from '../../fixtures/parts/house-in-memory.ts';
 
 t.test('songs added by hand play first, also when another album is started', async (t) => {
   const { update, order } = annasQueue(t);

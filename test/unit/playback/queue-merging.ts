@@ -6,9 +6,9 @@ import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { isEvent } from '../../../lib/protocol/kinds.ts';
 import { queueKey } from '../../../peer/user-data/queues/queues.ts';
 import { mergeSessions, SESSION, type SessionRecord } from '../../../peer/user-data/queues/session-record.ts';
-import { anna, annasQueue, numbered, song, songs } from '../../fixtures/annas-queue.ts';
+import { anna, annasQueue, numbered, song, songs } from '../../fixtures/parts/annas-queue.ts';
 import { effort } from '../../fixtures/effort.ts';
-import { PHONE } from '../../fixtures/house-in-memory.ts';
+import { PHONE } from '../../fixtures/parts/house-in-memory.ts';
 
 type Computer = ReturnType<typeof annasQueue>;
 

@@ -3,9 +3,9 @@ import t, { type Test } from 'tap';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { QueueRunner } from '../../../peer/playback/queue-runner.ts';
-import { anna, annasQueue, numbered, song, songs } from '../../fixtures/annas-queue.ts';
+import { anna, annasQueue, numbered, song, songs } from '../../fixtures/parts/annas-queue.ts';
 import { effort } from '../../fixtures/effort.ts';
-import { KITCHEN, SONG_MS } from '../../fixtures/house-in-memory.ts';
+import { KITCHEN, SONG_MS } from '../../fixtures/parts/house-in-memory.ts';
 
 const ON_KITCHEN = { playing: true, devices: [KITCHEN] };
 const RADIO = { songs: [], source: { name: 'Radio', href: '', radio: [song('seed')] }, ...ON_KITCHEN };

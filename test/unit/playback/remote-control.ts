@@ -5,7 +5,15 @@ import type { Value } from '../../../lib/protocol/operation.ts';
 import { queueKey } from '../../../peer/user-data/queues/queues.ts';
 import { SESSION, type SessionRecord } from '../../../peer/user-data/queues/session-record.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { ATTIC, houseInMemory, KITCHEN, PHONE, SONG_MS, songNamed, START } from '../../fixtures/house-in-memory.ts';
+import {
+  ATTIC,
+  houseInMemory,
+  KITCHEN,
+  PHONE,
+  SONG_MS,
+  songNamed,
+  START,
+} from '../../fixtures/parts/house-in-memory.ts';
 
 const ONE = songNamed('one');
 const TWO = songNamed('two');

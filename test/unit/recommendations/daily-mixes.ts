@@ -5,7 +5,7 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { DailyMixes, type DailyMixesOptions } from '../../../peer/recommendations/daily-mixes.ts';
 import type { Mix } from '../../../peer/recommendations/mixes.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 
 const ANNA = 'anna' as Profile;
 const [ATTIC, KITCHEN] = ['attic', 'kitchen'].map((name) => contentId<PeerId>(name)) as [PeerId, PeerId];

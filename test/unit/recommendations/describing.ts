@@ -10,7 +10,7 @@ import type { Change } from '../../../peer/replication/transaction.ts';
 import { AudioAnalysis, type AudioAnalysisOptions } from '../../../peer/recommendations/describing.ts';
 import { IdleDetector } from '../../../peer/recommendations/idle.ts';
 import { Sounds } from '../../../peer/recommendations/sounds.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 
 const MACHINES = ['attic', 'kitchen', 'study'].map((name) => contentId<PeerId>(name));
 const SONGS = Array.from({ length: 30 }, (_, i) => contentId<SongId>(`song ${i}`));

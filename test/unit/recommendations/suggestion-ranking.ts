@@ -22,7 +22,7 @@ import { CooccurrenceModel } from '../../../peer/recommendations/cooccurrence-mo
 import type { Library } from '../../../storage/library/library.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { describeFile } from '../../fixtures/description.ts';
-import { emptyLibrary, putSong } from '../../fixtures/library.ts';
+import { emptyLibrary, putSong } from '../../fixtures/parts/library.ts';
 
 const HERE = contentId<PeerId>('here');
 const ANNA = 'anna' as Profile;

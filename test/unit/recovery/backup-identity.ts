@@ -5,8 +5,8 @@ import { PROFILE_FINGERPRINTS_MAX } from '../../../lib/limits.ts';
 import { planArrivals } from '../../../peer/core/networks/people/arrivals.ts';
 import { namesakesAmong } from '../../../peer/core/networks/people/choices.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { backupOf, heron, linesOf, restore, thing } from '../../fixtures/backups.ts';
-import { type PeopleInMemory, peopleInMemory } from '../../fixtures/people.ts';
+import { backupOf, heron, linesOf, restore, thing } from '../../fixtures/backups/backups.ts';
+import { type PeopleInMemory, peopleInMemory } from '../../fixtures/parts/people.ts';
 
 const anna = profileNamed('Anna');
 let homes = 0;

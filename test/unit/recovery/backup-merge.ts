@@ -1,9 +1,9 @@
 // Tests what restoring a backup leaves alone, on user data in memory. backups.ts restores whole computers.
 import t from 'tap';
 import type { ItemId } from '../../../lib/ids.ts';
-import { anna, annasQueue, songs } from '../../fixtures/annas-queue.ts';
-import { backupOf, computer, heron, linesOf, punt, restore, sluice, thing } from '../../fixtures/backups.ts';
-import type { PeopleInMemory } from '../../fixtures/people.ts';
+import { anna, annasQueue, songs } from '../../fixtures/parts/annas-queue.ts';
+import { backupOf, computer, heron, linesOf, punt, restore, sluice, thing } from '../../fixtures/backups/backups.ts';
+import type { PeopleInMemory } from '../../fixtures/parts/people.ts';
 
 t.test('restoring a backup never makes private listening public', async (t) => {
   const old = computer(t);

@@ -4,8 +4,8 @@ import type { SongId } from '../../../lib/ids.ts';
 import type { Backup } from '../../../peer/user-data/base/backup.ts';
 import { type Profile, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { encodeLateLike } from '../../../peer/user-data/late-likes.ts';
-import { backupOf, computer, heron, linesOf, punt, restore, sluice, thing } from '../../fixtures/backups.ts';
-import type { PeopleInMemory } from '../../fixtures/people.ts';
+import { backupOf, computer, heron, linesOf, punt, restore, sluice, thing } from '../../fixtures/backups/backups.ts';
+import type { PeopleInMemory } from '../../fixtures/parts/people.ts';
 
 const anna = profileNamed('Anna');
 const ben = profileNamed('Benjamin');

@@ -6,8 +6,8 @@ import type { PeerId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { restoredId } from '../../../peer/user-data/playlists/derived-ids.ts';
 import { GONE, GONE_PLAYLIST_KEY, PLAYLIST_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
-import { backupOf, computer, heron, punt, restore } from '../../fixtures/backups.ts';
-import type { PeopleInMemory } from '../../fixtures/people.ts';
+import { backupOf, computer, heron, punt, restore } from '../../fixtures/backups/backups.ts';
+import type { PeopleInMemory } from '../../fixtures/parts/people.ts';
 
 const ben = profileNamed('Ben');
 const shown = ({ people }: PeopleInMemory): string[] => people.playlists.all().map(({ visibility }) => visibility);

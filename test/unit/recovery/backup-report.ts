@@ -2,8 +2,8 @@
 import t from 'tap';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
-import { anna } from '../../fixtures/annas-queue.ts';
-import { backupOf, computer, heron, linesOf, punt, restore, thing } from '../../fixtures/backups.ts';
+import { anna } from '../../fixtures/parts/annas-queue.ts';
+import { backupOf, computer, heron, linesOf, punt, restore, thing } from '../../fixtures/backups/backups.ts';
 
 const skipsOf = ({ skipped }: MergedJson) =>
   Object.fromEntries(Object.entries(skipped).filter(([, count]) => count > 0));

@@ -7,7 +7,7 @@ import { chooseHouse, housesOn } from '../../../peer/recovery/disk/houses.ts';
 import { libraryOfCache, restoredLibraries } from '../../../peer/recovery/disk/restored-libraries.ts';
 import { foldedPath } from '../../../storage/backup-disk/backup-index.ts';
 import { OLD_TAGS, OURS, writeConverted } from '../../../storage/backup-disk/layout.ts';
-import { CHANGED_MS, put, writtenDisk } from '../../fixtures/written-disk.ts';
+import { CHANGED_MS, put, writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
 t.test('songs and sidecars get their true names and times', async (t) => {
   const { to, backup, restore, restored } = await writtenDisk(t);

@@ -5,9 +5,9 @@ import t from 'tap';
 import { COPY_LABEL_VALUES_MAX, PICTURE_BYTES_MAX } from '../../../lib/limits.ts';
 import { readLabel, writeLabel } from '../../../storage/cache/labels.ts';
 import { payloadOfName } from '../../../storage/cache/stored-copies.ts';
-import { countCalls, failWith, stall } from '../../fixtures/faulty-disk.ts';
-import { eventually } from '../../fixtures/listener.ts';
-import { put, writtenDisk } from '../../fixtures/written-disk.ts';
+import { countCalls, failWith, stall } from '../../fixtures/faults/faulty-disk.ts';
+import { eventually } from '../../fixtures/clients/listener.ts';
+import { put, writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
 const onLinux = { skip: process.platform !== 'linux' && 'needs Linux' };
 

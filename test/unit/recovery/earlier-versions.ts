@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { type PeerId, randomId } from '../../../lib/ids.ts';
 import type { FileName } from '../../../storage/cache/file-name.ts';
-import { put, writtenDisk } from '../../fixtures/written-disk.ts';
+import { put, writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
 const HELD = { state: 'held', sinceMs: 1 } as const;
 const TRACKS = [...'123456'];

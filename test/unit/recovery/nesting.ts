@@ -5,7 +5,7 @@ import { folderIdOf } from '../../../peer/copies/names/own-names.ts';
 import { withFolder } from '../../../peer/recovery/destinations.ts';
 import { Nesting } from '../../../peer/recovery/nesting.ts';
 import type { FileName } from '../../../storage/cache/file-name.ts';
-import { writtenDisk } from '../../fixtures/written-disk.ts';
+import { writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
 const USB = resolve('/USB');
 const HOME = resolve('/Songs');

@@ -2,7 +2,7 @@
 import t from 'tap';
 import { contentId, type PeerId } from '../../../lib/ids.ts';
 import { GONE, GONE_PLAYLIST_KEY, PLAYLIST_KEY } from '../../../peer/user-data/playlists/playlist-records.ts';
-import { ANNAS_PLAYLIST, annasThings, peopleInMemory } from '../../fixtures/people.ts';
+import { ANNAS_PLAYLIST, annasThings, peopleInMemory } from '../../fixtures/parts/people.ts';
 
 t.test('a playlist that an older version deleted cannot be restored by a computer that never had it', async (t) => {
   const older = annasThings([]);

@@ -11,9 +11,9 @@ import { type RestoreFile, RestoreJob } from '../../../peer/recovery/restore-job
 import { IndexFile } from '../../../storage/backup-disk/index-file.ts';
 import { scanFile } from '../../../storage/scanner/scan-file.ts';
 import { flac } from '../../fixtures/audio.ts';
-import { failWith } from '../../fixtures/faulty-disk.ts';
-import { leftCopies } from '../../fixtures/left-copies.ts';
-import { put, writtenDisk } from '../../fixtures/written-disk.ts';
+import { failWith } from '../../fixtures/faults/faulty-disk.ts';
+import { leftCopies } from '../../fixtures/backups/left-copies.ts';
+import { put, writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
 const LATER = new Date(1_700_000_004_000);
 

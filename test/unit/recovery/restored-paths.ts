@@ -3,8 +3,8 @@ import { mkdir, readdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
-import { leftCopies } from '../../fixtures/left-copies.ts';
-import { put, writtenDisk } from '../../fixtures/written-disk.ts';
+import { leftCopies } from '../../fixtures/backups/left-copies.ts';
+import { put, writtenDisk } from '../../fixtures/backups/written-disk.ts';
 
 t.test('paths from tags ignore case, and a song without a copy keeps its number', async (t) => {
   const { to, add, restore, restored } = await leftCopies(t);

@@ -16,7 +16,7 @@ import { OpenFiles } from '../../../storage/open-files.ts';
 import { SeenDeletions } from '../../../storage/stores/seen-deletions.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
-import { emptyLibrary, putFiles } from '../../fixtures/library.ts';
+import { emptyLibrary, putFiles } from '../../fixtures/parts/library.ts';
 import { fillCache, madeSong, noise } from '../../fixtures/made-song.ts';
 import { operationOf, Registers } from '../../fixtures/registers.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';

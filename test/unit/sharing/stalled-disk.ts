@@ -14,7 +14,7 @@ import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { holdGate } from '../../../storage/gate/gates.ts';
 import { type FileChange, LocalFiles, type StoredFile } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
-import { failWith, stall } from '../../fixtures/faulty-disk.ts';
+import { failWith, stall } from '../../fixtures/faults/faulty-disk.ts';
 import { fillCache, madeSong, type MadeSong } from '../../fixtures/made-song.ts';
 import { served } from '../../fixtures/served.ts';
 

@@ -6,7 +6,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { RendererOutput } from '../../../peer/speakers/renderer-output.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { effort } from '../../fixtures/effort.ts';
-import { QUICK, SlowRenderer } from '../../fixtures/slow-renderer.ts';
+import { QUICK, SlowRenderer } from '../../fixtures/speakers/slow-renderer.ts';
 
 const SONG_MS = 60_000;
 const songOf = (id: string) =>

@@ -5,7 +5,7 @@ import t from 'tap';
 import { watchOggComments, withoutIcyBlocks } from '../../../peer/features/stations/titles.ts';
 import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
 import { oggFlac, opus } from '../../fixtures/audio.ts';
-import { encodeText } from '../../fixtures/code-pages.ts';
+import { encodeText } from '../../fixtures/music/code-pages.ts';
 
 async function icyTitles(sent: readonly string[], ...pages: CodePage[]): Promise<string[]> {
   const blocks = sent.map((title, i) => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { exists, makeFolder, putInPlace, saveFile } from '../../../storage/files/durable.ts';
 import { holdGate } from '../../../storage/gate/gates.ts';
-import { failWith } from '../../fixtures/faulty-disk.ts';
+import { failWith } from '../../fixtures/faults/faulty-disk.ts';
 
 type Calls = Parameters<typeof failWith>[2];
 

@@ -7,8 +7,8 @@ import { type Call, callInPool } from '../../../storage/gate/calls.ts';
 import { entriesOf, type FolderEntry } from '../../../storage/gate/entries.ts';
 import { routeCalls } from '../../../storage/gate/fs.ts';
 import { gateOf, holdGate } from '../../../storage/gate/gates.ts';
-import { failWith, stall } from '../../fixtures/faulty-disk.ts';
-import { simulateOneDrive } from '../../fixtures/one-drive.ts';
+import { failWith, stall } from '../../fixtures/faults/faulty-disk.ts';
+import { simulateOneDrive } from '../../fixtures/faults/one-drive.ts';
 import { temporaryFolder } from '../../fixtures/temporary-folder.ts';
 
 const TYPES = ['isFile', 'isDirectory', 'isSymbolicLink'] as const;

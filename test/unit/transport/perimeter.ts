@@ -4,7 +4,7 @@ import { InterfaceWatcher } from '../../../discovery/interfaces.ts';
 import { contentId, type PeerId } from '../../../lib/ids.ts';
 import { Perimeter } from '../../../peer/transport/perimeter.ts';
 import type { Connection } from '../../../peer/transport/stream/connection.ts';
-import { CAFE, computerOnLan } from '../../fixtures/simulated-lan.ts';
+import { CAFE, computerOnLan } from '../../fixtures/parts/simulated-lan.ts';
 
 const KNOWN = contentId<PeerId>('known');
 const STRANGER = contentId<PeerId>('stranger');

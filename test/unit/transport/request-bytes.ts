@@ -16,7 +16,7 @@ import { PutBack } from '../../../peer/recovery/put-back.ts';
 import { StationRelay } from '../../../peer/features/stations/relay.ts';
 import { verifyRemoteFile } from '../../../peer/verification/remote-file.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 
 const SELF = '11'.repeat(16) as PeerId;
 const PEER = '22'.repeat(16) as PeerId;

@@ -4,7 +4,13 @@ import { isPublicHost } from '../../../discovery/address.ts';
 import { isContainerNetwork } from '../../../discovery/container.ts';
 import { parseBsd, parseLinux, parseWindows, routerOf } from '../../../discovery/routers.ts';
 import type { Subnet } from '../../../discovery/subnets.ts';
-import { CAFE, computerOnLan as computer, HOME, PROVIDER_TUNNEL, subnetsOf } from '../../fixtures/simulated-lan.ts';
+import {
+  CAFE,
+  computerOnLan as computer,
+  HOME,
+  PROVIDER_TUNNEL,
+  subnetsOf,
+} from '../../fixtures/parts/simulated-lan.ts';
 
 t.test('switching from cable to Wi-Fi, or to a new address, stays at home', async (t) => {
   const { lans, change } = await computer(t, { eth0: '192.168.1.20' });

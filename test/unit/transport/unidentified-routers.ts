@@ -3,7 +3,7 @@ import t, { type Test } from 'tap';
 import { kindOfInterface } from '../../../discovery/interface-kind.ts';
 import { readBsdTables } from '../../../discovery/routers.ts';
 import type { StoredLan } from '../../../peer/transport/stored-lans.ts';
-import { CAFE, computerOnLan, HIDDEN, HOME, type World } from '../../fixtures/simulated-lan.ts';
+import { CAFE, computerOnLan, HIDDEN, HOME, type World } from '../../fixtures/parts/simulated-lan.ts';
 
 const subnet = '192.168.1.0/24';
 const USUAL = { en0: '192.168.1.20' };

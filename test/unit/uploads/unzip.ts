@@ -3,8 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { unzip } from '../../../peer/features/uploads/unzip.ts';
-import { encodeText } from '../../fixtures/code-pages.ts';
-import { zipOf, type ZipOptions } from '../../fixtures/uploading.ts';
+import { encodeText } from '../../fixtures/music/code-pages.ts';
+import { zipOf, type ZipOptions } from '../../fixtures/clients/uploading.ts';
 
 /** A folder and two titles, and the same text as another program encoded it, in base64. */
 const ALBUMS = [

@@ -5,7 +5,7 @@ import { closeNetwork } from '../../../lib/crypto/network-key.ts';
 import { Logins } from '../../../peer/user-data/logins.ts';
 import type { AccountId } from '../../../peer/user-data/accounts/account-records.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
-import { HERE, peopleInMemory, type PeopleInMemory, type PeopleInMemoryOptions } from '../../fixtures/people.ts';
+import { HERE, peopleInMemory, type PeopleInMemory, type PeopleInMemoryOptions } from '../../fixtures/parts/people.ts';
 
 const fail = (error: unknown): never => {
   throw error;

@@ -6,7 +6,7 @@ import { defineValue } from '../../../lib/records/values.ts';
 import { defineAnnotations } from '../../../peer/user-data/base/annotations.ts';
 import { profileInKey, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { StoredIds } from '../../../peer/user-data/base/stored-ids.ts';
-import { peopleInMemory } from '../../fixtures/people.ts';
+import { peopleInMemory } from '../../fixtures/parts/people.ts';
 
 const ANNA = profileNamed('Anna');
 const FORMER = `al-${'1'.repeat(32)}`;

@@ -6,7 +6,7 @@ import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import { MARK, MARK_KEYS } from '../../../peer/user-data/mark-records.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { type SongRelations, UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
-import { HERE, peopleInMemory } from '../../fixtures/people.ts';
+import { HERE, peopleInMemory } from '../../fixtures/parts/people.ts';
 import { operationOf } from '../../fixtures/registers.ts';
 
 const ANNA = profileNamed('Anna');

@@ -11,7 +11,7 @@ import { Summaries } from '../../../peer/user-data/summaries.ts';
 import { openPeople, type People, type PeopleOptions } from '../../../peer/user-data/user-data.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { HERE } from '../../fixtures/people.ts';
+import { HERE } from '../../fixtures/parts/people.ts';
 import { operationOf, Registers } from '../../fixtures/registers.ts';
 import { openReplica } from '../../fixtures/replica.ts';
 

@@ -19,7 +19,7 @@ import { mergedAs } from '../../../storage/library/manual-grouping.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
-import { audioNamed, emptyLibrary, file, putFiles } from '../../fixtures/library.ts';
+import { audioNamed, emptyLibrary, file, putFiles } from '../../fixtures/parts/library.ts';
 import { openReplica, pullAll } from '../../fixtures/replica.ts';
 
 const PEOPLE = [profileNamed('Anna'), profileNamed('Ben')];

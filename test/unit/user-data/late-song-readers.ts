@@ -7,8 +7,8 @@ import { playlistBackup } from '../../../peer/user-data/playlists/playlist-backu
 import { PLAYLIST_LINE } from '../../../peer/user-data/playlists/playlist-line.ts';
 import { SmartLists } from '../../../peer/user-data/smart-lists.ts';
 import { hiddenTracks } from '../../../peer/user-data/unwanted.ts';
-import { anna, importingComputer } from '../../fixtures/importing-computer.ts';
-import { audioNamed, file } from '../../fixtures/library.ts';
+import { anna, importingComputer } from '../../fixtures/parts/importing-computer.ts';
+import { audioNamed, file } from '../../fixtures/parts/library.ts';
 
 const PIER = audioNamed('Pier');
 const CLIFF = audioNamed('Cliff');

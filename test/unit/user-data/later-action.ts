@@ -9,7 +9,7 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { MARK, MARK_KEYS } from '../../../peer/user-data/mark-records.ts';
 import { storedMarks } from '../../../peer/user-data/marks.ts';
 import type { Rating } from '../../../peer/user-data/rating.ts';
-import { peopleInMemory } from '../../fixtures/people.ts';
+import { peopleInMemory } from '../../fixtures/parts/people.ts';
 
 const anna = profileNamed('Anna');
 const song = { what: 'song', id: '1'.repeat(32) as SongId } as const;

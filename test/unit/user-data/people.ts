@@ -25,7 +25,7 @@ import { queueKey, queues } from '../../../peer/user-data/queues/queues.ts';
 import { SESSION } from '../../../peer/user-data/queues/session-record.ts';
 import { Summaries } from '../../../peer/user-data/summaries.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
-import { HERE, peopleInMemory, type PeopleInMemory } from '../../fixtures/people.ts';
+import { HERE, peopleInMemory, type PeopleInMemory } from '../../fixtures/parts/people.ts';
 import { operationOf, Registers, type Written } from '../../fixtures/registers.ts';
 import { openReplica } from '../../fixtures/replica.ts';
 import { effort } from '../../fixtures/effort.ts';

@@ -5,7 +5,7 @@ import { integerBetween, seededRandom } from '../../../lib/random.ts';
 import { encodePlay, PLAY_KEY } from '../../../peer/user-data/play-records.ts';
 import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
-import { peopleInMemory } from '../../fixtures/people.ts';
+import { peopleInMemory } from '../../fixtures/parts/people.ts';
 
 const ANNA = 'anna' as Profile;
 const ATTIC = contentId<PeerId>('attic');

@@ -6,7 +6,7 @@ import type { PeerId } from '../../../lib/ids.ts';
 import { newest } from '../../../peer/user-data/base/merge.ts';
 import { elementsOf } from '../../../peer/user-data/base/move.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { peopleInMemory, type PeopleInMemory } from '../../fixtures/people.ts';
+import { peopleInMemory, type PeopleInMemory } from '../../fixtures/parts/people.ts';
 
 const ANNA = profileNamed('Anna');
 const BEN = profileNamed('Ben');

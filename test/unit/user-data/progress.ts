@@ -4,9 +4,9 @@ import type { SongId } from '../../../lib/ids.ts';
 import { type Place, savePlaces } from '../../../peer/playback/progress.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
-import { backupOf, linesOf, restore } from '../../fixtures/backups.ts';
-import { albumFiles, audioNamed, libraryWith } from '../../fixtures/library.ts';
-import { peopleInMemory, type PeopleInMemoryOptions } from '../../fixtures/people.ts';
+import { backupOf, linesOf, restore } from '../../fixtures/backups/backups.ts';
+import { albumFiles, audioNamed, libraryWith } from '../../fixtures/parts/library.ts';
+import { peopleInMemory, type PeopleInMemoryOptions } from '../../fixtures/parts/people.ts';
 
 const ANNA = profileNamed('Anna');
 const BEN = profileNamed('Ben');

@@ -11,7 +11,7 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { queueKey } from '../../../peer/user-data/queues/queues.ts';
 import { SESSION } from '../../../peer/user-data/queues/session-record.ts';
 import { type SongRelations, UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
-import { HERE, peopleInMemory } from '../../fixtures/people.ts';
+import { HERE, peopleInMemory } from '../../fixtures/parts/people.ts';
 import { operationOf } from '../../fixtures/registers.ts';
 
 const [MP3, FLAC, DELUXE, CONCERT] = ['mp3', 'flac', 'deluxe', 'concert'].map((name) => contentId<SongId>(name)) as [

@@ -4,7 +4,7 @@ import t from 'tap';
 import { contentId, type PeerId } from '../../../lib/ids.ts';
 import { PROFILE_NAMES_MAX } from '../../../lib/limits.ts';
 import '../../fixtures/effort.ts';
-import { peopleInMemory, type PeopleInMemory } from '../../fixtures/people.ts';
+import { peopleInMemory, type PeopleInMemory } from '../../fixtures/parts/people.ts';
 
 type Computer = PeopleInMemory & { readonly self: PeerId };
 

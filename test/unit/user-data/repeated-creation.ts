@@ -4,7 +4,7 @@ import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { movedId, requestedId } from '../../../peer/user-data/playlists/derived-ids.ts';
-import { peopleInMemory } from '../../fixtures/people.ts';
+import { peopleInMemory } from '../../fixtures/parts/people.ts';
 
 const ANNA = { profile: 'anna' as Profile, name: 'Anna' };
 const PICNIC = { name: 'Picnic', clientId: contentId('picnic'), songs: [contentId<SongId>('heron')] };

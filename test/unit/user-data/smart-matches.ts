@@ -6,7 +6,7 @@ import type { Listening } from '../../../peer/user-data/playlists/smart/listenin
 import { findMatches, type Matches } from '../../../peer/user-data/playlists/smart/matches.ts';
 import { decodeRules } from '../../../peer/user-data/playlists/smart/rules.ts';
 import { effort, seeded } from '../../fixtures/effort.ts';
-import { audioNamed, deleteSong, emptyLibrary, file, putFiles } from '../../fixtures/library.ts';
+import { audioNamed, deleteSong, emptyLibrary, file, putFiles } from '../../fixtures/parts/library.ts';
 
 const RULES = [
   { all: [{ field: 'plays', op: 'is', value: 0 }], order: [{ by: 'random' }], limit: { percent: 50 } },

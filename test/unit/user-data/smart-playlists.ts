@@ -34,9 +34,9 @@ import {
 } from '../../../peer/user-data/playlists/smart/words.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { trials } from '../../fixtures/effort.ts';
-import { HERE, peopleInMemory } from '../../fixtures/people.ts';
+import { HERE, peopleInMemory } from '../../fixtures/parts/people.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
-import { libraryWith } from '../../fixtures/library.ts';
+import { libraryWith } from '../../fixtures/parts/library.ts';
 
 function songsFor(rules: Rules, songs: readonly Facts[], moment: Moment): SongId[] {
   const selection = new Selection(rules, moment);

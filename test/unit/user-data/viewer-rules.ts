@@ -5,7 +5,7 @@ import { archiveOf } from '../../../peer/recommendations/sittings.ts';
 import { CooccurrenceModel } from '../../../peer/recommendations/cooccurrence-model.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { Viewer } from '../../../peer/user-data/viewer.ts';
-import { peopleInMemory } from '../../fixtures/people.ts';
+import { peopleInMemory } from '../../fixtures/parts/people.ts';
 
 const anna = profileNamed('Anna');
 const ben = profileNamed('Ben');

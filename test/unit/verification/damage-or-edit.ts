@@ -26,7 +26,7 @@ import { recordToKeep } from '../../../storage/scanner/damage.ts';
 import type { KnownFile } from '../../../storage/scanner/known-file.ts';
 import { Scanner } from '../../../storage/scanner/scanner.ts';
 import type { Original } from '../../../storage/files/verify-original.ts';
-import { damage, writeSong } from '../../fixtures/damage.ts';
+import { damage, writeSong } from '../../fixtures/faults/damage.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 

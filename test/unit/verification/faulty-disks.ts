@@ -14,8 +14,8 @@ import { replaceDamagedFile } from '../../../storage/files/replace-damaged-file.
 import { recordToKeep } from '../../../storage/scanner/damage.ts';
 import { Scanner } from '../../../storage/scanner/scanner.ts';
 import { type Original, verifyOriginal } from '../../../storage/files/verify-original.ts';
-import { damage, writeSong } from '../../fixtures/damage.ts';
-import { failWith, stall } from '../../fixtures/faulty-disk.ts';
+import { damage, writeSong } from '../../fixtures/faults/damage.ts';
+import { failWith, stall } from '../../fixtures/faults/faulty-disk.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
 const ignore = (): void => undefined;

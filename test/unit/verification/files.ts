@@ -8,7 +8,7 @@ import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { chunksName } from '../../../storage/cache/folder.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import { type Original, verifyOriginal } from '../../../storage/files/verify-original.ts';
-import { damage } from '../../fixtures/damage.ts';
+import { damage } from '../../fixtures/faults/damage.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { fillCache, madeSong, tagged } from '../../fixtures/made-song.ts';
 import { home } from '../../fixtures/whole-peer.ts';

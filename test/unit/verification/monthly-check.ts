@@ -11,7 +11,7 @@ import {
 import type { Progress } from '../../../peer/verification/progress-store.ts';
 import type { Item } from '../../../peer/verification/stored-audio.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
-import { testTasks } from '../../fixtures/tasks.ts';
+import { testTasks } from '../../fixtures/parts/tasks.ts';
 
 const PATHS = ['a', 'b', 'c'];
 /** Each file has two blocks, which take a second each. */

@@ -1,6 +1,6 @@
 // Tests a returning phone's changes to the queues at home.
 import t, { type Test } from 'tap';
-import { errorResponse, type PageRequest, pass, webPage } from '../../fixtures/web-page.ts';
+import { errorResponse, type PageRequest, pass, webPage } from '../../fixtures/parts/web-page.ts';
 
 const KITCHEN = 'kitchen';
 

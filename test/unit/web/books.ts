@@ -5,9 +5,9 @@ import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { queuePageJson, toQueuesJson } from '../../../peer/playback/queue-json.ts';
 import type { Viewer } from '../../../peer/user-data/viewer.ts';
-import { anna, annasQueue, song } from '../../fixtures/annas-queue.ts';
-import { KITCHEN } from '../../fixtures/house-in-memory.ts';
-import { errorResponse, pass, webPage } from '../../fixtures/web-page.ts';
+import { anna, annasQueue, song } from '../../fixtures/parts/annas-queue.ts';
+import { KITCHEN } from '../../fixtures/parts/house-in-memory.ts';
+import { errorResponse, pass, webPage } from '../../fixtures/parts/web-page.ts';
 
 const openPage = await webPage(
   ...['away', 'modes', 'now', 'player', 'skip'].map((name) => `state/player/${name}.ts`),

@@ -1,7 +1,7 @@
 // The rules by which the library's pages recognise decades, singles and letters.
 import t from 'tap';
 import { letterOffsets } from '../../../lib/music/letters.ts';
-import { webModules } from '../../fixtures/web-module.ts';
+import { webModules } from '../../fixtures/parts/web-module.ts';
 
 const { decadeIn, isSingleOrEp } = await webModules('pages/songs/decade-words.ts', 'pages/library/releases.ts');
 

@@ -3,7 +3,7 @@
 import { mock } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import { webModules } from '../../fixtures/web-module.ts';
+import { webModules } from '../../fixtures/parts/web-module.ts';
 
 const STEP_MS = 50;
 const SESSION = '/api/session';

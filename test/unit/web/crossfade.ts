@@ -1,6 +1,6 @@
 // Tests which songs are crossfaded, and how a song that fades out is counted.
 import t from 'tap';
-import { errorResponse, pass, webPage } from '../../fixtures/web-page.ts';
+import { errorResponse, pass, webPage } from '../../fixtures/parts/web-page.ts';
 
 const openPage = await webPage(
   ...['crossfade', 'play-tracker', 'shared-queue'].map((name) => `state/player/${name}.ts`),

@@ -1,6 +1,6 @@
 // Rows of Split or merge that would look the same.
 import t from 'tap';
-import { webModule } from '../../fixtures/web-module.ts';
+import { webModule } from '../../fixtures/parts/web-module.ts';
 
 const { distinctDetails } = await webModule('widgets/song-details/distinct-rows.ts');
 

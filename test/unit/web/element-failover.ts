@@ -3,7 +3,7 @@ import { mock } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import { replace } from '../../fixtures/replace.ts';
-import { webModules } from '../../fixtures/web-module.ts';
+import { webModules } from '../../fixtures/parts/web-module.ts';
 
 const KITCHEN = 'http://kitchen';
 const ATTIC = 'http://attic';

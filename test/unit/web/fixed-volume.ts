@@ -1,6 +1,6 @@
 import t from 'tap';
 import { replace } from '../../fixtures/replace.ts';
-import { webModule } from '../../fixtures/web-module.ts';
+import { webModule } from '../../fixtures/parts/web-module.ts';
 
 for (const isLocked of [true, false]) {
   t.test(`an iPad that ${isLocked ? 'resets' : 'keeps'} an element's volume is recognised`, async (t) => {

@@ -3,8 +3,8 @@ import t from 'tap';
 import type { DiskJson } from '../../../lib/api/backup-disks.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { problemsOf } from '../../../lib/problems/problems.ts';
-import { diskJson, MARCH_3 } from '../../fixtures/disk-json.ts';
-import { translatedWebModule } from '../../fixtures/web-module.ts';
+import { diskJson, MARCH_3 } from '../../fixtures/backups/disk-json.ts';
+import { translatedWebModule } from '../../fixtures/parts/web-module.ts';
 
 Object.defineProperty(globalThis, 'navigator', { value: { languages: ['en-GB'] }, configurable: true });
 const { sentencesOf } = await translatedWebModule('widgets/problems/texts.ts');

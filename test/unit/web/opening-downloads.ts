@@ -1,6 +1,6 @@
 // Away from home, the first page shows the downloads before the songs' audio has been read from storage.
 import t from 'tap';
-import { errorResponse, pass, webPage } from '../../fixtures/web-page.ts';
+import { errorResponse, pass, webPage } from '../../fixtures/parts/web-page.ts';
 
 const song = (id: string) => ({ id, title: id, artist: '', album: '', genre: [], durationMs: 1_000, sizeBytes: 1 });
 const TRIP = { href: '/playlists/0123abcd', name: 'Trip', songs: [song('aaaaaaaa'), song('bbbbbbbb')] };

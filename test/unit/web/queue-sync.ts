@@ -4,9 +4,9 @@ import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { queuePageJson, toQueuesJson } from '../../../peer/playback/queue-json.ts';
 import type { Viewer } from '../../../peer/user-data/viewer.ts';
-import { anna, annasQueue, song, songs } from '../../fixtures/annas-queue.ts';
-import { KITCHEN, SONG_MS } from '../../fixtures/house-in-memory.ts';
-import { errorResponse, type PageRequest, pass, webPage } from '../../fixtures/web-page.ts';
+import { anna, annasQueue, song, songs } from '../../fixtures/parts/annas-queue.ts';
+import { KITCHEN, SONG_MS } from '../../fixtures/parts/house-in-memory.ts';
+import { errorResponse, type PageRequest, pass, webPage } from '../../fixtures/parts/web-page.ts';
 
 const openPage = await webPage(
   ...['away', 'edit-queue', 'modes', 'now', 'player', 'shared-queue'].map((name) => `state/player/${name}.ts`),

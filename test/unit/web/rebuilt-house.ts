@@ -1,6 +1,6 @@
 // A phone's downloads and unsent changes outlast the restore of a rebuilt house.
 import t, { type Test } from 'tap';
-import { errorResponse, pass, webPage } from '../../fixtures/web-page.ts';
+import { errorResponse, pass, webPage } from '../../fixtures/parts/web-page.ts';
 
 const TRIP = { id: 'trip', name: 'Trip', owner: 'Ben', createdAtMs: 5 };
 const RESTORED_TRIP = { ...TRIP, id: 'restored', owner: 'Ben-2' };

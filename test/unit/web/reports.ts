@@ -1,6 +1,6 @@
 // Plays and likes stay in the browser until a computer of their own network has taken or refused them.
 import t, { type Test } from 'tap';
-import { errorResponse, type PageRequest, pass, webPage } from '../../fixtures/web-page.ts';
+import { errorResponse, type PageRequest, pass, webPage } from '../../fixtures/parts/web-page.ts';
 
 const RETRY_MS = 30_000;
 const PLAY = { kind: 'plays', song: 'heron', listenedMs: 60_000, at: 1 };

@@ -1,7 +1,7 @@
 // When the web app calls a retiring computer safe to erase.
 import t from 'tap';
 import { LeaveWait } from '../../../lib/leave-wait.ts';
-import { translatedWebModule } from '../../fixtures/web-module.ts';
+import { translatedWebModule } from '../../fixtures/parts/web-module.ts';
 
 Object.defineProperty(globalThis, 'navigator', { value: { languages: ['en'] }, configurable: true });
 t.teardown(() => Reflect.deleteProperty(globalThis, 'navigator'));

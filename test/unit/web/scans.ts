@@ -1,6 +1,6 @@
 // When the web app asks which computers are scanning.
 import t, { type Test } from 'tap';
-import { errorResponse, pass, webPage } from '../../fixtures/web-page.ts';
+import { errorResponse, pass, webPage } from '../../fixtures/parts/web-page.ts';
 
 const NAS = { computer: 'a'.repeat(32), name: 'nas', online: true, progress: { done: 1, total: 900 }, disk: 'ok' };
 const DESK = { id: 'b'.repeat(32), name: 'desk' };

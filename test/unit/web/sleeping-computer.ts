@@ -1,6 +1,6 @@
 // When a page that has failed over checks its own address. A check can wake a computer that is asleep.
 import t, { type Test } from 'tap';
-import { errorResponse, pass, webPage } from '../../fixtures/web-page.ts';
+import { errorResponse, pass, webPage } from '../../fixtures/parts/web-page.ts';
 
 const HALL = { id: 'a'.repeat(32), name: 'hall', url: 'http://computer' };
 const ATTIC = { id: 'b'.repeat(32), name: 'attic', url: 'http://attic' };

@@ -1,7 +1,7 @@
 // Keeps answers from the downloads apart from a computer's, and recovers from a lost connection to the store.
 import { setImmediate as turn } from 'node:timers/promises';
 import t from 'tap';
-import { webModules } from '../../fixtures/web-module.ts';
+import { webModules } from '../../fixtures/parts/web-module.ts';
 
 Object.assign(globalThis, {
   location: { hostname: 'a', origin: 'http://a' },

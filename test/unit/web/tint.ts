@@ -1,7 +1,7 @@
 // The colour that a page takes from its cover.
 import { readFileSync } from 'node:fs';
 import t from 'tap';
-import { webModule } from '../../fixtures/web-module.ts';
+import { webModule } from '../../fixtures/parts/web-module.ts';
 
 const { tintsOf } = await webModule('widgets/library/tint.ts');
 const TOKENS = readFileSync(new URL('../../../../web/style/tokens.css', import.meta.url), 'utf8');

@@ -1,6 +1,6 @@
 // The web app uses one word for each thing. docs/internals/GLOSSARY.md has the table.
 import t from 'tap';
-import { webModules } from '../../fixtures/web-module.ts';
+import { webModules } from '../../fixtures/parts/web-module.ts';
 
 type Language = 'en' | 'es';
 

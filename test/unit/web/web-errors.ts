@@ -1,7 +1,7 @@
 // The error messages of the web app, in both languages.
 import t from 'tap';
 import { diskProblem, reasonOf } from '../../../storage/disks/disk-error.ts';
-import { translatedWebModule, webModule } from '../../fixtures/web-module.ts';
+import { translatedWebModule, webModule } from '../../fixtures/parts/web-module.ts';
 
 const setLanguage = (language: string) =>
   Object.defineProperty(globalThis, 'navigator', { value: { languages: [language] }, configurable: true });

@@ -1,6 +1,6 @@
 // Loading a language: its plural rules, and English as the fallback.
 import t from 'tap';
-import { translatedWebModule } from '../../fixtures/web-module.ts';
+import { translatedWebModule } from '../../fixtures/parts/web-module.ts';
 
 const speaks = (...languages: readonly string[]): void =>
   void Object.defineProperty(globalThis, 'navigator', { value: { languages }, configurable: true });

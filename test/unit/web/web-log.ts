@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import t from 'tap';
 import { trials } from '../../fixtures/effort.ts';
-import { translatedWebModule, webModule } from '../../fixtures/web-module.ts';
+import { translatedWebModule, webModule } from '../../fixtures/parts/web-module.ts';
 
 // Node 20 has no navigator.
 const speaks = (language: string): void =>

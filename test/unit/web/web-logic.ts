@@ -1,7 +1,7 @@
 // What the web app computes without a browser: its queue, loudness, marked words, times, and questions in turn.
 import fc from 'fast-check';
 import t from 'tap';
-import { translatedWebModule, webModule } from '../../fixtures/web-module.ts';
+import { translatedWebModule, webModule } from '../../fixtures/parts/web-module.ts';
 
 // Node 20 has no navigator.
 const speaks = (...languages: readonly string[]): void =>

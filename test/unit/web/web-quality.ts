@@ -1,6 +1,6 @@
 // The web player's choice of bitrate.
 import t from 'tap';
-import { webModule } from '../../fixtures/web-module.ts';
+import { webModule } from '../../fixtures/parts/web-module.ts';
 
 const { bitrateFor, isStarving } = await webModule('state/engine/quality.ts');
 

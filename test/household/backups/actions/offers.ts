@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { Client } from '../../../../bin/client.ts';
-import { followOffers } from '../../../fixtures/restore-offers.ts';
+import { followOffers } from '../../../fixtures/backups/restore-offers.ts';
 import { homeIn, startPeer } from '../../../fixtures/whole-peer.ts';
 import { action, type World } from '../../action.ts';
 import { viewThrough } from '../../checks.ts';

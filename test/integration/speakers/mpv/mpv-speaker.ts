@@ -11,7 +11,7 @@ import { findProgram } from '../../../../lib/programs.ts';
 import { profileNamed } from '../../../../peer/user-data/base/profile.ts';
 import type { QueueUpdate } from '../../../../lib/api/playback.ts';
 import { mp3, wav } from '../../../fixtures/audio.ts';
-import { writeScript } from '../../../fixtures/mpv.ts';
+import { writeScript } from '../../../fixtures/speakers/mpv.ts';
 import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
 

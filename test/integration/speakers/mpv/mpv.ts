@@ -10,7 +10,7 @@ import { findProgram } from '../../../../lib/programs.ts';
 import { Mpv, type Track } from '../../../../peer/speakers/mpv/mpv.ts';
 import type { OutputEvent } from '../../../../peer/speakers/output.ts';
 import { mp3, wav } from '../../../fixtures/audio.ts';
-import { withoutScripting, writeScript } from '../../../fixtures/mpv.ts';
+import { withoutScripting, writeScript } from '../../../fixtures/speakers/mpv.ts';
 import { temporaryFolder } from '../../../fixtures/temporary-folder.ts';
 import { SoundCard } from '../../../lab/sound-card.ts';
 

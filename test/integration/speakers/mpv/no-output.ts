@@ -9,7 +9,7 @@ import { contentId, type DeviceId } from '../../../../lib/ids.ts';
 import { findProgram } from '../../../../lib/programs.ts';
 import { mpvSpeaker } from '../../../../peer/speakers/mpv/mpv-speaker.ts';
 import { wav } from '../../../fixtures/audio.ts';
-import { eventually, Listener } from '../../../fixtures/listener.ts';
+import { eventually, Listener } from '../../../fixtures/clients/listener.ts';
 import { home, SOON_MS, startPeerOf, tags } from '../../../fixtures/whole-peer.ts';
 
 const program = (await findProgram('mpv')) ?? '';

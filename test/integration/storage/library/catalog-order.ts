@@ -9,8 +9,8 @@ import { Catalog } from '../../../../storage/library/catalog.ts';
 import type { Correction, CorrectionScope } from '../../../../storage/library/correction.ts';
 import { registerRow } from '../../../../storage/operation-rows.ts';
 import type { OperationStore } from '../../../../storage/operation-store.ts';
-import { audioNamed } from '../../../fixtures/library.ts';
-import { files, viewOf } from '../../../fixtures/random-files.ts';
+import { audioNamed } from '../../../fixtures/parts/library.ts';
+import { files, viewOf } from '../../../fixtures/parts/random-files.ts';
 
 const MACHINES = ['a', 'b', 'c'].map((digit) => digit.repeat(32) as PeerId);
 const seed = Number(process.env['SEED'] ?? 39);

@@ -23,9 +23,9 @@ import { sectionsOf } from '../../../../storage/library/snapshot/archive.ts';
 import { openSaved } from '../../../../storage/library/snapshot/saved-library.ts';
 import { SNAPSHOT_FORMAT } from '../../../../storage/library/snapshot/snapshots.ts';
 import { OperationStore } from '../../../../storage/operation-store.ts';
-import { file, libraryWith } from '../../../fixtures/library.ts';
-import { listsOf } from '../../../fixtures/library-lists.ts';
-import { files, viewOf } from '../../../fixtures/random-files.ts';
+import { file, libraryWith } from '../../../fixtures/parts/library.ts';
+import { listsOf } from '../../../fixtures/parts/library-lists.ts';
+import { files, viewOf } from '../../../fixtures/parts/random-files.ts';
 import { openReplica } from '../../../fixtures/replica.ts';
 
 const MACHINES = ['a', 'b', 'c'].map((digit) => digit.repeat(32) as PeerId) as [PeerId, PeerId, PeerId];

@@ -11,8 +11,8 @@ import { restore, sectionsOf } from '../../../../storage/library/snapshot/archiv
 import { SongOrders } from '../../../../storage/library/song-orders.ts';
 import { NamedRows } from '../../../../storage/library/table/named-rows.ts';
 import { effort } from '../../../fixtures/effort.ts';
-import { albumRow, artistRow, listsOf } from '../../../fixtures/library-lists.ts';
-import { audioNamed, deleted, emptyLibrary, file, libraryWith, putFiles } from '../../../fixtures/library.ts';
+import { albumRow, artistRow, listsOf } from '../../../fixtures/parts/library-lists.ts';
+import { audioNamed, deleted, emptyLibrary, file, libraryWith, putFiles } from '../../../fixtures/parts/library.ts';
 
 const AUDIOS = Array.from({ length: 24 }, (_, i) => `${i}`);
 const id = (name: string): string => contentId<string>(name);

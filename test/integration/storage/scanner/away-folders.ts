@@ -11,9 +11,9 @@ import { isPresent } from '../../../../storage/gate/presence.ts';
 import { AWAY, ScanPool } from '../../../../storage/scanner/pool.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { flac } from '../../../fixtures/audio.ts';
-import { countCalls, failWith, stall } from '../../../fixtures/faulty-disk.ts';
+import { countCalls, failWith, stall } from '../../../fixtures/faults/faulty-disk.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
-import { eventually } from '../../../fixtures/listener.ts';
+import { eventually } from '../../../fixtures/clients/listener.ts';
 
 const song = (frequency: number) => flac({ seconds: 0.1, frequency });
 

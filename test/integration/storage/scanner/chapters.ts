@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import t from 'tap';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
-import { MARKS } from '../../../fixtures/chapters.ts';
+import { MARKS } from '../../../fixtures/music/chapters.ts';
 
 const skip = spawnSync('ffmpeg', ['-version']).error !== undefined && 'ffmpeg is not installed';
 

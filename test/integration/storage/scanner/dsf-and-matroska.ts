@@ -12,8 +12,8 @@ import { coversIn } from '../../../../storage/scanner/tags/details.ts';
 import { surroundingTags } from '../../../../storage/scanner/tags/surrounding-tags.ts';
 import { lyricsInTags } from '../../../../storage/scanner/tags/tag-lyrics.ts';
 import { wav } from '../../../fixtures/audio.ts';
-import { dsf, matroska, type MatroskaOptions } from '../../../fixtures/dsf-matroska.ts';
-import { frame, latin1, tag } from '../../../fixtures/id3v2-frames.ts';
+import { dsf, matroska, type MatroskaOptions } from '../../../fixtures/music/dsf-matroska.ts';
+import { frame, latin1, tag } from '../../../fixtures/music/id3v2-frames.ts';
 
 const folder = t.testdir({});
 const cover = Buffer.from('the front cover');

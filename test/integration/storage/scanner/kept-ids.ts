@@ -12,8 +12,8 @@ import type { Original } from '../../../../storage/files/verify-original.ts';
 import { type PeerId, randomId } from '../../../../lib/ids.ts';
 import { describeFile } from '../../../fixtures/description.ts';
 import { putFile } from '../../../fixtures/file-store.ts';
-import { eventually } from '../../../fixtures/listener.ts';
-import { asfFile } from '../../../fixtures/tagged-files.ts';
+import { eventually } from '../../../fixtures/clients/listener.ts';
+import { asfFile } from '../../../fixtures/music/tagged-files.ts';
 import { temporaryFolder } from '../../../fixtures/temporary-folder.ts';
 
 const wma = (album: string, audio = 0): Buffer => {

@@ -14,7 +14,7 @@ import { m4a, opus, wav } from '../../../fixtures/audio.ts';
 import { describeFile } from '../../../fixtures/description.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
 import { releasedMissing, releasedProgram, SECOND } from '../../../fixtures/released.ts';
-import { flacFile, id3File } from '../../../fixtures/tagged-files.ts';
+import { flacFile, id3File } from '../../../fixtures/music/tagged-files.ts';
 import { SOON_MS } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
 

@@ -8,7 +8,7 @@ import type { Renderer } from '../../../../peer/speakers/renderer.ts';
 import { LOOPBACK } from '../../../../discovery/interfaces.ts';
 import { RENDERERS_PER_HOST_MAX } from '../../../../lib/limits.ts';
 import { ManualClock } from '../../../fixtures/clocks.ts';
-import { MockRenderer } from '../../../fixtures/renderer.ts';
+import { MockRenderer } from '../../../fixtures/speakers/renderer.ts';
 
 const TYPE = 'urn:schemas-upnp-org:device:MediaRenderer:1';
 

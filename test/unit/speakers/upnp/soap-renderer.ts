@@ -3,7 +3,7 @@ import { DOMParser, onWarningStopParsing } from '@xmldom/xmldom';
 import t from 'tap';
 import type { Media } from '../../../../peer/speakers/renderer.ts';
 import { formatTime, parseTime } from '../../../../peer/speakers/upnp/times.ts';
-import { type Fault, MockRenderer } from '../../../fixtures/renderer.ts';
+import { type Fault, MockRenderer } from '../../../fixtures/speakers/renderer.ts';
 
 const SONG: Media = {
   url: 'http://127.0.0.1/play/a.flac?x=1&y=2',

@@ -12,7 +12,7 @@ import { type CacheFileSystem, chunksName } from '../../../../storage/cache/fold
 import { readLabel } from '../../../../storage/cache/labels.ts';
 import { holdGate } from '../../../../storage/gate/gates.ts';
 import { OpenFiles } from '../../../../storage/open-files.ts';
-import { failWith } from '../../../fixtures/faulty-disk.ts';
+import { failWith } from '../../../fixtures/faults/faulty-disk.ts';
 import { fillCache, madeSong, tagged } from '../../../fixtures/made-song.ts';
 
 async function setUp(t: Test) {

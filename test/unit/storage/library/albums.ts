@@ -14,7 +14,7 @@ import { mergeSong, type Song } from '../../../../storage/library/song-view.ts';
 import type { Album, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import { describeFile } from '../../../fixtures/description.ts';
 import { effort } from '../../../fixtures/effort.ts';
-import { deleteSong, emptyLibrary, putSong } from '../../../fixtures/library.ts';
+import { deleteSong, emptyLibrary, putSong } from '../../../fixtures/parts/library.ts';
 
 const self = contentId<PeerId>('peer');
 

@@ -5,7 +5,7 @@ import type { ArtistPicture } from '../../../../lib/music/file-details.ts';
 import { toArtistJson } from '../../../../peer/library/album-json.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { artistIdOf } from '../../../../storage/library/names.ts';
-import { deleted, emptyLibrary, file, libraryWith, putFiles } from '../../../fixtures/library.ts';
+import { deleted, emptyLibrary, file, libraryWith, putFiles } from '../../../fixtures/parts/library.ts';
 
 const picture = (name: string, place: ArtistPicture['place']): ArtistPicture => ({ id: contentId(name), place });
 const shownIn = (library: Library): string | null =>

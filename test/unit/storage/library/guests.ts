@@ -1,6 +1,6 @@
 // A guest may be credited in the title or in the artist.
 import t from 'tap';
-import { deleted, file, type FileOptions, libraryWith } from '../../../fixtures/library.ts';
+import { deleted, file, type FileOptions, libraryWith } from '../../../fixtures/parts/library.ts';
 
 const IN_TITLE = { title: 'Rope (feat. Sam Vale)' };
 const IN_ARTIST = { title: 'Rope', artist: 'Ida Marsh feat. Sam Vale', codec: 'flac' };

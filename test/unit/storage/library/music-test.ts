@@ -1,7 +1,7 @@
 // The kept answers about music and books follow the library.
 import t from 'tap';
 import { musicTestOf } from '../../../../storage/library/music-test.ts';
-import { audioNamed, deleted, file, libraryWith, putFiles } from '../../../fixtures/library.ts';
+import { audioNamed, deleted, file, libraryWith, putFiles } from '../../../fixtures/parts/library.ts';
 
 const TALE = audioNamed('Tale');
 const tale = (genre: string) => file('Tale', { album: 'Tale', genre: [genre] });

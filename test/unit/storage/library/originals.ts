@@ -6,7 +6,7 @@ import { chartsOf } from '../../../../peer/recommendations/charts.ts';
 import type { Profile } from '../../../../peer/user-data/base/profile.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { musicOn } from '../../../../storage/library/originals.ts';
-import { audioNamed, emptyLibrary, file } from '../../../fixtures/library.ts';
+import { audioNamed, emptyLibrary, file } from '../../../fixtures/parts/library.ts';
 
 const desk = contentId<PeerId>('desk');
 const laptop = contentId<PeerId>('laptop');

@@ -5,7 +5,14 @@ import { contentId } from '../../../../lib/ids.ts';
 import type { FileDescription } from '../../../../lib/music/song.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { albumIdOf } from '../../../../storage/library/names.ts';
-import { deleted, emptyLibrary, file, type FileOptions, libraryWith, putFiles } from '../../../fixtures/library.ts';
+import {
+  deleted,
+  emptyLibrary,
+  file,
+  type FileOptions,
+  libraryWith,
+  putFiles,
+} from '../../../fixtures/parts/library.ts';
 
 const part = (number: number, options: FileOptions = {}) =>
   file(`part ${number} ${JSON.stringify(options)}`, { title: 'Tide', track: 0, nameNumbers: [number], ...options });

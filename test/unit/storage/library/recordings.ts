@@ -6,7 +6,7 @@ import { cueTrackId } from '../../../../storage/library/entries.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { splitDisc } from '../../../../lib/music/names.ts';
 import { albumIdOf, artistIdOf } from '../../../../storage/library/names.ts';
-import { albumFiles, deleted, file, type FileOptions, libraryWith, putFiles } from '../../../fixtures/library.ts';
+import { albumFiles, deleted, file, type FileOptions, libraryWith, putFiles } from '../../../fixtures/parts/library.ts';
 
 const mbid = (name: string): string => contentId<string>('musicbrainz', name);
 const FLAC = { codec: 'flac' };

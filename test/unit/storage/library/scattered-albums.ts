@@ -7,7 +7,14 @@ import type { Library } from '../../../../storage/library/library.ts';
 import { albumIdOf, artistIdOf, editionIdOf, VARIOUS_ARTISTS } from '../../../../storage/library/names.ts';
 import { restore, sectionsOf } from '../../../../storage/library/snapshot/archive.ts';
 import { effort } from '../../../fixtures/effort.ts';
-import { deleted, emptyLibrary, file, type FileOptions, libraryWith, putFiles } from '../../../fixtures/library.ts';
+import {
+  deleted,
+  emptyLibrary,
+  file,
+  type FileOptions,
+  libraryWith,
+  putFiles,
+} from '../../../fixtures/parts/library.ts';
 
 /** Files each song under its artist, unless the options name a folder. An empty artist leaves a track out. */
 const filed = (album: string, artists: readonly string[], options: FileOptions = {}): FileDescription[] =>

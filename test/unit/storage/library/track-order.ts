@@ -3,7 +3,7 @@ import t from 'tap';
 import { decodeHolding, encodeHolding } from '../../../../lib/music/song.ts';
 import { byPosition, inPlayingOrder } from '../../../../storage/library/track-order.ts';
 import { nameNumbersOf } from '../../../../storage/scanner/tags/name-numbers.ts';
-import { file, type FileOptions, libraryWith, putFiles } from '../../../fixtures/library.ts';
+import { file, type FileOptions, libraryWith, putFiles } from '../../../fixtures/parts/library.ts';
 
 const filesOf = (songs: FileOptions[]) =>
   songs.map((options, i) => file(`song ${i}`, { track: 0, durationMs: 100_000 + 10_000 * i, ...options }));

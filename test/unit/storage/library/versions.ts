@@ -3,7 +3,7 @@ import t from 'tap';
 import { contentId } from '../../../../lib/ids.ts';
 import { NO_DETAILS } from '../../../../lib/music/file-details.ts';
 import { artistIdOf } from '../../../../storage/library/names.ts';
-import { albumFiles, deleteSong, file, type FileOptions, libraryWith } from '../../../fixtures/library.ts';
+import { albumFiles, deleteSong, file, type FileOptions, libraryWith } from '../../../fixtures/parts/library.ts';
 
 const TITLES = ['Heron', 'Rail'];
 const recording = contentId<string>('recording');

@@ -14,9 +14,9 @@ import { fingerprintsOf } from '../../../../storage/library/replaced-tags.ts';
 import { formerIdsOf } from '../../../../storage/scanner/former-ids.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { flac } from '../../../fixtures/audio.ts';
-import { cueSheet } from '../../../fixtures/cue.ts';
-import { libraryWith } from '../../../fixtures/library.ts';
-import { type Fields, flacFile, scannerIn } from '../../../fixtures/tagged-files.ts';
+import { cueSheet } from '../../../fixtures/music/cue.ts';
+import { libraryWith } from '../../../fixtures/parts/library.ts';
+import { type Fields, flacFile, scannerIn } from '../../../fixtures/music/tagged-files.ts';
 
 const root = t.testdir({});
 const scanner = scannerIn(root);

@@ -7,11 +7,11 @@ import { systemClock } from '../../../../lib/time.ts';
 import { decodeFile, encodeFile } from '../../../../storage/stores/file-rows.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { type FixtureTags, flac, mp3 } from '../../../fixtures/audio.ts';
-import { cueSheet } from '../../../fixtures/cue.ts';
+import { cueSheet } from '../../../fixtures/music/cue.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
-import { libraryWith } from '../../../fixtures/library.ts';
-import { eventually } from '../../../fixtures/listener.ts';
-import { musicFolder } from '../../../fixtures/looked-at-folder.ts';
+import { libraryWith } from '../../../fixtures/parts/library.ts';
+import { eventually } from '../../../fixtures/clients/listener.ts';
+import { musicFolder } from '../../../fixtures/parts/looked-at-folder.ts';
 
 let songs = 0;
 const song = (artist: string, tags: FixtureTags = {}): Buffer =>

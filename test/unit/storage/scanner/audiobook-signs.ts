@@ -7,8 +7,8 @@ import { mostComplete } from '../../../../storage/library/completeness.ts';
 import { fingerprintsOf, hasLapsed } from '../../../../storage/library/replaced-tags.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { flac } from '../../../fixtures/audio.ts';
-import { file } from '../../../fixtures/library.ts';
-import { type Fields, flacFile, id3File, scannerIn } from '../../../fixtures/tagged-files.ts';
+import { file } from '../../../fixtures/parts/library.ts';
+import { type Fields, flacFile, id3File, scannerIn } from '../../../fixtures/music/tagged-files.ts';
 
 const folder = t.testdir({});
 const scan = scannerIn(folder);

@@ -7,8 +7,8 @@ import { mergeSong } from '../../../../storage/library/song-view.ts';
 import { bufferSource } from '../../../../storage/scanner/byte-source.ts';
 import { mp4Chapters } from '../../../../storage/scanner/chapters/mp4-chapters.ts';
 import { mp3 } from '../../../fixtures/audio.ts';
-import { id3WithChapters, MARKS, uint32s } from '../../../fixtures/chapters.ts';
-import { flacFile, scannerIn, wavWithId3 } from '../../../fixtures/tagged-files.ts';
+import { id3WithChapters, MARKS, uint32s } from '../../../fixtures/music/chapters.ts';
+import { flacFile, scannerIn, wavWithId3 } from '../../../fixtures/music/tagged-files.ts';
 
 const scan = scannerIn(t.testdir({}));
 const audio = await mp3({ seconds: 1 });

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import t from 'tap';
 import { type CodePage, codePageNamed, codePageOf, decodeText } from '../../../../storage/scanner/tags/code-page.ts';
-import { encodeText } from '../../../fixtures/code-pages.ts';
+import { encodeText } from '../../../fixtures/music/code-pages.ts';
 
 /** Read back as the scanner does it: first the folder's page, then each text. */
 function readFolder(texts: readonly Uint8Array[]): string[] {

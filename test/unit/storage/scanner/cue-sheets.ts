@@ -6,8 +6,8 @@ import { CUE_SHEET_BYTES_MAX, CUE_TRACKS_MAX } from '../../../../lib/limits.ts';
 import type { FileDescription } from '../../../../lib/music/song.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { type FixtureTags, flac, mp3 } from '../../../fixtures/audio.ts';
-import { cueSheet, cueTrack, withCueBlock } from '../../../fixtures/cue.ts';
-import { frame, latin1, tag } from '../../../fixtures/id3v2-frames.ts';
+import { cueSheet, cueTrack, withCueBlock } from '../../../fixtures/music/cue.ts';
+import { frame, latin1, tag } from '../../../fixtures/music/id3v2-frames.ts';
 import { home } from '../../../fixtures/whole-peer.ts';
 
 const image = (tags: FixtureTags = {}): Buffer => flac({ seconds: 4, tags });

@@ -6,8 +6,8 @@ import { decodeFile, encodeFile } from '../../../../storage/stores/file-rows.ts'
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { flac } from '../../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
-import { eventually } from '../../../fixtures/listener.ts';
-import { musicFolder } from '../../../fixtures/looked-at-folder.ts';
+import { eventually } from '../../../fixtures/clients/listener.ts';
+import { musicFolder } from '../../../fixtures/parts/looked-at-folder.ts';
 
 /** @param names written in this order */
 async function album(t: Test, names: readonly string[]) {

@@ -13,7 +13,7 @@ import {
   mp4File,
   scannerIn,
   wavWithId3,
-} from '../../../fixtures/tagged-files.ts';
+} from '../../../fixtures/music/tagged-files.ts';
 
 const scan = scannerIn(t.testdir({}));
 

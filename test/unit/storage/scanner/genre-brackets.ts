@@ -4,8 +4,8 @@ import { profileNamed } from '../../../../peer/user-data/base/profile.ts';
 import { hiddenTracks } from '../../../../peer/user-data/unwanted.ts';
 import { genreIdOf } from '../../../../storage/library/names.ts';
 import { fingerprintsOf, hasLapsed } from '../../../../storage/library/replaced-tags.ts';
-import { audioNamed, file, libraryWith } from '../../../fixtures/library.ts';
-import { apeFile, flacFile, id3File, id3Tag, scannerIn, wavWithId3 } from '../../../fixtures/tagged-files.ts';
+import { audioNamed, file, libraryWith } from '../../../fixtures/parts/library.ts';
+import { apeFile, flacFile, id3File, id3Tag, scannerIn, wavWithId3 } from '../../../fixtures/music/tagged-files.ts';
 
 const scan = scannerIn(t.testdir({}));
 const read = async (bytes: Buffer): Promise<readonly string[]> => (await scan('song.bin', bytes)).tags.genre;

@@ -5,7 +5,7 @@ import { integerBetween, seededRandom } from '../../../../lib/random.ts';
 import { bufferSource, replaceStart } from '../../../../storage/scanner/byte-source.ts';
 import { type Id3v2, readId3v2 } from '../../../../storage/scanner/tags/id3v2.ts';
 import { id3v2 } from '../../../fixtures/audio.ts';
-import { frame, iTunesSize, latin1, tag, unsynchronise, utf16 } from '../../../fixtures/id3v2-frames.ts';
+import { frame, iTunesSize, latin1, tag, unsynchronise, utf16 } from '../../../fixtures/music/id3v2-frames.ts';
 
 const AUDIO = Buffer.alloc(400);
 const fromLatin1 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1');

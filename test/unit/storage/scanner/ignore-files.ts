@@ -10,7 +10,7 @@ import { isSharedWith } from '../../../../storage/scanner/folders/is-shared.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { wav } from '../../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
-import { musicFolder } from '../../../fixtures/looked-at-folder.ts';
+import { musicFolder } from '../../../fixtures/parts/looked-at-folder.ts';
 
 interface Case {
   readonly files: Readonly<Record<string, string | Buffer>>;

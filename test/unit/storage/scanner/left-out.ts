@@ -6,7 +6,7 @@ import { ENTRIES_WITHOUT_WORKER } from '../../../../storage/scanner/folders/fold
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { flac } from '../../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
-import { musicFolder } from '../../../fixtures/looked-at-folder.ts';
+import { musicFolder } from '../../../fixtures/parts/looked-at-folder.ts';
 
 t.test('the rules leave out what they name, and nothing that only resembles it', async (t) => {
   const folders = ['A.band', 'B.logicx', 'iTunes Music/Ringtones', 'Media.localized/Voice Memos', 'Phone', 'Remark'];

@@ -11,7 +11,7 @@ import { readPlainText } from '../../../../storage/scanner/tags/plain-text.ts';
 import { lyricsInTags } from '../../../../storage/scanner/tags/tag-lyrics.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { flac, mp3 } from '../../../fixtures/audio.ts';
-import { frame, latin1, tag, utf16 } from '../../../fixtures/id3v2-frames.ts';
+import { frame, latin1, tag, utf16 } from '../../../fixtures/music/id3v2-frames.ts';
 
 const shown = (lyrics: Lyrics | undefined): readonly string[] =>
   (lyrics?.lines ?? []).map(({ startMs, text }) => `${startMs} ${text}`);

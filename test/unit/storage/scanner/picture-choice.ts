@@ -10,9 +10,9 @@ import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { decodeFile, encodeFile } from '../../../../storage/stores/file-rows.ts';
 import { type FixtureTags, flac } from '../../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
-import { libraryWith } from '../../../fixtures/library.ts';
-import { eventually } from '../../../fixtures/listener.ts';
-import { musicFolder } from '../../../fixtures/looked-at-folder.ts';
+import { libraryWith } from '../../../fixtures/parts/library.ts';
+import { eventually } from '../../../fixtures/clients/listener.ts';
+import { musicFolder } from '../../../fixtures/parts/looked-at-folder.ts';
 
 let count = 0;
 const song = (artist: string, album: string, tags: FixtureTags = {}): Buffer =>

@@ -9,7 +9,7 @@ import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { FolderFactsCache } from '../../../../storage/scanner/tags/folder-facts.ts';
 import { tagsOf, TagTexts } from '../../../../storage/scanner/tags/tags.ts';
 import { flac, m4a, mp3, opus } from '../../../fixtures/audio.ts';
-import { frame, latin1, tag, utf16 } from '../../../fixtures/id3v2-frames.ts';
+import { frame, latin1, tag, utf16 } from '../../../fixtures/music/id3v2-frames.ts';
 
 const folder = t.testdir({});
 async function scan(name: string, bytes: Buffer): Promise<FileDescription> {

@@ -8,10 +8,10 @@ import { KnownFiles } from '../../../../storage/scanner/known-files.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { decodeFile, encodeFile } from '../../../../storage/stores/file-rows.ts';
 import { flac } from '../../../fixtures/audio.ts';
-import { cueSheet } from '../../../fixtures/cue.ts';
+import { cueSheet } from '../../../fixtures/music/cue.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
-import { eventually } from '../../../fixtures/listener.ts';
-import { musicFolder } from '../../../fixtures/looked-at-folder.ts';
+import { eventually } from '../../../fixtures/clients/listener.ts';
+import { musicFolder } from '../../../fixtures/parts/looked-at-folder.ts';
 
 const listener = { onFound() {}, onChanged() {}, onLost() {} };
 const SONG = 'Ada/Debut/a.flac';

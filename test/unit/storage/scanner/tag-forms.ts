@@ -3,8 +3,15 @@ import { join } from 'node:path';
 import t from 'tap';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { flac, id3v1 } from '../../../fixtures/audio.ts';
-import { frame, latin1, tag, utf16 } from '../../../fixtures/id3v2-frames.ts';
-import { apeFile, type Fields, flacFile, id3File, scannerIn, wavWithId3 } from '../../../fixtures/tagged-files.ts';
+import { frame, latin1, tag, utf16 } from '../../../fixtures/music/id3v2-frames.ts';
+import {
+  apeFile,
+  type Fields,
+  flacFile,
+  id3File,
+  scannerIn,
+  wavWithId3,
+} from '../../../fixtures/music/tagged-files.ts';
 
 const scan = scannerIn(t.testdir({}));
 const SONG = { TITLE: 'Boats', ARTIST: 'Lena Voss', ALBUM: 'Blue Hour' };

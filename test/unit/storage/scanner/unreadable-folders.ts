@@ -7,8 +7,8 @@ import t, { type Test } from 'tap';
 import { blockDevices } from '../../../../storage/gate/block-devices.ts';
 import { FolderWatch } from '../../../../storage/scanner/folders/folder-watch.ts';
 import { causeOf, warningsFor } from '../../../../storage/scanner/folders/unreadable-folders.ts';
-import { musicFolder } from '../../../fixtures/looked-at-folder.ts';
-import { refusedFolders } from '../../../fixtures/refused-folders.ts';
+import { musicFolder } from '../../../fixtures/parts/looked-at-folder.ts';
+import { refusedFolders } from '../../../fixtures/faults/refused-folders.ts';
 import { replace } from '../../../fixtures/replace.ts';
 
 const DENIED = { code: 'EACCES' };

@@ -5,7 +5,7 @@ import t, { type Test } from 'tap';
 import { systemClock } from '../../../../lib/time.ts';
 import { Scanner } from '../../../../storage/scanner/scanner.ts';
 import { flac, m4a, mp3 } from '../../../fixtures/audio.ts';
-import { dsf, matroska } from '../../../fixtures/dsf-matroska.ts';
+import { dsf, matroska } from '../../../fixtures/music/dsf-matroska.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
 
 async function scanned(t: Test, folder: string, files = new MemoryFileStore()) {

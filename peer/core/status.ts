@@ -33,55 +33,17 @@ export interface StatusFacts {
 }
 
 export function statusOf(session: Session, facts: StatusFacts): StatusJson {
-  const { self, uptimeMs, key, appPassword, copies, music, nameOf } = facts;
-  const { catalog, roles, neighbours, otherNetworks, replica, sharing } = session;
+  const { self, uptimeMs, copies, music, nameOf } = facts;
+  const { catalog, roles, neighbours, replica, sharing } = session;
   const { chunks } = session.cache;
-  const { problems, rereading } = music.progress;
   return {
     peer: { ...self, uptimeMs: Math.round(uptimeMs), leaving: catalog.leaves(self.id) },
-    network: {
-      name: key.name,
-      id: replica.network ?? '',
-      open: key.open,
-      appPassword,
-      mode: neighbours.presence.mode,
-      pace: session.members.pace,
-      apart: [...otherNetworks.present].map(([id, peer]) => ({ id, peer, name: nameOf(peer) })),
-      version: PROTOCOL_VERSION,
-      otherVersions: [...neighbours.otherVersions],
-      dropped: { ...neighbours.dropped },
-      finding: session.selfCheck.finding ?? null,
-      ...facts.exposure,
-      tunnels: tunnelNames(),
-    },
-    members: session.members
-      .all()
-      .map(({ peer, name, programVersion, state, address, lastHeardMs, inSync, apart, distant }) => ({
-        id: peer,
-        name,
-        version: programVersion ?? null,
-        state,
-        address: address ? `${address.host}:${address.port}` : '',
-        roles: ROLES.filter((role) => roles.holder(role)?.peer === peer),
-        lastHeardMs: Math.round(lastHeardMs),
-        inSync,
-        leaving: catalog.leaves(peer),
-        distant,
-        apart: apart ?? null,
-      })),
+    network: networkStatus(session, facts),
+    members: memberStatuses(session),
     offline: session.members.offline().filter(({ id }) => !catalog.leaves(id)),
     unreachable: session.reachability.unreachable,
     ...coordinationShown(roles, neighbours.names.gatewayNameHeard ?? null),
-    catalog: {
-      ...catalog.counts,
-      indexingPercent: catalog.indexingPercent,
-      scanning: music.scanning(),
-      scan: scanProgressJson(music.progress),
-      problems,
-      unreadableFolders: music.folderWarnings.length,
-      rereading,
-      otherFiles: music.otherFiles.length,
-    },
+    catalog: catalogStatus(session, facts),
     sounds: session.suggestions.describedSoFar,
     loudness: session.loudness.progress,
     copies,
@@ -104,5 +66,54 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
       failures: session.traffic.failures,
     },
     sample: music.sample.offered,
+  };
+}
+
+function networkStatus(session: Session, { key, appPassword, exposure, nameOf }: StatusFacts): StatusJson['network'] {
+  const { neighbours, otherNetworks, replica } = session;
+  return {
+    name: key.name,
+    id: replica.network ?? '',
+    open: key.open,
+    appPassword,
+    mode: neighbours.presence.mode,
+    pace: session.members.pace,
+    apart: [...otherNetworks.present].map(([id, peer]) => ({ id, peer, name: nameOf(peer) })),
+    version: PROTOCOL_VERSION,
+    otherVersions: [...neighbours.otherVersions],
+    dropped: { ...neighbours.dropped },
+    finding: session.selfCheck.finding ?? null,
+    ...exposure,
+    tunnels: tunnelNames(),
+  };
+}
+
+function memberStatuses({ members, roles, catalog }: Session): StatusJson['members'] {
+  return members.all().map(({ peer, name, programVersion, state, address, lastHeardMs, inSync, apart, distant }) => ({
+    id: peer,
+    name,
+    version: programVersion ?? null,
+    state,
+    address: address ? `${address.host}:${address.port}` : '',
+    roles: ROLES.filter((role) => roles.holder(role)?.peer === peer),
+    lastHeardMs: Math.round(lastHeardMs),
+    inSync,
+    leaving: catalog.leaves(peer),
+    distant,
+    apart: apart ?? null,
+  }));
+}
+
+function catalogStatus({ catalog }: Session, { music }: StatusFacts): StatusJson['catalog'] {
+  const { problems, rereading } = music.progress;
+  return {
+    ...catalog.counts,
+    indexingPercent: catalog.indexingPercent,
+    scanning: music.scanning(),
+    scan: scanProgressJson(music.progress),
+    problems,
+    unreadableFolders: music.folderWarnings.length,
+    rereading,
+    otherFiles: music.otherFiles.length,
   };
 }

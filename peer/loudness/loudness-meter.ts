@@ -90,8 +90,8 @@ export class LoudnessMeter {
   readonly #counting: Task;
   readonly #remaining = new RemainingSongs();
   readonly #idle: IdleDetector;
-  readonly #all: Passes;
-  readonly #queued: Passes;
+  readonly #libraryPasses: Passes;
+  readonly #queuePasses: Passes;
   /** The measurements under way, because both kinds of pass may reach the same song. */
   readonly #running = new Map<SongId, ReturnType<typeof measureSong>>();
   #upcoming: readonly Unmeasured[] = [];
@@ -99,21 +99,18 @@ export class LoudnessMeter {
   #canMeasure = false;
   #lacksFfmpeg = false;
   #isPassDue = true;
-  #reported = '';
+  #reportedProgress = '';
   #cancelNotice: (() => void) | undefined;
 
   constructor(options: LoudnessMeterOptions) {
     this.#options = options;
     const { self, catalog, replica, members, sources, otherWork, tuning, shutdown, tasks } = options;
     const delayMs = tuning?.delayMs ?? DELAY_MS;
-    const onError = (this.#onError = options.trouble('cannot measure loudness'));
+    const onError = options.trouble('cannot measure loudness');
+    this.#onError = onError;
 
-    this.#starting = tasks.add('starting to measure', { onError }, () => this.#begin());
-    this.#counting = tasks.add('analysis', { onError }, async () => {
-      await catalog.settled();
-      await this.#remaining.recount(await catalog.library());
-      this.#reportProgress();
-    });
+    this.#starting = tasks.add('starting to measure', { onError }, () => this.#startMeasuring());
+    this.#counting = tasks.add('analysis', { onError }, () => this.#recount());
 
     this.#idle = new IdleDetector({ ...tuning, isPlaying: () => otherWork() !== null });
     this.#register = new FeatureRegister('loudness', options);
@@ -124,12 +121,12 @@ export class LoudnessMeter {
       isNearby,
       online: () => members.online(),
       graceMs: tuning?.graceMs ?? 2 * DELAY_MS,
-      onGraceOver: () => this.#look(),
+      onGraceOver: () => this.#schedulePasses(),
     });
 
     const analysis = this.#analysis();
     const shared = { self, tasks, catalog, onError, write: (changes: readonly Change[]) => replica.write(changes) };
-    this.#all = new AnalysisPasses(analysis, {
+    this.#libraryPasses = new AnalysisPasses(analysis, {
       ...shared,
       delayMs,
       idle: this.#idle,
@@ -139,7 +136,7 @@ export class LoudnessMeter {
       },
     });
 
-    this.#queued = new AnalysisPasses(
+    this.#queuePasses = new AnalysisPasses(
       { ...analysis, items: () => this.#whileUpcoming() },
       {
         ...shared,
@@ -150,22 +147,27 @@ export class LoudnessMeter {
       },
     );
 
-    replica.listen({ changed: (_, winners) => this.#refresh(winners) });
+    replica.listen({ changed: (_, winners) => this.#onReplicaChange(winners) });
 
-    let reached = '';
-    members.on('links', () => {
-      if (!this.#canMeasure) return;
-      const before = reached;
-      reached = Array.from(members.online(), (peer) => `${peer} ${isNearby(peer)}`).join();
-      if (reached === before) return;
-      this.#measurers.meet();
-      this.#look();
-    });
+    this.#watchLinks(isNearby);
 
     shutdown.add(async () => {
       this.#cancelNotice?.();
       this.#measurers.stop();
-      await Promise.all([this.#all.stop(), this.#queued.stop()]);
+      await Promise.all([this.#libraryPasses.stop(), this.#queuePasses.stop()]);
+    });
+  }
+
+  #watchLinks(isNearby: (peer: PeerId) => boolean): void {
+    const { members } = this.#options;
+    let reachable = '';
+    members.on('links', () => {
+      if (!this.#canMeasure) return;
+      const before = reachable;
+      reachable = Array.from(members.online(), (peer) => `${peer} ${isNearby(peer)}`).join();
+      if (reachable === before) return;
+      this.#measurers.meet();
+      this.#schedulePasses();
     });
   }
 
@@ -186,7 +188,7 @@ export class LoudnessMeter {
 
   #waitingFor(): Progress['waitingFor'] {
     if (this.#lacksFfmpeg) return 'ffmpeg';
-    if (!this.#all.isWorking && !this.#isPassDue) return 'others';
+    if (!this.#libraryPasses.isWorking && !this.#isPassDue) return 'others';
     // The detector calls all other work music.
     const { resting } = this.#idle;
     return this.#options.otherWork() ?? (resting === 'music' ? null : resting);
@@ -196,13 +198,20 @@ export class LoudnessMeter {
     this.#counting.runWithin(this.#options.tuning?.delayMs ?? DELAY_MS);
   }
 
-  #reportProgress(): void {
-    const before = this.#reported;
-    this.#reported = JSON.stringify(this.progress);
-    if (this.#reported !== before) this.#options.onProgress();
+  async #recount(): Promise<void> {
+    const { catalog } = this.#options;
+    await catalog.settled();
+    await this.#remaining.recount(await catalog.library());
+    this.#reportProgress();
   }
 
-  async #begin(): Promise<void> {
+  #reportProgress(): void {
+    const before = this.#reportedProgress;
+    this.#reportedProgress = JSON.stringify(this.progress);
+    if (this.#reportedProgress !== before) this.#options.onProgress();
+  }
+
+  async #startMeasuring(): Promise<void> {
     const { hasFfmpeg, catalog } = this.#options;
     this.#lacksFfmpeg = !(await hasFfmpeg());
     if (this.#lacksFfmpeg) {
@@ -216,16 +225,16 @@ export class LoudnessMeter {
 
     this.#canMeasure = true;
     this.#measurers.meet();
-    this.#queued.progressed();
-    this.#look();
+    this.#queuePasses.progressed();
+    this.#schedulePasses();
     await this.#readQueues();
   }
 
-  #look(): void {
+  #schedulePasses(): void {
     if (!this.#canMeasure) return;
     this.#isPassDue = true;
-    this.#all.look();
-    this.#queued.look();
+    this.#libraryPasses.look();
+    this.#queuePasses.look();
   }
 
   #analysis(): Analysis<Unmeasured, Measurement, SoundReader> {
@@ -266,30 +275,32 @@ export class LoudnessMeter {
     for (const item of upcoming) if (upcoming === this.#upcoming) yield item;
   }
 
-  #refresh(changed: readonly Operation[]): void {
+  #onReplicaChange(changed: readonly Operation[]): void {
     if (!this.#isStarted) return;
     const { self, clock, catalog } = this.#options;
 
     const measured = changed.filter(({ key }) => parseLoudnessKey(key));
     const isUpcoming = ({ key }: Operation): boolean => this.#upcoming.some(({ id }) => loudnessKey(id) === key);
     if (measured.some(isUpcoming)) {
-      this.#queued.progressed();
-      void catalog.settled().then(() => this.#notify());
-    } else if (measured.length > 0) this.#cancelNotice ??= clock.after(NOTIFY_MS, () => this.#notify(), { ref: false });
+      this.#queuePasses.progressed();
+      void catalog.settled().then(() => this.#notifyPages());
+    } else if (measured.length > 0)
+      this.#cancelNotice ??= clock.after(NOTIFY_MS, () => this.#notifyPages(), { ref: false });
 
     if (changed.some(({ key }) => key.startsWith('session/'))) this.#readQueues().catch(this.#onError);
     const audios = changed.flatMap(({ key }) => parseDescriptionKey(key)?.song ?? []);
     if (audios.length > 0) this.#recountSoon();
 
     if (!this.#canMeasure) return;
-    if (measured.some(({ origin }) => origin !== self)) this.#all.progressed();
+    if (measured.some(({ origin }) => origin !== self)) this.#libraryPasses.progressed();
     // A disk has come or gone, or a computer has gained or lost ffmpeg.
-    if (changed.some(({ key }) => key.startsWith(UNREADABLE_PREFIX) || key === this.#register.key)) this.#look();
+    if (changed.some(({ key }) => key.startsWith(UNREADABLE_PREFIX) || key === this.#register.key))
+      this.#schedulePasses();
     if (audios.length > 0) this.#isPassDue = true;
-    this.#all.lookAt(audios.map((audio) => ({ id: audio, audio })));
+    this.#libraryPasses.lookAt(audios.map((audio) => ({ id: audio, audio })));
   }
 
-  #notify(): void {
+  #notifyPages(): void {
     this.#cancelNotice?.();
     this.#cancelNotice = undefined;
     this.#recountSoon();
@@ -314,7 +325,7 @@ export class LoudnessMeter {
 
     this.#upcoming = next(MEASURED_AHEAD_SONGS);
     // The computers whose turn it is get their time for these songs.
-    this.#queued.progressed();
-    if (this.#canMeasure) this.#queued.look();
+    this.#queuePasses.progressed();
+    if (this.#canMeasure) this.#queuePasses.look();
   }
 }

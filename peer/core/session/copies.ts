@@ -43,7 +43,8 @@ export interface CopyParts {
   readonly prepareToLeave: () => Promise<void>;
 }
 
-type Dependencies = MemberParts &
+type Context = SessionContext &
+  MemberParts &
   Views &
   RoleParts & {
     readonly ownRegisters: OwnRegisters;
@@ -51,8 +52,8 @@ type Dependencies = MemberParts &
     readonly unfinishedScans: FeatureRegister;
   };
 
-export function openCopies(context: SessionContext & Dependencies): CopyParts {
-  const { machine, cache, replica, catalog, people, members, neighbours, emit, shutdown, trouble } = context;
+export function openCopies(context: Context): CopyParts {
+  const { machine, cache, neighbours, emit } = context;
   const { chunks } = cache;
 
   const onSpaceChange = (): void => {
@@ -60,40 +61,15 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
     emit('cache');
   };
 
-  const isOnDisk = (payload: PayloadId): boolean => backupDisks.copies.filesOf(payload).length > 0;
-  const isUnplugged = (payload: PayloadId): boolean => !isOnDisk(payload) && backupDisks.reports.has(payload);
-  const otherStores: OtherStores = {
-    roomBytes: () => backupDisks.roomBytes,
-    count: () => backupDisks.reports.count(),
-    protectedAmong: (holders) => backupDisks.reports.protectedAmong(holders),
-    backedUpAmong: (holders) => backupDisks.reports.backedUpAmong(holders),
-    json: () => backupDisks.json,
-  };
+  const disks = (): BackupDisks => backupDisks;
+  const otherStores = asOtherStores(disks);
 
-  const trash: Trash = new Trash({
-    ...context,
-    isUnplugged,
-    cache: {
-      has: (payload) => chunks.has(payload) || isOnDisk(payload),
-      delete: (payload) => copies.eviction.discard(payload),
-    },
-    outlastsTrash: (payload) => backupDisks.mayHave(payload),
-    write: (changes) => replica.writeForUser(changes),
-    seen: context.seenDeletions,
-    onChange: () => {
-      backupDisks.songsChanged([]);
-      onSpaceChange();
-    },
-    onError: trouble('cannot empty the trash'),
-  });
-  replica.listen({ changed: (changes) => trash.refresh(changes) });
-  shutdown.addFirst(catalog.onChange(() => trash.catalogChanged()));
-  shutdown.add(() => trash.settled());
+  const trash = openTrash(context, { disks, copies: () => copies, onSpaceChange });
 
   const outdatedCopies = new OutdatedCopies({
     ...context,
     cache: { filesOf: (payload) => cachedCopies.filesOf(payload), listen: (events) => chunks.listen(events) },
-    isUnplugged,
+    isUnplugged: (payload) => isUnplugged(backupDisks, payload),
   });
   outdatedCopies.start();
 
@@ -109,59 +85,16 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
   const rollCall: RollCall = new RollCall({ ...context, checkDisks: () => backupDisks.copies.check() });
   neighbours.serve(rollCall.handlers());
 
-  const copies: Copies = new Copies({
-    ...context,
-    rollCall,
-    places,
-    cache: chunks,
-    pinStore: cache.pins,
-    otherStores,
-    trash,
-    favourites: new Favourites(context),
-    contentsOf: async (collection) => {
-      await people.settled();
-      return contentsOf(collection, { ...context, library: await catalog.library() });
-    },
-    onRoomChange: onSpaceChange,
-  });
-  people.playlists.onLateSongsChange(() => copies.favouritesChanged());
-  places.on('change', () => {
-    copies.disksChanged();
-    emit('cache');
-  });
-  neighbours.serve(withAudience('connected', copies.handlers()));
+  const copies: Copies = openSpareCopies(context, { rollCall, places, otherStores, trash, onSpaceChange });
 
-  const backupDisks: BackupDisks = new BackupDisks({
-    ...context,
-    storedSongs: context.sharing.storedSongs,
-    copies,
-    places,
-    storedNames,
-    trash,
-    isOnlyComputer: () => isOnlyComputer({ ...context, places }),
-    onReport: () => emit('cache'),
-  });
-  backupDisks.on('room', () => copies.resized());
+  const backupDisks: BackupDisks = openBackupDisks(context, { copies, places, storedNames, trash });
   backupDisks.on('progress', () => outdatedCopies.resume());
 
   const cachedCopies: CachedCopies = new CachedCopies({ ...context, cache: chunks, disks: backupDisks.copies, copies });
   neighbours.serve(verifyHandlers({ ...machine, cache: cachedCopies }));
 
-  const unreadable = new UnreadableFiles({
-    ...context,
-    files: machine.files,
-    originals: machine.originals,
-    suspicion: machine.suspicion,
-    folders: machine.unreadableFolders,
-    stubs: machine.stubs,
-  });
-
-  const departureCheck = new DepartureCheck({
-    ...context,
-    verify: (file, signal) => verifyRemoteFile(file, neighbours.paths, signal),
-    nameOf: members.nameOf,
-  });
-  shutdown.addFirst(() => departureCheck.cancel());
+  const unreadable = openUnreadableFiles(context);
+  const departureCheck = openDepartureCheck(context);
 
   const copiesApi = new CopiesApi({
     ...context,
@@ -193,4 +126,125 @@ export function openCopies(context: SessionContext & Dependencies): CopyParts {
       if (chunks.songs > 0) cache.confirmedOwners = await copies.confirmOriginals();
     },
   };
+}
+
+const isOnDisk = (disks: BackupDisks, payload: PayloadId): boolean => disks.copies.filesOf(payload).length > 0;
+
+const isUnplugged = (disks: BackupDisks, payload: PayloadId): boolean =>
+  !isOnDisk(disks, payload) && disks.reports.has(payload);
+
+function asOtherStores(disks: () => BackupDisks): OtherStores {
+  return {
+    roomBytes: () => disks().roomBytes,
+    count: () => disks().reports.count(),
+    protectedAmong: (holders) => disks().reports.protectedAmong(holders),
+    backedUpAmong: (holders) => disks().reports.backedUpAmong(holders),
+    json: () => disks().json,
+  };
+}
+
+function openTrash(
+  context: Context,
+  {
+    disks,
+    copies,
+    onSpaceChange,
+  }: { readonly disks: () => BackupDisks; readonly copies: () => Copies; readonly onSpaceChange: () => void },
+): Trash {
+  const { cache, replica, catalog, shutdown, trouble } = context;
+  const trash = new Trash({
+    ...context,
+    isUnplugged: (payload) => isUnplugged(disks(), payload),
+    cache: {
+      has: (payload) => cache.chunks.has(payload) || isOnDisk(disks(), payload),
+      delete: (payload) => copies().eviction.discard(payload),
+    },
+    outlastsTrash: (payload) => disks().mayHave(payload),
+    write: (changes) => replica.writeForUser(changes),
+    seen: context.seenDeletions,
+    onChange: () => {
+      disks().songsChanged([]);
+      onSpaceChange();
+    },
+    onError: trouble('cannot empty the trash'),
+  });
+  replica.listen({ changed: (changes) => trash.refresh(changes) });
+  shutdown.addFirst(catalog.onChange(() => trash.catalogChanged()));
+  shutdown.add(() => trash.settled());
+  return trash;
+}
+
+function openSpareCopies(
+  context: Context,
+  parts: Pick<CopyParts, 'rollCall' | 'places' | 'trash'> & {
+    readonly otherStores: OtherStores;
+    readonly onSpaceChange: () => void;
+  },
+): Copies {
+  const { cache, catalog, people, neighbours, emit } = context;
+  const { rollCall, places, otherStores, trash, onSpaceChange } = parts;
+  const copies = new Copies({
+    ...context,
+    rollCall,
+    places,
+    cache: cache.chunks,
+    pinStore: cache.pins,
+    otherStores,
+    trash,
+    favourites: new Favourites(context),
+    contentsOf: async (collection) => {
+      await people.settled();
+      return contentsOf(collection, { ...context, library: await catalog.library() });
+    },
+    onRoomChange: onSpaceChange,
+  });
+  people.playlists.onLateSongsChange(() => copies.favouritesChanged());
+  places.on('change', () => {
+    copies.disksChanged();
+    emit('cache');
+  });
+  neighbours.serve(withAudience('connected', copies.handlers()));
+  return copies;
+}
+
+function openBackupDisks(
+  context: Context,
+  { copies, places, storedNames, trash }: Pick<CopyParts, 'copies' | 'places' | 'storedNames' | 'trash'>,
+): BackupDisks {
+  const { emit } = context;
+  const backupDisks = new BackupDisks({
+    ...context,
+    storedSongs: context.sharing.storedSongs,
+    copies,
+    places,
+    storedNames,
+    trash,
+    isOnlyComputer: () => isOnlyComputer({ ...context, places }),
+    onReport: () => emit('cache'),
+  });
+  backupDisks.on('room', () => copies.resized());
+  return backupDisks;
+}
+
+function openUnreadableFiles(context: Context): UnreadableFiles {
+  const { machine } = context;
+  return new UnreadableFiles({
+    ...context,
+    files: machine.files,
+    originals: machine.originals,
+    suspicion: machine.suspicion,
+    folders: machine.unreadableFolders,
+    stubs: machine.stubs,
+  });
+}
+
+function openDepartureCheck(context: Context): DepartureCheck {
+  const { members, neighbours, shutdown } = context;
+  const departureCheck = new DepartureCheck({
+    ...context,
+    verify: (file, signal) => verifyRemoteFile(file, neighbours.paths, signal),
+    nameOf: members.nameOf,
+  });
+  shutdown.addFirst(() => departureCheck.cancel());
+  return departureCheck;
 }

@@ -3,7 +3,7 @@ import { storeOf } from '../../../lib/crypto/network-key.ts';
 import { heardName } from '../../../lib/protocol/messages.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Duties } from '../../coordination/duties.ts';
-import { Household } from '../../members/household.ts';
+import { Household, type HouseholdOptions } from '../../members/household.ts';
 import { Members } from '../../members/members.ts';
 import { SharedTrust } from '../../members/shared-trust.ts';
 import { OtherNetworks } from '../../replication/other-networks.ts';
@@ -22,19 +22,10 @@ export function openMembers(
   context: SessionContext,
   later: () => { readonly catalog: Catalog; readonly roles: Duties },
 ): MemberParts {
-  const { network, settings, port, replica, lans, emit, shutdown, afterReplica, trouble } = context;
+  const { network, port, replica, lans, emit, shutdown, afterReplica, trouble } = context;
 
-  const [openNetwork] = settings.openNetworks(network.name);
-  // Deriving these takes three HKDF runs, and `wasOpen` is called every second while this computer is alone.
-  const openHash = storeOf(openNetwork);
-  const ownHash = storeOf(network);
-  const household: Household = new Household({
-    ...context,
-    openNetwork,
-    origins: () => replica.origins,
+  const household: Household = openHousehold(context, {
     isForgotten: (peer) => later().catalog.isForgotten(peer),
-    previous: () => settings.networkBefore,
-    wasOpen: () => settings.areOneHouse(openHash, ownHash),
     otherKeyOf: (peer) => neighbours.nearby.networkOf(peer),
   });
 
@@ -85,4 +76,24 @@ export function openMembers(
   shutdown.addFirst(() => sharedTrust.stop());
 
   return { members, neighbours, household, otherNetworks, sharedTrust };
+}
+
+function openHousehold(
+  context: SessionContext,
+  { isForgotten, otherKeyOf }: Pick<HouseholdOptions, 'isForgotten' | 'otherKeyOf'>,
+): Household {
+  const { network, settings, replica } = context;
+  const [openNetwork] = settings.openNetworks(network.name);
+  // Deriving these takes three HKDF runs, and `wasOpen` is called every second while this computer is alone.
+  const openHash = storeOf(openNetwork);
+  const ownHash = storeOf(network);
+  return new Household({
+    ...context,
+    openNetwork,
+    origins: () => replica.origins,
+    isForgotten,
+    previous: () => settings.networkBefore,
+    wasOpen: () => settings.areOneHouse(openHash, ownHash),
+    otherKeyOf,
+  });
 }

@@ -114,21 +114,7 @@ function openParts(context: SessionContext): Session {
   const copyParts = openCopies({ ...base, sharing, unfinishedScans });
   const streaming = new Streaming({ ...base, sharing, copies: copyParts.copies });
 
-  const loudness = new LoudnessMeter({
-    ...base,
-    ownFiles: machine.files,
-    files: sharing.files,
-    sources: sharing.sources,
-    hasFfmpeg: async () => (await streaming.transcoder.formats()).size > 0,
-    otherWork: () => {
-      if (isPlaying()) return 'music';
-      if (machine.isScanBusy()) return 'scan';
-      return suggestions.describedSoFar.working ? 'busy' : null;
-    },
-    onProgress: () => emit('scan'),
-    onMeasured: () => emit('catalog'),
-    tuning: context.loudnessTuning,
-  });
+  const loudness = openLoudnessMeter(base, { sharing, streaming, suggestions });
 
   catalog.onChange(() => emit('catalog'));
 
@@ -172,6 +158,28 @@ function openParts(context: SessionContext): Session {
     stop: () => shutdown.run(),
   };
   return session;
+}
+
+function openLoudnessMeter(
+  context: SessionContext & MemberParts & Views,
+  { sharing, streaming, suggestions }: Pick<Session, 'sharing' | 'streaming' | 'suggestions'>,
+): LoudnessMeter {
+  const { machine, people, emit } = context;
+  return new LoudnessMeter({
+    ...context,
+    ownFiles: machine.files,
+    files: sharing.files,
+    sources: sharing.sources,
+    hasFfmpeg: async () => (await streaming.transcoder.formats()).size > 0,
+    otherWork: () => {
+      if (context.isPlaying(people)) return 'music';
+      if (machine.isScanBusy()) return 'scan';
+      return suggestions.describedSoFar.working ? 'busy' : null;
+    },
+    onProgress: () => emit('scan'),
+    onMeasured: () => emit('catalog'),
+    tuning: context.loudnessTuning,
+  });
 }
 
 async function goOnline(session: Session, { log, trouble }: SessionContext): Promise<void> {

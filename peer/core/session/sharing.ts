@@ -45,23 +45,15 @@ export interface Sharing {
   readonly thumbnails: Thumbnails;
 }
 
-export function openSharing(context: SessionContext & MemberParts & Views & LookupParts): Sharing {
-  const { self, clock, log, machine, cache, catalog, people, members, neighbours, shutdown, trouble } = context;
-  const { guard, stats, sent } = machine;
+type Context = SessionContext & MemberParts & Views & LookupParts;
+
+export function openSharing(context: Context): Sharing {
+  const { self, clock, log, machine, cache, catalog, people, members, shutdown } = context;
+  const { stats } = machine;
   const local = new StoredSongs(machine.local);
   const besideOriginals = new CompanionFiles(machine.files);
 
-  const beats = new OverdueBeats(clock);
-  members.on('beat', (peer, { periodMs }) => beats.heard(peer, periodMs));
-  const linkTo = (peer: PeerId): ChunkLink | undefined => {
-    const link = neighbours.paths.chunkLink(peer);
-    return link && beats.watch(link);
-  };
-
-  const sources = new Sources({ self, linkTo, songOf: (id) => catalog.song(id) });
-  members.on('links', () => sources.changed());
-  const onError = trouble('cannot look up which computers have the song being played');
-  shutdown.addFirst(catalog.onChange(() => void sources.refresh().catch(onError)));
+  const { sources, linkTo } = openSources(context);
 
   const reportBadData = (facts: {
     readonly peer: PeerId;
@@ -118,8 +110,52 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
     onSent: (bytes) => stats.gaveOthers(bytes),
   });
 
+  serveRequests(context, { storedSongs: local, companions, thumbnails, foundPictures });
+
+  return {
+    storedSongs: local,
+    sources,
+    payloads,
+    edges,
+    files: new FileReader({ payloads, edges }),
+    companions,
+    pictures,
+    foundPictures,
+    pictureDecoder,
+    thumbnails,
+  };
+}
+
+function openSources({ self, clock, catalog, members, neighbours, shutdown, trouble }: Context) {
+  const beats = new OverdueBeats(clock);
+  members.on('beat', (peer, { periodMs }) => beats.heard(peer, periodMs));
+  const linkTo = (peer: PeerId): ChunkLink | undefined => {
+    const link = neighbours.paths.chunkLink(peer);
+    return link && beats.watch(link);
+  };
+
+  const sources = new Sources({ self, linkTo, songOf: (id) => catalog.song(id) });
+  members.on('links', () => sources.changed());
+  const onError = trouble('cannot look up which computers have the song being played');
+  shutdown.addFirst(catalog.onChange(() => void sources.refresh().catch(onError)));
+
+  return { sources, linkTo };
+}
+
+function serveRequests(
+  context: Context,
+  {
+    storedSongs,
+    companions,
+    thumbnails,
+    foundPictures,
+  }: Pick<Sharing, 'storedSongs' | 'companions' | 'thumbnails' | 'foundPictures'>,
+): void {
+  const { self, clock, machine, cache, catalog, members, neighbours } = context;
+  const { guard, stats, sent } = machine;
+
   const chunks = chunkHandlers({
-    local,
+    local: storedSongs,
     cache: cache.chunks,
     onListened: (payload) => {
       guard.touch();
@@ -143,17 +179,4 @@ export function openSharing(context: SessionContext & MemberParts & Views & Look
   for (const [method, handler] of [...chunks, ...artwork])
     handlers.set(method, async (params, asker) => ({ kind: 'bytes', ...(await handler(params, asker)) }));
   neighbours.serve(withAudience('connected', handlers));
-
-  return {
-    storedSongs: local,
-    sources,
-    payloads,
-    edges,
-    files: new FileReader({ payloads, edges }),
-    companions,
-    pictures,
-    foundPictures,
-    pictureDecoder,
-    thumbnails,
-  };
 }

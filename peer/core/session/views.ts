@@ -1,6 +1,7 @@
 // Opens the views of the replica: the catalog, the user data, and the lists that are derived from both.
 import { join } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
+import type { Trouble } from '../../../lib/log.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { Catalog } from '../../../storage/library/catalog.ts';
 import type { Duties } from '../../coordination/duties.ts';
@@ -36,6 +37,8 @@ export interface Views {
   readonly privacySupport: FeatureRegister;
 }
 
+type Context = SessionContext & MemberParts;
+
 /** These kinds change with every player command, and no list depends on them. */
 const isPlaybackState = (kind: KindName): boolean => USER_DATA_KINDS[kind].event === 'playing';
 
@@ -51,26 +54,11 @@ const CONCESSION_FAILURES: Readonly<Record<ConcedingKind, string>> = {
 };
 
 /** Call this before any other part subscribes to the replica, because those read the views when they are notified. */
-export function openViews(context: SessionContext & MemberParts, later: () => { readonly roles: Duties }): Views {
-  const { self, clock, log, machine, store, replica, seenDeletions, members, emit, afterReplica, trouble } = context;
-  const { open } = context.network;
+export function openViews(context: Context, later: () => { readonly roles: Duties }): Views {
+  const { clock, store, replica, seenDeletions, members, emit, afterReplica, trouble } = context;
   const wall = (): WallClock => clock.wall();
 
-  const catalog: Catalog = new Catalog({
-    store,
-    self,
-    corrections: { of: (scope) => people.corrections.of(scope), settled: () => people.settled() },
-    snapshot: {
-      path: join(machine.caches.data, 'catalog.snapshot'),
-      vectors: () => replica.origins,
-      isDatabaseRepaired: Boolean(replica.salvaged),
-    },
-    onProgress: () => {
-      log('indexing', { percent: catalog.indexingPercent });
-      emit('scan');
-    },
-    onError: trouble('cannot read or save the catalog'),
-  });
+  const catalog: Catalog = openCatalog(context, () => people);
 
   const privacySupport = new FeatureRegister('privacy', { store, replica, catalog });
   const queueSupport = new FeatureRegister('queues', { store, replica, catalog });
@@ -82,47 +70,14 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     onError: trouble('cannot record a deleted playlist'),
   });
 
-  const people: People = openPeople({
-    self,
-    network: context.network,
-    isOnline: members.isOnline,
-    hasOlderPeers: async () => (await queueSupport.lacking(members.online())).length > 0,
-    store,
-    summaries: new Summaries({ store, vectors: () => replica.origins }),
-    clock,
-    knowsSong: (song) => catalog.recordings.playable(song) !== undefined,
-    formerAlbums: (album) => catalog.formerAlbums(album),
-    albumOrArtist: (id) => catalog.albumOrArtist(id),
-    currentComputer: (id) => catalog.currentComputer(id) ?? id,
-    forgottenComputers: () => catalog.forgotten,
-    recordings: () => catalog.recordings,
-    musicTest: () => catalog.musicTest,
-    filesOf: (song) => catalog.uncorrected(song),
-    matchNames: (names) => matchNames(names, { files: machine.files, catalog }),
-    catalogSettled: () => catalog.settled(),
-    isCatalogIndexing: () => catalog.indexingPercent !== null,
-    write: (changes) => replica.writeForUser(changes),
-    note: (changes) => replica.write(changes),
-    lamport: () => replica.clock.time,
-    wall,
-    deletionTimes: {
-      of: (playlist, recordedAtMs) => seenDeletions.timeOf(PLAYLIST_KEY.of({ playlist }), recordedAtMs),
-      settled: () => playlistDeletions.settled(),
-    },
-    open,
-    takeName: async (name, account, { isStrict = false }) => {
-      if (open) throw new PeerError('BAD_USAGE', 'nobody logs in to an open house; make the house private first');
-      return takeName(later().roles, [name, account], { isStrict: isStrict && [...members.online()].length > 0 });
-    },
-    onError: trouble('cannot read playlists and likes'),
+  const people: People = openUserData(context, {
+    catalog,
+    queueSupport,
+    playlistDeletions,
+    roles: () => later().roles,
     onChange: (kinds, changes) => {
       if (kinds.has('lookup')) shownCovers.update();
-      if (kinds.has('accounts') && people.accounts.all().length > 0)
-        privacySupport.announce().catch(trouble('cannot announce support for privacy settings'));
-      for (const [kind, failure] of Object.entries(CONCESSION_FAILURES) as [ConcedingKind, string][])
-        if (kinds.has(kind)) people[kind].concede().catch(trouble(failure));
-      if (kinds.has('queues') && !people.queues.isEmpty)
-        queueSupport.announce().catch(trouble('cannot announce support for long queues'));
+      writeForOlderReleases(kinds, { people, privacySupport, queueSupport, trouble });
 
       if ([...kinds].some(isPlaybackState) || kinds.has('privacy') || kinds.has('profiles')) emit('playing');
       if ([...kinds].every(isPlaybackState) && !changes?.length) return;
@@ -148,6 +103,115 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
   const smartLists = new SmartLists({ people, catalog, wall });
   const songList = new SongList({ catalog, people, isOnline: members.isOnline });
 
+  refreshDerivedLists(context, { catalog, people, smartLists, regrouping });
+  followReplica(context, { catalog, people, playlistDeletions });
+
+  afterReplica.add(() => playlistDeletions.settled());
+  afterReplica.add(() => people.close());
+  afterReplica.add(() => catalog.close());
+
+  const library = new LibraryApi({ catalog, people, isOnline: members.isOnline });
+  const playlistTotals = new PlaylistTotals({ people, catalog, smartLists });
+  const changeTimes = new ChangeTimes(store, wall);
+  return { catalog, people, smartLists, playlistTotals, songList, library, changeTimes, shownCovers, privacySupport };
+}
+
+function openCatalog(context: Context, people: () => People): Catalog {
+  const { self, log, machine, store, replica, emit, trouble } = context;
+  const catalog: Catalog = new Catalog({
+    store,
+    self,
+    corrections: { of: (scope) => people().corrections.of(scope), settled: () => people().settled() },
+    snapshot: {
+      path: join(machine.caches.data, 'catalog.snapshot'),
+      vectors: () => replica.origins,
+      isDatabaseRepaired: Boolean(replica.salvaged),
+    },
+    onProgress: () => {
+      log('indexing', { percent: catalog.indexingPercent });
+      emit('scan');
+    },
+    onError: trouble('cannot read or save the catalog'),
+  });
+  return catalog;
+}
+
+interface UserDataParts {
+  readonly catalog: Catalog;
+  readonly queueSupport: FeatureRegister;
+  readonly playlistDeletions: DeletionWatcher;
+  readonly roles: () => Duties;
+  readonly onChange: Parameters<typeof openPeople>[0]['onChange'];
+}
+
+function openUserData(context: Context, parts: UserDataParts): People {
+  const { self, clock, machine, store, replica, seenDeletions, members, trouble } = context;
+  const { catalog, queueSupport, playlistDeletions, roles, onChange } = parts;
+  const { open } = context.network;
+
+  return openPeople({
+    self,
+    network: context.network,
+    isOnline: members.isOnline,
+    hasOlderPeers: async () => (await queueSupport.lacking(members.online())).length > 0,
+    store,
+    summaries: new Summaries({ store, vectors: () => replica.origins }),
+    clock,
+    knowsSong: (song) => catalog.recordings.playable(song) !== undefined,
+    formerAlbums: (album) => catalog.formerAlbums(album),
+    albumOrArtist: (id) => catalog.albumOrArtist(id),
+    currentComputer: (id) => catalog.currentComputer(id) ?? id,
+    forgottenComputers: () => catalog.forgotten,
+    recordings: () => catalog.recordings,
+    musicTest: () => catalog.musicTest,
+    filesOf: (song) => catalog.uncorrected(song),
+    matchNames: (names) => matchNames(names, { files: machine.files, catalog }),
+    catalogSettled: () => catalog.settled(),
+    isCatalogIndexing: () => catalog.indexingPercent !== null,
+    write: (changes) => replica.writeForUser(changes),
+    note: (changes) => replica.write(changes),
+    lamport: () => replica.clock.time,
+    wall: () => clock.wall(),
+    deletionTimes: {
+      of: (playlist, recordedAtMs) => seenDeletions.timeOf(PLAYLIST_KEY.of({ playlist }), recordedAtMs),
+      settled: () => playlistDeletions.settled(),
+    },
+    open,
+    takeName: async (name, account, { isStrict = false }) => {
+      if (open) throw new PeerError('BAD_USAGE', 'nobody logs in to an open house; make the house private first');
+      return takeName(roles(), [name, account], { isStrict: isStrict && [...members.online()].length > 0 });
+    },
+    onError: trouble('cannot read playlists and likes'),
+    onChange,
+  });
+}
+
+function writeForOlderReleases(
+  kinds: ReadonlySet<KindName>,
+  {
+    people,
+    privacySupport,
+    queueSupport,
+    trouble,
+  }: Pick<Views, 'people' | 'privacySupport'> & { readonly queueSupport: FeatureRegister; readonly trouble: Trouble },
+): void {
+  if (kinds.has('accounts') && people.accounts.all().length > 0)
+    privacySupport.announce().catch(trouble('cannot announce support for privacy settings'));
+  for (const [kind, failure] of Object.entries(CONCESSION_FAILURES) as [ConcedingKind, string][])
+    if (kinds.has(kind)) people[kind].concede().catch(trouble(failure));
+  if (kinds.has('queues') && !people.queues.isEmpty)
+    queueSupport.announce().catch(trouble('cannot announce support for long queues'));
+}
+
+function refreshDerivedLists(
+  { emit }: Context,
+  {
+    catalog,
+    people,
+    smartLists,
+    regrouping,
+  }: Pick<Views, 'catalog' | 'people' | 'smartLists'> & { readonly regrouping: Regrouping },
+): void {
   let forgotten = catalog.forgotten;
   catalog.onChange(() => {
     smartLists.changed();
@@ -165,7 +229,17 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
     const changes = withLateSongs.map(({ id }) => ({ kind: 'playlists', playlist: id }) as const);
     emit('userData', changes);
   });
+}
 
+function followReplica(
+  context: Context,
+  {
+    catalog,
+    people,
+    playlistDeletions,
+  }: Pick<Views, 'catalog' | 'people'> & { readonly playlistDeletions: DeletionWatcher },
+): void {
+  const { replica, trouble } = context;
   replica.listen({
     changed: (changes, winners) => {
       recordDeletedPlaylists(winners, { people, replica }).catch(trouble('cannot record a deleted playlist'));
@@ -181,15 +255,6 @@ export function openViews(context: SessionContext & MemberParts, later: () => { 
       (changes) => void people.plays.completeClearings(changes).catch(trouble('cannot clear a listening history')),
     ),
   );
-
-  afterReplica.add(() => playlistDeletions.settled());
-  afterReplica.add(() => people.close());
-  afterReplica.add(() => catalog.close());
-
-  const library = new LibraryApi({ catalog, people, isOnline: members.isOnline });
-  const playlistTotals = new PlaylistTotals({ people, catalog, smartLists });
-  const changeTimes = new ChangeTimes(store, wall);
-  return { catalog, people, smartLists, playlistTotals, songList, library, changeTimes, shownCovers, privacySupport };
 }
 
 /** Two computers may be asked for the same name at once, so the holder of the `users` role decides. If it doesn't

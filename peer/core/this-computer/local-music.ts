@@ -89,7 +89,7 @@ export class OwnMusic implements MachineMusic {
   readonly #scanner: Scanner;
   readonly #announcer: FileAnnouncer;
   readonly #lookListeners: LookListener[] = [];
-  readonly #checking = new Set<string>();
+  readonly #pathsBeingChecked = new Set<string>();
   readonly #completion: ScanCompletion;
   readonly #announcements = new SerialQueue();
   #announced: { readonly session: Session; readonly isUnfinished: boolean } | undefined;
@@ -101,7 +101,7 @@ export class OwnMusic implements MachineMusic {
 
   constructor(options: OwnMusicOptions) {
     this.#options = options;
-    const { folders, data, database, cacheLocation, tagEncoding, cloudFiles, clock, log, latest, onChange } = options;
+    const { folders, data, database, cacheLocation, clock, log, latest, onChange } = options;
 
     this.#disks = new OwnDisks(options.diskOf, folders);
     this.graceMs = options.graceMs;
@@ -124,6 +124,33 @@ export class OwnMusic implements MachineMusic {
       log,
     };
 
+    this.#scanner = this.#createScanner();
+
+    this.#completion = new ScanCompletion({
+      tasks: options.tasks,
+      pass: () => this.#readFolders(),
+      canSave: () => diskStateOf(database) === 'ok',
+      onChange: () => this.#completionChanged(),
+      onError: (error) => this.#logReadError(error),
+    });
+
+    this.foldersInBackups = new FoldersInBackups({
+      database,
+      scanner: this.#scanner,
+      onChange: () => latest()?.backupDisks.shared.announce(),
+      onError: (error) => this.#logReadError(error),
+    });
+
+    this.suspicion = new Suspicion(database, this.files);
+    this.originals = new Originals(this.files, this.#scanner);
+    this.originals.onChange(() => onChange('scan'));
+
+    this.sample = this.#createSample();
+    this.guard.onChange((playing) => this.#scanner.setYielding(playing));
+  }
+
+  #createScanner(): Scanner {
+    const { folders, data, background, tagEncoding, cloudFiles, clock, log, latest, onChange } = this.#options;
     const dates = new DatesAdded({
       data,
       clock,
@@ -131,25 +158,29 @@ export class OwnMusic implements MachineMusic {
       roots: () => this.#scanner.roots(),
       catalog: () => latest()?.catalog,
     });
-    this.#scanner = new Scanner({
+
+    return new Scanner({
       folders,
       files: this.files,
       clock,
-      background: options.background,
+      background,
       tagEncoding,
       cloudFiles,
       songInLibrary: (payload) => latest()?.catalog.audiosOf(payload)[0],
       dateAdded: (path, file) => dates.of(path, file),
       flawOf: (file) => this.foldersInBackups.flawOf(file, latest()?.catalog.current),
-      onFound: (file) => this.#share({ after: file }),
-      onChanged: (before, after, _manifest, cause) => this.#share({ before, after, ...cause }),
+      onFound: (file) => this.#announceChange({ after: file }),
+      onChanged: (before, after, _manifest, cause) => this.#announceChange({ before, after, ...cause }),
       onLost: (file, cause) =>
-        this.#share({ before: file, ...(this.foldersInBackups.stillHas(file.path, cause) ? { isKept: true } : cause) }),
+        this.#announceChange({
+          before: file,
+          ...(this.foldersInBackups.stillHas(file.path, cause) ? { isKept: true } : cause),
+        }),
       onEntrance: (folder) => this.foldersInBackups.check(folder),
       onExcluded: ({ path, reason }) => log('left-out', { path: displayPath(path), reason }),
       onHeld: (songs) => log('held-songs', { songs }),
       onFolderProblems: () => {
-        this.#tellUnreadable();
+        this.#reportUnreadableFolders();
         this.#emitLook(undefined);
       },
       onLook: (looked) => {
@@ -166,27 +197,11 @@ export class OwnMusic implements MachineMusic {
       onUnfinished: this.scanFailed,
       onTrouble: (line) => log('trouble', { what: line }),
     });
+  }
 
-    this.#completion = new ScanCompletion({
-      tasks: options.tasks,
-      pass: () => this.#readFolders(),
-      canSave: () => diskStateOf(database) === 'ok',
-      onChange: () => this.#completionChanged(),
-      onError: (error) => this.#cannotRead(error),
-    });
-
-    this.foldersInBackups = new FoldersInBackups({
-      database,
-      scanner: this.#scanner,
-      onChange: () => latest()?.backupDisks.shared.announce(),
-      onError: (error) => this.#cannotRead(error),
-    });
-
-    this.suspicion = new Suspicion(database, this.files);
-    this.originals = new Originals(this.files, this.#scanner);
-    this.originals.onChange(() => onChange('scan'));
-
-    this.sample = new Sample({
+  #createSample(): Sample {
+    const { clock, latest, onChange } = this.#options;
+    return new Sample({
       clock,
       songs: () => latest()?.catalog.counts.songs ?? 0,
       expectsSongs: () => {
@@ -197,7 +212,6 @@ export class OwnMusic implements MachineMusic {
       },
       onChange: () => onChange('catalog'),
     });
-    this.guard.onChange((playing) => this.#scanner.setYielding(playing));
   }
 
   /** Begins to read the folders, or resumes an unfinished scan. Searches find what is known from the last start before that. */
@@ -285,7 +299,7 @@ export class OwnMusic implements MachineMusic {
 
   /** Looks for changes in the music folders now. */
   rescan(): void {
-    if (this.#completion.hasPassed) this.#scanner.rescan().catch((error: unknown) => this.#cannotRead(error));
+    if (this.#completion.hasPassed) this.#scanner.rescan().catch((error: unknown) => this.#logReadError(error));
   }
 
   /** The music folders that cannot be read at the moment, by their real paths. */
@@ -380,8 +394,10 @@ export class OwnMusic implements MachineMusic {
     const session = this.#options.latest();
     const { scanning, filesTotal } = this.#scanner.progress;
     const isUnfinished = scanning && filesTotal > FEW_FILES;
-    if (!session || (!isUnfinished && this.scanning())) return;
-    if (this.#announced?.session === session && this.#announced.isUnfinished === isUnfinished) return;
+    if (!session) return;
+    if (!isUnfinished && this.scanning()) return;
+    const isAnnounced = this.#announced?.session === session && this.#announced.isUnfinished === isUnfinished;
+    if (isAnnounced) return;
 
     this.#announced = { session, isUnfinished };
     const { ownRegisters, unfinishedScans } = session;
@@ -418,14 +434,14 @@ export class OwnMusic implements MachineMusic {
     });
   }
 
-  async #share(change: ScanChange): Promise<void> {
+  async #announceChange(change: ScanChange): Promise<void> {
     const { ownRegisters, unreadable } = await this.#options.session();
     await this.#announcer.announce(change, ownRegisters);
     unreadable.scanned([change.before, change.after].flatMap((file) => file?.description ?? []));
   }
 
   /** A session that fails to start needs no notice, because the next one looks for itself. */
-  #tellUnreadable(): void {
+  #reportUnreadableFolders(): void {
     const telling = this.#options.session().then(({ unreadable }) => unreadable.changed());
     telling.catch(() => undefined);
     void this.#options.latest()?.places.refresh();
@@ -433,27 +449,27 @@ export class OwnMusic implements MachineMusic {
 
   /** Looks again at a file that is not what the last scan saw. */
   #fileChanged(path: string, change: FileChange): void {
-    if (change === 'away') return void this.lookForFolders().catch((error: unknown) => this.#cannotRead(error));
+    if (change === 'away') return void this.lookForFolders().catch((error: unknown) => this.#logReadError(error));
     this.#options.log('file-changed', { path });
     const looked = change === 'seen' ? this.#scanner.rescan() : this.#checkForDamage(path, change);
-    looked.catch((error: unknown) => this.#cannotRead(error));
+    looked.catch((error: unknown) => this.#logReadError(error));
   }
 
   /** A player may hit many damaged chunks of one file, which is read only once for them. */
   async #checkForDamage(path: string, change: FileChange): Promise<void> {
-    if (this.#checking.has(path)) return;
-    this.#checking.add(path);
+    if (this.#pathsBeingChecked.has(path)) return;
+    this.#pathsBeingChecked.add(path);
     try {
       const file = await this.files.get(path);
       if (!isOriginal(file) || file.isDamaged) return;
       if (change === 'read-error') await this.originals.verify(file, () => undefined);
       else await this.#scanner.scanAgain(file).catch(() => this.rescan());
     } finally {
-      this.#checking.delete(path);
+      this.#pathsBeingChecked.delete(path);
     }
   }
 
-  #cannotRead(error: unknown): void {
+  #logReadError(error: unknown): void {
     this.#options.log('trouble', { what: 'the music folders could not be read', why: messageOf(error) });
   }
 }

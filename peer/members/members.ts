@@ -173,7 +173,7 @@ export class Members extends EventEmitter<MembersEvents> {
     if (isOurs && neighbours.isLinked(peer) && household.add(peer)) this.emit('change');
 
     // New computers take a while to agree on their network, and their web apps may already be open.
-    if (otherNetworks.of(peer) === undefined) neighbours.webPages.lives(peer);
+    if (otherNetworks.of(peer) === undefined) neighbours.webPages.heardFrom(peer);
     else neighbours.webPages.forget(peer);
 
     this.emit('beat', peer, beat, isOurs);

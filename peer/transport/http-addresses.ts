@@ -35,16 +35,16 @@ export interface PageLink {
   readonly dialled: boolean;
 }
 
-interface Place extends Addresses {
+interface WebServer extends Addresses {
   readonly link: PageLink;
   readonly port: number;
 }
 
 /** An address as 'host:port', and when it stops to count. */
-export type PageTuple = readonly [address: string, endsAt: WallClock];
+export type PageTuple = readonly [address: string, expiresAt: WallClock];
 
 /** Longest time for which nothing is written down. A machine that is killed knows the pages of that time ago. */
-const REMEMBER_MS: Millis = 3_600_000;
+const SAVE_INTERVAL_MS: Millis = 3_600_000;
 
 /** A typical computer has a few IP addresses and a dozen names. */
 const ADDRESSES_PER_PEER = 16;
@@ -62,20 +62,20 @@ export class WebPages {
   readonly #clock: Clock;
   readonly #isOpen: boolean;
   readonly #gatewayName: () => string | undefined;
-  readonly #places = new LRUCache<PeerId, Place>({ max: PEERS_REMEMBERED_MAX });
+  readonly #servers = new LRUCache<PeerId, WebServer>({ max: PEERS_REMEMBERED_MAX });
   /** Addresses as 'host:port', each for a day after its machine was last heard. */
-  readonly #addresses: LRUCache<string, true>;
+  readonly #allowedOrigins: LRUCache<string, true>;
   /** Members that were heard. Their streams may come later, and only these say where their pages are. */
-  readonly #heard = new LRUCache<PeerId, true>({ max: PEERS_REMEMBERED_MAX });
+  readonly #members = new LRUCache<PeerId, true>({ max: PEERS_REMEMBERED_MAX });
   readonly #onRemember: (tuples: readonly PageTuple[]) => void;
-  #rememberedAt: Millis = -Infinity;
+  #savedAt: Millis = -Infinity;
 
   constructor({ clock, isOpen, gatewayName, onRemember = () => undefined }: WebPagesOptions) {
     this.#onRemember = onRemember;
     this.#clock = clock;
     this.#isOpen = isOpen;
     this.#gatewayName = gatewayName;
-    this.#addresses = new LRUCache({
+    this.#allowedOrigins = new LRUCache({
       max: ADDRESSES_PER_PEER * PEERS_REMEMBERED_MAX,
       ttl: GONE_PAGE_LIFE_MS,
       perf: clock,
@@ -85,56 +85,60 @@ export class WebPages {
 
   /** A peer has proved who it is, and says where its page is. */
   linked({ peer, httpPort: port, hosts, names, tunnels }: Hello, link: PageLink): void {
-    if (port === 0) this.#places.delete(peer);
-    else this.#places.set(peer, { link, port, hosts, names, tunnels });
-    if (this.#heard.has(peer)) this.lives(peer);
+    if (port === 0) this.#servers.delete(peer);
+    else this.#servers.set(peer, { link, port, hosts, names, tunnels });
+    if (this.#members.has(peer)) this.heardFrom(peer);
   }
 
   /** A connected peer reports that its addresses have changed. */
   update(peer: PeerId, addresses: Addresses): void {
-    const place = this.#places.get(peer);
-    if (place === undefined) return;
-    this.#places.set(peer, { ...place, ...addresses });
-    if (this.#heard.has(peer)) this.lives(peer);
+    const server = this.#servers.get(peer);
+    if (server === undefined) return;
+    this.#servers.set(peer, { ...server, ...addresses });
+    if (this.#members.has(peer)) this.heardFrom(peer);
   }
 
   /** A member of this network was heard. */
-  lives(peer: PeerId): void {
-    this.#heard.set(peer, true);
+  heardFrom(peer: PeerId): void {
+    this.#members.set(peer, true);
     const name = this.#gatewayName();
     const addresses = [
       ...this.#originsOf(peer),
       ...(name === undefined ? [] : [{ host: name, port: HTTP_PORT_DEFAULT }]),
     ].map(formatAddress);
-    const areKnown = addresses.every((address) => this.#addresses.has(address));
-    for (const address of addresses) this.#addresses.set(address, true);
+    const areKnown = addresses.every((address) => this.#allowedOrigins.has(address));
+    for (const address of addresses) this.#allowedOrigins.set(address, true);
 
     const now = this.#clock.now();
-    if (areKnown && now - this.#rememberedAt < REMEMBER_MS) return;
-    this.#rememberedAt = now;
+    const isSaveDue = !areKnown || now - this.#savedAt >= SAVE_INTERVAL_MS;
+    if (!isSaveDue) return;
+    this.#savedAt = now;
     this.#onRemember(this.remember());
   }
 
   /** Forgets the addresses of a peer that turned out to be in another network of the same name. */
   forget(peer: PeerId): void {
-    this.#heard.delete(peer);
-    for (const address of this.#originsOf(peer)) this.#addresses.delete(formatAddress(address));
+    this.#members.delete(peer);
+    for (const address of this.#originsOf(peer)) this.#allowedOrigins.delete(formatAddress(address));
   }
 
   /** Addresses for the next start. A page may have nobody but this machine left. */
   remember(): readonly PageTuple[] {
     const now = this.#clock.wall();
-    return [...this.#addresses.keys()].map((address) => [address, now + this.#addresses.getRemainingTTL(address)]);
+    return [...this.#allowedOrigins.keys()].map((address) => [
+      address,
+      now + this.#allowedOrigins.getRemainingTTL(address),
+    ]);
   }
 
   /** Takes over what an earlier run remembered. */
   recall(tuples: unknown): void {
     if (!Array.isArray(tuples)) return;
-    for (const tuple of tuples.slice(0, this.#addresses.max)) {
-      const [address, endsAt] = Array.isArray(tuple) ? (tuple as unknown[]) : [];
-      const ttl = Math.min(Number(endsAt) - this.#clock.wall(), GONE_PAGE_LIFE_MS);
-      if (typeof address === 'string' && ttl > 0 && !this.#addresses.has(address))
-        this.#addresses.set(address, true, { ttl });
+    for (const tuple of tuples.slice(0, this.#allowedOrigins.max)) {
+      const [address, expiresAt] = Array.isArray(tuple) ? (tuple as unknown[]) : [];
+      const ttl = Math.min(Number(expiresAt) - this.#clock.wall(), GONE_PAGE_LIFE_MS);
+      if (typeof address === 'string' && ttl > 0 && !this.#allowedOrigins.has(address))
+        this.#allowedOrigins.set(address, true, { ttl });
     }
   }
 
@@ -143,10 +147,10 @@ export class WebPages {
     { peer, distant: isDistant }: { readonly peer: PeerId; readonly distant: boolean },
     browser: Browser,
   ): (Address & Choice) | undefined {
-    const place = this.#places.get(peer);
-    if (place === undefined) return undefined;
+    const server = this.#servers.get(peer);
+    if (server === undefined) return undefined;
 
-    const { link, port, hosts = [], names = [], tunnels = [] } = place;
+    const { link, port, hosts = [], names = [], tunnels = [] } = server;
     const isOwnHost = link.dialled || [...hosts, ...names].includes(link.host);
     // Open networks and releases before 0.3 don't say which addresses are in tunnels. A container advertises its host's.
     const candidates = tunnels.length > 0 ? tunnels : [...names.filter(isTailscaleAddress), ...hosts];
@@ -155,15 +159,15 @@ export class WebPages {
   }
 
   has(address: Address): boolean {
-    return this.#addresses.has(formatAddress(address));
+    return this.#allowedOrigins.has(formatAddress(address));
   }
 
   #originsOf(peer: PeerId): readonly Address[] {
-    const place = this.#places.get(peer);
-    if (place === undefined) return [];
-    const { link, port, hosts = [], names = [] } = place;
+    const server = this.#servers.get(peer);
+    if (server === undefined) return [];
+    const { link, port, hosts = [], names = [] } = server;
     // Anyone on the LAN can be a member of an open network, and could let a website in by claiming its name.
-    const believed = this.#isOpen ? names.filter((name) => !isPublicHost(name)) : names;
-    return [link.host, ...hosts, ...believed, hostName(peer)].map((host) => ({ host, port }));
+    const trustedNames = this.#isOpen ? names.filter((name) => !isPublicHost(name)) : names;
+    return [link.host, ...hosts, ...trustedNames, hostName(peer)].map((host) => ({ host, port }));
   }
 }

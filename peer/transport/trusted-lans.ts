@@ -42,7 +42,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   readonly publicHost: string | undefined;
   readonly #options: TrustedLansOptions;
   /** Interfaces whose networks exist only inside this computer. */
-  #inside = new Set<string>();
+  #internalInterfaces = new Set<string>();
   /** Takes the place of the store's list, because what is learned about a LAN applies before it has been saved. */
   #latest: readonly StoredLan[] | undefined;
   readonly #saves = new SerialQueue();
@@ -51,7 +51,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     super();
     this.#options = options;
     this.publicHost = options.advertised.find(isPublicHost);
-    options.watcher.on('change', () => this.#moved());
+    options.watcher.on('change', () => this.#onLansChanged());
   }
 
   async start(): Promise<void> {
@@ -76,12 +76,12 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
 
   /** Waits until the LANs are known. @param local an address of this computer that a client has just connected to */
   settled(local?: string): Promise<void> {
-    this.#noticeAddress(local);
+    this.#pollIfUnknown(local);
     return this.#options.watcher.settled();
   }
 
   get all(): readonly LanJson[] {
-    return this.#outside.map((lan) => ({
+    return this.#externalLans.map((lan) => ({
       interface: lan.interface,
       subnet: lan.cidr,
       router: lan.router,
@@ -94,19 +94,19 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
 
   /** Whether the computer is on a LAN, but on none that it trusts. VPNs don't count either way. */
   get isAway(): boolean {
-    const lans = this.#outside.filter((lan) => lan.kind === 'lan');
+    const lans = this.#externalLans.filter((lan) => lan.kind === 'lan');
     return lans.length > 0 && !lans.some((lan) => this.#trusts(lan));
   }
 
   /** Untrusted LANs about which the owner has not decided yet. */
   get undecided(): readonly Lan[] {
-    return this.#outside.filter((lan) => !this.#trusts(lan) && this.#storedFor(lan) === undefined);
+    return this.#externalLans.filter((lan) => !this.#trusts(lan) && this.#storedFor(lan) === undefined);
   }
 
   /** Whether the computer is on this LAN, and a person has confirmed that it is home. */
   isConfirmed(subnet: unknown, router: unknown): boolean {
     const isSame = (lan: Lan): boolean => lan.router === router && (router !== null || !lan.hasRouter);
-    const lan = this.#outside.find((one) => one.cidr === subnet && isSame(one));
+    const lan = this.#externalLans.find((one) => one.cidr === subnet && isSame(one));
     return lan !== undefined && this.#certainTrust(lan) === 'confirmed';
   }
 
@@ -153,7 +153,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     if (isIP(host) === 0) return 'internet';
     if (isLoopback(host) || host === local) return 'here';
 
-    this.#noticeAddress(local);
+    this.#pollIfUnknown(local);
     const { watcher } = this.#options;
     const onLink = watcher.lans.filter((lan) => lan.contains(host));
     // A host outside every known subnet may be a neighbour on a LAN that the computer has only just joined.
@@ -164,9 +164,14 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     if (onLink.length > 0) return onLink.every((lan) => this.#trusts(lan)) ? 'trusted' : 'untrusted';
     if (!isPrivate(host)) return 'internet';
 
+    return this.#locateRouted(local);
+  }
+
+  #locateRouted(local: string | undefined): Location {
+    const { watcher } = this.#options;
     // The host is behind a router or in a VPN, so it gets the trust of the interface through which it came.
     const via = local ? this.#lanWith(local) : undefined;
-    if (via && !this.#inside.has(via.interface)) return this.#trusts(via) ? 'trusted' : 'untrusted';
+    if (via && !this.#internalInterfaces.has(via.interface)) return this.#trusts(via) ? 'trusted' : 'untrusted';
 
     const isUnlisted = local === undefined ? watcher.lans.length === 0 : via === undefined;
     // Some systems, such as Android, list no interfaces at all, so they have no stored LAN to compare with.
@@ -180,7 +185,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     this.poll();
     await this.settled();
 
-    const lans = this.#outside.filter((lan) =>
+    const lans = this.#externalLans.filter((lan) =>
       interfaceName === undefined ? lan.kind === 'lan' : lan.interface === interfaceName,
     );
     if (lans.length === 0) {
@@ -209,8 +214,8 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     });
   }
 
-  get #outside(): readonly Lan[] {
-    return this.#options.watcher.lans.filter((lan) => !this.#inside.has(lan.interface));
+  get #externalLans(): readonly Lan[] {
+    return this.#options.watcher.lans.filter((lan) => !this.#internalInterfaces.has(lan.interface));
   }
 
   get #stored(): readonly StoredLan[] | undefined {
@@ -222,7 +227,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   }
 
   #trusts(lan: Lan): boolean {
-    if (this.#stored === undefined || this.#inside.has(lan.interface)) return true;
+    if (this.#stored === undefined || this.#internalInterfaces.has(lan.interface)) return true;
     const stored = this.#storedFor(lan);
     if (stored) return stored.trust !== 'refused';
     const { interfaces, advertised } = this.#options;
@@ -235,25 +240,31 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   }
 
   /** A connection to an address that we don't know of means that the computer has moved since the last poll. */
-  #noticeAddress(localAddress: string | undefined): void {
+  #pollIfUnknown(localAddress: string | undefined): void {
     const local = localAddress && withoutZone(localAddress);
     if (local && !isLoopback(local) && !this.#lanWith(local)) this.poll();
   }
 
-  #moved(): void {
+  #onLansChanged(): void {
     const { watcher, store } = this.#options;
-    this.#inside = new Set(watcher.lans.filter((lan) => watcher.isInsideComputer(lan)).map((lan) => lan.interface));
+    this.#internalInterfaces = new Set(
+      watcher.lans.filter((lan) => watcher.isInsideComputer(lan)).map((lan) => lan.interface),
+    );
 
-    // A link-local or IPv6 address alone may only mean that DHCP hasn't answered yet.
-    const isRealLan = (lan: Lan): boolean => lan.kind === 'lan' && !isLinkLocal(lan.cidr) && !lan.cidr.includes(':');
-    const latest =
-      this.#stored === undefined && this.#outside.some(isRealLan)
-        ? this.#outside.map((lan) => withEvidence({ subnet: lan.cidr, trust: 'setup' }, lan))
-        : this.#stored && this.#outside.reduce(learn, this.#stored);
+    const latest = this.#updatedLans();
     if (latest && !isDeepStrictEqual(latest, this.#stored)) {
       this.#latest = latest;
       void this.#saves.run(() => store.recordLans(this.#stored ?? latest));
     }
     this.emit('change');
+  }
+
+  #updatedLans(): readonly StoredLan[] | undefined {
+    if (this.#stored !== undefined) return this.#externalLans.reduce(learn, this.#stored);
+
+    // A link-local or IPv6 address alone may only mean that DHCP hasn't answered yet.
+    const isRealLan = (lan: Lan): boolean => lan.kind === 'lan' && !isLinkLocal(lan.cidr) && !lan.cidr.includes(':');
+    if (!this.#externalLans.some(isRealLan)) return undefined;
+    return this.#externalLans.map((lan) => withEvidence({ subnet: lan.cidr, trust: 'setup' }, lan));
   }
 }

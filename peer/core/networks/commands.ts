@@ -149,8 +149,10 @@ export class NetworkApi {
     const { current, settings, former, migration } = this.#options;
     const { bring, profile } = request;
 
-    const other = code === undefined ? undefined : await this.#apart(code);
-    if (request.alone && (other === undefined ? NETWORK_ID_START.test(code ?? '') : !current.key.open))
+    const other = code === undefined ? undefined : await this.#findNearbyNetwork(code);
+    const isUnknownId = other === undefined && NETWORK_ID_START.test(code ?? '');
+    const isClosedNetwork = other !== undefined && !current.key.open;
+    if (request.alone && (isUnknownId || isClosedNetwork))
       throw new PeerError('NOT_FOUND', "no other open house has that ID; 'house show' lists them");
     if (other !== undefined && !request.alone) {
       if (profile !== undefined)
@@ -167,7 +169,8 @@ export class NetworkApi {
     if (other !== undefined) network = await former.openWithId(other, settings.openNetworks(name));
     else if (code !== undefined) network = await networkFromText(code, { name });
     const home = settings.networkBefore;
-    const isRetry = home && ![home, current.key].map(storeOf).includes(storeOf(network)) && (await this.#isMistyped());
+    const isThirdNetwork = home && ![home, current.key].map(storeOf).includes(storeOf(network));
+    const isRetry = isThirdNetwork && (await this.#isMistyped());
 
     // A mistyped name must not leave the computer in the other network.
     if (profile !== undefined && storeOf(network) !== storeOf(current.key))
@@ -202,13 +205,15 @@ export class NetworkApi {
     }
 
     // In an open house a name is a person, so someone who is named enters as their namesake.
-    const [named] = request.alone && target.network.open && move.only && !request.same ? arrivals : [];
+    const entersByName = request.alone && target.network.open && move.only && !request.same;
+    const [named] = entersByName ? arrivals : [];
     if (named?.namesake && !named.isKnown) same.push({ from: named.from.profile, to: named.namesake.profile });
     const separate = arrivals.filter((one) => !same.some((pair) => pair.from === one.from.profile));
     const namesakes = namesakesAmong(separate, target.people);
 
     await this.#options.current.takeAlong([{ ...move, same }]);
-    if (this.#options.settings.moves.some((pending) => pending.copy && pending.from === move.from))
+    const isUnfinished = this.#options.settings.moves.some((pending) => pending.copy && pending.from === move.from);
+    if (isUnfinished)
       throw new PeerError(
         'BUSY',
         'the copy could not be finished, and will continue at the next start; check that the disk has space',
@@ -280,7 +285,7 @@ export class NetworkApi {
 
   /** @throws PeerError BAD_USAGE, NOT_FOUND */
   async previewMerge(id: string): Promise<MovePreviewJson> {
-    const other = await this.#apart(id);
+    const other = await this.#findNearbyNetwork(id);
     if (other === undefined) return NOBODY;
 
     const { current, nameOf } = this.#options;
@@ -325,8 +330,8 @@ export class NetworkApi {
     if (from === to) return this.show();
 
     await migration.settled();
-    const isSeparate = this.#heldBack().some(({ move }) => move.from === to);
-    const along = how.along || (settings.areOneHouse(from, to) && !isSeparate);
+    const isHeldBack = this.#heldBack().some(({ move }) => move.from === to);
+    const along = how.along || (settings.areOneHouse(from, to) && !isHeldBack);
     const people = this.#wouldExpose(network) ? await this.#people() : undefined;
 
     await current.change(network, { along, previous: how.previous, exposed: people && exposedBy(how, people) });
@@ -351,7 +356,7 @@ export class NetworkApi {
   }
 
   /** Finds a separate network nearby by the beginning of its id. Undefined when `code` is no id. */
-  async #apart(code: string) {
+  async #findNearbyNetwork(code: string) {
     const session = await this.#options.current.session();
     const start = code.trim().toLowerCase();
 
@@ -361,8 +366,8 @@ export class NetworkApi {
 
     // without a match, a text that is long enough may be a passphrase
     if (id || start.length >= PASSPHRASE_CHARACTERS_MIN) return id;
-    const own = [...session.replica.networks].some((network) => network.startsWith(start));
-    throw own
+    const isOwn = [...session.replica.networks].some((network) => network.startsWith(start));
+    throw isOwn
       ? new PeerError('BAD_USAGE', 'this computer is already in that house')
       : new PeerError('NOT_FOUND', `no other house has an ID starting with ${start}; 'house show' lists them`);
   }

@@ -44,7 +44,7 @@ export interface FormerNetworksOptions {
 }
 
 /** The state of a former network. */
-interface Former {
+interface FormerState {
   /** The hash of its key. */
   readonly key: string;
   readonly store: OperationStore;
@@ -85,7 +85,7 @@ export class FormerNetworks {
     const states = [await this.#open(from), await this.#open(to)] as const;
     let [there, here] = states;
     try {
-      const made = countUserData((await dataOf(there)).people);
+      const counts = countUserData((await dataOf(there)).people);
 
       // the smaller state goes into the larger one; mostly the new key has no state yet
       if (weightOf(there) > weightOf(here)) {
@@ -99,7 +99,7 @@ export class FormerNetworks {
         await there.replica.close();
         await there.store.clear();
       }
-      return made;
+      return counts;
     } finally {
       await Promise.all(states.map(({ replica }) => replica.close()));
     }
@@ -123,7 +123,7 @@ export class FormerNetworks {
       // This comes first, so that a copy that is repeated after a kill recognises the same people.
       const introductions = arrivals.flatMap(({ introduction }) => introduction ?? []);
       if (introductions.length > 0) await here.replica.write(introductions);
-      const isNew = await retell((await this.#look(from)).store, here, { transfer, songs });
+      const isNew = await retell((await this.#inspect(from)).store, here, { transfer, songs });
       return isNew ? countUserData(source.people, transfer) : undefined;
     } finally {
       await here.replica.close();
@@ -152,36 +152,36 @@ export class FormerNetworks {
       const source = await dataOf(there);
       const transfer = await Transfer.prepare({ source, exposed });
       await retell(there.store, here, { transfer, copiedBy: this.#options.self() });
-      const made = countUserData(source.people, transfer);
+      const counts = countUserData(source.people, transfer);
 
       await there.replica.close();
       if (!keepsSource) await there.store.clear();
-      return made;
+      return counts;
     } finally {
       await Promise.all([there, here].map(({ replica }) => replica.close()));
     }
   }
 
   async #hasAccounts(key: string): Promise<boolean> {
-    const { store } = await this.#look(key);
+    const { store } = await this.#inspect(key);
     for await (const kind of store.kinds()) if (ACCOUNT_KINDS.has(kind)) return true;
     return false;
   }
 
   async #hasRestrictions(key: string): Promise<boolean> {
-    const settings = await privacySettingsIn((await this.#look(key)).store);
+    const settings = await privacySettingsIn((await this.#inspect(key)).store);
     return [...settings.values()].some(({ level }) => level > 0);
   }
 
   /** The user data under a key. This writes nothing, so it may run beside a move. */
-  async read(key: string): Promise<NetworkData & Pick<Former, 'others'>> {
-    const { store, others } = await this.#look(key);
+  async read(key: string): Promise<NetworkData & Pick<FormerState, 'others'>> {
+    const { store, others } = await this.#inspect(key);
     return { ...(await readPeople({ store })), others };
   }
 
   /** How many accounts lie under a key. */
   async accounts(key: string): Promise<number> {
-    const { store } = await this.#look(key);
+    const { store } = await this.#inspect(key);
     const accounts = new Set<string>();
     for await (const operations of store.registers('account/'))
       for (const { key: account, value } of operations) if (value) accounts.add(idIn(account));
@@ -193,7 +193,7 @@ export class FormerNetworks {
   /** States under other keys that belong to the same network as `here`: both have a network id in common.
    *  @param open the key that this house had while it was open */
   async ofOneNetwork(here: string, open?: string): Promise<readonly FoundState[]> {
-    const current = await this.#withMembers(await this.#look(here), open);
+    const current = await this.#withMembers(await this.#inspect(here), open);
     const all = await this.#all({ except: [here] });
     const related = await Promise.all(
       all.filter((former) => intersects(former.networks, current.networks)).map((former) => this.#withMembers(former)),
@@ -207,7 +207,7 @@ export class FormerNetworks {
   }
 
   /** A computer without music may have joined a network without ever writing to it. */
-  async #withMembers(state: Former, key: string = state.key): Promise<Former> {
+  async #withMembers(state: FormerState, key: string = state.key): Promise<FormerState> {
     return { ...state, others: new Set([...state.others, ...(await this.#options.known.members(key))]) };
   }
 
@@ -215,8 +215,8 @@ export class FormerNetworks {
   async made(key: string): Promise<UserDataCounts | undefined> {
     const state = await this.#open(key);
     try {
-      const made = countUserData((await dataOf(state)).people);
-      return hasUserData(made) ? made : undefined;
+      const counts = countUserData((await dataOf(state)).people);
+      return hasUserData(counts) ? counts : undefined;
     } finally {
       await state.replica.close();
     }
@@ -225,7 +225,7 @@ export class FormerNetworks {
   /** Finds the store of the open network with this id, or creates it.
    *  @param known the open networks of that name that this computer has been in */
   async openWithId(id: NetworkId, known: readonly [Network, ...Network[]]): Promise<Network> {
-    for (const network of known) if ((await this.#look(storeOf(network))).networks.has(id)) return network;
+    for (const network of known) if ((await this.#inspect(storeOf(network))).networks.has(id)) return network;
 
     const store = randomBytes(NETWORK_HASH_BYTES).toString('hex');
     const { replica } = await this.#open(store);
@@ -261,8 +261,8 @@ export class FormerNetworks {
     readonly open: string;
   }): Promise<readonly Move[]> {
     if (here === open) return [];
-    const { others } = await this.#look(here);
-    const isOurs = (former: Former): boolean =>
+    const { others } = await this.#inspect(here);
+    const isOurs = (former: FormerState): boolean =>
       former.key === open
         ? others.size === 0 || intersects(former.others, others)
         : former.others.size > 0 && [...former.others].every((peer) => others.has(peer));
@@ -270,13 +270,13 @@ export class FormerNetworks {
   }
 
   /** All former states except some. Empty and unreadable states are skipped. */
-  async #all({ except }: { readonly except: readonly string[] }): Promise<readonly Former[]> {
+  async #all({ except }: { readonly except: readonly string[] }): Promise<readonly FormerState[]> {
     const keys = (await keysWithState(this.#options.database)).filter((key) => !except.includes(key));
-    const all = await Promise.all(keys.map((key) => this.#look(key).catch(() => undefined)));
+    const all = await Promise.all(keys.map((key) => this.#inspect(key).catch(() => undefined)));
     return all.flatMap((former) => (former && !former.isEmpty ? former : []));
   }
 
-  async #look(key: string): Promise<Former & { readonly isEmpty: boolean }> {
+  async #inspect(key: string): Promise<FormerState & { readonly isEmpty: boolean }> {
     const { database, self } = this.#options;
     const store = new OperationStore(database, await stateOf(database, key));
     const { network, united, vectors } = await store.look();

@@ -82,12 +82,15 @@ export class StorageSettings {
   async #followDisk(): Promise<void> {
     const { location, current } = this.#options;
     const isConnected = await location.isConnected();
-    const needsLoading = (location.isMissing || location.wasInterrupted) && performance.now() >= this.#reloadAt;
-    if (isConnected ? !needsLoading : location.isMissing) return;
+    const needsLoading = location.isMissing || location.wasInterrupted;
+    const hasReturned = isConnected && needsLoading && performance.now() >= this.#reloadAt;
+    const hasGone = !isConnected && !location.isMissing;
+    if (!hasReturned && !hasGone) return;
 
     await current.restart();
-    if (!this.#task.isStopped && location.wasInterrupted && !(await current.session()).cache.chunks.isLoaded)
-      this.#reloadAt = performance.now() + RELOAD_MS;
+    if (this.#task.isStopped) return;
+    const failedToLoad = location.wasInterrupted && !(await current.session()).cache.chunks.isLoaded;
+    if (failedToLoad) this.#reloadAt = performance.now() + RELOAD_MS;
   }
 
   async describe(): Promise<StorageJson> {
@@ -107,11 +110,11 @@ export class StorageSettings {
     await backupDisks.reports.count();
     await catalog.complete();
 
+    const hasDiskForCopies = location.isChosen || Boolean(backupDisks.shown);
     const totals = { songsHere: 0, songsElsewhere: 0, bytesElsewhere: 0 };
     for (const [holders, songs, bytes] of catalog.holderCounts ?? []) {
-      const isHere = (location.isChosen || backupDisks.shown ? new Set(holders.copiers) : machinesOf(holders)).has(
-        settings.identity.peer,
-      );
+      const holdersThatCount = hasDiskForCopies ? new Set(holders.copiers) : machinesOf(holders);
+      const isHere = holdersThatCount.has(settings.identity.peer);
       totals[isHere ? 'songsHere' : 'songsElsewhere'] += songs;
       if (!isHere) totals.bytesElsewhere += bytes;
     }
@@ -151,8 +154,8 @@ export class StorageSettings {
     readonly verify?: boolean;
   }): Promise<StorageJson> {
     const { location, settings } = this.#options;
-    return this.#change(async () => {
-      if (fullCopy !== undefined) await this.#apply({ fullCopy });
+    return this.#changeAndDescribe(async () => {
+      if (fullCopy !== undefined) await this.#applyOption({ fullCopy });
       if (offsiteBytesPerSecond !== undefined) await settings.saveCopies({ offsiteBytesPerSecond });
       if (offsite !== undefined) await settings.saveCopies({ offsite });
       if (verify !== undefined) {
@@ -167,14 +170,16 @@ export class StorageSettings {
     });
   }
 
-  async #apply(option: ReleasedOption): Promise<void> {
+  async #applyOption(option: ReleasedOption): Promise<void> {
     const { location, current } = this.#options;
     const { addDisk, moveCache, save } = translateOption(option, (await current.session()).backupDisks.known.settings);
     if (addDisk !== undefined) await this.#addDisk(addDisk, {});
     if (moveCache !== undefined) await this.#moveCache(moveCache);
     else if (save?.full) {
       const { usedBytes, bytesElsewhere } = await this.describe();
-      await explained(location.folder, () => checkFits('a full copy', usedBytes + bytesElsewhere, location.folder));
+      await withDiskErrors(location.folder, () =>
+        checkFits('a full copy', usedBytes + bytesElsewhere, location.folder),
+      );
     }
     if (save) await (await current.session()).backupDisks.changeMode(save);
   }
@@ -191,21 +196,22 @@ export class StorageSettings {
 
   /** @throws PeerError BAD_USAGE, DATA_FOLDER_UNUSABLE, EXISTS */
   addDisk(typed: string, options: { readonly beside?: boolean | undefined }): Promise<StorageJson> {
-    return this.#change(() => this.#addDisk(typed, options));
+    return this.#changeAndDescribe(() => this.#addDisk(typed, options));
   }
 
   async #addDisk(typed: string, options: { readonly beside?: boolean | undefined }): Promise<void> {
     const { location, settings, current } = this.#options;
     const folder = resolve(expandHome(typed));
-    const hasCache = location.isChosen && dirname(location.chosenFolder) === folder;
+    const holdsCache = location.isChosen && dirname(location.chosenFolder) === folder;
 
     const add = async (): Promise<void> => {
       const { backupDisks } = await current.session();
       const hasBackup = isAbsolute(expandHome(typed)) && (await backupRootsIn(folder)).length > 0;
-      const wasHere = backupDisks.known.stored.some(
+      const hadBackup = backupDisks.known.stored.some(
         ({ root, isForgotten }) => !isForgotten && dirname(root) === folder,
       );
-      if (wasHere && !hasBackup && !hasCache && !(await isMountPoint(folder)))
+      const isDiskMissing = hadBackup && !hasBackup && !holdsCache && !(await isMountPoint(folder));
+      if (isDiskMissing)
         throw new PeerError(
           'BAD_USAGE',
           `the backup in ${folder} is missing; connect its disk, or choose another folder`,
@@ -213,30 +219,26 @@ export class StorageSettings {
         );
       if (!hasBackup) await writableFolder(typed);
 
-      if (
-        await isWithin(folder, [
-          location.folder,
-          location.defaultFolder,
-          ...backupDisks.connected.flatMap(({ root }) => (root === folder ? [] : root)),
-        ])
-      )
+      const otherDisks = backupDisks.connected.map(({ root }) => root).filter((root) => root !== folder);
+      if (await isWithin(folder, [location.folder, location.defaultFolder, ...otherDisks]))
         throw new PeerError('BAD_USAGE', 'this is inside the folder that holds the copies now; choose another folder');
 
       await backupDisks.add(folder, options);
     };
 
-    if (!hasCache || !location.isMissing) await withTypedFolders([typed], () => explained(folder, add));
+    const isMissingCacheDisk = holdsCache && location.isMissing;
+    if (!isMissingCacheDisk) await withTypedFolders([typed], () => withDiskErrors(folder, add));
 
     // With `full`, the next session takes the cache back to the data folder, and converts what it leaves on the disk.
-    await settings.saveCopies({ full: hasCache || undefined });
-    if (hasCache) return current.restart();
+    await settings.saveCopies({ full: holdsCache || undefined });
+    if (holdsCache) return current.restart();
     await this.#resizeCache();
   }
 
   /** With full copy on, a folder is a backup disk instead.
    *  @param typed null for the data folder @throws PeerError BAD_USAGE, TOO_LARGE, DATA_FOLDER_UNUSABLE */
   moveTo(typed: string | null): Promise<StorageJson> {
-    return this.#change(() => this.#apply({ folder: typed }).then(() => this.#resizeCache()));
+    return this.#changeAndDescribe(() => this.#applyOption({ folder: typed }).then(() => this.#resizeCache()));
   }
 
   async #moveCache(typed: string | null): Promise<void> {
@@ -244,7 +246,7 @@ export class StorageSettings {
 
     const move = async (): Promise<void> => {
       await this.#followDisk();
-      const folder = typed === null ? location.defaultFolder : await this.#folderIn(typed);
+      const folder = typed === null ? location.defaultFolder : await this.#ownFolderIn(typed);
       if (folder === location.chosenFolder) {
         if (!location.isMissing) return;
         // This is a new disk in the old one's place, and consent was only given for the old one.
@@ -268,20 +270,20 @@ export class StorageSettings {
     };
 
     const target = typed === null ? location.defaultFolder : expandHome(typed);
-    await withTypedFolders(typed === null ? [] : [typed], () => explained(target, move));
+    await withTypedFolders(typed === null ? [] : [typed], () => withDiskErrors(target, move));
   }
 
   /** Each computer gets a folder of its own, because several may choose the same network drive. */
-  async #folderIn(typed: string): Promise<string> {
+  async #ownFolderIn(typed: string): Promise<string> {
     const { location, name, settings } = this.#options;
-    const isSame = location.isChosen && resolve(expandHome(typed)) === dirname(location.chosenFolder);
-    if (isSame && location.isMissing && !(await isMountPoint(dirname(location.chosenFolder))))
+    const isCurrentParent = location.isChosen && resolve(expandHome(typed)) === dirname(location.chosenFolder);
+    if (isCurrentParent && location.isMissing && !(await isMountPoint(dirname(location.chosenFolder))))
       throw new PeerError(
         'BAD_USAGE',
         `${location.chosenFolder} is missing; connect its disk, or choose another folder`,
         { reason: 'diskNotConnected' },
       );
-    if (isSame && !location.isMissing) return location.chosenFolder;
+    if (isCurrentParent && !location.isMissing) return location.chosenFolder;
 
     const parent = await writableFolder(typed);
     if (await isWithin(parent, [location.folder, location.defaultFolder]))
@@ -289,7 +291,7 @@ export class StorageSettings {
     return copiesFolderIn(parent, { name: safeName(name(), 'computer'), id: settings.identity.peer });
   }
 
-  async #change(work: () => Promise<void>): Promise<StorageJson> {
+  async #changeAndDescribe(work: () => Promise<void>): Promise<StorageJson> {
     await this.#task.exclusive(work);
     this.#options.onChange();
     return this.describe();
@@ -300,7 +302,7 @@ const tooManySongs = (folder: string): PeerError =>
   new PeerError('TOO_LARGE', `too many songs for ${folder}: ${FAT_LIMIT}`);
 
 /** Replaces the system's errors with one that names the folder and the cause. */
-async function explained(folder: string, work: () => Promise<void>): Promise<void> {
+async function withDiskErrors(folder: string, work: () => Promise<void>): Promise<void> {
   try {
     await work();
   } catch (error) {

@@ -221,12 +221,12 @@ t.test('the page of a machine that has gone counts for a day', (t) => {
   const known = (): boolean[] => [cable, radio, name].map((address) => pages.has(address as typeof name));
   pages.linked({ ...hello, hosts: ['10.0.0.8'] }, { host: '10.0.0.7', route: 'lan', distant: false, dialled: true });
   t.same(known(), [false, false, false], 'nobody knows yet whether it is in this network');
-  pages.lives(peer);
+  pages.heardFrom(peer);
   t.same(known(), [true, true, true]);
   t.notOk(pages.has({ host: '10.0.0.7', port: 7701 }));
   t.notOk(pages.has({ host: 'spotify-peer.local', port: 80 }));
   now += GONE_PAGE_LIFE_MS - 1;
-  pages.lives(peer);
+  pages.heardFrom(peer);
   gateway = undefined;
   now += GONE_PAGE_LIFE_MS - 1;
   t.same(known(), [true, true, true], 'counted from when it was heard last');

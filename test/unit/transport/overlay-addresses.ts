@@ -51,7 +51,7 @@ const HERE = { local: '127.0.0.1', client: '127.0.0.1', host: 'localhost' };
 function pagesWith(link: PageLink, addresses: Addresses, isOpen = false): WebPages {
   const pages = new WebPages({ clock: systemClock, isOpen, gatewayName: () => undefined });
   pages.linked({ ...HELLO, ...addresses }, link);
-  pages.lives(peer);
+  pages.heardFrom(peer);
   return pages;
 }
 

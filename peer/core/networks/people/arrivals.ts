@@ -36,13 +36,13 @@ export async function planArrivals(
   const visitors = await residentsOf(source);
   const residents = await residentsOf(target);
   const recognitions = recognise(visitors, residents);
-  const given = new Set<string>();
+  const assignedNames = new Set<string>();
 
   function unusedName(name: string): string {
     for (let number = 2; ; number++) {
       const next = numbered(name, number);
-      if (profiles.isUsed(next) || source.people.profiles.isUsed(next) || given.has(comparable(next))) continue;
-      given.add(comparable(next));
+      if (profiles.isUsed(next) || source.people.profiles.isUsed(next) || assignedNames.has(comparable(next))) continue;
+      assignedNames.add(comparable(next));
       return next;
     }
   }
@@ -79,23 +79,25 @@ export async function planArrivals(
 
     const first = profileNamed(firstName);
     const claims = new Map(aliases.map((one) => [comparable(one), { name: one, claimedAt: LAST_CLAIM }]));
-    const introduction =
-      first.profile === from.profile && claims.size === 0
-        ? undefined
-        : [...creation(first, from.identity), ...[...claims.values()].map((one) => aliasChange(first.profile, one))];
+    const keepsProfile = first.profile === from.profile && claims.size === 0;
+    const introduction = keepsProfile
+      ? undefined
+      : [...creation(first, from.identity), ...[...claims.values()].map((one) => aliasChange(first.profile, one))];
     return { from, to: { profile: first.profile, name }, isKnown: false, namesake: namesakeOf(from), introduction };
   }
 
-  const leaving = visitors.filter(({ profile }) => profile === (only ?? profile));
-  return leaving.map((from) => {
+  function arrivalOf(from: Resident): Arrival {
     const chosen = same.find((pair) => pair.from === from.profile);
     if (chosen) return confirmed(from, chosen.to);
 
     const { match, candidates: restored } = recognitions.get(from.profile) as Recognition;
-    const to = (restored.length > 0 ? undefined : match) ?? sharedGuest(from);
+    const provenMatch = restored.length > 0 ? undefined : match;
+    const to = provenMatch ?? sharedGuest(from);
     if (to) return { from, to, isKnown: true, introduction: [] };
     // A match through a backup is not recorded as proof, so private data that follows later still needs confirmation.
     if (match) return { from, to: match, isKnown: true, namesake: namesakeOf(from), restored, introduction: [] };
     return { ...newcomer(from), restored };
-  });
+  }
+
+  return visitors.filter(({ profile }) => only === undefined || profile === only).map(arrivalOf);
 }

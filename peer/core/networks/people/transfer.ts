@@ -52,7 +52,7 @@ export class Transfer {
   readonly #newIds: NewIds | undefined;
   readonly #destination: Destination;
   readonly #clearedPlays = new Set<string>();
-  readonly #pictures = new Set<unknown>();
+  readonly #usedPictures = new Set<unknown>();
   /** Whether everyone's data goes along under the same profiles. */
   readonly #isUnchanged: boolean;
 
@@ -73,10 +73,10 @@ export class Transfer {
       arrivals.every(({ from, to }) => from.profile === to.profile);
 
     const { shown, corrections } = this.#people;
-    for (const [id, { text }] of shown.playlists.cover) if (this.takesPlaylist(id)) this.#pictures.add(text);
+    for (const [id, { text }] of shown.playlists.cover) if (this.takesPlaylist(id)) this.#usedPictures.add(text);
     for (const fields of corrections.all().values()) {
       const cover = fields.get('cover');
-      if (cover && this.takesPerson(cover.by)) this.#pictures.add(cover.value);
+      if (cover && this.takesPerson(cover.by)) this.#usedPictures.add(cover.value);
     }
   }
 
@@ -85,7 +85,9 @@ export class Transfer {
     const transfer = new Transfer(options, await privacySettingsIn(store));
     // Several computers may have recorded one play, which is cleared if any of those records is.
     for (const [profile, { clearedAt }] of people.shown.plays.histories) {
-      for (const format of clearedAt > 0 ? [PLAY_KEY, SKIP_KEY] : []) {
+      const wasCleared = clearedAt > 0;
+      if (!wasCleared) continue;
+      for (const format of [PLAY_KEY, SKIP_KEY]) {
         for await (const plays of store.registers(format.prefix({ profile })))
           for (const play of plays) if (people.plays.isCleared(play)) transfer.#clearedPlays.add(play.key);
       }
@@ -104,7 +106,11 @@ export class Transfer {
   }
 
   takesPerson(profile: Profile | undefined): boolean {
-    return profile === (this.#options.household?.only ?? profile);
+    return this.#takesEveryone || profile === this.#options.household?.only;
+  }
+
+  get #takesEveryone(): boolean {
+    return this.#options.household?.only === undefined;
   }
 
   takesListening(profile: Profile): boolean {
@@ -121,22 +127,22 @@ export class Transfer {
 
   /** An operation of user data as the other network gets it, or undefined if it stays behind. */
   carry(operation: Operation): Operation | undefined {
-    if (isPrivacySetting(operation.key)) return this.#setting(operation);
+    if (isPrivacySetting(operation.key)) return this.#carryPrivacySetting(operation);
     const register = kindOf(operation.key);
     switch (declarationOf(register)?.privacy) {
       case 'listening':
-        return this.#listening(operation);
+        return this.#carryListening(operation);
       case 'personal':
-        return this.#personal(operation);
+        return this.#carryPersonal(operation);
       case 'playlist':
-        return this.#playlist(operation);
+        return this.#carryPlaylist(operation);
       case 'public':
-        return this.#moved(
+        return this.#withValueMoved(
           this.#publicRules[REGISTERS.get(register)?.kind as KindWith<{ privacy: 'public' }>](operation),
         );
       case undefined:
-        if (register === 'setting') return this.#withinHousehold(operation);
-        if (register === 'picture') return this.#pictures.has(subjectOf(operation)) ? operation : undefined;
+        if (register === 'setting') return this.#onlyWithinHousehold(operation);
+        if (register === 'picture') return this.#usedPictures.has(subjectOf(operation)) ? operation : undefined;
         // A newer version wrote this, and it could be anyone's private data.
         return this.#isUnchanged ? operation : undefined;
     }
@@ -144,76 +150,77 @@ export class Transfer {
 
   readonly #publicRules: Readonly<Record<KindWith<{ privacy: 'public' }>, Rule>> = {
     accounts: () => undefined,
-    party: (operation) => this.#withinHousehold(operation),
-    devices: (operation) => (this.takesPerson(undefined) ? operation : undefined),
-    stations: (operation) => this.#station(operation),
-    links: (operation) => this.#link(operation),
+    party: (operation) => this.#onlyWithinHousehold(operation),
+    devices: (operation) => (this.#takesEveryone ? operation : undefined),
+    stations: (operation) => this.#carryStation(operation),
+    links: (operation) => this.#carryLink(operation),
     lookup: (operation) =>
-      operation.key !== LOOKUP_SWITCH_KEY && this.takesPerson(undefined) ? operation : this.#withinHousehold(operation),
-    profiles: (operation) => this.#identity(operation),
-    privacy: (operation) => this.#identity(operation),
-    corrections: (operation) => this.#correction(operation),
+      operation.key !== LOOKUP_SWITCH_KEY && this.#takesEveryone ? operation : this.#onlyWithinHousehold(operation),
+    profiles: (operation) => this.#carryIdentity(operation),
+    privacy: (operation) => this.#carryIdentity(operation),
+    corrections: (operation) => this.#carryCorrection(operation),
   };
 
-  #withinHousehold(operation: Operation): Operation | undefined {
+  #onlyWithinHousehold(operation: Operation): Operation | undefined {
     return this.#options.household ? undefined : operation;
   }
 
   /** Another household only gets the stations that it lacks. */
-  #station(operation: Operation): Operation | undefined {
+  #carryStation(operation: Operation): Operation | undefined {
     const theirs = this.#options.household?.people.stations;
     if (!theirs) return operation;
     const station = this.#people.stations.get(subjectOf(operation) as SongId);
     const isNew = station && !theirs.get(station.id) && !theirs.at(station.url);
-    return isNew && this.takesPerson(undefined) ? operation : undefined;
+    return isNew && this.#takesEveryone ? operation : undefined;
   }
 
   /** A scrobbling link stays behind with its account, and never reaches a household that may have a namesake. */
-  #link(operation: Operation): Operation | undefined {
+  #carryLink(operation: Operation): Operation | undefined {
     const link = this.#people.links.get(subjectOf(operation));
     const isCarried = link ? !link.account && this.takesListening(link.profile) : operation.value === null;
-    return isCarried ? this.#withinHousehold(operation) : undefined;
+    return isCarried ? this.#onlyWithinHousehold(operation) : undefined;
   }
 
-  #identity(operation: Operation): Operation | undefined {
+  #carryIdentity(operation: Operation): Operation | undefined {
     const arrival = this.#arrivals.get(parseProfilePart(subjectOf(operation)));
     const isCopied = arrival && arrival.introduction === undefined && kindOf(operation.key) !== 'alias';
-    return isCopied ? operation : this.#withinHousehold(operation);
+    return isCopied ? operation : this.#onlyWithinHousehold(operation);
   }
 
   /** Another household only gets restrictions, so that nothing can lift its own or clear its history. */
-  #setting(operation: Operation): Operation | undefined {
+  #carryPrivacySetting(operation: Operation): Operation | undefined {
     if (!this.#options.household) return operation;
 
     const { key, origin } = operation;
     const setting = this.#settings.get(key);
-    if (!setting?.level || setting.chosenOn !== origin) return undefined;
-    if (kindOf(key) === 'visibility') return this.#playlist(operation);
+    const isChosenRestriction = setting?.level && setting.chosenOn === origin;
+    if (!isChosenRestriction) return undefined;
+    if (kindOf(key) === 'visibility') return this.#carryPlaylist(operation);
 
     const profile = parseProfilePart(subjectOf(operation));
     if (profile === undefined || !this.takesPerson(profile)) return undefined;
-    if (kindOf(key) !== 'history') return this.#rekeyed(operation, profile);
+    if (kindOf(key) !== 'history') return this.#underNewProfile(operation, profile);
     const value = HISTORY.encode({ ...this.#newHistoryOf(profile), counts: false });
-    return this.#rekeyed({ ...operation, value }, profile);
+    return this.#underNewProfile({ ...operation, value }, profile);
   }
 
-  #listening(operation: Operation): Operation | undefined {
+  #carryListening(operation: Operation): Operation | undefined {
     const profile = parseProfilePart(subjectOf(operation));
     if (profile === undefined || !this.takesListening(profile) || this.#clearedPlays.has(operation.key))
       return undefined;
-    if (profile === PARTY.profile) return this.#withinHousehold(operation);
+    if (profile === PARTY.profile) return this.#onlyWithinHousehold(operation);
 
-    const keepsSecrets = this.#private.playlistOwners.has(profile) && !this.#exposes(profile);
-    if (keepsSecrets && NAMING_PLAYLISTS.has(kindOf(operation.key))) return undefined;
+    const hidesPlaylists = this.#private.playlistOwners.has(profile) && !this.#exposes(profile);
+    if (hidesPlaylists && NAMING_PLAYLISTS.has(kindOf(operation.key))) return undefined;
 
-    const moved = this.#moved(operation);
-    return moved && this.#rekeyed(moved, profile);
+    const moved = this.#withValueMoved(operation);
+    return moved && this.#underNewProfile(moved, profile);
   }
 
-  #personal(operation: Operation): Operation | undefined {
+  #carryPersonal(operation: Operation): Operation | undefined {
     const profile = parseProfilePart(subjectOf(operation));
     const staysBehind = profile !== undefined && this.#private.owners.has(profile) && !this.#exposes(profile);
-    return staysBehind ? undefined : this.#listening(operation);
+    return staysBehind ? undefined : this.#carryListening(operation);
   }
 
   /** Keeps a clearing in the other household from hiding a play that it has never had.
@@ -226,23 +233,23 @@ export class Transfer {
     return { ...despiteClearing(operation, history.clearedAt), lamport };
   }
 
-  #playlist(operation: Operation): Operation | undefined {
+  #carryPlaylist(operation: Operation): Operation | undefined {
     const id = subjectOf(operation) as PlaylistId;
     if (!this.takesPlaylist(id)) return undefined;
     if (!this.#options.household) return operation;
     if (this.#newIds?.get(id) === null) return undefined;
-    const moved = this.#moved(operation);
+    const moved = this.#withValueMoved(operation);
     return moved && withSubject(moved, this.#newIds?.get(id) ?? id);
   }
 
-  #correction(operation: Operation): Operation | undefined {
+  #carryCorrection(operation: Operation): Operation | undefined {
     const corrected = CORRECTION_KEY.parse(operation.key);
     const current = corrected && this.#people.corrections.all().get(corrected.song)?.get(corrected.field);
     const author = current?.lamport === operation.lamport ? current.by : undefined;
     return this.takesPerson(author) ? operation : undefined;
   }
 
-  #moved(operation: Operation | undefined): Operation | undefined {
+  #withValueMoved(operation: Operation | undefined): Operation | undefined {
     const place = operation && REGISTERS.get(kindOf(operation.key));
     return place && place.register.move(operation, this.#destination, this.#people.shown[place.kind]);
   }
@@ -270,7 +277,7 @@ export class Transfer {
     };
   }
 
-  #rekeyed(operation: Operation, profile: Profile): Operation {
+  #underNewProfile(operation: Operation, profile: Profile): Operation {
     return withSubject(operation, profilePart(this.#newProfile(profile)));
   }
 

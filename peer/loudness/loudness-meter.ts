@@ -90,7 +90,9 @@ export class LoudnessMeter {
   readonly #counting: Task;
   readonly #remaining = new RemainingSongs();
   readonly #idle: IdleDetector;
+  /** Measures the whole library while this computer is idle. */
   readonly #libraryPasses: Passes;
+  /** Measures `#upcoming`, the next songs of the queues, without waiting for idle time. */
   readonly #queuePasses: Passes;
   /** The measurements under way, because both kinds of pass may reach the same song. */
   readonly #running = new Map<SongId, ReturnType<typeof measureSong>>();
@@ -98,6 +100,7 @@ export class LoudnessMeter {
   #isStarted = false;
   #canMeasure = false;
   #lacksFfmpeg = false;
+  /** Whether a pass over the library is still to come. Otherwise the remaining songs are left to other computers. */
   #isPassDue = true;
   #reportedProgress = '';
   #cancelNotice: (() => void) | undefined;
@@ -158,6 +161,7 @@ export class LoudnessMeter {
     });
   }
 
+  /** Plans again when the computers that are online or nearby change, because that decides who measures each song. */
   #watchLinks(isNearby: (peer: PeerId) => boolean): void {
     const { members } = this.#options;
     let reachable = '';
@@ -189,7 +193,7 @@ export class LoudnessMeter {
   #waitingFor(): Progress['waitingFor'] {
     if (this.#lacksFfmpeg) return 'ffmpeg';
     if (!this.#libraryPasses.isWorking && !this.#isPassDue) return 'others';
-    // The detector calls all other work music.
+    // The idle detector reports any other work as 'music', so `otherWork` gives the real reason.
     const { resting } = this.#idle;
     return this.#options.otherWork() ?? (resting === 'music' ? null : resting);
   }
@@ -211,6 +215,7 @@ export class LoudnessMeter {
     if (this.#reportedProgress !== before) this.#options.onProgress();
   }
 
+  /** Tells the other computers whether this one can measure. Without ffmpeg, it checks again later. */
   async #startMeasuring(): Promise<void> {
     const { hasFfmpeg, catalog } = this.#options;
     this.#lacksFfmpeg = !(await hasFfmpeg());
@@ -279,6 +284,7 @@ export class LoudnessMeter {
     if (!this.#isStarted) return;
     const { self, clock, catalog } = this.#options;
 
+    // Pages learn of a measurement at once if its song is about to play, and otherwise in batches.
     const measured = changed.filter(({ key }) => parseLoudnessKey(key));
     const isUpcoming = ({ key }: Operation): boolean => this.#upcoming.some(({ id }) => loudnessKey(id) === key);
     if (measured.some(isUpcoming)) {
@@ -287,6 +293,7 @@ export class LoudnessMeter {
     } else if (measured.length > 0)
       this.#cancelNotice ??= clock.after(NOTIFY_MS, () => this.#notifyPages(), { ref: false });
 
+    // The queues are stored under `session/`, and a changed description may be a new song.
     if (changed.some(({ key }) => key.startsWith('session/'))) this.#readQueues().catch(this.#onError);
     const audios = changed.flatMap(({ key }) => parseDescriptionKey(key)?.song ?? []);
     if (audios.length > 0) this.#recountSoon();
@@ -307,6 +314,7 @@ export class LoudnessMeter {
     this.#options.onMeasured();
   }
 
+  /** Updates `#upcoming` from the queues, with those that are playing first. */
   async #readQueues(): Promise<void> {
     const { people, catalog } = this.#options;
     await people.settled();
@@ -324,7 +332,7 @@ export class LoudnessMeter {
     if (next(QUEUE_NEAR_SONGS).every(({ id }) => known.has(id))) return;
 
     this.#upcoming = next(MEASURED_AHEAD_SONGS);
-    // The computers whose turn it is get their time for these songs.
+    // This restarts the wait for the computers whose turn it is, before this one takes over their songs.
     this.#queuePasses.progressed();
     if (this.#canMeasure) this.#queuePasses.look();
   }

@@ -1,5 +1,6 @@
-// Addresses at which other machines of this network serve the web page. Their pages may ask this machine too, and no
-// others may. A page lives on in browsers after its machine has gone, so each address counts for another day.
+// Tracks the addresses at which the other computers of this network serve the web app. Only pages from these origins
+// may make cross-origin requests to this computer. A page stays open in browsers after its computer has gone offline,
+// so each origin is allowed for another day.
 import { LRUCache } from 'lru-cache';
 import { type Address, formatAddress, isLoopback, isPublicHost } from '../../discovery/address.ts';
 import { hostName } from '../../discovery/instance.ts';
@@ -20,7 +21,7 @@ export interface MachineAddress extends Address, Choice {
   readonly name: string;
 }
 
-/** Addresses of this machine that mean the same machine to others. */
+/** This computer's IP addresses, without the loopback and IPv6 link-local ones, which others can't use. */
 export const webHosts = (): readonly string[] =>
   ownAddresses()
     .filter((host) => !isLoopback(host) && !/^fe80:/i.test(host))
@@ -35,15 +36,16 @@ export interface PageLink {
   readonly dialled: boolean;
 }
 
+/** The addresses and port at which a peer serves the web app. */
 interface WebServer extends Addresses {
   readonly link: PageLink;
   readonly port: number;
 }
 
-/** An address as 'host:port', and when it stops to count. */
+/** A saved origin: its 'host:port', and the time at which it expires. */
 export type PageTuple = readonly [address: string, expiresAt: WallClock];
 
-/** Longest time for which nothing is written down. A machine that is killed knows the pages of that time ago. */
+/** Unchanged origins are saved this often, so their expiry times are at most this stale after a crash. */
 const SAVE_INTERVAL_MS: Millis = 3_600_000;
 
 /** A typical computer has a few IP addresses and a dozen names. */
@@ -52,9 +54,9 @@ const ADDRESSES_PER_PEER = 16;
 export interface WebPagesOptions {
   readonly clock: Clock;
   readonly isOpen: boolean;
-  /** Writes them down for the next start. */
+  /** Saves the allowed origins for the next start. */
   readonly onRemember?: (tuples: readonly PageTuple[]) => void;
-  /** Name of the network's gateway, which leads to one of its machines. */
+  /** The host name of the network's gateway, which resolves to one of its computers. */
   readonly gatewayName: () => string | undefined;
 }
 
@@ -63,9 +65,9 @@ export class WebPages {
   readonly #isOpen: boolean;
   readonly #gatewayName: () => string | undefined;
   readonly #servers = new LRUCache<PeerId, WebServer>({ max: PEERS_REMEMBERED_MAX });
-  /** Addresses as 'host:port', each for a day after its machine was last heard. */
+  /** The keys are 'host:port'. Each expires a day after its computer was last heard from. */
   readonly #allowedOrigins: LRUCache<string, true>;
-  /** Members that were heard. Their streams may come later, and only these say where their pages are. */
+  /** The members that have been heard from. Their addresses only arrive with a connection, which may come later. */
   readonly #members = new LRUCache<PeerId, true>({ max: PEERS_REMEMBERED_MAX });
   readonly #onRemember: (tuples: readonly PageTuple[]) => void;
   #savedAt: Millis = -Infinity;
@@ -83,7 +85,7 @@ export class WebPages {
     });
   }
 
-  /** A peer has proved who it is, and says where its page is. */
+  /** Records the addresses in the hello of an authenticated peer. Port 0 means that it serves no web app. */
   linked({ peer, httpPort: port, hosts, names, tunnels }: Hello, link: PageLink): void {
     if (port === 0) this.#servers.delete(peer);
     else this.#servers.set(peer, { link, port, hosts, names, tunnels });
@@ -98,7 +100,7 @@ export class WebPages {
     if (this.#members.has(peer)) this.heardFrom(peer);
   }
 
-  /** A member of this network was heard. */
+  /** Allows a member's origins and the gateway's for another day. */
   heardFrom(peer: PeerId): void {
     this.#members.set(peer, true);
     const name = this.#gatewayName();
@@ -122,7 +124,7 @@ export class WebPages {
     for (const address of this.#originsOf(peer)) this.#allowedOrigins.delete(formatAddress(address));
   }
 
-  /** Addresses for the next start. A page may have nobody but this machine left. */
+  /** Lists the origins to save, because after a restart this may be the only computer that an open page can reach. */
   remember(): readonly PageTuple[] {
     const now = this.#clock.wall();
     return [...this.#allowedOrigins.keys()].map((address) => [
@@ -131,7 +133,7 @@ export class WebPages {
     ]);
   }
 
-  /** Takes over what an earlier run remembered. */
+  /** Restores the origins that an earlier run saved, skipping malformed and expired ones. */
   recall(tuples: unknown): void {
     if (!Array.isArray(tuples)) return;
     for (const tuple of tuples.slice(0, this.#allowedOrigins.max)) {
@@ -151,6 +153,7 @@ export class WebPages {
     if (server === undefined) return undefined;
 
     const { link, port, hosts = [], names = [], tunnels = [] } = server;
+    // The source address of an incoming connection may be that of a router that translates addresses.
     const isOwnHost = link.dialled || [...hosts, ...names].includes(link.host);
     // Open networks and releases before 0.3 don't say which addresses are in tunnels. A container advertises its host's.
     const candidates = tunnels.length > 0 ? tunnels : [...names.filter(isTailscaleAddress), ...hosts];
@@ -158,6 +161,7 @@ export class WebPages {
     return choice && { ...choice, port };
   }
 
+  /** Whether a page from this origin may make requests to this computer. */
   has(address: Address): boolean {
     return this.#allowedOrigins.has(formatAddress(address));
   }

@@ -31,7 +31,7 @@ export interface TrustedLansOptions {
   readonly advertised: readonly string[];
 }
 
-/** Where the other end of a connection is: on this computer, at home, on some other LAN, or on the internet. */
+/** The location of a connection's other end: on this computer, at home, on some other LAN, or on the internet. */
 export type Location = 'here' | 'trusted' | 'untrusted' | 'internet';
 
 const withoutZone = (host: string): string => host.replace(/^::ffff:(?=\d+\.)|%.*$/g, '');
@@ -122,7 +122,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     return (this.#stored ?? []).filter(({ subnet, trust }) => subnet === cidr && trust !== 'refused');
   }
 
-  /** A guess is good enough for this computer, but must not spread to others. */
+  /** The stored trust, unless the LAN's identity is a guess. A guess will do here, but must not spread to others. */
   #certainTrust(lan: Lan): StoredLan['trust'] | undefined {
     const stored = this.#storedFor(lan);
     return this.isCurrent && identifiedBy(lan) !== 'address' && !stored?.assumed ? stored?.trust : undefined;
@@ -167,6 +167,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     return this.#locateRouted(local);
   }
 
+  /** Locates a host with a private address that is on none of this computer's subnets. */
   #locateRouted(local: string | undefined): Location {
     const { watcher } = this.#options;
     // The host is behind a router or in a VPN, so it gets the trust of the interface through which it came.
@@ -227,9 +228,12 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
   }
 
   #trusts(lan: Lan): boolean {
+    // Nothing is stored before the first LAN, which is trusted as the one that the computer was set up on.
     if (this.#stored === undefined || this.#internalInterfaces.has(lan.interface)) return true;
     const stored = this.#storedFor(lan);
     if (stored) return stored.trust !== 'refused';
+
+    // An unknown LAN is untrusted, except for a VPN that the owner named with `--interface` or `--advertise`.
     const { interfaces, advertised } = this.#options;
     const isNamed = interfaces.includes(lan.interface) || advertised.some((host) => lan.addresses.includes(host));
     return lan.kind === 'vpn' && isNamed;
@@ -259,6 +263,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     this.emit('change');
   }
 
+  /** Adds new evidence to the stored LANs. If none are stored yet, the current ones become the home LANs. */
   #updatedLans(): readonly StoredLan[] | undefined {
     if (this.#stored !== undefined) return this.#externalLans.reduce(learn, this.#stored);
 

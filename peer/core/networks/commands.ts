@@ -59,6 +59,7 @@ const NOBODY: MovePreviewJson = { people: [], othersPrivate: [], unprotected: []
 /** The beginning of a network id: as many digits as people are shown, or more. */
 const NETWORK_ID_START = /^[0-9a-f]{8,32}$/;
 
+/** Reports the people whose private data stayed behind, unless the request exposed it. */
 const leftOut = (names: readonly string[], { exposeOthers }: ExposureRequest): Pick<NetworkJson, 'leftOut'> =>
   exposeOthers || names.length === 0 ? {} : { leftOut: names };
 
@@ -112,6 +113,7 @@ export class NetworkApi {
     return this.show();
   }
 
+  /** Describes the previous network if it is another house, or this house while it was private. */
   #previous(): Pick<NetworkJson, 'previous'> {
     const { current, settings } = this.#options;
     const before = settings.networkBefore;
@@ -120,7 +122,7 @@ export class NetworkApi {
     return current.key.open && !before.open ? { previous: 'private' } : {};
   }
 
-  /** A mistyped passphrase leads to a network with nothing and nobody in it, which must not replace the way home. */
+  /** Whether the current network has no data and no other computers, as after a mistyped passphrase. */
   async #isMistyped(): Promise<boolean> {
     const { current } = this.#options;
     if (current.key.open || this.#previous().previous !== 'other') return false;
@@ -130,6 +132,7 @@ export class NetworkApi {
     return true;
   }
 
+  /** The earlier states of this network that are only merged if a person agrees, because they hold private data. */
   #heldBack(): readonly FoundState[] {
     const { current, migration } = this.#options;
     return migration.heldBack.filter(({ move }) => move.to === storeOf(current.key));
@@ -149,6 +152,7 @@ export class NetworkApi {
     const { current, settings, former, migration } = this.#options;
     const { bring, profile } = request;
 
+    // An id names a separate network nearby. The two houses merge, unless this computer goes there alone.
     const other = code === undefined ? undefined : await this.#findNearbyNetwork(code);
     const isUnknownId = other === undefined && NETWORK_ID_START.test(code ?? '');
     const isClosedNetwork = other !== undefined && !current.key.open;
@@ -168,6 +172,8 @@ export class NetworkApi {
     let network = current.key;
     if (other !== undefined) network = await former.openWithId(other, settings.openNetworks(name));
     else if (code !== undefined) network = await networkFromText(code, { name });
+
+    // After a mistyped passphrase, `back` and `bring` must still refer to the real previous network.
     const home = settings.networkBefore;
     const isThirdNetwork = home && ![home, current.key].map(storeOf).includes(storeOf(network));
     const isRetry = isThirdNetwork && (await this.#isMistyped());
@@ -187,9 +193,11 @@ export class NetworkApi {
     return this.#bring(from, request);
   }
 
+  /** Copies the user data of a former network into the current one, and reports what people should check. */
   async #bring(from: Network, request: JoinRequest): Promise<NetworkJson> {
     const { source, target, arrivals, move, othersPrivate, unprotected } = await this.#planBringing(from, request);
 
+    // Each pair in `same` says that a person there is a certain person here, which has to be confirmed.
     const same: SamePerson[] = [];
     for (const typed of request.same ?? []) {
       const wanted = withBothNames(typed, arrivals, source.people);
@@ -229,6 +237,7 @@ export class NetworkApi {
     };
   }
 
+  /** Works out who would be copied, and as whom. It first waits for a sync, to learn the names that are in use. */
   async #planBringing(from: Network, request: JoinRequest) {
     const { current, former, migration } = this.#options;
     const to = current.key;
@@ -300,6 +309,7 @@ export class NetworkApi {
     return { ...NOBODY, people: names ?? [], namesKnown: names !== undefined, coming };
   }
 
+  /** Whether switching to this network would take the house's data from a private network into an open one. */
   #wouldExpose(network: Network): boolean {
     const { current, settings } = this.#options;
     return network.open && !current.key.open && settings.areOneHouse(storeOf(current.key), storeOf(network));
@@ -337,6 +347,7 @@ export class NetworkApi {
     await current.change(network, { along, previous: how.previous, exposed: people && exposedBy(how, people) });
     this.#switchedAt = performance.now();
 
+    // The answer lists everything that stayed in the network that was left.
     const left = how.previous ? storeOf(how.previous) : from;
     const stayed = along ? undefined : await former.made(left);
     const songs = along ? [] : await leftBehind.toBring({ from: left, to });
@@ -355,7 +366,7 @@ export class NetworkApi {
     return accountsStayed > 0 ? { accountsStayed } : {};
   }
 
-  /** Finds a separate network nearby by the beginning of its id. Undefined when `code` is no id. */
+  /** Finds a separate network nearby by the beginning of its id. Undefined when `code` is not an id. */
   async #findNearbyNetwork(code: string) {
     const session = await this.#options.current.session();
     const start = code.trim().toLowerCase();
@@ -364,7 +375,7 @@ export class NetworkApi {
     const [id, another] = session.otherNetworks.met.filter((network) => network.startsWith(start));
     if (id && another) throw new PeerError('BAD_USAGE', `several house IDs start with ${start}; type more of the ID`);
 
-    // without a match, a text that is long enough may be a passphrase
+    // Without a match, a text that is long enough may be a passphrase.
     if (id || start.length >= PASSPHRASE_CHARACTERS_MIN) return id;
     const isOwn = [...session.replica.networks].some((network) => network.startsWith(start));
     throw isOwn

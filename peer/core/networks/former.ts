@@ -1,15 +1,16 @@
-// Networks that this machine was in before, whose states still lie on its disk under other keys.
+// Merges and copies the data of networks that this computer was in before. Each network's state (its log of
+// operations) stays in the database under the hash of its key.
 //
 // - A former network of the same house is merged into the present one. The merge is the same as with another peer: both
 //   logs are united (anti-entropy).
-// - From the network of another house only what people made is copied, and only when a person asks for it. A copy
+// - From the network of another house only user data is copied, and only when a person asks for it. A copy
 //   cannot be taken back from the network that receives it.
 // - Accounts pass between closed networks of one house only. Everybody on the LAN reads and writes the registers of an
 //   open network. So password hashes stay out of it, and nobody makes an account there that counts when it is closed.
 // - Private data only goes into an open network if a person chose that. people/transfer.ts has the rules.
 //
-// Merging and copying happen between two sessions. A session that began earlier would show other machines one on which
-// nobody ever made anything.
+// Merging and copying happen between two sessions. A session that began earlier would show the other computers a state
+// without any user data.
 import { randomBytes } from 'node:crypto';
 import { type Network, NETWORK_HASH_BYTES, storeOf } from '../../../lib/crypto/network-key.ts';
 import { type NetworkId, type PeerId, randomId } from '../../../lib/ids.ts';
@@ -74,9 +75,10 @@ export class FormerNetworks {
 
   /** Merges the state under `from` into the one under `to`. A repeated call finds nothing to do.
    *  @param open hash of the open key of this name
-   *  @returns what people had made under `from` */
+   *  @returns the counts of the user data under `from` */
   async merge(move: NetworkMove, { open }: { readonly open: string | undefined }): Promise<UserDataCounts> {
     const { from, to, exposed = [] } = move;
+    // Accounts and private data must not enter an open network, and an open network's accounts can't be trusted.
     if (to === open && ((await this.#hasAccounts(from)) || (await this.#hasRestrictions(from))))
       return this.#mergeWithoutAccounts(move, { exposed, keepsSource: true });
     if (from === open && (await this.#hasAccounts(from)))
@@ -87,7 +89,7 @@ export class FormerNetworks {
     try {
       const counts = countUserData((await dataOf(there)).people);
 
-      // the smaller state goes into the larger one; mostly the new key has no state yet
+      // Merging the smaller state into the larger one is less work, and the new key usually has no state yet.
       if (weightOf(there) > weightOf(here)) {
         await exchangeStates(this.#options.database, from, to);
         [there, here] = [here, there];
@@ -105,8 +107,8 @@ export class FormerNetworks {
     }
   }
 
-  /** Copies what people made from another house's network. Settings stay there, since each house has its own.
-   *  @returns how much people had made there; undefined when none of it was new */
+  /** Copies the user data from another house's network. Settings stay there, since each house has its own.
+   *  @returns the counts of the copied data; undefined when none of it was new */
   async copy(move: NetworkMove, songs?: BroughtSongs): Promise<UserDataCounts | undefined> {
     const { from, to, only, exposed = 'everyone' } = move;
     const source = await this.read(from);
@@ -142,8 +144,10 @@ export class FormerNetworks {
     const there = await this.#open(from);
     const here = await this.#open(to);
     try {
-      // What stays behind is found again by its id, which a computer lacks just after its first start.
+      // The state that stays behind is found again by its id, which a computer lacks just after its first start.
       if (keepsSource && there.replica.networks.size === 0) await there.replica.enter(randomId<NetworkId>());
+
+      // Both states get the same network ids, which marks them as one house.
       const { networks } = there.replica;
       const [first] = [...networks].sort();
       if (here.replica.networks.size === 0 && first !== undefined) await here.replica.enter(first);
@@ -179,7 +183,7 @@ export class FormerNetworks {
     return { ...(await readPeople({ store })), others };
   }
 
-  /** How many accounts lie under a key. */
+  /** Counts the accounts under a key, without the removed ones. */
   async accounts(key: string): Promise<number> {
     const { store } = await this.#inspect(key);
     const accounts = new Set<string>();
@@ -211,7 +215,7 @@ export class FormerNetworks {
     return { ...state, others: new Set([...state.others, ...(await this.#options.known.members(key))]) };
   }
 
-  /** How much people made under a key; undefined when they made nothing. */
+  /** Counts the user data under a key; undefined when there is none. */
   async made(key: string): Promise<UserDataCounts | undefined> {
     const state = await this.#open(key);
     try {
@@ -276,6 +280,7 @@ export class FormerNetworks {
     return all.flatMap((former) => (former && !former.isEmpty ? former : []));
   }
 
+  /** Reads a state's network ids and writers, without opening a replica. */
   async #inspect(key: string): Promise<FormerState & { readonly isEmpty: boolean }> {
     const { database, self } = this.#options;
     const store = new OperationStore(database, await stateOf(database, key));
@@ -301,7 +306,7 @@ export class FormerNetworks {
       carryOut: () => undefined,
     });
 
-    // any task makes the replica finish a merge that a kill interrupted
+    // An empty write makes the replica finish a merge that a kill interrupted.
     await replica.append([]);
     await replica.settled();
     return { store, replica };

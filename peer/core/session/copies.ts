@@ -52,6 +52,7 @@ type Context = SessionContext &
     readonly unfinishedScans: FeatureRegister;
   };
 
+/** The parts depend on each other in a cycle, so each reaches those that are opened after it through callbacks. */
 export function openCopies(context: Context): CopyParts {
   const { machine, cache, neighbours, emit } = context;
   const { chunks } = cache;
@@ -130,6 +131,7 @@ export function openCopies(context: Context): CopyParts {
 
 const isOnDisk = (disks: BackupDisks, payload: PayloadId): boolean => disks.copies.filesOf(payload).length > 0;
 
+/** Whether a backup disk is reported to have the audio, but no connected disk does. */
 const isUnplugged = (disks: BackupDisks, payload: PayloadId): boolean =>
   !isOnDisk(disks, payload) && disks.reports.has(payload);
 

@@ -126,6 +126,7 @@ export function openSharing(context: Context): Sharing {
   };
 }
 
+/** Tracks which computers can provide a song, and the links to them. */
 function openSources({ self, clock, catalog, members, neighbours, shutdown, trouble }: Context) {
   const beats = new OverdueBeats(clock);
   members.on('beat', (peer, { periodMs }) => beats.heard(peer, periodMs));
@@ -142,6 +143,7 @@ function openSources({ self, clock, catalog, members, neighbours, shutdown, trou
   return { sources, linkTo };
 }
 
+/** Answers other computers' requests for audio and artwork. */
 function serveRequests(
   context: Context,
   {

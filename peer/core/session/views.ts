@@ -186,6 +186,7 @@ function openUserData(context: Context, parts: UserDataParts): People {
   });
 }
 
+/** Announces the features that the changed data relies on, and repeats values that older releases would lose. */
 function writeForOlderReleases(
   kinds: ReadonlySet<KindName>,
   {
@@ -203,6 +204,7 @@ function writeForOlderReleases(
     queueSupport.announce().catch(trouble('cannot announce support for long queues'));
 }
 
+/** Subscribes to the changes that affect lists without any write to the user data. */
 function refreshDerivedLists(
   { emit }: Context,
   {
@@ -231,6 +233,7 @@ function refreshDerivedLists(
   });
 }
 
+/** Passes each change of the replica to the views. */
 function followReplica(
   context: Context,
   {

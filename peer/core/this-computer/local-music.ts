@@ -92,10 +92,12 @@ export class OwnMusic implements MachineMusic {
   readonly #pathsBeingChecked = new Set<string>();
   readonly #completion: ScanCompletion;
   readonly #announcements = new SerialQueue();
+  /** The scan state that was last announced, and the session in which it was. */
   #announced: { readonly session: Session; readonly isUnfinished: boolean } | undefined;
   /** Whether the unfinished scan began without any songs. */
   #hadNoSongs = false;
   #endFirstScan = (): void => undefined;
+  /** Resolves when the first pass over the folders has ended, whether or not it succeeded. */
   readonly firstScan = new Promise<void>((resolve) => (this.#endFirstScan = resolve));
   readonly #disks: OwnDisks;
 
@@ -204,6 +206,7 @@ export class OwnMusic implements MachineMusic {
     return new Sample({
       clock,
       songs: () => latest()?.catalog.counts.songs ?? 0,
+      // A computer that is online but not yet in sync may still bring songs.
       expectsSongs: () => {
         const members = latest()?.members.all();
         return (
@@ -214,7 +217,7 @@ export class OwnMusic implements MachineMusic {
     });
   }
 
-  /** Begins to read the folders, or resumes an unfinished scan. Searches find what is known from the last start before that. */
+  /** Starts or resumes the scan. Until it ends, searches find the songs that are known from the last run. */
   start(): void {
     this.#completion.resume();
   }
@@ -228,7 +231,7 @@ export class OwnMusic implements MachineMusic {
     return this.#openFiles.close();
   }
 
-  /** Subscribes to the scanner's looks at the music folders, and to changes in which of them can be read. */
+  /** Calls the listener whenever the scanner checks the music folders, or one becomes readable or unreadable. */
   onLook(listener: LookListener): void {
     this.#lookListeners.push(listener);
   }
@@ -283,7 +286,7 @@ export class OwnMusic implements MachineMusic {
     return [...this.#scanner.folderProblems, ...this.#scanner.unreached, ...this.#scanner.problems()];
   }
 
-  /** The files and folders among them that people are told of. */
+  /** The unreadable folders and problem files that are shown to people. */
   get reportedProblems(): readonly Problem[] {
     return [...this.folderWarnings, ...this.#scanner.problems()];
   }
@@ -357,13 +360,18 @@ export class OwnMusic implements MachineMusic {
   readonly fullCopy = (): boolean => this.#options.cacheLocation.fullCopy;
 
   readonly offsiteRate = (): number | undefined => this.#options.cacheLocation.offsiteRate;
+
+  /** Whether a scan is running, or has failed and is waiting for a retry. */
   readonly scanning = (): boolean => this.#scanner.progress.scanning || !this.#completion.isFinished;
+  /** Like `scanning`, but false while a failed scan is waiting for its retry. */
   readonly isScanBusy = (): boolean => this.#scanner.progress.scanning || !this.#completion.hasPassed;
+
   readonly scanFailed = (): void => this.#completion.failed();
   readonly folderMissing = (): boolean | undefined => this.#scanner.isFolderMissing;
   readonly unreadableFolders = (): readonly string[] | undefined =>
     this.folderMissing() === undefined ? undefined : this.folderProblems.map(({ path }) => path);
   readonly roots = (): Promise<readonly string[]> => this.#scanner.roots();
+  /** Checks the music folders again, and returns those that can be read. */
   readonly presentRoots = async (): Promise<readonly string[]> => {
     await this.lookForFolders();
     return (await this.roots()).filter((root) => !this.unreadableFolders()?.includes(root));
@@ -379,7 +387,8 @@ export class OwnMusic implements MachineMusic {
     if (!this.#completion.hasPassed) this.#hadNoSongs = catalog.counts.ownSongs === 0;
     if (!(await this.#scanner.start())) return false;
 
-    // The scanner doesn't report a file again that was stored but not announced.
+    // The scanner doesn't report a file again that was stored but not announced, so the announcements are reconciled
+    // with the stored files. This is repeated if the session has changed meanwhile.
     let current: Session;
     do {
       current = await session();
@@ -395,6 +404,7 @@ export class OwnMusic implements MachineMusic {
     const { scanning, filesTotal } = this.#scanner.progress;
     const isUnfinished = scanning && filesTotal > FEW_FILES;
     if (!session) return;
+    // A small scan isn't worth announcing, and an earlier announcement stands until the scan has finished.
     if (!isUnfinished && this.scanning()) return;
     const isAnnounced = this.#announced?.session === session && this.#announced.isUnfinished === isUnfinished;
     if (isAnnounced) return;
@@ -447,7 +457,7 @@ export class OwnMusic implements MachineMusic {
     void this.#options.latest()?.places.refresh();
   }
 
-  /** Looks again at a file that is not what the last scan saw. */
+  /** Handles a file that turned out, while it was being read, to differ from the last scan. */
   #fileChanged(path: string, change: FileChange): void {
     if (change === 'away') return void this.lookForFolders().catch((error: unknown) => this.#logReadError(error));
     this.#options.log('file-changed', { path });

@@ -54,6 +54,7 @@ export interface StorageSettingsOptions {
 export class StorageSettings {
   readonly #options: StorageSettingsOptions;
   readonly #task: Task;
+  /** The earliest time at which a disk that failed to load is tried again. */
   #reloadAt: Millis = 0;
   #freeBytes = 0;
 
@@ -79,6 +80,7 @@ export class StorageSettings {
     await catalog.settled();
   }
 
+  /** Restarts the session if the chosen disk has gone or returned, because a session picks its folder as it starts. */
   async #followDisk(): Promise<void> {
     const { location, current } = this.#options;
     const isConnected = await location.isConnected();
@@ -97,6 +99,7 @@ export class StorageSettings {
     const { location, settings, current } = this.#options;
     const { catalog, copies, places, backupDisks } = await current.session();
 
+    // A slow disk must not hold up the answer, so the measurements race against a timeout.
     const shownDisk = (): ConnectedDisk | undefined =>
       backupDisks.connected.find(({ id }) => id === backupDisks.shown?.id);
     const measured = backupDisks
@@ -110,6 +113,7 @@ export class StorageSettings {
     await backupDisks.reports.count();
     await catalog.complete();
 
+    // With a disk for copies, the totals describe that disk, so this computer's originals don't count as being here.
     const hasDiskForCopies = location.isChosen || Boolean(backupDisks.shown);
     const totals = { songsHere: 0, songsElsewhere: 0, bytesElsewhere: 0 };
     for (const [holders, songs, bytes] of catalog.holderCounts ?? []) {
@@ -170,6 +174,7 @@ export class StorageSettings {
     });
   }
 
+  /** Carries out `--folder` or `--full-copy`, which may affect the cache or a backup disk (released-options.ts). */
   async #applyOption(option: ReleasedOption): Promise<void> {
     const { location, current } = this.#options;
     const { addDisk, moveCache, save } = translateOption(option, (await current.session()).backupDisks.known.settings);
@@ -210,6 +215,7 @@ export class StorageSettings {
       const hadBackup = backupDisks.known.stored.some(
         ({ root, isForgotten }) => !isForgotten && dirname(root) === folder,
       );
+      // A known backup's folder that is empty and not mounted is probably on the system disk, which must not be filled.
       const isDiskMissing = hadBackup && !hasBackup && !holdsCache && !(await isMountPoint(folder));
       if (isDiskMissing)
         throw new PeerError(
@@ -226,6 +232,7 @@ export class StorageSettings {
       await backupDisks.add(folder, options);
     };
 
+    // The cache's own disk can't be written to while it is missing, so only the setting below is saved for it.
     const isMissingCacheDisk = holdsCache && location.isMissing;
     if (!isMissingCacheDisk) await withTypedFolders([typed], () => withDiskErrors(folder, add));
 
@@ -235,12 +242,13 @@ export class StorageSettings {
     await this.#resizeCache();
   }
 
-  /** With full copy on, a folder is a backup disk instead.
+  /** Moves the cache to a folder. With full copy on, the folder is added as a backup disk instead.
    *  @param typed null for the data folder @throws PeerError BAD_USAGE, TOO_LARGE, DATA_FOLDER_UNUSABLE */
   moveTo(typed: string | null): Promise<StorageJson> {
     return this.#changeAndDescribe(() => this.#applyOption({ folder: typed }).then(() => this.#resizeCache()));
   }
 
+  /** Copies the cache to the new folder, and restarts the session there. @param typed null for the data folder */
   async #moveCache(typed: string | null): Promise<void> {
     const { location, current } = this.#options;
 
@@ -265,6 +273,7 @@ export class StorageSettings {
       location.prepareMove(folder);
       await current.restart();
       this.watch();
+      // The new session falls back to another folder if it can't use this one.
       if (location.folder !== folder)
         throw new DiskError('DATA_FOLDER_UNUSABLE', location.moveProblem ?? `${folder} was disconnected`);
     };
@@ -291,6 +300,7 @@ export class StorageSettings {
     return copiesFolderIn(parent, { name: safeName(name(), 'computer'), id: settings.identity.peer });
   }
 
+  /** Runs one change at a time, and never during a check of the disk. */
   async #changeAndDescribe(work: () => Promise<void>): Promise<StorageJson> {
     await this.#task.exclusive(work);
     this.#options.onChange();

@@ -33,6 +33,7 @@ export interface TransferOptions {
 
 type Rule = (operation: Operation) => Operation | undefined;
 
+/** The registers that may mention a private playlist, and so stay behind with it. */
 const NAMING_PLAYLISTS: ReadonlySet<string> = new Set(
   registersWhere((kind) => 'staysWithPrivatePlaylists' in kind && kind.staysWithPrivatePlaylists),
 );
@@ -52,6 +53,7 @@ export class Transfer {
   readonly #newIds: NewIds | undefined;
   readonly #destination: Destination;
   readonly #clearedPlays = new Set<string>();
+  /** The pictures that go along, because a playlist or a correction that goes along has them as its cover. */
   readonly #usedPictures = new Set<unknown>();
   /** Whether everyone's data goes along under the same profiles. */
   readonly #isUnchanged: boolean;
@@ -105,6 +107,7 @@ export class Transfer {
     );
   }
 
+  /** Whether this person's data goes along. Data without an owner only does when everyone's does. */
   takesPerson(profile: Profile | undefined): boolean {
     return this.#takesEveryone || profile === this.#options.household?.only;
   }
@@ -161,6 +164,7 @@ export class Transfer {
     corrections: (operation) => this.#carryCorrection(operation),
   };
 
+  /** Carries the operation to another network of the same household, but never to another household. */
   #onlyWithinHousehold(operation: Operation): Operation | undefined {
     return this.#options.household ? undefined : operation;
   }
@@ -181,6 +185,7 @@ export class Transfer {
     return isCarried ? this.#onlyWithinHousehold(operation) : undefined;
   }
 
+  /** Another household only gets the registers of a person who needs no introduction there, and never their aliases. */
   #carryIdentity(operation: Operation): Operation | undefined {
     const arrival = this.#arrivals.get(parseProfilePart(subjectOf(operation)));
     const isCopied = arrival && arrival.introduction === undefined && kindOf(operation.key) !== 'alias';
@@ -217,6 +222,7 @@ export class Transfer {
     return moved && this.#underNewProfile(moved, profile);
   }
 
+  /** Personal data is carried like listening, unless its owner has private data that isn't exposed. */
   #carryPersonal(operation: Operation): Operation | undefined {
     const profile = parseProfilePart(subjectOf(operation));
     const staysBehind = profile !== undefined && this.#private.owners.has(profile) && !this.#exposes(profile);
@@ -245,10 +251,12 @@ export class Transfer {
   #carryCorrection(operation: Operation): Operation | undefined {
     const corrected = CORRECTION_KEY.parse(operation.key);
     const current = corrected && this.#people.corrections.all().get(corrected.song)?.get(corrected.field);
+    // Only the winning correction has a known author, so the others go along only when everyone's data does.
     const author = current?.lamport === operation.lamport ? current.by : undefined;
     return this.takesPerson(author) ? operation : undefined;
   }
 
+  /** Lets the register rewrite its value for the destination. Undefined means that the operation stays behind. */
   #withValueMoved(operation: Operation | undefined): Operation | undefined {
     const place = operation && REGISTERS.get(kindOf(operation.key));
     return place && place.register.move(operation, this.#destination, this.#people.shown[place.kind]);
@@ -281,6 +289,7 @@ export class Transfer {
     return withSubject(operation, profilePart(this.#newProfile(profile)));
   }
 
+  /** Whether this person's private data is copied. */
   #exposes(profile: Profile | undefined): boolean {
     const { exposed } = this.#options;
     return exposed === 'everyone' || exposed.some((one) => one === profile);

@@ -14,7 +14,7 @@ import { unavailable } from './waiting.ts';
 export const PROVIDERS_WAIT_MS: Millis = 5_000;
 /** Machines that answer, and never with what is right, are given up too. */
 export const STALL_MS: Millis = 30_000;
-export const LOOK_MS: Millis = 20;
+export const CHECK_MS: Millis = 20;
 const RETRY_MS: Millis = 250;
 /** A shared reason for aborting, because the default one captures a stack trace each time. */
 export const NO_LONGER_NEEDED = new PeerError('CANCELLED', 'the request is no longer needed');
@@ -31,79 +31,115 @@ export interface InTurn<T> {
 }
 
 /** @throws PeerError SONG_UNAVAILABLE when nobody gives it, CANCELLED when `signal` aborts */
-export function askInTurn<T>({ links, ask, clock, patienceMs = PROVIDERS_WAIT_MS, signal }: InTurn<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
-    let isOver = false;
-    const requests = new Set<AbortController>();
-    const restsUntil = new Map<PeerId, Millis>();
-    let running = 0;
-    let runningNearby = 0;
+export function askInTurn<T>(options: InTurn<T>): Promise<T> {
+  return new Promise((resolve, reject) => new Turns(options, resolve, reject).start());
+}
 
-    let heardAt = clock.now();
-    /** When somebody could be asked, and when a part of an answer came. */
-    let askedAt = heardAt;
-    let partAt = heardAt;
+/** The state of one call of `askInTurn`. */
+class Turns<T> {
+  readonly #options: InTurn<T>;
+  readonly #resolve: (answer: T) => void;
+  readonly #reject: (error: PeerError) => void;
+  /** The requests in flight. */
+  readonly #requests = new Set<AbortController>();
+  #nearbyRequests = 0;
+  /** The time at which each machine may be asked again. */
+  readonly #retryAt = new Map<PeerId, Millis>();
+  /** The time at which a request was last sent or timed out. */
+  #askedAt: Millis;
+  /** The time at which part of an answer last arrived. */
+  #partAt: Millis;
+  /** The time of the latest request or part of an answer. */
+  #silentSince: Millis;
+  /** The latest error, unless an earlier one said that a disk is away. */
+  #cause: unknown;
+  #cancelTimer: (() => void) | undefined;
+  #isOver = false;
 
-    let cause: unknown;
-    let callOff = (): void => {};
+  constructor(options: InTurn<T>, resolve: (answer: T) => void, reject: (error: PeerError) => void) {
+    this.#options = options;
+    this.#resolve = resolve;
+    this.#reject = reject;
+    this.#silentSince = this.#askedAt = this.#partAt = options.clock.now();
+  }
 
-    const end = (settle: () => void): void => {
-      callOff();
-      signal.removeEventListener('abort', cancel);
-      isOver = true;
-      for (const request of requests) request.abort(NO_LONGER_NEEDED);
-      settle();
-    };
-    const cancel = (): void => end(() => reject(new PeerError('CANCELLED', 'the request is no longer needed')));
+  start(): void {
+    const { signal } = this.#options;
+    signal.addEventListener('abort', this.#cancel, { once: true });
+    if (signal.aborted) this.#cancel();
+    else this.#check();
+  }
 
-    const begin = async (link: ChunkLink): Promise<void> => {
-      // Calls off what is left of a request when one part of it has failed.
-      const request = new AbortController();
-      requests.add(request);
-      running += 1;
-      if (!link.distant) runningNearby += 1;
-      heardAt = askedAt = clock.now();
-      restsUntil.set(link.peer, Number.POSITIVE_INFINITY);
+  /** Gives up, asks another machine, or waits for the next check. */
+  readonly #check = (): void => {
+    const { clock, patienceMs = PROVIDERS_WAIT_MS } = this.#options;
+    this.#cancelTimer?.();
 
-      try {
-        const answer = await ask(link, request.signal, () => (heardAt = partAt = clock.now()));
-        if (answer !== undefined && !isOver) return end(() => resolve(answer));
-      } catch (error) {
-        if (!isDiskAway(cause)) cause = error;
-        // The patience starts again, or a disk that is spinning up would only get the time of one request.
-        if (codeOf(error) === 'TIMED_OUT') askedAt = clock.now();
-        if (!isFinal(codeOf(error))) restsUntil.set(link.peer, clock.now() + RETRY_MS);
-      } finally {
-        running -= 1;
-        if (!link.distant) runningNearby -= 1;
-        requests.delete(request);
-        request.abort(NO_LONGER_NEEDED);
+    const now = clock.now();
+    const hasWaitedTooLong = now - this.#askedAt >= patienceMs || now - this.#partAt >= STALL_MS;
+    if (this.#requests.size === 0 && hasWaitedTooLong) {
+      this.#stop();
+      return this.#reject(unavailable(this.#cause));
+    }
+
+    const next = this.#isTimeToAsk(now) ? this.#nextLink(now) : undefined;
+    this.#cancelTimer = clock.after(CHECK_MS, this.#check);
+    if (next !== undefined) void this.#ask(next);
+  };
+
+  /** Each further request waits longer, because asking more machines doesn't help if our own connection is slow. */
+  #isTimeToAsk(now: Millis): boolean {
+    const running = this.#requests.size;
+    const silentMs = SILENT_MS * (running > this.#nearbyRequests ? DISTANT_PATIENCE : 1);
+    return running === 0 || now - this.#silentSince >= silentMs * 3 ** (running - 1);
+  }
+
+  /** Prefers machines on this LAN, and then those that aren't overdue. */
+  #nextLink(now: Millis): ChunkLink | undefined {
+    const ready = this.#options.links().filter(({ peer }) => (this.#retryAt.get(peer) ?? 0) <= now);
+    const mayLeaveLan = this.#nearbyRequests === 0 || now - this.#silentSince >= NEARBY_SILENT_MS;
+    const inOrder = [...NOT_OVERDUE.links(ready), ...ready];
+    return inOrder.find(({ distant }) => !distant) ?? (mayLeaveLan ? inOrder[0] : undefined);
+  }
+
+  async #ask(link: ChunkLink): Promise<void> {
+    const { ask, clock } = this.#options;
+    // Aborting cancels the rest of a request when one part of it has failed.
+    const request = new AbortController();
+    this.#requests.add(request);
+    if (!link.distant) this.#nearbyRequests += 1;
+    this.#silentSince = this.#askedAt = clock.now();
+    this.#retryAt.set(link.peer, Number.POSITIVE_INFINITY);
+
+    try {
+      const answer = await ask(link, request.signal, () => (this.#silentSince = this.#partAt = clock.now()));
+      if (answer !== undefined && !this.#isOver) {
+        this.#stop();
+        return this.#resolve(answer);
       }
+    } catch (error) {
+      if (!isDiskAway(this.#cause)) this.#cause = error;
+      // The wait starts again, or a disk that is spinning up would only get the time of one request.
+      if (codeOf(error) === 'TIMED_OUT') this.#askedAt = clock.now();
+      if (!isFinal(codeOf(error))) this.#retryAt.set(link.peer, clock.now() + RETRY_MS);
+    } finally {
+      if (!link.distant) this.#nearbyRequests -= 1;
+      this.#requests.delete(request);
+      request.abort(NO_LONGER_NEEDED);
+    }
 
-      if (!isOver) look();
-    };
+    if (!this.#isOver) this.#check();
+  }
 
-    const look = (): void => {
-      callOff();
-      const now = clock.now();
-      if (running === 0 && (now - askedAt >= patienceMs || now - partAt >= STALL_MS)) {
-        return end(() => reject(unavailable(cause)));
-      }
+  readonly #cancel = (): void => {
+    this.#stop();
+    this.#reject(new PeerError('CANCELLED', 'the request is no longer needed'));
+  };
 
-      // Each further one waits longer: a slow line of our own is not made faster by asking more of them.
-      const silentMs = SILENT_MS * (running > runningNearby ? DISTANT_PATIENCE : 1);
-      const isTime = running === 0 || now - heardAt >= silentMs * 3 ** (running - 1);
-      const ready = isTime ? links().filter(({ peer }) => (restsUntil.get(peer) ?? 0) <= now) : [];
-      const mayLeaveLan = runningNearby === 0 || now - heardAt >= NEARBY_SILENT_MS;
-      const inOrder = [...NOT_OVERDUE.links(ready), ...ready];
-      const next = inOrder.find(({ distant }) => !distant) ?? (mayLeaveLan ? inOrder[0] : undefined);
-
-      callOff = clock.after(LOOK_MS, look);
-      if (next !== undefined) void begin(next);
-    };
-
-    signal.addEventListener('abort', cancel, { once: true });
-    if (signal.aborted) cancel();
-    else look();
-  });
+  #stop(): void {
+    this.#cancelTimer?.();
+    this.#options.signal.removeEventListener('abort', this.#cancel);
+    this.#isOver = true;
+    for (const request of this.#requests) request.abort(NO_LONGER_NEEDED);
+  }
 }

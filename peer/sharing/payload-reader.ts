@@ -12,10 +12,11 @@ import type { LocalSongs } from '../../storage/local-files.ts';
 import { ExchangeStats, type Source } from './exchange-stats.ts';
 import { Provider } from './provider.ts';
 import { NEARBY, type Reach } from './reach.ts';
+import { Reading } from './reading.ts';
 import type { Providers } from './requests.ts';
 import { type FetchEnvironment, SongFetch } from './song-fetch.ts';
 import { LINGER_MS } from './sources.ts';
-import { cancelled, fromAny, skipUnlessAway, unlessAborted } from './waiting.ts';
+import { fromAny, skipUnlessAway, unlessAborted } from './waiting.ts';
 
 export interface PayloadRange {
   readonly payload: PayloadId;
@@ -58,7 +59,7 @@ export interface PayloadReaderOptions {
 }
 
 /** The read-ahead in memory for a song that is being cached: enough to switch to another machine. */
-const NEAR_CHUNKS = 6;
+const CACHED_READ_AHEAD_CHUNKS = 6;
 /** The number of chunks between pauses in a rate-limited download. */
 const PACED_CHUNKS = 4;
 /** The most fetches that continue without a reader. The most recent ones are kept. */
@@ -71,7 +72,7 @@ interface Delivery {
   readonly chunk: Uint8Array;
 }
 
-interface Shared {
+interface SharedFetch {
   readonly fetch: SongFetch;
   users: number;
   /** Cancels the timer that ends the fetch if no reader returns. */
@@ -84,7 +85,7 @@ export class PayloadReader {
   readonly #stats: ExchangeStats;
   readonly #clock: Clock;
   readonly #environment: FetchEnvironment;
-  readonly #fetches = new Map<PayloadId, Shared>();
+  readonly #fetches = new Map<PayloadId, SharedFetch>();
   readonly #providers = new LRUCache<PeerId, Provider>({ max: CONNECTIONS_MAX });
   #closed = false;
 
@@ -127,7 +128,7 @@ export class PayloadReader {
       throw new RangeError(`not a range of ${payloadBytes} bytes: ${start} to ${end}`);
     if (start === end) return;
 
-    const letGo = this.#cache.hold(payload);
+    const releaseHold = this.#cache.hold(payload);
     const reading = new Reading({
       payload,
       last: Math.ceil(end / CHUNK_BYTES) - 1,
@@ -139,24 +140,24 @@ export class PayloadReader {
     });
 
     const first = Math.floor(start / CHUNK_BYTES);
-    let isOver = false;
+    let isComplete = false;
     try {
-      let next = this.#chunk(reading, first, range);
+      let next = this.#readChunk(reading, first, range);
       for (let index = first; index <= reading.last; index++) {
         const chunk = await unlessAborted(next, signal);
         if (index < reading.last) {
           // The next chunk is read while the player consumes this one.
-          next = this.#chunk(reading, index + 1, range);
+          next = this.#readChunk(reading, index + 1, range);
           next.catch(() => {});
         }
-        isOver = index === reading.last;
+        isComplete = index === reading.last;
         const at = index * CHUNK_BYTES;
         yield chunk.subarray(Math.max(0, start - at), Math.min(chunk.byteLength, end - at));
         reading.release(index);
       }
     } finally {
-      reading.close({ isOver });
-      letGo();
+      reading.close({ isComplete });
+      releaseHold();
     }
   }
 
@@ -173,7 +174,7 @@ export class PayloadReader {
     reach,
     signal,
   }: PayloadFill): Promise<boolean> {
-    const letGo = this.#cache.hold(payload);
+    const releaseHold = this.#cache.hold(payload);
     try {
       // A computer is also asked to copy the songs whose files it can't read any more.
       const own = isCopy ? null : await this.#local.manifestOf(payload).catch(() => null);
@@ -184,18 +185,21 @@ export class PayloadReader {
         unlessAborted(fetch.fill(from, { isCopy, evict, chunks }), signal).catch(() => false);
       try {
         if (!reach?.pause) await fill(0);
-        for (let index = 0; reach?.pause && index < chunkCount(payloadBytes); index++) {
-          if (this.#cache.hasChunk(payload, index)) continue;
-          await reach.pause(signal);
-          if (signal?.aborted) break;
-          await fill(index, PACED_CHUNKS);
-          if (!this.#cache.hasChunk(payload, index)) break;
+        else {
+          // A rate-limited download fetches a few chunks at a time, and ends when the first of them doesn't arrive.
+          for (let index = 0; index < chunkCount(payloadBytes); index++) {
+            if (this.#cache.hasChunk(payload, index)) continue;
+            await reach.pause(signal);
+            if (signal?.aborted) break;
+            await fill(index, PACED_CHUNKS);
+            if (!this.#cache.hasChunk(payload, index)) break;
+          }
         }
       } finally {
         this.#leave(payload, fetch, { lingers: false });
       }
     } finally {
-      letGo();
+      releaseHold();
     }
     return this.#cache.complete(payload);
   }
@@ -216,12 +220,12 @@ export class PayloadReader {
   /** Ends all fetches without a reader. Current readers can finish. */
   close(): void {
     this.#closed = true;
-    for (const [payload, { users }] of [...this.#fetches]) if (users === 0) this.#end(payload);
+    for (const [payload, { users }] of [...this.#fetches]) if (users === 0) this.#endFetch(payload);
   }
 
-  async #chunk(reading: Reading, index: number, range: PayloadRange): Promise<Uint8Array> {
+  async #readChunk(reading: Reading, index: number, range: PayloadRange): Promise<Uint8Array> {
     const { source, chunk } = await fromAny<Delivery>([
-      (race) => this.#ownChunk(reading, index, range, race),
+      (race) => this.#localChunk(reading, index, range, race),
       (race) => this.#cachedChunk(reading, index, race),
       async () => {
         await reading.want(index);
@@ -232,14 +236,14 @@ export class PayloadReader {
     return chunk;
   }
 
-  async #ownChunk(reading: Reading, index: number, range: PayloadRange, race: Race): Promise<Delivery | null> {
-    if (!reading.isOwn) return null;
+  async #localChunk(reading: Reading, index: number, range: PayloadRange, race: Race): Promise<Delivery | null> {
+    if (!reading.mayBeLocal) return null;
     const { payload, isDamageAllowed } = range;
 
     let chunk: Uint8Array | null;
     try {
       chunk = await this.#local.read(payload, index, race);
-      if (chunk === null && !race.isOver()) reading.isOwn = false;
+      if (chunk === null && !race.isOver()) reading.mayBeLocal = false;
     } catch (error) {
       // The next chunk may be readable even if this one isn't.
       chunk = skipUnlessAway(error);
@@ -253,9 +257,9 @@ export class PayloadReader {
   async #cachedChunk(reading: Reading, index: number, race: Race): Promise<Delivery | null> {
     const { payload } = reading;
     const { folder } = this.#cache;
-    const near = reading.isCached && this.#cache.bytesMax > 0 ? NEAR_CHUNKS : READ_AHEAD_CHUNKS;
+    const readAhead = reading.isCached && this.#cache.bytesMax > 0 ? CACHED_READ_AHEAD_CHUNKS : READ_AHEAD_CHUNKS;
     // The player may still hold the previous chunk.
-    const last = Math.min(reading.last, index + near - 2, index + (reading.aheadChunks ?? near) - 1);
+    const last = Math.min(reading.last, index + readAhead - 2, index + (reading.aheadChunks ?? readAhead) - 1);
     const isSlow = isStalled(folder);
     reading.hasCacheStalled ||= isSlow;
 
@@ -263,7 +267,10 @@ export class PayloadReader {
       if (isSlow || !this.#cache.hasChunk(payload, ahead)) await reading.want(ahead);
     }
 
-    if (!this.#cache.hasChunk(payload, index) || (reading.wants(index) && !reading.hasCacheStalled)) return null;
+    if (!this.#cache.hasChunk(payload, index)) return null;
+    // A chunk that was requested comes from the fetch, unless it was only requested because the cache was slow.
+    if (reading.wants(index) && !reading.hasCacheStalled) return null;
+
     const chunk = await diskSource(folder, () => this.#cache.read(payload, index))(race);
     return chunk && { source: reading.isFetching ? 'peers' : 'cache', chunk };
   }
@@ -294,19 +301,19 @@ export class PayloadReader {
     const shared = this.#fetches.get(payload);
     // A fetch that failed may have been replaced by another.
     if (shared?.fetch !== fetch || --shared.users > 0) return;
-    if (!lingers || this.#closed || !fetch.isFilling) return this.#end(payload);
+    if (!lingers || this.#closed || !fetch.isFilling) return this.#endFetch(payload);
 
     // Reinserting moves the fetch to the end, so the oldest is ended first.
     this.#fetches.delete(payload);
     this.#fetches.set(payload, shared);
     // A player that requests a song in ranges will be back soon, and the provider may be offline by then.
-    shared.cancelLinger = this.#clock.after(LINGER_MS, () => this.#end(payload));
+    shared.cancelLinger = this.#clock.after(LINGER_MS, () => this.#endFetch(payload));
 
     const lingering = [...this.#fetches].filter(([, { users }]) => users === 0);
-    if (lingering.length > LINGERING_MAX) this.#end((lingering[0] as [PayloadId, Shared])[0]);
+    if (lingering.length > LINGERING_MAX) this.#endFetch((lingering[0] as [PayloadId, SharedFetch])[0]);
   }
 
-  #end(payload: PayloadId): void {
+  #endFetch(payload: PayloadId): void {
     const shared = this.#fetches.get(payload);
     this.#fetches.delete(payload);
     shared?.cancelLinger?.();
@@ -317,97 +324,5 @@ export class PayloadReader {
     const provider = this.#providers.get(peer) ?? new Provider();
     this.#providers.set(peer, provider);
     return provider;
-  }
-}
-
-interface ReadingOptions {
-  readonly payload: PayloadId;
-  readonly last: number;
-  /** Undefined caches the whole song. */
-  readonly aheadChunks: number | undefined;
-  readonly isUncached: boolean;
-  readonly isBackground: boolean;
-  readonly join: () => Promise<SongFetch>;
-  readonly leave: (fetch: SongFetch, lingers: boolean) => void;
-}
-
-/** A reader's use of a shared fetch. It joins the fetch at the first chunk that isn't on this machine. */
-class Reading {
-  readonly payload: PayloadId;
-  readonly last: number;
-  readonly aheadChunks: number | undefined;
-  /** Whether the song may be in a local file. */
-  isOwn = true;
-  /** If so, chunks were requested that perhaps only the cache has. */
-  hasCacheStalled = false;
-  readonly #isUncached: boolean;
-  readonly #isBackground: boolean;
-  readonly #join: () => Promise<SongFetch>;
-  readonly #leave: (fetch: SongFetch, lingers: boolean) => void;
-  readonly #chunks = new Set<number>();
-  #joining: Promise<void> | undefined;
-  #fetch: SongFetch | undefined;
-  #isClosed = false;
-
-  constructor({ payload, last, aheadChunks, isUncached, isBackground, join, leave }: ReadingOptions) {
-    this.#isBackground = isBackground;
-    this.#isUncached = isUncached;
-    this.payload = payload;
-    this.last = last;
-    this.aheadChunks = aheadChunks;
-    this.#join = join;
-    this.#leave = leave;
-  }
-
-  get isFetching(): boolean {
-    return this.#fetch !== undefined;
-  }
-
-  get isCached(): boolean {
-    return !this.#isUncached && this.#fetch?.isCached !== false;
-  }
-
-  wants(index: number): boolean {
-    return this.#chunks.has(index);
-  }
-
-  /** @throws PeerError CANCELLED */
-  async want(index: number): Promise<void> {
-    if (this.#chunks.has(index)) return;
-    await (this.#joining ??= this.#begin());
-    if (this.#fetch === undefined || this.#isClosed) throw cancelled();
-    if (this.#chunks.has(index)) return;
-
-    // A local song only needs its damaged chunks. A fill that had no provider resumes when one appears.
-    if (!this.isOwn && !this.#fetch.isFilling && this.isCached) {
-      void this.#fetch.fill(index, { chunks: this.aheadChunks });
-    }
-
-    this.#chunks.add(index);
-    this.#fetch.want(index, { isBackground: this.#isBackground });
-  }
-
-  async #begin(): Promise<void> {
-    if (this.#isClosed) return;
-    const fetch = await this.#join();
-    if (this.#isClosed) return this.#leave(fetch, false);
-    this.#fetch = fetch;
-  }
-
-  /** Waits for a chunk that was requested with `want`. @throws PeerError SONG_UNAVAILABLE */
-  async take(index: number): Promise<Uint8Array> {
-    if (this.#fetch === undefined || this.#isClosed) throw cancelled();
-    return this.#fetch.take(index);
-  }
-
-  release(index: number): void {
-    if (this.#chunks.delete(index)) this.#fetch?.release(index);
-  }
-
-  /** @param isOver whether the player read its whole range. A player that left halfway won't be back for more. */
-  close({ isOver }: { readonly isOver: boolean }): void {
-    this.#isClosed = true;
-    for (const index of [...this.#chunks]) this.release(index);
-    if (this.#fetch !== undefined) this.#leave(this.#fetch, isOver);
   }
 }

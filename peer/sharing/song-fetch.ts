@@ -11,7 +11,7 @@ import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import { isDiskAway } from '../../storage/files/first-to-read.ts';
 import type { ChunkLink } from '../transport/paths.ts';
-import { askInTurn, LOOK_MS, NO_LONGER_NEEDED, PROVIDERS_WAIT_MS, STALL_MS } from './ask-in-turn.ts';
+import { askInTurn, CHECK_MS, NO_LONGER_NEEDED, PROVIDERS_WAIT_MS, STALL_MS } from './ask-in-turn.ts';
 import { DISTANT_PATIENCE, type Provider } from './provider.ts';
 import { ANYWHERE, type Reach } from './reach.ts';
 import {
@@ -75,7 +75,7 @@ interface Request {
   isStuck?: boolean;
 }
 
-class Wanted {
+class WantedChunk {
   readonly index: number;
   /** The number of readers that need this chunk. With none, it is only fetched for the cache. */
   readers = 0;
@@ -100,10 +100,10 @@ class Wanted {
 export class SongFetch {
   readonly #song: FetchedSong;
   readonly #environment: FetchEnvironment;
-  readonly #chunks: number;
-  readonly #over = new AbortController();
+  readonly #chunkCount: number;
+  readonly #closed = new AbortController();
   readonly #stopWatching: () => void;
-  readonly #wanted = new Map<number, Wanted>();
+  readonly #wanted = new Map<number, WantedChunk>();
   /** The providers that deliver other songs but not this one, as when one of their disks hangs. */
   readonly #stuck = new Set<PeerId>();
   /** The providers that didn't deliver a whole batch: older releases, and those with a damaged file or only a copy. */
@@ -112,21 +112,21 @@ export class SongFetch {
   #hasManifest: boolean;
   #links: readonly ChunkLink[] = [];
   /** Whether the cache accepts the song. Undefined until it has decided. */
-  #cached: boolean | undefined;
+  #cacheAccepts: boolean | undefined;
   /** The next chunk to consider for the cache, and the number left. */
   #fillAt = 0;
   #fillLeft = 0;
-  #fillsPart = false;
+  #isPartialFill = false;
   /** The number of chunks cached in the current pass over the song. */
-  #kept = 0;
+  #cachedInPass = 0;
   /** The chunks that are being written to disk. */
   readonly #writing = new Set<number>();
   readonly #fills: ((isWhole: boolean) => void)[] = [];
   /** The time since which no provider has been reachable. */
-  #aloneSince: Millis | undefined;
+  #noProviderSince: Millis | undefined;
   #progressAt: Millis;
   /** Whether any chunk has arrived. */
-  #hasBegun = false;
+  #hasAnyChunk = false;
   #checkedAt: Millis = 0;
   #skippedCheck = false;
   #cancelTimer: (() => void) | undefined;
@@ -138,8 +138,8 @@ export class SongFetch {
 
   /** @throws PeerError TOO_LARGE */
   constructor(song: FetchedSong, environment: FetchEnvironment) {
-    this.#chunks = chunkCount(song.payloadBytes);
-    if (this.#chunks * HASH_BYTES > MANIFEST_BYTES_MAX)
+    this.#chunkCount = chunkCount(song.payloadBytes);
+    if (this.#chunkCount * HASH_BYTES > MANIFEST_BYTES_MAX)
       throw new PeerError('TOO_LARGE', 'the song is larger than 32 GiB');
 
     this.#song = song;
@@ -165,16 +165,16 @@ export class SongFetch {
 
   /** False once the cache has refused the song. Readers then have to keep their read-ahead in memory. */
   get isCached(): boolean {
-    return this.#cached !== false;
+    return this.#cacheAccepts !== false;
   }
 
   /** Requests a chunk that a reader will need. Each call must be paired with `release`. */
   want(index: number, { isBackground = false } = {}): void {
-    const wanted = this.#wanted.get(index) ?? new Wanted(index);
+    const wanted = this.#wanted.get(index) ?? new WantedChunk(index);
     this.#wanted.set(index, wanted);
     wanted.readers += 1;
     if (!isBackground) this.#raisePriority();
-    this.#pump();
+    this.#sendRequests();
   }
 
   /** Waits for a verified chunk that was requested with `want`. @throws PeerError SONG_UNAVAILABLE */
@@ -187,7 +187,7 @@ export class SongFetch {
     wanted.awaitedAt = this.#now;
     return new Promise((resolve, reject) => {
       wanted.waiting.push({ resolve, reject });
-      this.#pump();
+      this.#sendRequests();
     });
   }
 
@@ -197,11 +197,11 @@ export class SongFetch {
     // Until a chunk is on the disk, a reader that seeks back finds it here.
     if (wanted.bytes !== undefined && this.#writing.has(index)) return;
     // The cache still needs a chunk that is in flight, or that is waiting for the cache to make room.
-    const waits =
+    const isNeededByCache =
       wanted.bytes === undefined
         ? this.#fills.length > 0
-        : this.#cached === undefined && this.#wanted.size < READ_AHEAD_CHUNKS;
-    if (!waits) this.#drop(wanted);
+        : this.#cacheAccepts === undefined && this.#wanted.size < READ_AHEAD_CHUNKS;
+    if (!isNeededByCache) this.#drop(wanted);
   }
 
   /**
@@ -211,20 +211,20 @@ export class SongFetch {
   fill(from: number, { isCopy = false, evict, chunks }: FillOptions = {}): Promise<boolean> {
     if (!isCopy) this.#raisePriority();
     // The cache may have evicted the song since the last fill. It accepts chunks again once the file is recreated.
-    if (!this.isFilling) this.#cached = undefined;
+    if (!this.isFilling) this.#cacheAccepts = undefined;
 
     this.#fillAt = from;
-    this.#fillsPart = chunks !== undefined;
-    this.#fillLeft = chunks === undefined ? this.#chunks : Math.min(chunks, this.#chunks - from);
-    this.#kept = 0;
+    this.#isPartialFill = chunks !== undefined;
+    this.#fillLeft = chunks === undefined ? this.#chunkCount : Math.min(chunks, this.#chunkCount - from);
+    this.#cachedInPass = 0;
     this.#progressAt = this.#now;
 
-    void this.#begin(evict);
+    void this.#beginCaching(evict);
     return new Promise((resolve) => this.#fills.push(resolve));
   }
 
   close(): void {
-    this.#over.abort(NO_LONGER_NEEDED);
+    this.#closed.abort(NO_LONGER_NEEDED);
     this.#stopWatching();
     this.#cancelTimer?.();
     this.#endFills(false);
@@ -249,8 +249,8 @@ export class SongFetch {
   /** Refreshes the list of reachable providers. */
   refreshProviders(): void {
     this.#links = this.#reach.links(this.#environment.providers.holdersOf(this.#song.payload));
-    this.#aloneSince = this.#links.length > 0 ? undefined : (this.#aloneSince ?? this.#now);
-    this.#pump();
+    this.#noProviderSince = this.#links.length > 0 ? undefined : (this.#noProviderSince ?? this.#now);
+    this.#sendRequests();
   }
 
   #fail(error: PeerError): void {
@@ -259,7 +259,7 @@ export class SongFetch {
     this.close();
   }
 
-  #drop(wanted: Wanted): void {
+  #drop(wanted: WantedChunk): void {
     this.#wanted.delete(wanted.index);
     for (const { stop } of wanted.requests) stop.abort();
     for (const { reject } of wanted.waiting) reject(new PeerError('CANCELLED', 'the listener disconnected'));
@@ -280,10 +280,10 @@ export class SongFetch {
     const verified = await askInTurn({
       links: () => this.#trusted,
       clock,
-      signal: this.#over.signal,
+      signal: this.#closed.signal,
       ask: async (link, signal, heard) => {
         const pieces: Uint8Array[] = [];
-        for (let offset = 0; offset < this.#chunks * HASH_BYTES; offset += PIECE_BYTES_MAX) {
+        for (let offset = 0; offset < this.#chunkCount * HASH_BYTES; offset += PIECE_BYTES_MAX) {
           pieces.push(
             await link.requestBytes(MANIFEST_METHOD, manifestParams(payload, offset), {
               signal,
@@ -294,7 +294,7 @@ export class SongFetch {
         }
 
         const manifest = pieces.length === 1 ? (pieces[0] as Uint8Array) : Buffer.concat(pieces);
-        if (manifest.byteLength === this.#chunks * HASH_BYTES && payloadIdOf(manifest) === payload) return manifest;
+        if (manifest.byteLength === this.#chunkCount * HASH_BYTES && payloadIdOf(manifest) === payload) return manifest;
         providerOf(link.peer).distrust(this.#now);
         onLiar(link.peer, payload);
         return undefined;
@@ -302,26 +302,27 @@ export class SongFetch {
     });
 
     this.#hasManifest = true;
-    this.#pump();
+    this.#sendRequests();
     return verified;
   }
 
   // --- the cache
 
-  async #begin(allowed: Evictable | undefined): Promise<void> {
+  async #beginCaching(allowed: Evictable | undefined): Promise<void> {
     const { payload, payloadBytes } = this.#song;
     const manifest = await this.#manifest.catch(() => undefined);
 
     // A song with several providers plays on when one fails, so caching it isn't worth another song's backup copy.
     const evict = allowed ?? (this.#links.length > 1 ? 'redundantTrash' : 'wanted');
-    this.#cached =
+    this.#cacheAccepts =
       manifest !== undefined &&
-      !this.#over.signal.aborted &&
+      !this.#closed.signal.aborted &&
       (await this.#environment.cache.begin(payload, payloadBytes, manifest, { evict }));
-    if (!this.#cached) return this.#endFills(false);
+    if (!this.#cacheAccepts) return this.#endFills(false);
 
-    for (const { index, bytes } of this.#wanted.values()) if (bytes !== undefined) void this.#keep(index, bytes);
-    this.#pump();
+    for (const { index, bytes } of this.#wanted.values())
+      if (bytes !== undefined) void this.#writeToCache(index, bytes);
+    this.#sendRequests();
   }
 
   /** Stops filling the cache. Chunks that a reader needs are still fetched. */
@@ -331,10 +332,10 @@ export class SongFetch {
   }
 
   /** Requests the chunks that the cache lacks, a few at a time. */
-  #fillOn(): void {
-    if (this.#cached !== true || this.#fills.length === 0) return;
+  #continueFill(): void {
+    if (this.#cacheAccepts !== true || this.#fills.length === 0) return;
     // Until the first chunk arrives, only the chunks that the player is waiting for are fetched.
-    if (!this.#hasBegun && [...this.#wanted.values()].some(({ waiting }) => waiting.length > 0)) return;
+    if (!this.#hasAnyChunk && [...this.#wanted.values()].some(({ waiting }) => waiting.length > 0)) return;
 
     const { cache } = this.#environment;
     const batchChunks = Math.max(1, ...this.#links.map((link) => this.#batchChunksOf(link)));
@@ -344,40 +345,43 @@ export class SongFetch {
 
     for (; this.#fillLeft > 0 && room() > 0; this.#fillLeft--) {
       const index = this.#fillAt;
-      this.#fillAt = (index + 1) % this.#chunks;
+      this.#fillAt = (index + 1) % this.#chunkCount;
       if (!this.#wanted.has(index) && !this.#writing.has(index) && !cache.hasChunk(this.#song.payload, index))
-        this.#wanted.set(index, new Wanted(index));
+        this.#wanted.set(index, new WantedChunk(index));
     }
 
-    if (
-      this.#fillLeft > 0 ||
-      this.#writing.size > 0 ||
-      [...this.#wanted.values()].some(({ bytes }) => bytes === undefined)
-    )
-      return;
+    const isPassOver =
+      this.#fillLeft <= 0 &&
+      this.#writing.size === 0 &&
+      ![...this.#wanted.values()].some(({ bytes }) => bytes === undefined);
+    if (isPassOver) this.#finishPass();
+  }
 
+  /** Ends the fill, unless another pass over the song may cache more of it. */
+  #finishPass(): void {
+    const { cache } = this.#environment;
     if (cache.complete(this.#song.payload)) return this.#endFills(true);
-    if (this.#fillsPart) return this.#endFills(false);
-    if (this.#kept === 0) {
-      this.#cached = false;
+    if (this.#isPartialFill) return this.#endFills(false);
+    if (this.#cachedInPass === 0) {
+      this.#cacheAccepts = false;
       return this.#endFills(false);
     }
 
     // Another pass retries the chunks that the disk was too slow for.
-    this.#kept = 0;
-    this.#fillLeft = this.#chunks;
-    this.#fillOn();
+    this.#cachedInPass = 0;
+    this.#fillLeft = this.#chunkCount;
+    this.#continueFill();
   }
 
   /** Writes one or more consecutive chunks to the cache. */
-  async #keep(first: number, bytes: Uint8Array): Promise<void> {
+  async #writeToCache(first: number, bytes: Uint8Array): Promise<void> {
     const { cache } = this.#environment;
     const indexes = splitChunks(bytes).map((_, i) => first + i);
     const added = indexes.filter((index) => !this.#writing.has(index));
     if (added.length === 0) return;
 
     for (const index of added) this.#writing.add(index);
-    if (await cache.write(this.#song.payload, first, bytes)) this.#kept += added.length;
+    if (await cache.write(this.#song.payload, first, bytes)) this.#cachedInPass += added.length;
     for (const index of added) {
       this.#writing.delete(index);
       if (this.#wanted.get(index)?.readers === 0) this.#wanted.delete(index);
@@ -385,22 +389,25 @@ export class SongFetch {
 
     if (!cache.takes) {
       // The disk is full. Playback continues without caching.
-      this.#cached = false;
+      this.#cacheAccepts = false;
       this.#endFills(false);
     }
-    this.#pump();
+    this.#sendRequests();
   }
 
   // --- scheduling requests
 
-  #pump(): void {
-    if (this.#over.signal.aborted) return;
-    this.#fillOn();
+  #sendRequests(): void {
+    if (this.#closed.signal.aborted) return;
+    this.#continueFill();
 
     for (const isForReader of [true, false]) {
       for (const wanted of this.#wanted.values()) {
-        if (wanted.bytes !== undefined || wanted.requests.size > 0 || wanted.readers > 0 !== isForReader) continue;
-        const link = this.#bestFor(wanted, { mustHaveRoom: wanted.awaitedAt === undefined });
+        const needsRequest = wanted.bytes === undefined && wanted.requests.size === 0;
+        const hasReader = wanted.readers > 0;
+        if (!needsRequest || hasReader !== isForReader) continue;
+
+        const link = this.#bestProviderFor(wanted, { mustHaveRoom: wanted.awaitedAt === undefined });
         // Chunks that are requested together come in any order, and on a slow link each one that overtakes the first
         // delays the song. So the first gets a head start of one round trip, which the manifest takes anyway.
         if (link?.distant && !this.#hasManifest && wanted.awaitedAt === undefined) continue;
@@ -414,8 +421,8 @@ export class SongFetch {
   }
 
   /** @returns the provider that would deliver the chunk first, among those not yet asked for it */
-  #bestFor(
-    { requests, refusals }: Wanted,
+  #bestProviderFor(
+    { requests, refusals }: WantedChunk,
     { mustHaveRoom }: { readonly mustHaveRoom: boolean },
   ): ChunkLink | undefined {
     const now = this.#now;
@@ -453,7 +460,7 @@ export class SongFetch {
   }
 
   /** A chunk, and those after it that can share its request. */
-  #batchFrom(first: Wanted, link: ChunkLink): Wanted[] {
+  #batchFrom(first: WantedChunk, link: ChunkLink): WantedChunk[] {
     const batch = [first];
     for (const size = this.#batchChunksOf(link); batch.length < size;) {
       const next = this.#wanted.get(first.index + batch.length);
@@ -463,7 +470,7 @@ export class SongFetch {
     return batch;
   }
 
-  async #ask(wanted: Wanted, link: ChunkLink): Promise<void> {
+  async #ask(wanted: WantedChunk, link: ChunkLink): Promise<void> {
     const { payload } = this.#song;
     const { index } = wanted;
     const { peer } = link;
@@ -490,18 +497,7 @@ export class SongFetch {
       this.#environment.onFetched(urgency);
       this.#stuck.delete(peer);
 
-      const manifest = await this.#manifest;
-      const chunks = splitChunks(bytes);
-      const wrong = chunks.findIndex((chunk, i) => i >= batch.length || !isChunk(manifest, index + i, chunk));
-      if (wrong >= 0 || chunks.length < batch.length) this.#unbatched.add(peer);
-      if (wrong < 0 && chunks.length > 0) this.#arrived(batch, bytes, request);
-      // A provider only verifies single chunks. Asking again makes it notice a damaged file, or shows that it lies.
-      else if (batch.length > 1) void this.#ask(batch[wrong] ?? wanted, link);
-      else {
-        wanted.refusals.set(peer, Number.POSITIVE_INFINITY);
-        provider.distrust(this.#now);
-        this.#environment.onLiar(peer, payload);
-      }
+      this.#verify(batch, bytes, await this.#manifest, link, request);
     } catch (error) {
       // Asking for the chunks one by one shows which of them is at fault.
       if (batch.length > 1) this.#unbatched.add(peer);
@@ -515,10 +511,33 @@ export class SongFetch {
       for (const { requests } of batch) requests.delete(request);
     }
 
-    this.#pump();
+    this.#sendRequests();
   }
 
-  #arrived(batch: readonly Wanted[], bytes: Uint8Array, answered: Request): void {
+  /** Accepts an answer whose hashes match the manifest. Otherwise asks again, or distrusts the provider. */
+  #verify(
+    batch: readonly WantedChunk[],
+    bytes: Uint8Array,
+    manifest: Uint8Array,
+    link: ChunkLink,
+    request: Request,
+  ): void {
+    const { peer, provider } = request;
+    const first = batch[0]!;
+    const chunks = splitChunks(bytes);
+    const wrong = chunks.findIndex((chunk, i) => i >= batch.length || !isChunk(manifest, first.index + i, chunk));
+    if (wrong >= 0 || chunks.length < batch.length) this.#unbatched.add(peer);
+    if (wrong < 0 && chunks.length > 0) return this.#deliver(batch, bytes, request);
+
+    // A provider only verifies single chunks. Asking again makes it notice a damaged file, or shows that it lies.
+    if (batch.length > 1) return void this.#ask(batch[wrong] ?? first, link);
+
+    first.refusals.set(peer, Number.POSITIVE_INFINITY);
+    provider.distrust(this.#now);
+    this.#environment.onLiar(peer, this.#song.payload);
+  }
+
+  #deliver(batch: readonly WantedChunk[], bytes: Uint8Array, answered: Request): void {
     let isNeeded = false;
     for (const [i, chunk] of splitChunks(bytes).entries()) {
       const wanted = batch[i]!;
@@ -527,20 +546,20 @@ export class SongFetch {
       wanted.bytes = chunk;
       for (const request of wanted.requests) if (request !== answered) request.stop.abort();
       for (const { resolve } of wanted.waiting.splice(0)) resolve(chunk);
-      if (this.#cached !== true && wanted.readers === 0) this.#wanted.delete(wanted.index);
+      if (this.#cacheAccepts !== true && wanted.readers === 0) this.#wanted.delete(wanted.index);
     }
 
     if (!isNeeded) return;
-    this.#hasBegun = true;
+    this.#hasAnyChunk = true;
     this.#progressAt = this.#now;
-    if (this.#cached === true) void this.#keep(batch[0]!.index, bytes);
+    if (this.#cacheAccepts === true) void this.#writeToCache(batch[0]!.index, bytes);
   }
 
   // --- timeouts
 
   #scheduleCheck(): void {
     this.#checkedAt = this.#now;
-    this.#cancelTimer = this.#environment.clock.after(LOOK_MS, () => this.#checkTimeouts());
+    this.#cancelTimer = this.#environment.clock.after(CHECK_MS, () => this.#checkTimeouts());
   }
 
   #checkTimeouts(): void {
@@ -551,20 +570,25 @@ export class SongFetch {
 
     // After this process has stalled, answers may be waiting to be read, so one check is skipped. Never two in a row: on a busy
     // computer every timer is late, and a silent provider would go unnoticed.
-    this.#skippedCheck = !this.#skippedCheck && now - this.#checkedAt >= 2 * LOOK_MS;
+    this.#skippedCheck = !this.#skippedCheck && now - this.#checkedAt >= 2 * CHECK_MS;
     if (!this.#skippedCheck) for (const wanted of this.#wanted.values()) this.#checkChunk(wanted, now);
 
     const isAwaited = [...this.#wanted.values()].some(({ waiting }) => waiting.length > 0);
-    if (!isAwaited && now - this.#progressAt >= (this.#aloneSince === undefined ? STALL_MS : PROVIDERS_WAIT_MS))
-      this.#endFills(false);
-    this.#pump();
+    const fillTimeoutMs = this.#noProviderSince === undefined ? STALL_MS : PROVIDERS_WAIT_MS;
+    if (!isAwaited && now - this.#progressAt >= fillTimeoutMs) this.#endFills(false);
+    this.#sendRequests();
   }
 
-  #checkChunk(wanted: Wanted, now: Millis): void {
+  #checkChunk(wanted: WantedChunk, now: Millis): void {
     if (wanted.bytes !== undefined) return;
 
-    const last = [...wanted.requests].at(-1);
-    const patience = 3 ** (wanted.requests.size - 1) * (wanted.readers > 0 ? 1 : FILL_PATIENCE);
+    this.#recordDelays(wanted, now);
+    this.#hedgeIfLate(wanted, now);
+    this.#rejectIfUnavailable(wanted, now);
+  }
+
+  /** Notes which providers are stuck on this chunk, and which are silent. */
+  #recordDelays(wanted: WantedChunk, now: Millis): void {
     for (const request of wanted.requests) {
       const { peer, distant, provider, urgency, askedAt } = request;
       if (urgency !== 'background' && !request.isStuck && provider.hasPassedOver(askedAt)) {
@@ -575,20 +599,33 @@ export class SongFetch {
       // A copy may wait behind other people's music, which is no sign of a fault.
       if (!distant && this.#hasListener) provider.stillWaiting(askedAt, now);
     }
+  }
+
+  /** Asks another provider as well if the latest request is late. Each further request waits longer. */
+  #hedgeIfLate(wanted: WantedChunk, now: Millis): void {
+    const last = [...wanted.requests].at(-1);
+    const patience = 3 ** (wanted.requests.size - 1) * (wanted.readers > 0 ? 1 : FILL_PATIENCE);
 
     if (last?.provider.isLate(last.askedAt, now, patience * (last.distant ? DISTANT_PATIENCE : 1))) {
       last.provider.doubt(now);
-      const other = this.#bestFor(wanted, { mustHaveRoom: false });
+      const other = this.#bestProviderFor(wanted, { mustHaveRoom: false });
       if (other !== undefined) {
         this.#environment.onHedge();
         void this.#ask(wanted, other);
       }
     }
+  }
 
+  /** Fails the waiting readers if no provider has been willing for a while, or nothing has arrived for long. */
+  #rejectIfUnavailable(wanted: WantedChunk, now: Millis): void {
     if (wanted.awaitedAt === undefined || wanted.waiting.length === 0) return;
-    const isAlone = this.#links.every(({ peer }) => (wanted.refusals.get(peer) ?? 0) > now);
-    const aloneMs = isAlone ? now - Math.max(wanted.awaitedAt, this.#aloneSince ?? 0, wanted.refusedAt) : 0;
-    if (aloneMs < PROVIDERS_WAIT_MS && now - Math.max(wanted.awaitedAt, this.#progressAt) < STALL_MS) return;
+
+    const hasNoProvider = this.#links.every(({ peer }) => (wanted.refusals.get(peer) ?? 0) > now);
+    const noProviderMs = hasNoProvider
+      ? now - Math.max(wanted.awaitedAt, this.#noProviderSince ?? 0, wanted.refusedAt)
+      : 0;
+    const stalledMs = now - Math.max(wanted.awaitedAt, this.#progressAt);
+    if (noProviderMs < PROVIDERS_WAIT_MS && stalledMs < STALL_MS) return;
 
     wanted.awaitedAt = undefined;
     for (const { reject } of wanted.waiting.splice(0)) reject(unavailable(wanted.cause));

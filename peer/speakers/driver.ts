@@ -42,9 +42,9 @@ const PAUSED_MS_MAX: Millis = 10 * 60_000;
 /** A problem is shown for this long, and keeps a speaker that has gone in the list. */
 const PROBLEM_MS: Millis = 60_000;
 /** A computer that could not use the speaker leaves it to the others for this long. */
-const REST_MS: Millis = 3_000;
+const BACK_OFF_MS: Millis = 3_000;
 /** Within this time of a song's end, a driver that neither answers nor sends its heartbeat is replaced. */
-const URGENT_MS: Millis = 6_000;
+const SONG_ENDING_MS: Millis = 6_000;
 const SILENT_MS: Millis = 1_400;
 /** After someone presses play, another computer may still find a speaker that this one doesn't see. */
 const GONE_AFTER_MS: Millis = 6_000;
@@ -63,12 +63,12 @@ export class Driver implements NetworkSpeaker {
   #choice: DriverChoice;
   #drive: Drive | undefined;
   #playedAt: Millis = 0;
-  #restsUntil: Millis = 0;
+  #backOffUntil: Millis = 0;
   #problem: (Problem & { readonly expiry: NodeJS.Timeout }) | undefined;
   #timer: NodeJS.Timeout | undefined;
   readonly #work = new SerialQueue();
   #isClosed = false;
-  #isChecking = false;
+  #isCheckQueued = false;
   #isClaiming = false;
 
   constructor(renderer: Renderer, options: DriverOptions) {
@@ -79,9 +79,9 @@ export class Driver implements NetworkSpeaker {
     this.#choice = new DriverChoice(core.id);
     this.#volume = new DeviceVolume(
       () => this.#renderer,
-      () => this.#list(),
+      () => this.#updateListing(),
     );
-    this.#list();
+    this.#updateListing();
   }
 
   /** Whether there is nothing left to show or to do. */
@@ -130,8 +130,8 @@ export class Driver implements NetworkSpeaker {
       if (renderer.host !== this.#renderer.host) await this.#release();
       this.#renderer = renderer;
       this.#isPresent = true;
-      if (this.#problem?.code === GONE.code) this.#report(undefined);
-      this.#list();
+      if (this.#problem?.code === GONE.code) this.#setProblem(undefined);
+      this.#updateListing();
     });
     this.check();
   }
@@ -141,16 +141,16 @@ export class Driver implements NetworkSpeaker {
       this.#isPresent = false;
       this.#choice = new DriverChoice(this.#options.core.id);
       if (this.#drive) await this.#fail(GONE);
-      this.#list();
+      this.#updateListing();
     });
   }
 
   /** Call this after a queue or a member has changed. */
   check(): void {
-    if (this.#isChecking) return;
-    this.#isChecking = true;
+    if (this.#isCheckQueued) return;
+    this.#isCheckQueued = true;
     this.#enqueue(async () => {
-      this.#isChecking = false;
+      this.#isCheckQueued = false;
       clearTimeout(this.#timer);
       if (this.#isClosed) return;
 
@@ -163,10 +163,11 @@ export class Driver implements NetworkSpeaker {
       // Only a fresh press counts. A computer that has lost its connection still sees a queue that was playing.
       if (!isPlaying || this.#isPresent) this.#missedSince = undefined;
       else if (!this.#wasPlaying) this.#missedSince = systemClock.now();
-      [this.#hasQueue, this.#wasPlaying] = [queue !== undefined, isPlaying];
+      this.#hasQueue = queue !== undefined;
+      this.#wasPlaying = isPlaying;
 
       if (isPlaying || this.#drive) this.#timer = setTimeout(() => this.check(), CHECK_MS);
-      if (this.#drive) await this.#review(queue);
+      if (this.#drive) await this.#releaseIfIdle(queue);
       else if (this.#isPresent) await this.#offerToDrive(queue);
       else if (this.#missedSince !== undefined) await this.#reportMissing(this.#missedSince);
     });
@@ -181,9 +182,10 @@ export class Driver implements NetworkSpeaker {
       clearTimeout(this.#problem?.expiry);
       this.#problem = undefined;
 
-      if (this.#drive && !(mayHandOver && (await this.#sightings()).length > 0)) {
-        const goesOn = mayHandOver && outlastsShutdown((await this.#queue())?.device);
-        if (!goesOn && !(await this.#isCutOff())) await this.#pauseQueue();
+      const mustStop = this.#drive !== undefined && !(mayHandOver && (await this.#otherSightings()).length > 0);
+      if (mustStop) {
+        const queueKeepsPlaying = mayHandOver && outlastsShutdown((await this.#queue())?.device);
+        if (!queueKeepsPlaying && !(await this.#isCutOff())) await this.#pauseQueue();
         await this.#release({ stops: true });
       }
       await this.#release();
@@ -195,7 +197,7 @@ export class Driver implements NetworkSpeaker {
     this.#work.run(work).catch((error: unknown) => this.#options.onTrouble(messageOf(error)));
   }
 
-  #list(): void {
+  #updateListing(): void {
     this.#options.core.house.devices.setNetworkSpeaker(this.id, this.#isPresent || this.#problem ? this : undefined);
   }
 
@@ -203,7 +205,7 @@ export class Driver implements NetworkSpeaker {
     return (await this.#options.core.remote.queues()).find(({ devices }) => devices.includes(this.id));
   }
 
-  async #sightings(): Promise<Sighting[]> {
+  async #otherSightings(): Promise<Sighting[]> {
     const { core } = this.#options;
     const [activities, session] = await Promise.all([core.house.activities({ isExact: false }), core.session()]);
     // An older computer takes the speaker, but can't play a station on it.
@@ -224,9 +226,9 @@ export class Driver implements NetworkSpeaker {
   #serverOf(url: string, members: readonly Member[], isOnline: (peer: PeerId) => boolean): Server {
     const host = URL.canParse(url) ? new URL(url).hostname : '';
     if (host === this.#renderer.localHost) return 'self';
-    const there = members.filter(({ address }) => address?.host === host);
-    if (there.some(({ peer }) => isOnline(peer))) return 'online';
-    return there.some(({ why }) => why === 'refused' || why === 'goodbye') ? 'stopped' : 'unknown';
+    const atHost = members.filter(({ address }) => address?.host === host);
+    if (atHost.some(({ peer }) => isOnline(peer))) return 'online';
+    return atHost.some(({ why }) => why === 'refused' || why === 'goodbye') ? 'stopped' : 'unknown';
   }
 
   // --- taking and releasing the speaker
@@ -234,7 +236,7 @@ export class Driver implements NetworkSpeaker {
   async #offerToDrive(queue: HouseQueue | undefined): Promise<void> {
     const { core } = this.#options;
     const isHidden = await core.people(({ devices }) => devices.get(this.id).isHidden);
-    if (!isHidden && this.#problem?.code === HIDDEN.code) this.#report(undefined);
+    if (!isHidden && this.#problem?.code === HIDDEN.code) this.#setProblem(undefined);
 
     if (!queue?.place.playing) {
       this.#choice = new DriverChoice(core.id);
@@ -243,19 +245,19 @@ export class Driver implements NetworkSpeaker {
     // Releases before 0.3 don't know that it is hidden.
     if (isHidden) return this.#giveUp(HIDDEN);
 
-    const [others, session] = await Promise.all([this.#sightings(), core.session()]);
-    if (this.#problem && others.some(({ isDriving }) => isDriving)) this.#report(undefined);
+    const [others, session] = await Promise.all([this.#otherSightings(), core.session()]);
+    if (this.#problem && others.some(({ isDriving }) => isDriving)) this.#setProblem(undefined);
 
     // The wall clock keeps running while this computer sleeps, so what it saw before has expired afterwards.
     const now = (): Millis => systemClock.wall();
     const { members } = session.neighbours.presence;
     // The speaker's buffer ends with the song, so there is then no time to wait for membership's verdict.
     const lengthMs = (await core.songs.get(queue.queue.songs[queue.place.index] as SongId))?.durationMs ?? 0;
-    const isUrgent = queue.place.positionMs > lengthMs - URGENT_MS;
+    const isSongEnding = queue.place.positionMs > lengthMs - SONG_ENDING_MS;
     const isSilent = (peer: PeerId): boolean =>
       members.some((member) => member.peer === peer && systemClock.now() - member.lastDirectAt > SILENT_MS);
-    const isOnline = (peer: PeerId): boolean => session.members.isOnline(peer) && !(isUrgent && isSilent(peer));
-    if (!this.#choice.isOwnTurn(others, isOnline, now()) || systemClock.now() < this.#restsUntil) return;
+    const isOnline = (peer: PeerId): boolean => session.members.isOnline(peer) && !(isSongEnding && isSilent(peer));
+    if (!this.#choice.isOwnTurn(others, isOnline, now()) || systemClock.now() < this.#backOffUntil) return;
 
     let decision: ReturnType<DriverChoice['decide']>;
     try {
@@ -266,9 +268,9 @@ export class Driver implements NetworkSpeaker {
     }
 
     // A claim would wait for the silent driver's answer, for which there is no time at the end of a song.
-    const hasNoTime = isUrgent && [...session.members.online()].some(isSilent);
+    const hasNoTime = isSongEnding && [...session.members.online()].some(isSilent);
     if (decision === 'leave') await this.#giveUp(TAKEN);
-    else if (decision === 'drive' && hasNoTime) this.#start();
+    else if (decision === 'drive' && hasNoTime) this.#startDriving();
     else if (decision === 'drive') await this.#claim();
   }
 
@@ -276,13 +278,13 @@ export class Driver implements NetworkSpeaker {
    *  at least one of them sees the other and stands back. */
   async #claim(): Promise<void> {
     this.#isClaiming = true;
-    this.#list();
+    this.#updateListing();
     try {
-      if (!(await this.#sightings()).some(({ isDriving }) => isDriving)) this.#start();
+      if (!(await this.#otherSightings()).some(({ isDriving }) => isDriving)) this.#startDriving();
       else this.#choice.restartTurns();
     } finally {
       this.#isClaiming = false;
-      this.#list();
+      this.#updateListing();
     }
   }
 
@@ -290,16 +292,16 @@ export class Driver implements NetworkSpeaker {
   async #reportMissing(since: Millis): Promise<void> {
     // A laptop that has left the speaker's LAN is no judge of that.
     const isElsewhere = !ownAddresses().includes(this.localHost) || (await this.#isCutOff());
-    if (isElsewhere || (await this.#sightings()).some(({ isDriving }) => isDriving)) this.#missedSince = undefined;
+    if (isElsewhere || (await this.#otherSightings()).some(({ isDriving }) => isDriving)) this.#missedSince = undefined;
     else if (systemClock.now() - since > GONE_AFTER_MS) await this.#giveUp(GONE);
   }
 
-  async #review(queue: HouseQueue | undefined): Promise<void> {
+  async #releaseIfIdle(queue: HouseQueue | undefined): Promise<void> {
     if (queue?.place.playing) this.#playedAt = systemClock.now();
     if (!queue || systemClock.now() - this.#playedAt > PAUSED_MS_MAX) await this.#release({ stops: true });
   }
 
-  #start(): void {
+  #startDriving(): void {
     const { core, queues } = this.#options;
     const renderer = this.#renderer;
     const { isTakeover } = this.#choice;
@@ -313,11 +315,12 @@ export class Driver implements NetworkSpeaker {
       return createMedia(this.#options, { renderer, contentTypes }, song, fromSeconds);
     };
 
-    const onLoss = (loss: Loss): void => this.#enqueue(async () => (end.signal.aborted ? undefined : this.#lose(loss)));
+    const onLoss = (loss: Loss): void =>
+      this.#enqueue(async () => (end.signal.aborted ? undefined : this.#onLoss(loss)));
     const source: OutputSource<SongJson> = {
       open: async (emit) => {
         const onEvent: typeof emit = (event) => {
-          if (event.kind === 'playing' && this.#problem?.code === 'stationFailed') this.#report(undefined);
+          if (event.kind === 'playing' && this.#problem?.code === 'stationFailed') this.#setProblem(undefined);
           emit(event);
         };
         return (output = new RendererOutput({ renderer, isTakeover, mediaOf, onEvent, onLoss }));
@@ -331,12 +334,12 @@ export class Driver implements NetworkSpeaker {
       source,
       isShared: true,
       now: () => core.house.time.now(),
-      onTrouble: (why, code) => this.#report({ why, code }),
+      onTrouble: (why, code) => this.#setProblem({ why, code }),
     }).run(end.signal);
 
     this.#drive = { end, ended, output: () => output };
     this.#playedAt = systemClock.now();
-    this.#report(undefined);
+    this.#setProblem(undefined);
   }
 
   /** @param options.stops whether to silence the speaker too */
@@ -353,10 +356,10 @@ export class Driver implements NetworkSpeaker {
 
     this.#drive = undefined;
     this.#choice = new DriverChoice(this.#options.core.id);
-    this.#list();
+    this.#updateListing();
   }
 
-  async #lose(loss: Loss): Promise<void> {
+  async #onLoss(loss: Loss): Promise<void> {
     if (loss.kind === 'failed') await this.#fail(loss);
     // Another computer has taken over, and the music goes on.
     else if (isSongUrl(loss.url)) await this.#release();
@@ -366,7 +369,7 @@ export class Driver implements NetworkSpeaker {
   async #fail(problem: Problem): Promise<void> {
     // A pause written behind a pulled cable would stop the music later, when another computer is playing it.
     if (await this.#isCutOff()) {
-      this.#restsUntil = systemClock.now() + REST_MS;
+      this.#backOffUntil = systemClock.now() + BACK_OFF_MS;
       await this.#release();
     } else await this.#giveUp(problem);
     this.#options.onFailure();
@@ -375,7 +378,7 @@ export class Driver implements NetworkSpeaker {
   /** The queue is paused first, or another computer would step in. */
   async #giveUp(problem: Problem): Promise<void> {
     // Switching a paused speaker off, or to another app, is no problem.
-    if ((await this.#queue())?.place.playing) this.#report(problem);
+    if ((await this.#queue())?.place.playing) this.#setProblem(problem);
     await this.#pauseQueue().finally(() => this.#release());
   }
 
@@ -390,15 +393,15 @@ export class Driver implements NetworkSpeaker {
     this.#wasPlaying = false;
   }
 
-  #report(problem: Problem | undefined): void {
+  #setProblem(problem: Problem | undefined): void {
     clearTimeout(this.#problem?.expiry);
     this.#problem = undefined;
     if (problem) {
       const { why, code } = problem;
-      const expiry = setTimeout(() => this.#report(undefined), PROBLEM_MS).unref();
+      const expiry = setTimeout(() => this.#setProblem(undefined), PROBLEM_MS).unref();
       this.#problem = { why: why.slice(0, SPEAKER_PROBLEM_CHARACTERS_MAX), code, expiry };
       this.#options.onTrouble(`${this.#renderer.name}: ${why}`);
     }
-    this.#list();
+    this.#updateListing();
   }
 }

@@ -53,7 +53,7 @@ const QUICK_POLL_MS: Millis = 150;
 /** The lengths of some formats are estimates. */
 const END_SECONDS = 3;
 /** Less than this is not worth starting. */
-const REST_SECONDS = 0.5;
+const REMAINING_SECONDS_MIN = 0.5;
 /** A driver is replaced within this time, so a later position belongs to the song that is ending. */
 const OVERRUN_SECONDS_MAX = 4;
 /** Devices ignore a seek that comes too soon after Play, so it is repeated. */
@@ -106,7 +106,7 @@ export class RendererOutput implements Output<SongJson> {
   #aim: Aim | undefined;
   /** The next song as it was offered to the device. It has a stream if the device took it. */
   #offered: { readonly song: SongJson; readonly stream: Stream | undefined } | undefined;
-  #wasStopped = false;
+  #isStopUnconfirmed = false;
   /** The device may report these until the current stream has started. */
   readonly #replacedUrls = new Set<string>();
   #failedSongs = 0;
@@ -201,7 +201,8 @@ export class RendererOutput implements Output<SongJson> {
         if (isFinal && !mayBeWaking) this.#lose({ kind: 'failed', ...problemOf(error) });
       }
 
-      const isUrgent = this.#aim !== undefined || this.#wasStopped || (this.#state === 'playing' && this.#isNearEnd);
+      const isUrgent =
+        this.#aim !== undefined || this.#isStopUnconfirmed || (this.#state === 'playing' && this.#isNearEnd);
       await sleep(this.#clock, isUrgent ? QUICK_POLL_MS : POLL_MS, wakeUp.signal).catch(() => undefined);
     }
   }
@@ -236,16 +237,17 @@ export class RendererOutput implements Output<SongJson> {
     const sentAt = this.#clock.now();
     const position = this.#position.at(this.#clock.now());
     const isLoaded = stream?.song.id === song.id && this.#state !== 'stopped' && seconds >= stream.media.startSeconds;
-    if (!isLoaded || song.isStation || needsLoad || this.#aim?.isFresh || this.#replacedUrls.size > 0)
-      return this.#load(jump);
+    const isStillStarting = this.#aim?.isFresh || this.#replacedUrls.size > 0;
+    if (!isLoaded || song.isStation || needsLoad || isStillStarting) return this.#load(jump);
 
     const wasPaused = this.#state === 'paused';
     this.#state = 'playing';
     if (wasPaused && !(await accepts(this.#renderer.play()))) return this.#load(jump);
 
-    const isThere = wasPaused && !this.#aim && Math.abs(position - seconds) < this.toleranceSeconds;
-    if (!isThere && !(await accepts(this.#renderer.seek(seconds - stream.media.startSeconds)))) return this.#load(jump);
-    this.#aimAt(isThere ? position : seconds, { isFresh: false, sentAt });
+    const isAtPosition = wasPaused && !this.#aim && Math.abs(position - seconds) < this.toleranceSeconds;
+    if (!isAtPosition && !(await accepts(this.#renderer.seek(seconds - stream.media.startSeconds))))
+      return this.#load(jump);
+    this.#aimAt(isAtPosition ? position : seconds, { isFresh: false, sentAt });
     if (this.#jump === jump) this.#jump = undefined;
   }
 
@@ -254,9 +256,10 @@ export class RendererOutput implements Output<SongJson> {
     const { song, seconds } = jump;
     const isCancelled = (): boolean => this.#isClosed || this.#isPaused || this.#jump !== jump;
 
-    if (seconds > 0 && song.durationMs > 0 && seconds > song.durationMs / 1_000 - REST_SECONDS) {
-      const overrun = this.#isTakingOver && seconds >= song.durationMs / 1_000 ? await this.#overrun() : 0;
-      return isCancelled() ? undefined : this.#end(overrun);
+    const isAtEnd = seconds > 0 && song.durationMs > 0 && seconds > song.durationMs / 1_000 - REMAINING_SECONDS_MIN;
+    if (isAtEnd) {
+      const overrun = this.#isTakingOver && seconds >= song.durationMs / 1_000 ? await this.#secondsIntoNextSong() : 0;
+      return isCancelled() ? undefined : this.#endSong(overrun);
     }
 
     // A song that has only just begun starts from its beginning, as the original file, unless that has been heard.
@@ -334,7 +337,7 @@ export class RendererOutput implements Output<SongJson> {
   // --- observations
 
   async #observe(stream: Stream, status: RendererStatus): Promise<void> {
-    const { state, url, seconds } = status;
+    const { state, url } = status;
     // After a failed request, it may still be unknown which URL the first stream replaces.
     const isUntouched = this.#jump !== undefined && this.#aim?.isFresh && this.#replacedUrls.size === 0;
     if (!this.#isOwn(url) && !isUntouched) return this.#lose({ kind: 'taken', url });
@@ -342,27 +345,42 @@ export class RendererOutput implements Output<SongJson> {
     const next = this.#offered?.stream;
     if (next && isUrlOf(next.media, url)) return this.#observeNext(next, status);
     // A listener's command is about to replace whatever the device is doing.
-    if (this.#isPaused ? this.#aim : this.#jump) return;
+    const isCommandPending = this.#isPaused ? this.#aim !== undefined : this.#jump !== undefined;
+    if (isCommandPending) return;
     if (this.#aim) return this.#observeAim(stream, this.#aim, status);
 
     // Between two tracks, a device may report STOPPED for a moment.
-    const hasStopped = state === 'stopped' && (this.#wasStopped || !next);
-    this.#wasStopped = state === 'stopped' && this.#state === 'playing' && !hasStopped;
-    if (this.#state !== 'playing') {
-      if (state === 'stopped') this.#state = 'stopped';
-      if (state !== 'playing' || this.#clock.now() - this.#pausedAt <= SETTLE_MS) return;
-      return this.#clock.now() < this.#silencedUntil ? this.#pauseDevice() : this.#followPlay(stream, seconds);
-    }
+    const hasStopped = state === 'stopped' && (this.#isStopUnconfirmed || !next);
+    this.#isStopUnconfirmed = state === 'stopped' && this.#state === 'playing' && !hasStopped;
+    if (this.#state !== 'playing') return this.#observeSilence(stream, status);
+    return this.#observePlayback(stream, status, hasStopped);
+  }
 
+  /** Watches a paused or stopped device for a press of its play button. */
+  #observeSilence(stream: Stream, { state, seconds }: RendererStatus): Promise<void> | void {
+    if (state === 'stopped') this.#state = 'stopped';
+    if (state !== 'playing' || this.#clock.now() - this.#pausedAt <= SETTLE_MS) return;
+
+    const isLateStart = this.#clock.now() < this.#silencedUntil;
+    return isLateStart ? this.#pauseDevice() : this.#followPlay(stream, seconds);
+  }
+
+  /** Watches a device that should be playing for the end of the song, a stall, a pause or a drift. */
+  #observePlayback(stream: Stream, { state, seconds }: RendererStatus, hasStopped: boolean): Promise<void> | void {
     // This comes first, because no reports arrive during a slow command.
     if (state === 'playing') this.#position.report(seconds, stream.media.startSeconds, this.#clock.now());
     if (stream.media.hasDropout?.()) return this.seek(0);
 
     const stalledMs = this.#position.stalledMs(this.#clock.now());
     const isOverdue = this.#position.at(this.#clock.now()) > stream.song.durationMs / 1_000 + STALLED_MS_MAX / 1_000;
-    if (this.#isNearEnd && (hasStopped || (stream.song.durationMs > 0 && (isOverdue || stalledMs > STALLED_MS))))
-      return this.#end();
-    if (hasStopped ? stalledMs > STALLED_MS : stalledMs > STALLED_MS_MAX && !isBuffering(stream.media, stalledMs))
+    const seemsFinished = stream.song.durationMs > 0 && (isOverdue || stalledMs > STALLED_MS);
+    if (this.#isNearEnd && (hasStopped || seemsFinished)) return this.#endSong();
+
+    // A stop after a stall means that the stream broke off. Without a stall, someone has pressed the stop button.
+    const hasFailed = hasStopped
+      ? stalledMs > STALLED_MS
+      : stalledMs > STALLED_MS_MAX && !isBuffering(stream.media, stalledMs);
+    if (hasFailed)
       return stream.media.wasRequested() ? this.#failSong(STALLED) : this.#lose({ kind: 'failed', ...NOT_REQUESTED });
     if (hasStopped || state === 'paused') return this.#followPause(hasStopped ? 'stopped' : 'paused');
 
@@ -377,28 +395,29 @@ export class RendererOutput implements Output<SongJson> {
 
     if (state === 'paused' && aim.isFresh && waitedMs > SETTLE_MS) return this.#followPause('paused');
     if (state !== 'playing') {
-      if (waitedMs < (aim.isFresh || state === 'loading' ? RENDERER_START_MS_MAX : SETTLE_MS)) return;
+      const timeoutMs = aim.isFresh || state === 'loading' ? RENDERER_START_MS_MAX : SETTLE_MS;
+      if (waitedMs < timeoutMs) return;
       if (aim.isFresh) return this.#failSong(NOT_STARTED);
       // A device that is slow to answer may have played the rest of the song meanwhile.
       const reached = aim.seconds + (aim.since - aim.sentAt) / 1_000;
       const isOver = state === 'stopped' && song.durationMs > 0 && reached > song.durationMs / 1_000 - END_SECONDS;
-      return isOver ? this.#end() : loadAgain();
+      return isOver ? this.#endSong() : loadAgain();
     }
 
     const actual = media.startSeconds + (seconds ?? 0);
     const latest = aim.seconds + (this.#clock.now() - aim.sentAt) / 1_000;
-    const isThere =
+    const isAtPosition =
       song.isStation || (actual > aim.seconds - this.toleranceSeconds && actual < latest + this.toleranceSeconds);
-    if (!isThere && waitedMs < SEEK_MS_MAX) {
+    if (!isAtPosition && waitedMs < SEEK_MS_MAX) {
       if (this.#clock.now() - aim.seekedAt < SEEK_AGAIN_MS) return;
       if (await accepts(this.#renderer.seek(aim.seconds - media.startSeconds))) aim.seekedAt = this.#clock.now();
       return;
     }
-    if (!isThere && !aim.isFresh) return loadAgain();
+    if (!isAtPosition && !aim.isFresh) return loadAgain();
 
     this.#aim = undefined;
-    this.#position.start(isThere ? Math.max(aim.seconds, actual) : actual, this.#clock.now());
-    this.#options.onEvent({ kind: isThere ? 'playing' : 'moved' });
+    this.#position.start(isAtPosition ? Math.max(aim.seconds, actual) : actual, this.#clock.now());
+    this.#options.onEvent({ kind: isAtPosition ? 'playing' : 'moved' });
   }
 
   #observeNext(next: Stream, { state, seconds = 0 }: RendererStatus): void {
@@ -409,7 +428,7 @@ export class RendererOutput implements Output<SongJson> {
 
     this.#stream = next;
     this.#offered = this.#aim = undefined;
-    this.#wasStopped = false;
+    this.#isStopUnconfirmed = false;
     this.#position.start(isEarly ? 0 : seconds, this.#clock.now());
     if (state === 'playing') this.#state = 'playing';
     else this.#aimAt(0, { isFresh: false, sentAt: this.#clock.now() });
@@ -443,21 +462,21 @@ export class RendererOutput implements Output<SongJson> {
   // --- endings
 
   /** The device's position in the next song, which the former driver gave it. The queue can't tell. */
-  async #overrun(): Promise<number> {
+  async #secondsIntoNextSong(): Promise<number> {
     const { state, seconds } = await this.#renderer.status();
     if (state !== 'playing' || seconds === undefined || seconds > OVERRUN_SECONDS_MAX) return 0;
     return Number.isInteger(seconds) ? seconds + 0.5 : seconds;
   }
 
   /** The song is over, and the device has not gone on with a stream of ours. */
-  async #end(nextFromSeconds = 0): Promise<void> {
+  async #endSong(nextFromSeconds = 0): Promise<void> {
     const next = this.#next;
     const jump = this.#jump;
     if (!next && this.#state !== 'stopped') await accepts(this.#renderer.stop());
 
     this.#replaceStream(undefined);
     this.#state = 'stopped';
-    this.#wasStopped = false;
+    this.#isStopUnconfirmed = false;
     if (this.#jump !== jump) return;
 
     this.#next = undefined;
@@ -477,7 +496,7 @@ export class RendererOutput implements Output<SongJson> {
       });
 
     this.#options.onEvent({ kind: 'trouble', why, code });
-    await this.#end();
+    await this.#endSong();
   }
 
   #lose(loss: Loss): void {

@@ -2,11 +2,9 @@
 import { once } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { QueueJson, QueuePageJson, QueueUpdate } from '../../lib/api/playback.ts';
-import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import { STATION_OUTAGE_MS_MAX } from '../../lib/limits.ts';
-import { gainOf } from '../../lib/music/loudness.ts';
 import type { EntryId } from '../../lib/music/queue-edits.ts';
 import { outlastsShutdown } from '../../lib/playback/alarm-queue.ts';
 import * as follower from '../../lib/playback/follower.ts';
@@ -16,9 +14,11 @@ import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
 import { Listening, TICK_MS } from '../../lib/music/play-time.ts';
 import { DriftCorrector } from './drift-corrector.ts';
-import type { Output, OutputEvent, OutputSource, Place } from './output.ts';
+import type { Output, OutputEvent, OutputSource } from './output.ts';
 import type { Problem } from './problem.ts';
 import type { QueueControl } from './queue-control.ts';
+import { gainIn, type Levelled, nextEntryOf, type Playing } from './speaker-song.ts';
+import { SpeakerTiming } from './speaker-timing.ts';
 
 export interface SpeakerOptions<Track> {
   readonly queues: QueueControl;
@@ -32,7 +32,7 @@ export interface SpeakerOptions<Track> {
 }
 
 /** Pause before the next try, when the output has ended. */
-const PAUSE_MS: Millis = 1_000;
+const RETRY_OUTPUT_MS: Millis = 1_000;
 /** Pause before the next try when mpv does not start, which usually lasts until somebody repairs it. */
 const RETRY_MPV_MS: Millis = 10_000;
 /** Pause before a station that has failed is tried again. */
@@ -46,42 +46,14 @@ const CUT_OFF_SECONDS = 3;
 /** Replacing the next track later than this before the end of a song could be heard. */
 const RELOAD_NEXT_SECONDS = 3;
 
-interface Levelled {
-  readonly song: SongJson;
-  readonly gainDb: number;
-}
-
-/** On repeat, the next entry can be outside the page. Its neighbour is then the song that it follows. */
-function gainIn({ entries = [], song: current }: QueuePageJson, entry: EntryId, song: SongJson): number {
-  const index = entries.findIndex(({ id }) => id === entry);
-  const songAt = (offset: number) => (index < 0 ? [current, song][offset + 1] : entries[index + offset]?.song);
-  // The speaker's mpv converts every song to stereo.
-  return gainOf(songAt, { splitsMono: true });
-}
-
-/** The song that the output is playing. It keeps the gain that it began with. */
-interface Playing extends Levelled {
-  readonly queue: QueuePageJson;
-  readonly entry: EntryId;
-  /** The entry that the output has preloaded. */
-  readonly next: (Levelled & { readonly id: EntryId }) | undefined;
-  readonly listening: Listening;
-  readonly drift: DriftCorrector;
-  /** How often it was started again after being cut off. */
-  readonly restarts: number;
-  /** Whether the output has said that it can't play the song. */
-  readonly hasFailed?: boolean;
-}
-
 export class Speaker<Track> {
   readonly #options: SpeakerOptions<Track>;
   #output: Output<Track> | undefined;
   /** Stops following changes and removes this speaker from the devices. Undefined while it isn't following. */
-  #listing: AbortController | undefined;
+  #serving: AbortController | undefined;
   #playing: Playing | undefined;
   #isPaused = false;
-  /** The latency that the output doesn't know about. */
-  #latencyMs: Millis = 0;
+  readonly #timing = new SpeakerTiming(() => this.#options.now());
   readonly #offsets = new follower.OffsetThrottle();
   /** Queue changes and output events are handled one at a time. */
   readonly #work = new SerialQueue();
@@ -92,8 +64,6 @@ export class Speaker<Track> {
   #loads = 0;
   /** The entry of a station that keeps failing, and the time of its first failure. */
   #outage: { readonly entry: EntryId; readonly since: Millis } | undefined;
-  /** The position and time of the last start or seek. */
-  #aim: Place = { seconds: 0, atMs: 0 };
 
   constructor(options: SpeakerOptions<Track>) {
     this.#options = options;
@@ -107,10 +77,10 @@ export class Speaker<Track> {
 
     let reported: string | undefined;
     while (!signal.aborted) {
-      let pauseMs = PAUSE_MS;
+      let pauseMs = RETRY_OUTPUT_MS;
       try {
         await this.#work.settled();
-        await this.#open();
+        await this.#openOutput();
         reported = undefined;
         await this.#serve(signal);
       } catch (error) {
@@ -132,7 +102,7 @@ export class Speaker<Track> {
     if (this.#isPaused || this.#output?.isLoading) return;
 
     this.#playing?.listening.tick();
-    if (this.#isRenewalDue()) this.#enqueue(() => this.#renew());
+    if (this.#isRenewalDue()) this.#enqueue(() => this.#storePosition());
   }
 
   #isRenewalDue(): boolean {
@@ -145,7 +115,7 @@ export class Speaker<Track> {
   }
 
   /** Stores the position in a long recording, so that a power cut leaves the queue there. */
-  async #renew(): Promise<void> {
+  async #storePosition(): Promise<void> {
     const { queues, device, now } = this.#options;
     const queue = this.#playing?.queue;
     // After a sleep, the queue must not be taken up again.
@@ -157,22 +127,22 @@ export class Speaker<Track> {
     if (!followsQueue && !place) return;
 
     const time = now();
-    const anchor = place ? this.#anchorOf(place) : follower.anchorAt(follower.secondsAt(queue, time), time);
-    await this.#report({ ...follower.correctionOf(queue, anchor), renewedBy: device });
+    const anchor = place ? this.#timing.anchorOf(place) : follower.anchorAt(follower.secondsAt(queue, time), time);
+    await this.#updateQueue({ ...follower.correctionOf(queue, anchor), renewedBy: device });
   }
 
   /** Lists this speaker as a device and follows changes, until `signal` aborts or the output cannot be reopened. */
   async #serve(signal: AbortSignal): Promise<void> {
     const { queues, device, isShared } = this.#options;
-    this.#listing = new AbortController();
-    const ended = AbortSignal.any([signal, this.#listing.signal]);
+    this.#serving = new AbortController();
+    const ended = AbortSignal.any([signal, this.#serving.signal]);
 
     const unsubscribe = queues.onChange(() => this.#refresh());
     const disconnect = isShared ? undefined : queues.connect(device);
     this.#refresh();
     if (!ended.aborted) await once(ended, 'abort');
 
-    this.#listing = undefined;
+    this.#serving = undefined;
     unsubscribe();
     disconnect?.();
   }
@@ -181,16 +151,16 @@ export class Speaker<Track> {
   async #pauseIfAlone(): Promise<void> {
     if (this.#isPaused || this.#playing?.queue.devices.length !== 1) return;
     const place = await this.#output?.place();
-    await this.#report({ ...(place && this.#anchorOf(place)), playing: false }).catch(() => undefined);
+    await this.#updateQueue({ ...(place && this.#timing.anchorOf(place)), playing: false }).catch(() => undefined);
   }
 
   /** Catches up with the queue, once for any number of changes. */
   #refresh(): void {
-    if (this.#isRefreshQueued || !this.#listing) return;
+    if (this.#isRefreshQueued || !this.#serving) return;
     this.#isRefreshQueued = true;
     this.#enqueue(async () => {
       this.#isRefreshQueued = false;
-      await this.#follow();
+      await this.#followQueue();
     });
   }
 
@@ -206,20 +176,20 @@ export class Speaker<Track> {
     });
   }
 
-  async #follow(): Promise<void> {
+  async #followQueue(): Promise<void> {
     const { queues, device } = this.#options;
-    const output = await this.#open().catch(() => undefined);
+    const output = await this.#openOutput().catch(() => undefined);
     // run() tries again, and reports why the output does not open.
-    if (!output) return this.#listing?.abort();
+    if (!output) return this.#serving?.abort();
 
-    const [queue, known] = await Promise.all([queues.playingOn(device), queues.settingsOf(device)]);
+    const [queue, settings] = await Promise.all([queues.playingOn(device), queues.settingsOf(device)]);
     if (!queue?.song || queue.entry === null) return this.#pause();
 
     if (output.mixer) {
-      output.mixer.volume = (known.volume ?? 100) / 100;
+      output.mixer.volume = (settings.volume ?? 100) / 100;
       output.mixer.tempo = queue.speed ?? NORMAL_SPEED;
     }
-    this.#latencyMs = known.lateMs;
+    this.#timing.latencyMs = settings.lateMs;
 
     // The entry gets a new id when an app or an older computer saves the whole queue again.
     const before = this.#playing;
@@ -227,21 +197,22 @@ export class Speaker<Track> {
       before?.song.id === queue.song.id && (before.entry === queue.entry || before.queue.index === queue.index);
     const position = hasSong && !this.#isPaused && (await this.#measure(output, before));
     const player = { hasSong, isPaused: this.#isPaused, toleranceSeconds: output.toleranceSeconds, ...position };
-    const liveAction = hasSong && !this.#isPaused ? 'none' : 'load';
-    const action = queue.song.isStation ? liveAction : follower.actionFor(player, this.#secondsOf(queue));
+    // A station has no position to seek to, and a pause ends its stream.
+    const stationAction = hasSong && !this.#isPaused ? 'none' : 'load';
+    const action = queue.song.isStation ? stationAction : follower.actionFor(player, this.#timing.secondsOf(queue));
 
     const levelled = hasSong ? before : { song: queue.song, gainDb: gainIn(queue, queue.entry, queue.song) };
     if (action === 'load') await this.#load(levelled, queue, { paused: false });
-    else if (action !== 'none') output.seek(this.#aimAt(queue));
+    else if (action !== 'none') output.seek(this.#timing.recordSeek(queue));
     if (action === 'resume') output.resume();
 
     this.#isPaused = false;
     if (hasSong && this.#playing) this.#playing = { ...this.#playing, queue, entry: queue.entry };
-    else this.#begin(queue, queue.entry, levelled);
+    else this.#beginSong(queue, queue.entry, levelled);
 
     if (queue.renewedAtMs !== undefined) this.#playing?.listening.playsAt(queue.speed ?? NORMAL_SPEED);
     await this.#prepareNext();
-    await this.#renew();
+    await this.#storePosition();
   }
 
   async #measure(output: Output<Track>, playing: Playing): Promise<Partial<follower.PlayerState>> {
@@ -250,32 +221,15 @@ export class Speaker<Track> {
     if (this.#isSongOver) return {};
     return {
       seconds: place?.seconds,
-      expectedSeconds: place && !output.isLoading ? undefined : this.#targetOf(playing),
+      expectedSeconds: place && !output.isLoading ? undefined : this.#timing.targetOf(playing),
     };
   }
 
   async #load({ song, gainDb }: Levelled, queue: QueueJson, { paused }: { readonly paused: boolean }): Promise<void> {
     const track = await this.#options.source.trackOf(song, gainDb);
     this.#loads += 1;
-    this.#output?.play(track, { atSeconds: this.#aimAt(queue), paused });
+    this.#output?.play(track, { atSeconds: this.#timing.recordSeek(queue), paused });
     this.#playing &&= { ...this.#playing, next: undefined };
-  }
-
-  #aimAt(queue: QueueJson): number {
-    this.#aim = { seconds: this.#secondsOf(queue), atMs: systemClock.now() };
-    return this.#aim.seconds;
-  }
-
-  /** The position that should be heard now. */
-  #secondsOf(queue: QueueJson): number {
-    return queue.song?.isStation ? 0 : Math.max(0, follower.secondsAt(queue, this.#options.now() + this.#latencyMs));
-  }
-
-  /** Undefined until the queue has caught up with a song that the output has moved on to, and for a station. */
-  #targetOf({ queue, entry }: Playing): number | undefined {
-    if (queue.song?.isStation) return undefined;
-    const seconds = follower.targetSeconds(queue, entry, this.#options.now() + this.#latencyMs);
-    return seconds && Math.max(0, seconds);
   }
 
   /** Keeps the output in sync with the other devices of the queue. */
@@ -285,7 +239,7 @@ export class Speaker<Track> {
     if (!output?.mixer || !playing || this.#isPaused || playing.queue.devices.length < 2) return;
 
     const heard = await output.place();
-    const seconds = this.#targetOf(playing);
+    const seconds = this.#timing.targetOf(playing);
     if (!heard || playing !== this.#playing || seconds === undefined) return;
 
     const should = { seconds, atMs: systemClock.now() };
@@ -306,12 +260,12 @@ export class Speaker<Track> {
     this.#output?.pause();
   }
 
-  async #open(): Promise<Output<Track>> {
+  async #openOutput(): Promise<Output<Track>> {
     this.#output ??= await this.#options.source.open((event) => this.#onEvent(event));
     return this.#output;
   }
 
-  #begin(queue: QueuePageJson, entry: EntryId, { song, gainDb }: Levelled): void {
+  #beginSong(queue: QueuePageJson, entry: EntryId, { song, gainDb }: Levelled): void {
     const { queues, device } = this.#options;
     this.#playing?.listening.leave();
     const listening = new Listening({
@@ -334,10 +288,10 @@ export class Speaker<Track> {
     // After a song has begun by itself, the queue has to catch up before it can name the next one.
     if (playing === undefined || playing.queue.entry !== playing.entry) return;
 
-    const { id, song } = playing.queue.next ?? {};
-    const next = id !== undefined && song ? { id, song, gainDb: gainIn(playing.queue, id, song) } : undefined;
+    const next = nextEntryOf(playing.queue);
     const loaded = playing.next;
-    const isKept = next?.song.id === loaded?.song.id && (next?.gainDb === loaded?.gainDb || !this.#canRelevel(playing));
+    const isSameSong = next?.song.id === loaded?.song.id;
+    const isKept = isSameSong && (next?.gainDb === loaded?.gainDb || !this.#canRelevel(playing));
 
     this.#playing = { ...playing, next: isKept && next && loaded ? { ...next, gainDb: loaded.gainDb } : next };
     if (!isKept) this.#output?.next(next && (await this.#options.source.trackOf(next.song, next.gainDb)));
@@ -345,7 +299,7 @@ export class Speaker<Track> {
 
   /** Whether there is still time to give the next song another gain, as when it has just been measured. */
   #canRelevel(playing: Playing): boolean {
-    const secondsLeft = playing.song.durationMs / 1_000 - (this.#targetOf(playing) ?? Infinity);
+    const secondsLeft = playing.song.durationMs / 1_000 - (this.#timing.targetOf(playing) ?? Infinity);
     return this.#output?.mixer !== undefined && !this.#isSongOver && secondsLeft > RELOAD_NEXT_SECONDS;
   }
 
@@ -361,32 +315,50 @@ export class Speaker<Track> {
       this.#enqueue(async () => void (this.#isSongOver = false));
     }
 
-    if (event.kind === 'playing') this.#enqueue(() => this.#reportStart());
-    else if (event.kind === 'next') this.#enqueueEvent(async () => (await this.#restart()) || this.#advance());
-    else if (event.kind === 'ended') this.#enqueueEvent(async () => (await this.#restart()) || this.#end());
-    else if (event.kind === 'moved') this.#enqueueEvent(() => this.#reportDrift());
-    else if (event.kind === 'paused' || event.kind === 'resumed')
-      this.#enqueueEvent(() => this.#followButton(event.kind === 'resumed'));
-    else if (event.kind === 'trouble') {
-      this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${event.why}`, event.code);
-      this.#enqueueEvent(async () => (this.#playing &&= { ...this.#playing, hasFailed: true }));
-    } else if (event.kind === 'mute') {
-      this.#options.onTrouble(
-        "mpv found no audio output; choose one on the computer's page in House, or with --sound-card",
-      );
-      this.#enqueue(async () => {
-        await this.#pauseIfAlone();
-        this.#playing = undefined;
-      });
-    } else if (event.kind === 'gone') {
-      this.#options.onTrouble(event.why);
-      // This waits its turn, or work that is under way would assume that the next output is already playing.
-      this.#enqueue(async () => {
-        this.#output = undefined;
-        this.#playing = undefined;
-      });
-      setTimeout(() => this.#refresh(), PAUSE_MS);
+    switch (event.kind) {
+      case 'playing':
+        return this.#enqueue(() => this.#reportStart());
+      case 'next':
+        return this.#enqueueEvent(async () => (await this.#recoverSong()) || this.#advance());
+      case 'ended':
+        return this.#enqueueEvent(async () => (await this.#recoverSong()) || this.#endSong());
+      case 'moved':
+        return this.#enqueueEvent(() => this.#reportDrift());
+      case 'paused':
+      case 'resumed':
+        return this.#enqueueEvent(() => this.#followButton(event.kind === 'resumed'));
+      case 'trouble':
+        return this.#onSongFailed(event);
+      case 'mute':
+        return this.#onNoSoundCard();
+      case 'gone':
+        return this.#onOutputGone(event.why);
     }
+  }
+
+  #onSongFailed({ why, code }: Problem): void {
+    this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${why}`, code);
+    this.#enqueueEvent(async () => (this.#playing &&= { ...this.#playing, hasFailed: true }));
+  }
+
+  #onNoSoundCard(): void {
+    this.#options.onTrouble(
+      "mpv found no audio output; choose one on the computer's page in House, or with --sound-card",
+    );
+    this.#enqueue(async () => {
+      await this.#pauseIfAlone();
+      this.#playing = undefined;
+    });
+  }
+
+  #onOutputGone(why: string): void {
+    this.#options.onTrouble(why);
+    // This waits its turn, or work that is under way would assume that the next output is already playing.
+    this.#enqueue(async () => {
+      this.#output = undefined;
+      this.#playing = undefined;
+    });
+    setTimeout(() => this.#refresh(), RETRY_OUTPUT_MS);
   }
 
   /** An output takes a moment to start. A device that takes over later needs the actual position. */
@@ -395,20 +367,19 @@ export class Speaker<Track> {
     const place = await this.#output?.place();
     if (!queue || !place || queue.devices.length > 1) return;
     // mpv reports its former position until it has carried out a seek. Passing that on would undo the seek.
-    const played = place.seconds - this.#aim.seconds;
-    const tolerance = this.#output?.toleranceSeconds ?? 0;
-    const playable = ((place.atMs - this.#aim.atMs) / 1_000) * (queue.speed ?? NORMAL_SPEED);
-    if (played < -tolerance || played > playable + tolerance) return;
+    if (this.#timing.isFromBeforeSeek(place, queue, this.#output?.toleranceSeconds ?? 0)) return;
 
-    const late = this.#secondsOf(queue) - place.seconds - (systemClock.now() - place.atMs) / 1_000;
-    if (Math.abs(late) > DRIFT_SECONDS_MAX) await this.#report(follower.correctionOf(queue, this.#anchorOf(place)));
+    const late = this.#timing.secondsOf(queue) - place.seconds - (systemClock.now() - place.atMs) / 1_000;
+    if (Math.abs(late) > DRIFT_SECONDS_MAX)
+      await this.#updateQueue(follower.correctionOf(queue, this.#timing.anchorOf(place)));
   }
 
   /** The queue follows the device, unless someone has just moved the queue. */
   async #reportDrift(): Promise<void> {
     const queue = this.#playing?.queue;
     const place = await this.#output?.place();
-    if (place && queue?.devices.length === 1) await this.#report(follower.correctionOf(queue, this.#anchorOf(place)));
+    if (place && queue?.devices.length === 1)
+      await this.#updateQueue(follower.correctionOf(queue, this.#timing.anchorOf(place)));
   }
 
   async #followButton(playing: boolean): Promise<void> {
@@ -417,22 +388,19 @@ export class Speaker<Track> {
     if (playing) this.#output?.resume();
     else this.#output?.pause();
     const place = await this.#output?.place();
-    await this.#report({ ...(place && this.#anchorOf(place)), playing });
-  }
-
-  #anchorOf({ seconds, atMs }: Place): follower.Anchor {
-    return follower.anchorAt(seconds, this.#options.now() - (systemClock.now() - atMs) + this.#latencyMs);
+    await this.#updateQueue({ ...(place && this.#timing.anchorOf(place)), playing });
   }
 
   /** A stream never changes its encoding, so it breaks off when the only computer with that encoding goes offline. A
    *  new stream gets another one. @returns whether the queue stays at this song */
-  async #restart(): Promise<boolean> {
+  async #recoverSong(): Promise<boolean> {
     const playing = this.#playing;
     if (!playing) return false;
     const { queue, song, restarts } = playing;
-    const isCutOff = (this.#targetOf(playing) ?? Infinity) < song.durationMs / 1_000 - CUT_OFF_SECONDS;
-    if (!isCutOff || restarts >= (song.versions?.length ?? 0))
-      return (isCutOff || playing.hasFailed === true) && this.#keepPlace(playing);
+    const isCutOff = (this.#timing.targetOf(playing) ?? Infinity) < song.durationMs / 1_000 - CUT_OFF_SECONDS;
+    if (!isCutOff) return playing.hasFailed === true && this.#pauseBook(playing);
+    const hasTriedAllVersions = restarts >= (song.versions?.length ?? 0);
+    if (hasTriedAllVersions) return this.#pauseBook(playing);
 
     await this.#load(playing, queue, { paused: this.#isPaused });
     this.#playing &&= { ...this.#playing, restarts: restarts + 1, hasFailed: false };
@@ -441,7 +409,7 @@ export class Speaker<Track> {
   }
 
   /** Pauses a book that can't be played at its last stored position. @returns false for a song, which is skipped */
-  async #keepPlace({ queue, entry, song, next }: Playing): Promise<boolean> {
+  async #pauseBook({ queue, entry, song, next }: Playing): Promise<boolean> {
     if (queue.devices.length > 1 || !pausesOnFailure(song, { hasNext: next !== undefined })) return false;
 
     // The output may have gone on to the next track, whose events no longer count.
@@ -449,7 +417,7 @@ export class Speaker<Track> {
     this.#pause();
 
     const seconds = queue.entry === entry ? follower.secondsAt(queue, queue.renewedAtMs ?? queue.placeAtMs) : 0;
-    await this.#report({ playing: false, positionMs: Math.max(0, Math.round(seconds * 1_000)) });
+    await this.#updateQueue({ playing: false, positionMs: Math.max(0, Math.round(seconds * 1_000)) });
     this.#playing = undefined;
     return true;
   }
@@ -457,13 +425,13 @@ export class Speaker<Track> {
   #retryStation(entry: EntryId): void {
     const loads = this.#loads;
     if (this.#outage?.entry !== entry) this.#outage = { entry, since: systemClock.now() };
-    const isOver = systemClock.now() - this.#outage.since > STATION_OUTAGE_MS_MAX;
+    const shouldGiveUp = systemClock.now() - this.#outage.since > STATION_OUTAGE_MS_MAX;
 
     const retry = async (): Promise<void> => {
-      if (loads !== this.#loads || !this.#listing) return;
-      if (isOver) return this.#pauseIfAlone();
+      if (loads !== this.#loads || !this.#serving) return;
+      if (shouldGiveUp) return this.#pauseIfAlone();
       this.#playing = undefined;
-      await this.#follow();
+      await this.#followQueue();
     };
     setTimeout(() => this.#enqueue(retry), RETRY_STATION_MS).unref();
   }
@@ -474,7 +442,7 @@ export class Speaker<Track> {
     const { queue, next, listening } = playing;
 
     listening.ended();
-    this.#begin(queue, next.id, next);
+    this.#beginSong(queue, next.id, next);
 
     const delayMs = follower.reportDelayMs(queue.devices, this.#options.device);
     if (delayMs === 0) await this.#reportSong();
@@ -489,21 +457,21 @@ export class Speaker<Track> {
   async #reportSong(): Promise<void> {
     const place = await this.#output?.place();
     const { entry, song } = this.#playing ?? {};
-    await this.#report({
+    await this.#updateQueue({
       entry,
       song: song?.id as SongId | undefined,
-      ...(place ? this.#anchorOf(place) : { positionMs: 0 }),
+      ...(place ? this.#timing.anchorOf(place) : { positionMs: 0 }),
     });
   }
 
-  async #end(): Promise<void> {
+  async #endSong(): Promise<void> {
     this.#playing?.listening.ended();
     const { queue, entry } = this.#playing ?? {};
-    if (queue && follower.isPrimary(queue.devices, this.#options.device)) await this.#report({ ended: entry });
+    if (queue && follower.isPrimary(queue.devices, this.#options.device)) await this.#updateQueue({ ended: entry });
     this.#playing = undefined;
   }
 
-  async #report(place: QueueUpdate): Promise<void> {
+  async #updateQueue(place: QueueUpdate): Promise<void> {
     const queue = this.#playing?.queue;
     if (queue) await this.#options.queues.update(queue, place);
   }

@@ -42,14 +42,7 @@ export async function startMpv({
   onExit,
 }: MpvProcessOptions): Promise<MpvProcess> {
   const pipe = platform === 'win32' ? await placeForSocket() : undefined;
-  const ipc = pipe ? `--input-ipc-server=${pipe.path}` : '--input-ipc-client=fd://3';
-  const child = spawn(program, [...ERRORS_ONLY, ipc, ...options], {
-    stdio: pipe ? ['ignore', 'pipe', 'pipe'] : ['ignore', 'pipe', 'pipe', 'pipe'],
-    env: { ...process.env, no_proxy: '*' }, // the songs are on this machine, where no proxy leads
-    // Ctrl-C is for the peer, which then closes mpv. On Windows, detaching would take mpv out of the job object.
-    detached: !pipe,
-    windowsHide: true,
-  });
+  const child = spawnMpv(program, options, pipe?.path);
   const exited = new AbortController();
   const ended = reasonForExit(child).then(async (why) => {
     exited.abort();
@@ -80,6 +73,32 @@ export async function startMpv({
     throw new PeerError('NO_PLAYER', `cannot start ${program}: ${why}; the speaker needs a working mpv 0.33 or newer`);
   }
 
+  return supervise({ child, socket, ended, usesPipe: pipe !== undefined }, onExit);
+}
+
+/** @param pipePath the named pipe to listen on. Without one, mpv inherits a socket as descriptor 3. */
+function spawnMpv(program: string, options: readonly string[], pipePath: string | undefined): ChildProcess {
+  const usesPipe = pipePath !== undefined;
+  const ipc = usesPipe ? `--input-ipc-server=${pipePath}` : '--input-ipc-client=fd://3';
+  return spawn(program, [...ERRORS_ONLY, ipc, ...options], {
+    stdio: usesPipe ? ['ignore', 'pipe', 'pipe'] : ['ignore', 'pipe', 'pipe', 'pipe'],
+    env: { ...process.env, no_proxy: '*' }, // the songs are on this machine, which a proxy can't reach
+    // Ctrl-C is for the peer, which then closes mpv. On Windows, detaching would take mpv out of the job object.
+    detached: !usesPipe,
+    windowsHide: true,
+  });
+}
+
+interface StartedMpv {
+  readonly child: ChildProcess;
+  readonly socket: MpvSocket;
+  /** Resolves with the reason for the exit. */
+  readonly ended: Promise<string>;
+  readonly usesPipe: boolean;
+}
+
+/** Reports an unexpected exit, and provides the means to close mpv. */
+function supervise({ child, socket, ended, usesPipe }: StartedMpv, onExit: MpvProcessOptions['onExit']): MpvProcess {
   let isClosed = false;
   void ended.then((why) => isClosed || onExit(why));
   return {
@@ -87,7 +106,7 @@ export async function startMpv({
     async close() {
       isClosed = true;
       // Disconnecting from a named pipe does not end mpv.
-      if (pipe) socket.send(['quit']);
+      if (usesPipe) socket.send(['quit']);
       else socket.close();
 
       const kill = setTimeout(() => child.kill('SIGKILL'), QUIT_MS);

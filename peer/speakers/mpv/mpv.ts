@@ -40,7 +40,7 @@ const NO_SOUND_CARD = 'audio output initialization failed';
 const NOTHING_PLAYED = 'no audio or video data played';
 /** A track that begins within this time is heard now. */
 const SOON_SECONDS = 0.005;
-const PLACE = ['get_property', 'audio-pts'] as const;
+const GET_POSITION = ['get_property', 'audio-pts'] as const;
 
 /** mpv's own switch, and the system's for mpv's sound. The latter only exists while a sound card is open. */
 const MUTE_PROPERTIES = ['mute', 'ao-mute'] as const;
@@ -60,14 +60,14 @@ export class Mpv implements Output<Track>, SoundSource {
   readonly #process: MpvProcess;
   readonly #socket: MpvSocket;
   readonly #onEvent: (event: OutputEvent) => void;
-  #heard: Entry | undefined;
+  #current: Entry | undefined;
   #next: Entry | undefined;
   /** Track that mpv reads. It begins with the next one while the end of the heard one still sounds. */
-  #read: Entry | undefined;
+  #decoding: Entry | undefined;
   /** Track that mpv has read to its end. */
-  #over: Entry | undefined;
+  #fullyDecoded: Entry | undefined;
   /** Waits until the next track is heard. */
-  #border: NodeJS.Timeout | undefined;
+  #transitionTimer: NodeJS.Timeout | undefined;
   #isPaused = false;
   #speed = 1;
   #tempo = 1;
@@ -95,7 +95,7 @@ export class Mpv implements Output<Track>, SoundSource {
       program,
       arguments: [...OPTIONS, ...(await supportedOptions(program, SCRIPT_OPTIONS)), ...(options.arguments ?? [])],
       platform,
-      onNews: (news) => mpv && mpv.#follow(news),
+      onNews: (news) => mpv && mpv.#onMpvEvent(news),
       onExit: (why) => onEvent({ kind: 'gone', why }),
     });
     mpv = new Mpv(started, onEvent);
@@ -110,20 +110,20 @@ export class Mpv implements Output<Track>, SoundSource {
     this.#isPaused = start.paused;
     if (start.paused) this.#set('pause', true);
     this.#next = undefined;
-    this.#heard = this.#load(track, 'replace', start.atSeconds);
+    this.#current = this.#load(track, 'replace', start.atSeconds);
     this.next(start.next);
   }
 
   /** Says what follows without a gap. A change during the last 0.3 s of a track cuts off its end. */
   next(track: Track | undefined): void {
-    if (!this.#heard) return;
+    if (!this.#current) return;
     const former = this.#next;
     this.#next = track && this.#load(track, 'append', 0);
     if (former) this.#socket.send(['playlist-remove', 1]);
   }
 
   pause(): void {
-    if (this.#heard?.track.isLive) this.stop();
+    if (this.#current?.track.isLive) this.stop();
     this.#isPaused = true;
     this.#set('pause', true);
   }
@@ -131,20 +131,20 @@ export class Mpv implements Output<Track>, SoundSource {
   resume(): void {
     this.#isPaused = false;
     // A track that mpv has not begun yet starts by itself. Until then, the former one would sound again.
-    if (!this.#read || (this.#read !== this.#heard && this.#read !== this.#next)) return;
+    if (!this.#decoding || (this.#decoding !== this.#current && this.#decoding !== this.#next)) return;
     this.#set('pause', false);
-    this.#tellSound();
+    this.#reportPlayback();
   }
 
   seek(seconds: number): void {
-    if (!this.#heard) return;
-    const canJump = this.#read === this.#heard && this.#over !== this.#heard;
-    if (canJump) this.#socket.send(['seek', Math.max(0, seconds), 'absolute+exact']);
-    else this.play(this.#heard.track, { atSeconds: seconds, paused: this.#isPaused, next: this.#next?.track });
+    if (!this.#current) return;
+    const canSeek = this.#decoding === this.#current && this.#fullyDecoded !== this.#current;
+    if (canSeek) this.#socket.send(['seek', Math.max(0, seconds), 'absolute+exact']);
+    else this.play(this.#current.track, { atSeconds: seconds, paused: this.#isPaused, next: this.#next?.track });
   }
 
   stop(): void {
-    this.#heard = this.#next = undefined;
+    this.#current = this.#next = undefined;
     this.#socket.send(['stop']);
   }
 
@@ -191,8 +191,8 @@ export class Mpv implements Output<Track>, SoundSource {
    *  waits for its first sound may tell a place that is 0.1 s too early. */
   async place(): Promise<Place | undefined> {
     const askedMs = systemClock.now();
-    const seconds = await new Promise((resolve) => this.#socket.send(PLACE, resolve));
-    if (typeof seconds !== 'number' || !this.#heard || this.#read !== this.#heard) return undefined;
+    const seconds = await new Promise((resolve) => this.#socket.send(GET_POSITION, resolve));
+    if (typeof seconds !== 'number' || !this.#current || this.#decoding !== this.#current) return undefined;
     return { seconds, atMs: (askedMs + systemClock.now()) / 2 };
   }
 
@@ -229,38 +229,38 @@ export class Mpv implements Output<Track>, SoundSource {
     return entry;
   }
 
-  #follow({ event, playlist_entry_id: id, reason, file_error: why }: MpvNews): void {
+  #onMpvEvent({ event, playlist_entry_id: id, reason, file_error: why }: MpvNews): void {
     // Late news of a replaced track has no entry.
-    const entry = id === undefined ? undefined : [this.#heard, this.#next].find((known) => known?.id === id);
-    if (event === 'playback-restart') this.#tellSound();
-    if (event === 'idle' && this.#heard && this.#over === this.#heard) this.#end();
+    const entry = id === undefined ? undefined : [this.#current, this.#next].find((known) => known?.id === id);
+    if (event === 'playback-restart') this.#reportPlayback();
+    if (event === 'idle' && this.#current && this.#fullyDecoded === this.#current) this.#onIdle();
     if (!entry) return;
     if (event === 'start-file') {
-      this.#read = entry;
+      this.#decoding = entry;
       this.#set('pause', this.#isPaused);
     } else if (event === 'end-file') {
-      this.#over = entry;
+      this.#fullyDecoded = entry;
       if (reason === 'error') this.#fail(entry, why ?? "mpv couldn't play it");
     }
   }
 
   /** Tells what is heard since mpv began to play, sought or went on. */
-  #tellSound(): void {
-    const entry = this.#read;
-    clearTimeout(this.#border);
-    this.#socket.send(PLACE, (seconds) => {
-      if (typeof seconds !== 'number' || !entry || entry !== this.#read || this.#isPaused) return;
-      if (entry === this.#heard) this.#onEvent({ kind: 'playing' });
+  #reportPlayback(): void {
+    const entry = this.#decoding;
+    clearTimeout(this.#transitionTimer);
+    this.#socket.send(GET_POSITION, (seconds) => {
+      if (typeof seconds !== 'number' || !entry || entry !== this.#decoding || this.#isPaused) return;
+      if (entry === this.#current) this.#onEvent({ kind: 'playing' });
       else if (entry === this.#next) {
         if (seconds < -SOON_SECONDS)
-          this.#border = setTimeout(() => this.#tellSound(), (-1_000 * seconds) / this.#tempo);
-        else this.#goOn();
+          this.#transitionTimer = setTimeout(() => this.#reportPlayback(), (-1_000 * seconds) / this.#tempo);
+        else this.#advance();
       }
     });
   }
 
-  #goOn(): void {
-    this.#heard = this.#next;
+  #advance(): void {
+    this.#current = this.#next;
     this.#next = undefined;
     this.#socket.send(['playlist-remove', 0]);
     this.#onEvent({ kind: 'next' });
@@ -273,14 +273,14 @@ export class Mpv implements Output<Track>, SoundSource {
       return;
     }
     if (why === NOTHING_PLAYED && !entry.isFromStart) return;
-    if (entry === this.#next) this.#goOn();
+    if (entry === this.#next) this.#advance();
     this.#onEvent({ kind: 'trouble', why });
   }
 
   /** mpv has nothing more to play. */
-  #end(): void {
+  #onIdle(): void {
     const next = this.#next;
-    this.#heard = undefined;
+    this.#current = undefined;
     // The next track came too late for mpv.
     if (next) {
       this.play(next.track, { atSeconds: 0, paused: this.#isPaused });

@@ -27,14 +27,14 @@ export interface PartyOptions {
 }
 
 /** A party at which nobody has listened for so long is over. */
-const OVER_MS: Millis = 3_600_000;
+const IDLE_MS_MAX: Millis = 3_600_000;
 /** With fewer songs that wait, the house adds some. */
-const WAITING_LEAST = 2;
+const WAITING_MIN = 2;
 const ADDED_AT_ONCE = 3;
 /** Songs that the house takes as examples. */
-const EXAMPLES = 5;
+const RADIO_SEEDS = 5;
 /** 0 stays close to the examples, 1 goes far away. */
-const FAR = 0.35;
+const RADIO_DISTANCE = 0.35;
 
 /** Rest of a song that nobody misses. */
 const END_MS: Millis = 1_000;
@@ -61,7 +61,7 @@ export interface PartyStart {
   readonly devices: readonly DeviceId[];
 }
 
-const NONE: PartyState = {
+const NO_PARTY: PartyState = {
   queue: undefined,
   waiting: [],
   there: [],
@@ -80,7 +80,7 @@ export class Party {
   async now(): Promise<PartyState> {
     const { people, remote } = this.#options;
     const queue = (await remote.queues()).find(isParty);
-    if (queue === undefined || isOver(queue)) return NONE;
+    if (queue === undefined || isOver(queue)) return NO_PARTY;
 
     const online = (await remote.devices()).filter(({ person }) => person !== '');
     const devices = online.filter(({ id }) => queue.devices.includes(id));
@@ -108,7 +108,7 @@ export class Party {
 
   /** Begins a party. One that is on gets the songs, and goes on. */
   async begin(who: NamedProfile, { songs, positionMs, devices }: PartyStart): Promise<Acknowledgement> {
-    const [first, ...others] = await this.#allowed(songs, [who.profile]);
+    const [first, ...others] = await this.#allowedVersions(songs, [who.profile]);
     if (first === undefined) throw new PeerError('BAD_USAGE', 'add a song to start a party');
 
     const { people } = this.#options;
@@ -125,7 +125,7 @@ export class Party {
   /** Requests songs. A song that is already waiting gets a vote, and becomes a request if it was filler.
    *  @throws PeerError BAD_USAGE, EXISTS, FORBIDDEN */
   async add(who: NamedProfile, songs: readonly SongId[]): Promise<Acknowledgement> {
-    const { queue, waiting, there, guests } = await this.#here();
+    const { queue, waiting, there, guests } = await this.#requireParty();
     const guest = guests.find(({ name }) => comparable(name) === who.profile);
     const own = waiting.filter(({ by }) => by === guest?.name).length;
     if (guest && own + songs.length > guest.songsMax)
@@ -137,19 +137,19 @@ export class Party {
 
     const playing = queue.queue.songs[queue.place.index];
     const present = [...(playing === undefined ? [] : [playing]), ...waiting.map(({ song }) => song)];
-    const allowed = await this.#allowed(songs, [...there, who.profile]);
+    const allowed = await this.#allowedVersions(songs, [...there, who.profile]);
     const wanted = (await this.#idsAtParty(allowed, present)).filter((song) => song !== playing);
     if (wanted.length === 0)
       throw new PeerError('EXISTS', 'this song is already playing', { reason: 'alreadyPlaying' });
 
-    const welcome = await this.#welcome(wanted, [...there, who.profile]);
-    if (welcome.length === 0)
+    const accepted = await this.#withoutHidden(wanted, [...there, who.profile]);
+    if (accepted.length === 0)
       throw new PeerError('FORBIDDEN', 'someone at the party has hidden this song', { reason: 'hiddenAtParty' });
 
-    const known = welcome.filter((song) => waiting.some((one) => one.song === song));
+    const alreadyWaiting = accepted.filter((song) => waiting.some((one) => one.song === song));
     const acknowledgement = await this.#options.people(async ({ party }) => {
-      for (const song of known) await party.vote(who, song, true);
-      return party.request(who.name, welcome);
+      for (const song of alreadyWaiting) await party.vote(who, song, true);
+      return party.request(who.name, accepted);
     });
 
     const hasEnded = waiting.length === 0 && !queue.place.playing && (await this.#isAtEnd(queue));
@@ -186,13 +186,13 @@ export class Party {
     });
   }
 
-  #change(wish: QueueUpdate): Promise<Acknowledgement> {
-    return this.#options.remote.change({ who: PARTY, device: PARTY_QUEUE.device }, wish);
+  #change(update: QueueUpdate): Promise<Acknowledgement> {
+    return this.#options.remote.change({ who: PARTY, device: PARTY_QUEUE.device }, update);
   }
 
   /** @throws PeerError NOT_FOUND for a song that does not wait, or not any more */
   async vote(who: NamedProfile, song: SongId, isFor: boolean): Promise<Acknowledgement> {
-    const waiting = (await this.#here()).waiting.map((one) => one.song);
+    const waiting = (await this.#requireParty()).waiting.map((one) => one.song);
     const [id] = await this.#idsAtParty([song], waiting);
     if (id === undefined || !waiting.includes(id))
       throw new PeerError('NOT_FOUND', 'this song is no longer in the queue');
@@ -200,7 +200,7 @@ export class Party {
   }
 
   async takeOut(songs: readonly SongId[]): Promise<Acknowledgement> {
-    const waiting = (await this.#here()).waiting.map(({ song }) => song);
+    const waiting = (await this.#requireParty()).waiting.map(({ song }) => song);
     const ids = await this.#idsAtParty(songs, waiting);
     return this.#options.people(({ party }) => party.take(ids));
   }
@@ -248,7 +248,7 @@ export class Party {
   }
 
   async end(): Promise<Acknowledgement> {
-    await this.#here();
+    await this.#requireParty();
     await this.#clear();
     return this.#change({ songs: [], playing: false });
   }
@@ -256,15 +256,15 @@ export class Party {
   /** Adds songs that fit, before the last one has had its turn. */
   async goOn(): Promise<void> {
     const { queue, waiting, there } = await this.now();
-    if (queue === undefined || waiting.length >= WAITING_LEAST) return;
+    if (queue === undefined || waiting.length >= WAITING_MIN) return;
 
     const heard = queue.queue.songs;
     const found = await this.#options.suggestions.radio({
-      from: heard.slice(-EXAMPLES),
+      from: heard.slice(-RADIO_SEEDS),
       heard,
       liked: [],
       skipped: [],
-      far: FAR,
+      far: RADIO_DISTANCE,
       limit: 2 * ADDED_AT_ONCE,
       musicOnly: true,
     });
@@ -282,14 +282,14 @@ export class Party {
   }
 
   /** @throws PeerError BAD_USAGE while there is no party */
-  async #here(): Promise<PartyState & { readonly queue: HouseQueue }> {
+  async #requireParty(): Promise<PartyState & { readonly queue: HouseQueue }> {
     const now = await this.now();
     if (now.queue === undefined) throw new PeerError('BAD_USAGE', 'there is no party; start one first');
     return { ...now, queue: now.queue };
   }
 
   /** Takes the clean versions if somebody there has explicit songs turned off. @throws PeerError FORBIDDEN */
-  async #allowed(songs: readonly SongId[], there: readonly Profile[]): Promise<readonly SongId[]> {
+  async #allowedVersions(songs: readonly SongId[], there: readonly Profile[]): Promise<readonly SongId[]> {
     if (songs.some(isStationId)) throw new PeerError('BAD_USAGE', "a station never ends, so it can't play at a party");
     if (songs.length === 0 || !(await this.#options.people(({ privacy }) => there.some(privacy.avoidsExplicit))))
       return songs;
@@ -300,7 +300,7 @@ export class Party {
   }
 
   /** Leaves out the songs and artists that somebody there has hidden or turned off. */
-  async #welcome(songs: readonly SongId[], there: readonly Profile[]): Promise<readonly SongId[]> {
+  async #withoutHidden(songs: readonly SongId[], there: readonly Profile[]): Promise<readonly SongId[]> {
     const library = await this.#options.library();
     return this.#options.people((people) => {
       const unwanted = new Set(there.flatMap((profile) => [...refusedRecordings(people, profile, library)]));
@@ -310,4 +310,4 @@ export class Party {
 }
 
 const isOver = ({ queue, place, now }: HouseQueue): boolean =>
-  queue.songs.length === 0 || (!place.playing && now - (queue.sounding?.placeAt ?? queue.at) > OVER_MS);
+  queue.songs.length === 0 || (!place.playing && now - (queue.sounding?.placeAt ?? queue.at) > IDLE_MS_MAX);

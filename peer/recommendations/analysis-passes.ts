@@ -63,13 +63,13 @@ export const DELAY_MS: Millis = 60_000;
 /** Time without any new result after which a computer also analyses songs that are the turn of others. These may be
  *  of an earlier version, on battery, or without a decoder. */
 const PATIENCE_MS: Millis = 10 * 60_000;
-const LOOK_AGAIN_MS: Millis = 30_000;
+const RETRY_MS: Millis = 30_000;
 /** Results are announced in batches, because pages that show the progress fetch everything again. */
 const ANNOUNCE_EVERY_MS: Millis = 10_000;
 /** With more files than this to come back to, the next pass goes through all files instead. */
 const DUE_MAX = 4_096;
 /** Going through a long list of songs that are the turn of others earns a longer pause. */
-const LOOK_AGAIN_MS_PER_SONG: Millis = 5;
+const RETRY_MS_PER_SONG: Millis = 5;
 const FILES_PER_TURN = 1_024;
 const WRITTEN_AT_ONCE = 256;
 
@@ -135,7 +135,7 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
 
   /** These songs may need analysing. */
   lookAt(items: readonly Item[]): void {
-    for (const item of items) this.#remember(item);
+    for (const item of items) this.#addToNextPass(item);
     if (items.length > 0) this.#task.debounce();
   }
 
@@ -148,7 +148,7 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
     return this.#task.stop();
   }
 
-  #remember(item: Item): void {
+  #addToNextPass(item: Item): void {
     if (this.#due !== 'all' && this.#due.push(item) > DUE_MAX) this.#due = 'all';
   }
 
@@ -158,8 +158,8 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
     await analysis.loaded?.();
 
     const readers = Array.from({ length: analysis.readers }, analysis.makeReader);
-    const closed = (): Promise<unknown> => Promise.all(readers.map((reader) => reader.close()));
-    signal.addEventListener('abort', closed, { once: true });
+    const closeReaders = (): Promise<unknown> => Promise.all(readers.map((reader) => reader.close()));
+    signal.addEventListener('abort', closeReaders, { once: true });
 
     try {
       const due = this.#due;
@@ -172,14 +172,15 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
       for (const result of results) if (result.status === 'rejected') throw result.reason;
       await this.#announce();
 
-      const pauseMs = Math.max(LOOK_AGAIN_MS, pass.leftToOthers * LOOK_AGAIN_MS_PER_SONG);
-      if (pass.leftToOthers > 0) this.#task.debounce(delayMs < DELAY_MS ? delayMs : pauseMs);
+      const pauseMs = Math.max(RETRY_MS, pass.leftToOthers * RETRY_MS_PER_SONG);
+      const hasShorterDelay = delayMs < DELAY_MS;
+      if (pass.leftToOthers > 0) this.#task.debounce(hasShorterDelay ? delayMs : pauseMs);
     } catch (error) {
       this.#due = 'all';
       throw error;
     } finally {
-      signal.removeEventListener('abort', closed);
-      await closed();
+      signal.removeEventListener('abort', closeReaders);
+      await closeReaders();
     }
   }
 
@@ -201,10 +202,12 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
     const { self, patienceMs = PATIENCE_MS } = this.#options;
     const computers = this.#analysis.computersFor(item, library);
     if (!computers.includes(self)) return 'never';
-    if (performance.now() - this.#progressAt > patienceMs) return 'now';
-    return computers.every((peer) => peer === self || placeOf(self, item.id) < placeOf(peer, item.id))
-      ? 'now'
-      : 'later';
+
+    const haveOthersStalled = performance.now() - this.#progressAt > patienceMs;
+    if (haveOthersStalled) return 'now';
+
+    const isFirst = computers.every((peer) => peer === self || rankOf(self, item.id) < rankOf(peer, item.id));
+    return isFirst ? 'now' : 'later';
   }
 
   async #analyse(item: Item, pass: Pass<Item>, reader: Reader): Promise<void> {
@@ -226,7 +229,7 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
     if (turn === 'never') return;
     if (turn === 'later') {
       pass.leftToOthers += 1;
-      return this.#remember(item);
+      return this.#addToNextPass(item);
     }
 
     try {
@@ -235,7 +238,7 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
       if (result !== undefined) await store.put(id, result);
       if (result) this.#unannounced.set(id, result);
     } catch (error) {
-      this.#remember(item);
+      this.#addToNextPass(item);
       if (!signal.aborted && codeOf(error) === undefined) onError(error);
     }
   }
@@ -253,5 +256,5 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
 }
 
 /** Place of a computer in the order of a song. */
-const placeOf = (peer: PeerId, song: SongId): number =>
+const rankOf = (peer: PeerId, song: SongId): number =>
   mix(Number.parseInt(peer.slice(0, 8), 16) ^ Number.parseInt(song.slice(0, 8), 16));

@@ -44,25 +44,28 @@ export interface MixOptions {
   readonly unwanted: ReadonlySet<SongId>;
 }
 
-const SONGS = 25;
+/** Makes a mix on demand, so that no time is spent on those that aren't needed. */
+type MixMaker = () => Mix | undefined;
+
+const SONGS_PER_MIX = 25;
 /** Shorter lists are no mix. */
 export const SONGS_MIN = 8;
-const MIXES = 5;
-const ARTISTS = 2;
-const GENRES = 3;
+const MIXES_MAX = 5;
+const WEEKLY_ARTISTS_MAX = 2;
+const GENRE_MIXES_MAX = 3;
 /** Songs of the artist themselves in a mix of songs like theirs. */
-const OWN = 3;
+const ARTIST_OWN_SONGS = 3;
 /** Songs that a mix is chosen from, so that tomorrow's is another one. */
-const CHOICE = 150;
+const CANDIDATES = 150;
 /** Enough songs for a varied mix, even if one artist has most of them. */
 const DRAWN_MAX = 1_000;
 const DAY_MS = 86_400_000;
 const WEEK_MS = 7 * DAY_MS;
 /** Songs that show somebody's taste, and how many of these speak for it on one day. */
-const TASTE = { all: 100, today: 15 } as const;
+const SEEDS = { all: 100, today: 15 } as const;
 const LONG_AGO_MS = 60 * DAY_MS;
 /** Plays that make an artist the one of the week, or a song a favourite. */
-const OFTEN = 3;
+const FREQUENT_PLAYS = 3;
 
 export function tasteOf(profile: Profile, { plays, stars }: Pick<People, 'plays' | 'stars'>): Taste {
   const times: TimesOfSongs = plays.shared(profile).get(profile) ?? new Map();
@@ -83,8 +86,8 @@ export async function mixesFor(profile: Profile, options: MixOptions): Promise<M
   const person = { ...options, ...taste, random };
 
   const mixes: Mix[] = [];
-  const add = async (makers: Iterable<() => Mix | undefined>, most = MIXES): Promise<void> => {
-    const end = Math.min(MIXES, mixes.length + most);
+  const add = async (makers: Iterable<MixMaker>, most = MIXES_MAX): Promise<void> => {
+    const end = Math.min(MIXES_MAX, mixes.length + most);
     for (const make of makers) {
       if (mixes.length >= end) return;
       const mix = make();
@@ -94,10 +97,15 @@ export async function mixesFor(profile: Profile, options: MixOptions): Promise<M
     }
   };
 
-  await add([...moreLikeArtists(person), () => forgotten(person), () => together(person), () => neverPlayed(person)]);
+  await add([
+    ...weeklyArtistMixes(person),
+    () => forgottenMix(person),
+    () => togetherMix(person),
+    () => neverPlayedMix(person),
+  ]);
   // a house without history has mixes too
-  await add(ofGenres(person), GENRES);
-  if (mixes.length < MIXES) await add(likeSomeArtists(person));
+  await add(randomGenreMixes(person), GENRE_MIXES_MAX);
+  if (mixes.length < MIXES_MAX) await add(randomArtistMixes(person));
   return mixes;
 }
 
@@ -133,40 +141,43 @@ const recordingsOf = (tracks: Iterable<Track>, { sources: { library } }: Person)
   ...new Set(Array.from(tracks, ({ id }) => library.recordings.idOf(id))),
 ];
 
-const ordered = (songs: readonly Track[], { random }: Person, count = SONGS): SongId[] =>
+const shuffleWithVariety = (songs: readonly Track[], { random }: Person, count = SONGS_PER_MIX): SongId[] =>
   diversify(shuffle(songs, random), { count }).map(({ id }) => id);
 
 /** Draws songs for a mix. A long history offers thousands, so only those that are drawn are looked up. */
-function someOf(ids: readonly SongId[], person: Person): SongId[] {
+function drawSongs(ids: readonly SongId[], person: Person): SongId[] {
   const songs: Track[] = [];
   for (const id of shuffle(ids, person.random)) {
     const song = person.sources.library.song(id);
     if (song && isWanted(person)(song)) songs.push(song);
     if (songs.length === DRAWN_MAX) break;
   }
-  return ordered(songs, person);
+  return shuffleWithVariety(songs, person);
 }
 
 /** Songs that fit some others, with a few of these themselves. */
-function like(
+function similarSongs(
   songs: readonly SongId[],
   person: Person,
   { own = 0, without = [] as Iterable<SongId> } = {},
 ): Pick<Mix, 'songs' | 'like'> {
   const { sources, unwanted, random } = person;
   const { library } = sources;
-  const taste = draw(songs.filter((song) => !unwanted.has(song)).slice(0, TASTE.all), TASTE.today, random);
+  const taste = draw(songs.filter((song) => !unwanted.has(song)).slice(0, SEEDS.all), SEEDS.today, random);
   if (taste.length === 0) return { songs: [], like: [] };
 
   const ranked = rank({ like: taste, without: new Set([...songs, ...unwanted, ...without]) }, sources);
-  const loose = shuffleTop(ranked, { choice: CHOICE, spread: 0.1, random }).map(({ song }) => song);
-  const found = diversify(loose, { count: SONGS - own });
+  const candidates = shuffleTop(ranked, { choice: CANDIDATES, spread: 0.1, random }).map(({ song }) => song);
+  const found = diversify(candidates, { count: SONGS_PER_MIX - own });
   const theirs = taste.flatMap((song) => library.song(song) ?? []).filter(isWanted(person));
-  return { songs: found.length === 0 ? [] : ordered([...found, ...theirs.slice(0, own)], person), like: taste };
+  return {
+    songs: found.length === 0 ? [] : shuffleWithVariety([...found, ...theirs.slice(0, own)], person),
+    like: taste,
+  };
 }
 
 /** Artists that the person plays this week. */
-function moreLikeArtists(person: Person): (() => Mix | undefined)[] {
+function weeklyArtistMixes(person: Person): MixMaker[] {
   const {
     times,
     now,
@@ -181,78 +192,78 @@ function moreLikeArtists(person: Person): (() => Mix | undefined)[] {
     if (artist && artist.name !== VARIOUS_ARTISTS) artists.set(artist, (artists.get(artist) ?? 0) + plays);
   }
 
-  const most = [...artists].filter(([, plays]) => plays >= OFTEN).sort((a, b) => b[1] - a[1]);
-  return most.slice(0, ARTISTS).map(
+  const most = [...artists].filter(([, plays]) => plays >= FREQUENT_PLAYS).sort((a, b) => b[1] - a[1]);
+  return most.slice(0, WEEKLY_ARTISTS_MAX).map(
     ([artist, plays]) =>
       () =>
-        likeArtist(artist, plays, person),
+        artistMix(artist, plays, person),
   );
 }
 
-const likeArtist = ({ name, songs }: TrackArtist, times: number, person: Person): Mix | undefined => {
+const artistMix = ({ name, songs }: TrackArtist, times: number, person: Person): Mix | undefined => {
   // The author of an audiobook gets no mix.
   if (![...songs].some(person.sources.isHere)) return undefined;
   const own = recordingsOf(
     [...songs].sort((a, b) => a.row - b.row),
     person,
   );
-  return { kind: 'artist', about: name, times, ...like(own, person, { own: OWN }) };
+  return { kind: 'artist', about: name, times, ...similarSongs(own, person, { own: ARTIST_OWN_SONGS }) };
 };
 
 /** Favourites that the person has not heard for long. */
-function forgotten(person: Person): Mix {
+function forgottenMix(person: Person): Mix {
   const { likes, times, now } = person;
   const isOld = (at: WallClock = now): boolean => at < now - LONG_AGO_MS;
   const old = [...likes.keys()].filter((song) => isOld(times.get(song)?.at(-1) ?? likes.get(song)));
   times.forEach((all, song) => {
-    if (all.length >= OFTEN && isOld(all.at(-1)) && !likes.has(song)) old.push(song);
+    if (all.length >= FREQUENT_PLAYS && isOld(all.at(-1)) && !likes.has(song)) old.push(song);
   });
-  return { kind: 'forgotten', about: '', times: 0, songs: someOf(old, person), like: [] };
+  return { kind: 'forgotten', about: '', times: 0, songs: drawSongs(old, person), like: [] };
 }
 
 /** Songs that the person and the one who listens most alike have both played. */
-function together(person: Person): Mix | undefined {
+function togetherMix(person: Person): Mix | undefined {
   const { closest } = person;
   return (
-    closest && { kind: 'together', about: closest.other, times: 0, songs: someOf(closest.songs, person), like: [] }
+    closest && { kind: 'together', about: closest.other, times: 0, songs: drawSongs(closest.songs, person), like: [] }
   );
 }
 
 /** Songs that the person never played, close to what they play most. */
-function neverPlayed(person: Person): Mix | undefined {
+function neverPlayedMix(person: Person): Mix | undefined {
   const { times, likes } = person;
   const most = [...times].sort((a, b) => b[1].length - a[1].length).map(([song]) => song);
   const loved = [...likes.keys()];
-  const taste = [...new Set([...loved.slice(0, TASTE.all / 2), ...most.slice(0, TASTE.all)])];
+  const taste = [...new Set([...loved.slice(0, SEEDS.all / 2), ...most.slice(0, SEEDS.all)])];
   if (taste.length === 0) return undefined;
-  return { kind: 'new', about: '', times: 0, ...like(taste, person, { without: times.keys() }) };
+  return { kind: 'new', about: '', times: 0, ...similarSongs(taste, person, { without: times.keys() }) };
 }
 
 /** Artists by lot. */
-function likeSomeArtists(person: Person): (() => Mix | undefined)[] {
+function randomArtistMixes(person: Person): MixMaker[] {
   const artists = person.sources.library.artists
     .filter(({ name, songs }) => name !== VARIOUS_ARTISTS && songs.size > 0)
     .map((artist) => ({ id: artist.id, artist }))
     .sort((a, b) => (a.id < b.id ? -1 : 1));
-  return draw(artists, 2 * MIXES, person.random).map(
+  return draw(artists, 2 * MIXES_MAX, person.random).map(
     ({ artist }) =>
       () =>
-        likeArtist(artist, 0, person),
+        artistMix(artist, 0, person),
   );
 }
 
 /** Genres by lot. */
-function ofGenres(person: Person): (() => Mix)[] {
+function randomGenreMixes(person: Person): MixMaker[] {
   const {
     sources: { library },
     random,
   } = person;
   const genres = library.genres.filter(({ songs }) => songs >= SONGS_MIN).sort((a, b) => (a.name < b.name ? -1 : 1));
-  return draw(genres, 2 * GENRES, random).map((genre) => () => {
+  return draw(genres, 2 * GENRE_MIXES_MAX, random).map((genre) => () => {
     const tracks = [...library.songs].filter((song) => song.genres.some(({ of }) => of === genre));
-    const drawn = recordingsOf(draw(tracks.filter(isWanted(person)), CHOICE, random), person);
+    const drawn = recordingsOf(draw(tracks.filter(isWanted(person)), CANDIDATES, random), person);
     // A track may be hidden under the id of its recording.
     const some = drawn.flatMap((id) => library.song(id) ?? []).filter(isWanted(person));
-    return { kind: 'genre', about: genre.name, times: 0, songs: ordered(some, person), like: [] };
+    return { kind: 'genre', about: genre.name, times: 0, songs: shuffleWithVariety(some, person), like: [] };
   });
 }

@@ -28,17 +28,17 @@ export interface PartyOptions {
 
 /** A party at which nobody has listened for so long is over. */
 const IDLE_MS_MAX: Millis = 3_600_000;
-/** With fewer songs that wait, the house adds some. */
+/** Filler is added when fewer songs than this are waiting. */
 const WAITING_MIN = 2;
 const ADDED_AT_ONCE = 3;
-/** Songs that the house takes as examples. */
+/** The number of recent songs that the filler is based on. */
 const RADIO_SEEDS = 5;
-/** 0 stays close to the examples, 1 goes far away. */
+/** 0 stays close to those songs, and 1 strays far from them. */
 const RADIO_DISTANCE = 0.35;
 
-/** Rest of a song that nobody misses. */
+/** A song that stops this close to its end counts as finished. */
 const END_MS: Millis = 1_000;
-/** Songs of one guest that may wait at once, until an owner says otherwise. */
+/** The number of songs that a guest may have waiting, unless an owner changes it. */
 const GUEST_SONGS_MAX = 5;
 const GUESTS_MAX = 200;
 
@@ -46,7 +46,7 @@ export interface PartyState {
   /** Undefined while there is no party. */
   readonly queue: HouseQueue | undefined;
   readonly waiting: readonly WaitingSong[];
-  /** People who added songs, voted, or have devices there. */
+  /** The people at the party: its guests, and anyone who added songs, voted or has a device in it. */
   readonly there: readonly Profile[];
   readonly guests: readonly PartyGuest[];
   readonly link: PartyLink | undefined;
@@ -106,7 +106,7 @@ export class Party {
     });
   }
 
-  /** Begins a party. One that is on gets the songs, and goes on. */
+  /** Starts a party. If one is already running, the songs are added to it instead. */
   async begin(who: NamedProfile, { songs, positionMs, devices }: PartyStart): Promise<Acknowledgement> {
     const [first, ...others] = await this.#allowedVersions(songs, [who.profile]);
     if (first === undefined) throw new PeerError('BAD_USAGE', 'add a song to start a party');
@@ -152,6 +152,7 @@ export class Party {
       return party.request(who.name, accepted);
     });
 
+    // A party that had run out of songs resumes with the first new one.
     const hasEnded = waiting.length === 0 && !queue.place.playing && (await this.#isAtEnd(queue));
     if (hasEnded) await this.#change({ index: queue.queue.songs.length, playing: true });
     return acknowledgement;
@@ -177,7 +178,7 @@ export class Party {
     return place.positionMs === 0 || place.positionMs > length - END_MS;
   }
 
-  /** Ends what was left of a party, and the passes of its guests.
+  /** Removes the last party's waiting songs, and invalidates its guests' passes.
    *  @param startedBy name of the person who is starting the next party, if any */
   async #clear(startedBy = ''): Promise<void> {
     await this.#options.people(async ({ party }) => {
@@ -190,7 +191,7 @@ export class Party {
     return this.#options.remote.change({ who: PARTY, device: PARTY_QUEUE.device }, update);
   }
 
-  /** @throws PeerError NOT_FOUND for a song that does not wait, or not any more */
+  /** @throws PeerError NOT_FOUND if the song isn't waiting */
   async vote(who: NamedProfile, song: SongId, isFor: boolean): Promise<Acknowledgement> {
     const waiting = (await this.#requireParty()).waiting.map((one) => one.song);
     const [id] = await this.#idsAtParty([song], waiting);
@@ -205,7 +206,7 @@ export class Party {
     return this.#options.people(({ party }) => party.take(ids));
   }
 
-  /** Lets somebody in who has the link, and no account.
+  /** Admits a guest, who has the link but no account.
    *  @throws PeerError FORBIDDEN, EXISTS, TOO_LARGE */
   async enter(typed: string, key: string): Promise<PartyPass> {
     const { people } = this.#options;
@@ -230,13 +231,13 @@ export class Party {
     });
   }
 
-  /** True if the party of this pass is on, and nobody has put the guest out. */
+  /** True if this pass is for the current party, and its guest hasn't been removed. */
   async isGuest({ party: id, name }: PartyPass): Promise<boolean> {
     const { link, guests } = await this.now();
     return link?.party === id && guests.some((guest) => guest.name === name);
   }
 
-  /** Changes what a guest may do. Whoever is put out needs a new link, which they do not have.
+  /** Changes what a guest may do. Removing a guest replaces the link, so that they can't join again.
    *  @throws PeerError NOT_FOUND */
   async changeGuest(name: string, change: Partial<Pick<PartyGuest, 'isOut' | 'songsMax'>>): Promise<Acknowledgement> {
     const guest = (await this.now()).guests.find((one) => one.name === name);
@@ -253,7 +254,7 @@ export class Party {
     return this.#change({ songs: [], playing: false });
   }
 
-  /** Adds songs that fit, before the last one has had its turn. */
+  /** Adds similar songs as filler before the queue runs out. */
   async goOn(): Promise<void> {
     const { queue, waiting, there } = await this.now();
     if (queue === undefined || waiting.length >= WAITING_MIN) return;
@@ -309,5 +310,6 @@ export class Party {
   }
 }
 
+/** A party is over when it has been ended, which empties its queue, or has been paused for too long. */
 const isOver = ({ queue, place, now }: HouseQueue): boolean =>
   queue.songs.length === 0 || (!place.playing && now - (queue.sounding?.placeAt ?? queue.at) > IDLE_MS_MAX);

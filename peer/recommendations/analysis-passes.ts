@@ -1,5 +1,7 @@
 // Schedules an analysis of songs, such as their audio features or their loudness, for times when this computer is idle.
 // Each song is analysed once for the house, by the first online computer in an order that differs from song to song.
+// A pass goes through the songs that are due, analyses and stores those whose turn is this computer's, and announces
+// the results in batches. Songs that are left to other computers are checked again in the next pass.
 import { setImmediate } from 'node:timers/promises';
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
@@ -50,7 +52,7 @@ export interface PassOptions {
   readonly write: (changes: readonly Change[]) => Promise<unknown>;
   readonly idle: IdleDetector;
   readonly onError: (error: unknown) => void;
-  /** Work began, went on for a while, or ended. */
+  /** Called at intervals during a pass, and at its end. */
   readonly onProgress?: () => void;
   /** The pause before a pass. */
   readonly delayMs?: Millis | undefined;
@@ -58,11 +60,12 @@ export interface PassOptions {
   readonly announceEveryMs?: Millis;
 }
 
-/** A computer that has just started, or found songs, has other work. */
+/** The pause before a pass, because a computer that has just started or found songs has other work. */
 export const DELAY_MS: Millis = 60_000;
 /** Time without any new result after which a computer also analyses songs that are the turn of others. These may be
  *  of an earlier version, on battery, or without a decoder. */
 const PATIENCE_MS: Millis = 10 * 60_000;
+/** The shortest pause before songs that were left to other computers are checked again. */
 const RETRY_MS: Millis = 30_000;
 /** Results are announced in batches, because pages that show the progress fetch everything again. */
 const ANNOUNCE_EVERY_MS: Millis = 10_000;
@@ -127,19 +130,19 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
     return this.#unsupported.size;
   }
 
-  /** Any song may need analysing: this computer has started, or another one went. */
+  /** Schedules a pass over all songs, as when this computer has started or another one has gone offline. */
   look(): void {
     this.#due = 'all';
     this.#task.debounce();
   }
 
-  /** These songs may need analysing. */
+  /** Schedules a pass that includes these songs. */
   lookAt(items: readonly Item[]): void {
     for (const item of items) this.#addToNextPass(item);
     if (items.length > 0) this.#task.debounce();
   }
 
-  /** Somebody analysed a song. */
+  /** Call this when a new result arrives. It postpones taking over the songs of other computers. */
   progressed(): void {
     this.#progressAt = performance.now();
   }
@@ -217,6 +220,7 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
     const { id } = item;
 
     if (this.#turnOf(item, pass.library) === 'never') return;
+    // A stored result only needs announcing. Null means that the song was analysed and has nothing to announce.
     const known = await store.get(id);
     if (known) this.#unannounced.set(id, known);
     if (known !== undefined) return;
@@ -224,7 +228,7 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
     if (this.#turnOf(item, pass.library) === 'now') await idle.here(signal);
     if (signal.aborted || has(id)) return;
 
-    // A computer that came during the wait may be the first one now.
+    // A computer that came online during the wait may be the first one now.
     const turn = this.#turnOf(item, pass.library);
     if (turn === 'never') return;
     if (turn === 'later') {
@@ -255,6 +259,6 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
   }
 }
 
-/** Place of a computer in the order of a song. */
+/** A computer's rank for a song. The lowest one analyses it. */
 const rankOf = (peer: PeerId, song: SongId): number =>
   mix(Number.parseInt(peer.slice(0, 8), 16) ^ Number.parseInt(song.slice(0, 8), 16));

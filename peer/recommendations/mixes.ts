@@ -21,7 +21,7 @@ export interface Mix {
   /** Plays of the artist in the last week; otherwise 0. */
   readonly times: number;
   readonly songs: readonly SongId[];
-  /** Songs that others were found for. */
+  /** The seeds: the songs that the mix's songs were chosen to resemble. */
   readonly like: readonly SongId[];
 }
 
@@ -38,7 +38,7 @@ export interface MixOptions {
   readonly taste: Taste;
   readonly sources: Sources;
   readonly now: WallClock;
-  /** Number of the day, which chance depends on. */
+  /** The day as a number, which seeds the random choices. */
   readonly day: number;
   /** Songs that the person never wants. */
   readonly unwanted: ReadonlySet<SongId>;
@@ -48,20 +48,20 @@ export interface MixOptions {
 type MixMaker = () => Mix | undefined;
 
 const SONGS_PER_MIX = 25;
-/** Shorter lists are no mix. */
+/** A mix with fewer songs is dropped. */
 export const SONGS_MIN = 8;
 const MIXES_MAX = 5;
 const WEEKLY_ARTISTS_MAX = 2;
 const GENRE_MIXES_MAX = 3;
-/** Songs of the artist themselves in a mix of songs like theirs. */
+/** The number of an artist's own songs in their mix. */
 const ARTIST_OWN_SONGS = 3;
-/** Songs that a mix is chosen from, so that tomorrow's is another one. */
+/** The number of songs that a mix is drawn from, so that tomorrow's is different. */
 const CANDIDATES = 150;
 /** Enough songs for a varied mix, even if one artist has most of them. */
 const DRAWN_MAX = 1_000;
 const DAY_MS = 86_400_000;
 const WEEK_MS = 7 * DAY_MS;
-/** Songs that show somebody's taste, and how many of these speak for it on one day. */
+/** The number of songs that may seed a mix, and how many of them are drawn each day. */
 const SEEDS = { all: 100, today: 15 } as const;
 const LONG_AGO_MS = 60 * DAY_MS;
 /** Plays that make an artist the one of the week, or a song a favourite. */
@@ -78,7 +78,8 @@ export function tasteOf(profile: Profile, { plays, stars }: Pick<People, 'plays'
   return { times, likes: new Map(liked.map(({ song, at }) => [song, at])), closest };
 }
 
-/** Other work gets its turn between two mixes: in a large library each takes some 50 ms. */
+/** Makes personal mixes first, and fills up with random genres and artists. It yields to other work between two mixes,
+ *  because each takes about 50 ms in a large library. */
 export async function mixesFor(profile: Profile, options: MixOptions): Promise<Mix[]> {
   const { taste, day } = options;
   const letters = [...profile].map((letter) => letter.codePointAt(0) ?? 0);
@@ -103,13 +104,13 @@ export async function mixesFor(profile: Profile, options: MixOptions): Promise<M
     () => togetherMix(person),
     () => neverPlayedMix(person),
   ]);
-  // a house without history has mixes too
+  // These need no listening history, so a new house has mixes too.
   await add(randomGenreMixes(person), GENRE_MIXES_MAX);
   if (mixes.length < MIXES_MAX) await add(randomArtistMixes(person));
   return mixes;
 }
 
-/** Reason why a song is in a mix, by what is true now. */
+/** Explains why a song is in a mix, using current data. */
 export function reasonIn(
   { kind, about, like }: Mix,
   song: SongId,
@@ -155,7 +156,7 @@ function drawSongs(ids: readonly SongId[], person: Person): SongId[] {
   return shuffleWithVariety(songs, person);
 }
 
-/** Songs that fit some others, with a few of these themselves. */
+/** Finds songs that resemble `songs`, and includes `own` of the seeds themselves. */
 function similarSongs(
   songs: readonly SongId[],
   person: Person,
@@ -176,7 +177,7 @@ function similarSongs(
   };
 }
 
-/** Artists that the person plays this week. */
+/** Mixes for the artists that the person has played most in the last week. */
 function weeklyArtistMixes(person: Person): MixMaker[] {
   const {
     times,
@@ -210,7 +211,7 @@ const artistMix = ({ name, songs }: TrackArtist, times: number, person: Person):
   return { kind: 'artist', about: name, times, ...similarSongs(own, person, { own: ARTIST_OWN_SONGS }) };
 };
 
-/** Favourites that the person has not heard for long. */
+/** Favourites that the person hasn't heard for a long time. */
 function forgottenMix(person: Person): Mix {
   const { likes, times, now } = person;
   const isOld = (at: WallClock = now): boolean => at < now - LONG_AGO_MS;
@@ -239,7 +240,7 @@ function neverPlayedMix(person: Person): Mix | undefined {
   return { kind: 'new', about: '', times: 0, ...similarSongs(taste, person, { without: times.keys() }) };
 }
 
-/** Artists by lot. */
+/** Mixes for randomly drawn artists. */
 function randomArtistMixes(person: Person): MixMaker[] {
   const artists = person.sources.library.artists
     .filter(({ name, songs }) => name !== VARIOUS_ARTISTS && songs.size > 0)
@@ -252,7 +253,7 @@ function randomArtistMixes(person: Person): MixMaker[] {
   );
 }
 
-/** Genres by lot. */
+/** Mixes for randomly drawn genres. */
 function randomGenreMixes(person: Person): MixMaker[] {
   const {
     sources: { library },

@@ -1,5 +1,5 @@
-// Asks one machine after the other for the same thing, the next one also when the last says nothing for a while. So a machine that
-// froze a moment ago delays a song by a tenth of a second.
+// Asks one machine after another for the same thing, and also asks the next one if the last is silent for a while. So a
+// machine that has just frozen only delays a song by a tenth of a second.
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
@@ -10,9 +10,9 @@ import { NOT_OVERDUE } from './reach.ts';
 import { isFinal } from './requests.ts';
 import { unavailable } from './waiting.ts';
 
-/** A provider may return, or another one announce its copy. */
+/** The time to wait for a provider to return, or for another one to announce its copy. */
 export const PROVIDERS_WAIT_MS: Millis = 5_000;
-/** Machines that answer, and never with what is right, are given up too. */
+/** The longest wait without progress, for machines that respond but never deliver. */
 export const STALL_MS: Millis = 30_000;
 export const CHECK_MS: Millis = 20;
 const RETRY_MS: Millis = 250;
@@ -22,7 +22,8 @@ export const NO_LONGER_NEEDED = new PeerError('CANCELLED', 'the request is no lo
 export interface InTurn<T> {
   /** Machines that can be asked now. */
   readonly links: () => readonly ChunkLink[];
-  /** @param heard to be called whenever a part has come @returns undefined where the answer is wrong: that machine is asked no more */
+  /** @param heard call this whenever part of the answer arrives
+   *  @returns undefined if the answer is wrong, and that machine is then not asked again */
   readonly ask: (link: ChunkLink, signal: AbortSignal, heard: () => void) => Promise<T | undefined>;
   readonly clock: Clock;
   /** How long to wait for a machine that has it, or for one to return. */
@@ -30,7 +31,7 @@ export interface InTurn<T> {
   readonly signal: AbortSignal;
 }
 
-/** @throws PeerError SONG_UNAVAILABLE when nobody gives it, CANCELLED when `signal` aborts */
+/** @throws PeerError SONG_UNAVAILABLE if no machine delivers it, CANCELLED when `signal` aborts */
 export function askInTurn<T>(options: InTurn<T>): Promise<T> {
   return new Promise((resolve, reject) => new Turns(options, resolve, reject).start());
 }

@@ -253,7 +253,7 @@ export class PayloadReader {
     return chunk && { source: 'own', chunk };
   }
 
-  /** Also requests the next chunks that the cache can't deliver. */
+  /** Reads a chunk from the cache. Also requests the next chunks that the cache can't deliver. */
   async #cachedChunk(reading: Reading, index: number, race: Race): Promise<Delivery | null> {
     const { payload } = reading;
     const { folder } = this.#cache;
@@ -275,6 +275,7 @@ export class PayloadReader {
     return chunk && { source: reading.isFetching ? 'peers' : 'cache', chunk };
   }
 
+  /** Joins the song's shared fetch, and starts one if necessary. Each call must be paired with `#leave`. */
   async #join(payload: PayloadId, payloadBytes: number, reach?: Reach): Promise<SongFetch> {
     const manifest =
       (await skipIfSlow(this.#cache.folder, this.#cache.manifestOf(payload)).catch(() => null)) ??
@@ -297,6 +298,7 @@ export class PayloadReader {
     return shared.fetch;
   }
 
+  /** Ends a fetch when its last user leaves. With `lingers`, it first goes on caching the song for a while. */
   #leave(payload: PayloadId, fetch: SongFetch, { lingers }: { readonly lingers: boolean }): void {
     const shared = this.#fetches.get(payload);
     // A fetch that failed may have been replaced by another.

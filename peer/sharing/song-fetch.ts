@@ -1,6 +1,7 @@
 // Fetches the audio of one song from its providers, chunk by chunk, and verifies each chunk's hash. Chunks that a
 // reader is waiting for come first, from the provider that will deliver soonest. The rest of the song is then cached,
 // so that playback survives the loss of the provider. All readers of a song share one fetch.
+// Caching the rest is called a fill. Every event ends in #sendRequests, which decides what to request next.
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { MANIFEST_BYTES_MAX, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';
@@ -75,6 +76,7 @@ interface Request {
   isStuck?: boolean;
 }
 
+/** A chunk that a reader or the cache needs, from before its first request until nobody needs it any more. */
 class WantedChunk {
   readonly index: number;
   /** The number of readers that need this chunk. With none, it is only fetched for the cache. */
@@ -121,6 +123,7 @@ export class SongFetch {
   #cachedInPass = 0;
   /** The chunks that are being written to disk. */
   readonly #writing = new Set<number>();
+  /** The resolvers of the pending calls of `fill`. */
   readonly #fills: ((isWhole: boolean) => void)[] = [];
   /** The time since which no provider has been reachable. */
   #noProviderSince: Millis | undefined;
@@ -362,6 +365,7 @@ export class SongFetch {
     const { cache } = this.#environment;
     if (cache.complete(this.#song.payload)) return this.#endFills(true);
     if (this.#isPartialFill) return this.#endFills(false);
+    // A whole pass that cached nothing means that the cache isn't taking the song.
     if (this.#cachedInPass === 0) {
       this.#cacheAccepts = false;
       return this.#endFills(false);
@@ -397,6 +401,7 @@ export class SongFetch {
 
   // --- scheduling requests
 
+  /** Requests the wanted chunks that aren't in flight yet: first those for readers, then those for the cache. */
   #sendRequests(): void {
     if (this.#closed.signal.aborted) return;
     this.#continueFill();
@@ -429,6 +434,7 @@ export class SongFetch {
     let best: ChunkLink | undefined;
     let bestRank = Number.POSITIVE_INFINITY;
 
+    // Distant providers are only used if no nearby one is working.
     const willing = this.#trusted.filter(({ peer }) => (refusals.get(peer) ?? 0) <= now);
     const { providerOf } = this.#environment;
     const staysNearby = willing.some(
@@ -437,6 +443,7 @@ export class SongFetch {
 
     for (const link of willing) {
       if ((link.distant && staysNearby) || [...requests].some(({ peer }) => peer === link.peer)) continue;
+      // A stuck provider ranks last, and gets one request at a time unless the chunk is urgent.
       const isStuck = this.#stuck.has(link.peer);
       if (isStuck && mustHaveRoom && this.#isWaitingFor(link.peer)) continue;
       const rank = isStuck ? Number.MAX_VALUE : providerOf(link.peer).rankAt(now, link.isOverdue?.());
@@ -537,6 +544,7 @@ export class SongFetch {
     this.#environment.onLiar(peer, this.#song.payload);
   }
 
+  /** Hands verified chunks to their readers and the cache, and cancels other requests for them. */
   #deliver(batch: readonly WantedChunk[], bytes: Uint8Array, answered: Request): void {
     let isNeeded = false;
     for (const [i, chunk] of splitChunks(bytes).entries()) {
@@ -568,8 +576,8 @@ export class SongFetch {
     // Asking for a provider's link opens a connection, which may have failed and needs a retry.
     if (this.#links.length === 0) this.refreshProviders();
 
-    // After this process has stalled, answers may be waiting to be read, so one check is skipped. Never two in a row: on a busy
-    // computer every timer is late, and a silent provider would go unnoticed.
+    // After this process has stalled, answers may be waiting to be read, so one check is skipped. Never two in a row:
+    // on a busy computer every timer is late, and a silent provider would go unnoticed.
     this.#skippedCheck = !this.#skippedCheck && now - this.#checkedAt >= 2 * CHECK_MS;
     if (!this.#skippedCheck) for (const wanted of this.#wanted.values()) this.#checkChunk(wanted, now);
 

@@ -1,4 +1,6 @@
 // Lists a network speaker as a device, and drives it when it has music and no other driver.
+// Every computer that sees the speaker has a Driver for it, but only one of them drives it, which means running a
+// Speaker that sends it the queue's songs. driver-choice.ts decides whose turn it is.
 import { ownAddresses } from '../../discovery/interfaces.ts';
 import type { Member } from '../../discovery/membership.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
@@ -29,13 +31,14 @@ export interface DriverOptions extends SpeakerHost {
   readonly onTrouble: (why: string) => void;
 }
 
+/** The running Speaker, while this computer is the driver. */
 interface Drive {
   readonly end: AbortController;
   readonly ended: Promise<void>;
   readonly output: () => RendererOutput | undefined;
 }
 
-/** While the speaker has music. */
+/** The interval between checks while the speaker has music. */
 const CHECK_MS: Millis = 1_000;
 /** A paused speaker is watched for this long, so that its own play button works. Then it may go to standby. */
 const PAUSED_MS_MAX: Millis = 10 * 60_000;
@@ -45,6 +48,7 @@ const PROBLEM_MS: Millis = 60_000;
 const BACK_OFF_MS: Millis = 3_000;
 /** Within this time of a song's end, a driver that neither answers nor sends its heartbeat is replaced. */
 const SONG_ENDING_MS: Millis = 6_000;
+/** A computer counts as silent after this long without a direct message. */
 const SILENT_MS: Millis = 1_400;
 /** After someone presses play, another computer may still find a speaker that this one doesn't see. */
 const GONE_AFTER_MS: Millis = 6_000;
@@ -136,6 +140,7 @@ export class Driver implements NetworkSpeaker {
     this.check();
   }
 
+  /** Discovery can't find it any more. */
   lost(): void {
     this.#enqueue(async () => {
       this.#isPresent = false;
@@ -205,6 +210,7 @@ export class Driver implements NetworkSpeaker {
     return (await this.#options.core.remote.queues()).find(({ devices }) => devices.includes(this.id));
   }
 
+  /** The other online computers that see the speaker and could play its queue. */
   async #otherSightings(): Promise<Sighting[]> {
     const { core } = this.#options;
     const [activities, session] = await Promise.all([core.house.activities({ isExact: false }), core.session()]);
@@ -223,6 +229,7 @@ export class Driver implements NetworkSpeaker {
     return isCutOff(members, { hasAddress: ownAddresses().includes(this.localHost), now: systemClock.now() });
   }
 
+  /** Identifies the computer that serves a URL which the speaker is playing. */
   #serverOf(url: string, members: readonly Member[], isOnline: (peer: PeerId) => boolean): Server {
     const host = URL.canParse(url) ? new URL(url).hostname : '';
     if (host === this.#renderer.localHost) return 'self';
@@ -233,6 +240,7 @@ export class Driver implements NetworkSpeaker {
 
   // --- taking and releasing the speaker
 
+  /** Takes the speaker if its queue is playing, it is this computer's turn, and no other app is using it. */
   async #offerToDrive(queue: HouseQueue | undefined): Promise<void> {
     const { core } = this.#options;
     const isHidden = await core.people(({ devices }) => devices.get(this.id).isHidden);
@@ -248,7 +256,7 @@ export class Driver implements NetworkSpeaker {
     const [others, session] = await Promise.all([this.#otherSightings(), core.session()]);
     if (this.#problem && others.some(({ isDriving }) => isDriving)) this.#setProblem(undefined);
 
-    // The wall clock keeps running while this computer sleeps, so what it saw before has expired afterwards.
+    // The wall clock keeps running while this computer sleeps, so earlier sightings expire during the sleep.
     const now = (): Millis => systemClock.wall();
     const { members } = session.neighbours.presence;
     // The speaker's buffer ends with the song, so there is then no time to wait for membership's verdict.
@@ -290,7 +298,7 @@ export class Driver implements NetworkSpeaker {
 
   /** Someone has pressed play on a speaker that is gone. It must not start by itself when it is switched on later. */
   async #reportMissing(since: Millis): Promise<void> {
-    // A laptop that has left the speaker's LAN is no judge of that.
+    // A laptop that has left the speaker's LAN can't tell whether the speaker is gone.
     const isElsewhere = !ownAddresses().includes(this.localHost) || (await this.#isCutOff());
     if (isElsewhere || (await this.#otherSightings()).some(({ isDriving }) => isDriving)) this.#missedSince = undefined;
     else if (systemClock.now() - since > GONE_AFTER_MS) await this.#giveUp(GONE);
@@ -375,14 +383,14 @@ export class Driver implements NetworkSpeaker {
     this.#options.onFailure();
   }
 
-  /** The queue is paused first, or another computer would step in. */
+  /** Reports a problem and releases the speaker. The queue is paused first, or another computer would step in. */
   async #giveUp(problem: Problem): Promise<void> {
     // Switching a paused speaker off, or to another app, is no problem.
     if ((await this.#queue())?.place.playing) this.#setProblem(problem);
     await this.#pauseQueue().finally(() => this.#release());
   }
 
-  /** Other rooms of the queue play on. */
+  /** Pauses the queue, or only removes this speaker from it if other rooms are playing it too. */
   async #pauseQueue(): Promise<void> {
     const queue = await this.#queue();
     if (!queue?.place.playing) return;

@@ -1,5 +1,7 @@
 // Plays songs on a renderer. Commands only record what is wanted. One loop polls the device and brings it in line,
 // because devices handle overlapping requests badly, and many never send events.
+// A request to play or seek passes through three stages: it is a Jump until the device has been told, an Aim until the
+// device reports that position, and then ordinary playback, which is watched for its end, stalls and button presses.
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf } from '../../lib/errors.ts';
 import { RENDERER_START_MS_MAX, RENDERER_TIMEOUT_MS } from '../../lib/limits.ts';
@@ -48,11 +50,11 @@ interface Aim {
 
 /** Not a whole second, so that positions in whole seconds reveal their fractions over time. */
 const POLL_MS: Millis = 870;
-/** While a song is starting or ending. */
+/** The polling interval while a song is starting or ending. */
 const QUICK_POLL_MS: Millis = 150;
-/** The lengths of some formats are estimates. */
+/** A song may end this long before its stated length, which is an estimate for some formats. */
 const END_SECONDS = 3;
-/** Less than this is not worth starting. */
+/** A song with less than this left is not worth starting. */
 const REMAINING_SECONDS_MIN = 0.5;
 /** A driver is replaced within this time, so a later position belongs to the song that is ending. */
 const OVERRUN_SECONDS_MAX = 4;
@@ -64,7 +66,7 @@ const HOLD_MS: Millis = 1_000;
 /** A device whose stream has dried up keeps saying that it is playing. */
 const STALLED_MS: Millis = 3_000;
 const STALLED_MS_MAX: Millis = 20_000;
-/** Long enough for a lost packet or two on Wi-Fi. */
+/** Requests may fail for this long, which is enough for a lost packet or two on Wi-Fi. */
 const FAILING_MS_MAX: Millis = 5_000;
 /** After this many songs in a row, the songs are not to blame. */
 const FAILED_SONGS_MAX = 3;
@@ -106,6 +108,7 @@ export class RendererOutput implements Output<SongJson> {
   #aim: Aim | undefined;
   /** The next song as it was offered to the device. It has a stream if the device took it. */
   #offered: { readonly song: SongJson; readonly stream: Stream | undefined } | undefined;
+  /** The device has reported a stop once, which may only be the gap between two tracks. */
   #isStopUnconfirmed = false;
   /** The device may report these until the current stream has started. */
   readonly #replacedUrls = new Set<string>();
@@ -177,7 +180,8 @@ export class RendererOutput implements Output<SongJson> {
     if (this.#stream && this.#isOwn((await this.#renderer.status()).url)) await this.#renderer.stop();
   }
 
-  /** The queue's position would otherwise run on in silence, past the start of the song or past all of a short one. */
+  /** Keeps resetting the queue's position while the device is loading. It would otherwise run on in silence, past the
+   *  start of the song or past all of a short one. */
   #holdQueue(wasWaiting: boolean): void {
     if (this.#isClosed) return;
     const isWaiting = this.isLoading && !this.#isPaused;
@@ -231,6 +235,7 @@ export class RendererOutput implements Output<SongJson> {
 
   // --- commands
 
+  /** Resumes or seeks within the current stream if possible, and loads a new one otherwise. */
   async #goTo(jump: Jump): Promise<void> {
     const { song, seconds, needsLoad } = jump;
     const stream = this.#stream;
@@ -251,7 +256,7 @@ export class RendererOutput implements Output<SongJson> {
     if (this.#jump === jump) this.#jump = undefined;
   }
 
-  /** The jump stays pending if this is cancelled or fails. */
+  /** Starts a new stream on the device. The jump stays pending if this is cancelled or fails. */
   async #load(jump: Jump): Promise<void> {
     const { song, seconds } = jump;
     const isCancelled = (): boolean => this.#isClosed || this.#isPaused || this.#jump !== jump;
@@ -314,7 +319,7 @@ export class RendererOutput implements Output<SongJson> {
     return (this.#aim = { seconds, sentAt, since, isFresh, seekedAt: isFresh ? Number.NEGATIVE_INFINITY : since });
   }
 
-  /** Pause is optional in UPnP, and a paused station would go on downloading. */
+  /** Pauses the device, or else stops it: Pause is optional in UPnP, and a paused station would go on downloading. */
   async #pauseDevice(): Promise<void> {
     const canPause = !this.isLoading && !this.#stream?.song.isStation && (await accepts(this.#renderer.pause()));
     if (!canPause) await accepts(this.#renderer.stop());
@@ -325,7 +330,7 @@ export class RendererOutput implements Output<SongJson> {
     this.#position.halt(this.#clock.now());
   }
 
-  /** Any failure only costs a gap, because the song is loaded again when its turn comes. */
+  /** Preloads the next song. A failure only costs a gap, because the song is loaded again when its turn comes. */
   async #offerNext(): Promise<void> {
     const song = this.#next;
     const media = song && (await this.#options.mediaOf(song, 0).catch(() => undefined));
@@ -389,6 +394,7 @@ export class RendererOutput implements Output<SongJson> {
     if (this.#position.takeCorrection(this.#clock.now())) this.#options.onEvent({ kind: 'moved' });
   }
 
+  /** Waits for the device to reach a position. Repeats the seek, and then loads the song again, if it doesn't. */
   async #observeAim({ song, media }: Stream, aim: Aim, { state, seconds }: RendererStatus): Promise<void> {
     const waitedMs = this.#clock.now() - aim.since;
     const loadAgain = (): void => void (this.#jump = { song, seconds: aim.seconds, needsLoad: true });
@@ -420,6 +426,7 @@ export class RendererOutput implements Output<SongJson> {
     this.#options.onEvent({ kind: isAtPosition ? 'playing' : 'moved' });
   }
 
+  /** Follows a device that has moved on to the preloaded song. */
   #observeNext(next: Stream, { state, seconds = 0 }: RendererStatus): void {
     const position = this.#position.at(this.#clock.now());
     // gmediarender names the next track a second early, with the position in the former one.
@@ -499,6 +506,7 @@ export class RendererOutput implements Output<SongJson> {
     await this.#endSong();
   }
 
+  /** Closes the output because the device has failed or someone else has taken it. */
   #lose(loss: Loss): void {
     if (this.#isClosed) return;
     this.#isClosed = true;

@@ -1,4 +1,6 @@
 // A speaker plays its queue through an output, by the rules in lib/playback that the web app follows too.
+// Changes flow both ways. When the queue changes, the output is told to load, seek or pause. When the output starts,
+// drifts or reaches the next song, the queue is updated. Both kinds of work run one at a time.
 import { once } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { QueueJson, QueuePageJson, QueueUpdate } from '../../lib/api/playback.ts';
@@ -31,7 +33,7 @@ export interface SpeakerOptions<Track> {
   readonly onTrouble: (why: string, code?: Problem['code']) => void;
 }
 
-/** Pause before the next try, when the output has ended. */
+/** The pause before an output that has quit is opened again. */
 const RETRY_OUTPUT_MS: Millis = 1_000;
 /** Pause before the next try when mpv does not start, which usually lasts until somebody repairs it. */
 const RETRY_MPV_MS: Millis = 10_000;
@@ -98,6 +100,8 @@ export class Speaker<Track> {
     await this.#output?.close();
   }
 
+  // --- storing the position
+
   #tick(): void {
     if (this.#isPaused || this.#output?.isLoading) return;
 
@@ -130,6 +134,8 @@ export class Speaker<Track> {
     const anchor = place ? this.#timing.anchorOf(place) : follower.anchorAt(follower.secondsAt(queue, time), time);
     await this.#updateQueue({ ...follower.correctionOf(queue, anchor), renewedBy: device });
   }
+
+  // --- following the queue
 
   /** Lists this speaker as a device and follows changes, until `signal` aborts or the output cannot be reopened. */
   async #serve(signal: AbortSignal): Promise<void> {
@@ -176,6 +182,7 @@ export class Speaker<Track> {
     });
   }
 
+  /** Brings the output in line with the queue: its settings, its song and position, and the next song. */
   async #followQueue(): Promise<void> {
     const { queues, device } = this.#options;
     const output = await this.#openOutput().catch(() => undefined);
@@ -303,6 +310,8 @@ export class Speaker<Track> {
     return this.#output?.mixer !== undefined && !this.#isSongOver && secondsLeft > RELOAD_NEXT_SECONDS;
   }
 
+  // --- handling the output's events
+
   #onEvent(event: OutputEvent): void {
     if (this.#playing?.song.isStation) {
       if (event.kind === 'playing') this.#outage = undefined;
@@ -382,6 +391,7 @@ export class Speaker<Track> {
       await this.#updateQueue(follower.correctionOf(queue, this.#timing.anchorOf(place)));
   }
 
+  /** Passes on a press of the device's own play or pause button. */
   async #followButton(playing: boolean): Promise<void> {
     this.#isPaused = !playing;
     // Work that was already under way may have undone the button.
@@ -391,8 +401,8 @@ export class Speaker<Track> {
     await this.#updateQueue({ ...(place && this.#timing.anchorOf(place)), playing });
   }
 
-  /** A stream never changes its encoding, so it breaks off when the only computer with that encoding goes offline. A
-   *  new stream gets another one. @returns whether the queue stays at this song */
+  /** Handles a song that stopped early. A stream never changes its encoding, so it breaks off when the only computer
+   *  with that encoding goes offline. A new stream gets another one. @returns whether the queue stays at this song */
   async #recoverSong(): Promise<boolean> {
     const playing = this.#playing;
     if (!playing) return false;
@@ -422,6 +432,7 @@ export class Speaker<Track> {
     return true;
   }
 
+  /** A station's stream only ends by failing, so it is loaded again until the outage has lasted too long. */
   #retryStation(entry: EntryId): void {
     const loads = this.#loads;
     if (this.#outage?.entry !== entry) this.#outage = { entry, since: systemClock.now() };
@@ -436,6 +447,7 @@ export class Speaker<Track> {
     setTimeout(() => this.#enqueue(retry), RETRY_STATION_MS).unref();
   }
 
+  /** Follows the output into the preloaded song, and tells the queue. */
   async #advance(): Promise<void> {
     const playing = this.#playing;
     if (playing?.next === undefined) return;
@@ -444,6 +456,7 @@ export class Speaker<Track> {
     listening.ended();
     this.#beginSong(queue, next.id, next);
 
+    // In a group, one device reports the new song at once. A device with a delay only does so if that one hasn't.
     const delayMs = follower.reportDelayMs(queue.devices, this.#options.device);
     if (delayMs === 0) await this.#reportSong();
     else if (delayMs !== undefined) setTimeout(() => this.#enqueue(() => this.#reportSongIfMissed()), delayMs);

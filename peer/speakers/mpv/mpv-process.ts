@@ -1,6 +1,6 @@
 // Starts and stops the speaker's mpv process, and makes sure that it never outlives the peer, even a killed one.
-// On Linux and macOS, mpv inherits one end of a socket pair and quits when that closes. On Windows it listens on a named
-// pipe instead, and Node puts it in a job object that Windows terminates along with this process.
+// On Linux and macOS, mpv inherits one end of a socket pair and quits when that closes. On Windows it listens on a
+// named pipe instead, and Node puts it in a job object that Windows terminates along with this process.
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Duplex, Readable } from 'node:stream';

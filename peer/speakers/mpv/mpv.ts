@@ -1,4 +1,5 @@
-// Drives one long-lived mpv, which makes this machine a loudspeaker of the house.
+// Drives one long-lived mpv, which makes this machine a speaker. mpv's playlist holds the current track and the next
+// one. mpv decodes ahead of the sound, so its events about a track arrive before that track is heard.
 import { systemClock } from '../../../lib/time.ts';
 import type { SoundSource } from '../../playback/open-devices.ts';
 import { mpvVolumeFilter, supportedOptions } from './mpv-options.ts';
@@ -8,7 +9,7 @@ import { isSystemMuted, type SoundOutput, unmuteSystem } from './system-mute.ts'
 import type { Mixer, Output, OutputEvent, Place } from '../output.ts';
 
 export interface Track {
-  /** Address at this peer, for any format. */
+  /** A URL on this peer, which serves any format. */
   readonly url: string;
   readonly gainDb: number;
   /** A pause ends a live stream, which would otherwise go on downloading. */
@@ -16,19 +17,19 @@ export interface Track {
 }
 
 const OPTIONS = [
-  '--no-config', // options for films, such as a start in a pause, would break the speaker
-  '--no-video', // covers are pictures too
-  '--access-references=no', // a song that is a playlist inside leads nowhere
+  '--no-config', // a user's options for films, such as starting paused, would break the speaker
+  '--no-video', // mpv would show cover art as video
+  '--access-references=no', // a playlist disguised as a song must not open other files
   '--idle=yes',
-  // The sound card stays open if all songs have the same format. Otherwise a pause comes between two formats.
+  // The sound card stays open if all songs have the same format. A change of format would cause a gap.
   '--gapless-audio=yes',
   '--audio-samplerate=48000',
   '--audio-channels=stereo',
   '--prefetch-playlist=yes',
   // MP3 and Opus need earlier frames to decode one. Without them a seek begins with up to 0.2 s of silence.
   '--hr-seek-demuxer-offset=0.3',
-  '--audio-pitch-correction=no', // its filter clicks when it comes and goes; a change of 1 % in pitch is not heard
-  // Whole songs, on small machines too. mpv would take 200 MiB.
+  '--audio-pitch-correction=no', // switching its filter clicks, and a 1% change in pitch is inaudible
+  // These buffers hold whole songs and still suit small machines. By default, mpv would use 200 MiB.
   '--demuxer-max-bytes=32MiB',
   '--demuxer-max-back-bytes=32MiB',
 ] as const;
@@ -36,37 +37,38 @@ const OPTIONS = [
 const SCRIPT_OPTIONS = ['--ytdl=no', '--load-scripts=no'];
 
 const NO_SOUND_CARD = 'audio output initialization failed';
-/** mpv says so of a start behind the end, too. */
+/** mpv also reports this error when a track is started past its end. */
 const NOTHING_PLAYED = 'no audio or video data played';
-/** A track that begins within this time is heard now. */
+/** A track that begins within this time counts as started. */
 const SOON_SECONDS = 0.005;
 const GET_POSITION = ['get_property', 'audio-pts'] as const;
 
 /** mpv's own switch, and the system's for mpv's sound. The latter only exists while a sound card is open. */
 const MUTE_PROPERTIES = ['mute', 'ao-mute'] as const;
 
-/** Track in mpv's playlist. The heard one stands first there, the next one second. */
+/** A track in mpv's playlist, where the current one is first and the next one second. */
 interface Entry {
   readonly track: Track;
   readonly isFromStart: boolean;
-  /** mpv's name for it, which it tells a little later. */
+  /** mpv's id for the entry, which arrives with the answer to `loadfile`. */
   id?: number | undefined;
 }
 
 export class Mpv implements Output<Track>, SoundSource {
-  /** More than the time that a message takes. */
+  /** The tolerance is longer than a message takes to arrive. */
   readonly toleranceSeconds: number = 0.3;
   readonly mixer: Mixer = this;
   readonly #process: MpvProcess;
   readonly #socket: MpvSocket;
   readonly #onEvent: (event: OutputEvent) => void;
+  /** The track that is audible. */
   #current: Entry | undefined;
   #next: Entry | undefined;
-  /** Track that mpv reads. It begins with the next one while the end of the heard one still sounds. */
+  /** The track that mpv is decoding. It starts on the next one while the current one is still playing. */
   #decoding: Entry | undefined;
-  /** Track that mpv has read to its end. */
+  /** The latest track that mpv has decoded to its end. */
   #fullyDecoded: Entry | undefined;
-  /** Waits until the next track is heard. */
+  /** Fires when the next track becomes audible. */
   #transitionTimer: NodeJS.Timeout | undefined;
   #isPaused = false;
   #speed = 1;
@@ -102,7 +104,7 @@ export class Mpv implements Output<Track>, SoundSource {
     return mpv;
   }
 
-  /** Plays this instead of whatever sounds now. */
+  /** Plays this instead of whatever is playing. */
   play(
     track: Track,
     start: { readonly atSeconds: number; readonly paused: boolean; readonly next?: Track | undefined },
@@ -114,7 +116,7 @@ export class Mpv implements Output<Track>, SoundSource {
     this.next(start.next);
   }
 
-  /** Says what follows without a gap. A change during the last 0.3 s of a track cuts off its end. */
+  /** Sets the track that follows without a gap. A change during the last 0.3 s of a track cuts off its end. */
   next(track: Track | undefined): void {
     if (!this.#current) return;
     const former = this.#next;
@@ -130,7 +132,7 @@ export class Mpv implements Output<Track>, SoundSource {
 
   resume(): void {
     this.#isPaused = false;
-    // A track that mpv has not begun yet starts by itself. Until then, the former one would sound again.
+    // A track that mpv has not begun yet starts by itself. Unpausing before that would play the previous one.
     if (!this.#decoding || (this.#decoding !== this.#current && this.#decoding !== this.#next)) return;
     this.#set('pause', false);
     this.#reportPlayback();
@@ -138,6 +140,7 @@ export class Mpv implements Output<Track>, SoundSource {
 
   seek(seconds: number): void {
     if (!this.#current) return;
+    // mpv can only seek in the track that it is still decoding. Any other has to be loaded again.
     const canSeek = this.#decoding === this.#current && this.#fullyDecoded !== this.#current;
     if (canSeek) this.#socket.send(['seek', Math.max(0, seconds), 'absolute+exact']);
     else this.play(this.#current.track, { atSeconds: seconds, paused: this.#isPaused, next: this.#next?.track });
@@ -170,7 +173,7 @@ export class Mpv implements Output<Track>, SoundSource {
     await unmuteSystem(await this.#soundOutput());
   }
 
-  /** Speed with its pitch. mpv changes it without a click between 0.99 and 1.01. */
+  /** Changes the speed and the pitch together. mpv does so without a click between 0.99 and 1.01. */
   set speed(speed: number) {
     if (speed === this.#speed) return;
     this.#speed = speed;
@@ -187,8 +190,8 @@ export class Mpv implements Output<Track>, SoundSource {
     this.#set('speed', tempo);
   }
 
-  /** Place in the heard track. Undefined while mpv loads or seeks, and for a moment between two tracks. A track that
-   *  waits for its first sound may tell a place that is 0.1 s too early. */
+  /** The position in the current track. Undefined while mpv is loading or seeking, and for a moment between two
+   *  tracks. Before a track's first sound, the position may be 0.1 s too early. */
   async place(): Promise<Place | undefined> {
     const askedMs = systemClock.now();
     const seconds = await new Promise((resolve) => this.#socket.send(GET_POSITION, resolve));
@@ -230,7 +233,7 @@ export class Mpv implements Output<Track>, SoundSource {
   }
 
   #onMpvEvent({ event, playlist_entry_id: id, reason, file_error: why }: MpvNews): void {
-    // Late news of a replaced track has no entry.
+    // A late event about a replaced track matches no entry.
     const entry = id === undefined ? undefined : [this.#current, this.#next].find((known) => known?.id === id);
     if (event === 'playback-restart') this.#reportPlayback();
     if (event === 'idle' && this.#current && this.#fullyDecoded === this.#current) this.#onIdle();
@@ -244,7 +247,7 @@ export class Mpv implements Output<Track>, SoundSource {
     }
   }
 
-  /** Tells what is heard since mpv began to play, sought or went on. */
+  /** Reports which track is audible after mpv has started, finished a seek or moved on. */
   #reportPlayback(): void {
     const entry = this.#decoding;
     clearTimeout(this.#transitionTimer);
@@ -252,6 +255,7 @@ export class Mpv implements Output<Track>, SoundSource {
       if (typeof seconds !== 'number' || !entry || entry !== this.#decoding || this.#isPaused) return;
       if (entry === this.#current) this.#onEvent({ kind: 'playing' });
       else if (entry === this.#next) {
+        // The next track's position is negative while the end of the current one is still playing.
         if (seconds < -SOON_SECONDS)
           this.#transitionTimer = setTimeout(() => this.#reportPlayback(), (-1_000 * seconds) / this.#tempo);
         else this.#advance();
@@ -281,7 +285,7 @@ export class Mpv implements Output<Track>, SoundSource {
   #onIdle(): void {
     const next = this.#next;
     this.#current = undefined;
-    // The next track came too late for mpv.
+    // The next track was added too late for mpv to continue with it.
     if (next) {
       this.play(next.track, { atSeconds: 0, paused: this.#isPaused });
       this.#onEvent({ kind: 'next' });

@@ -34,7 +34,9 @@ export interface CollectedPlaylist {
   readonly datesAdded: readonly (WallClock | undefined)[];
 }
 
-export type NamedMark = Extract<ImportRecord, { type: 'likeAlbum' | 'likeArtist' | 'rateAlbum' }>;
+type RecordOf<Type extends ImportRecord['type']> = Extract<ImportRecord, { type: Type }>;
+
+export type NamedMark = RecordOf<'likeAlbum' | 'likeArtist' | 'rateAlbum'>;
 
 export const delayKey = (format: string, at: WallClock): string => `${at} ${format}`;
 
@@ -63,20 +65,9 @@ export class Collection {
    *  @throws PeerError TOO_LARGE */
   add({ format, record }: FormatRecord, now: WallClock): void {
     switch (record.type) {
-      case 'playlist': {
-        const { name, description = '', isPrivate = false, file, songs } = record;
-        this.playlists.push({
-          name,
-          description,
-          format,
-          isPrivate,
-          file,
-          songs: songs.map((song) => this.#mention(song)[0]),
-          datesAdded: songs.map(({ addedAt }) => addedAt && Math.min(addedAt, now)),
-        });
-        this.#entries += songs.length;
+      case 'playlist':
+        this.#addPlaylist(record, format, now);
         break;
-      }
       case 'leftOut':
         this.leftOut[record.reason] += 1;
         break;
@@ -92,37 +83,23 @@ export class Collection {
         this.namedMarks.push(record);
         break;
       case 'like':
+        this.#mention(record.song).collected.likedAt = Math.min(record.at ?? now, now);
+        break;
       case 'hide':
-        this.#mention(record.song)[1][record.type === 'like' ? 'likedAt' : 'hiddenAt'] = Math.min(
-          record.at ?? now,
-          now,
-        );
+        this.#mention(record.song).collected.hiddenAt = Math.min(record.at ?? now, now);
         break;
       case 'dateAdded':
-        if (record.at <= now) this.#mention(record.song)[1].addedAt = record.at;
+        if (record.at <= now) this.#mention(record.song).collected.addedAt = record.at;
         break;
       case 'rating':
-        this.#mention(record.song)[1].rating = record.rating;
+        this.#mention(record.song).collected.rating = record.rating;
         break;
-      case 'playCount': {
-        const { count, lastAt } = record;
-        this.#mention(record.song)[1].playCount = {
-          count,
-          lastAt: lastAt !== undefined && lastAt <= now ? lastAt : undefined,
-        };
-        this.#entries += count;
+      case 'playCount':
+        this.#addPlayCount(record, now);
         break;
-      }
-      case 'play': {
-        if (record.at > now) {
-          this.leftOut.future += 1;
-          break;
-        }
-        const [, collected] = this.#mention(record.song);
-        if (record.delayMs) (collected.delays ??= new Map()).set(delayKey(format, record.at), record.delayMs);
-        playsIn(collected, format).push(record.at, record.listenedMs ?? record.song.durationMs ?? 0);
-        this.#entries += 1;
-      }
+      case 'play':
+        if (record.at > now) this.leftOut.future += 1;
+        else this.#addPlay(record, format);
     }
     this.#check();
   }
@@ -154,13 +131,43 @@ export class Collection {
     return plays?.get('Spotify history')?.length === 2 * mentions && this.podcasts.has(song.artist ?? '');
   }
 
-  #mention(song: ImportedSong): [string, Collected] {
+  #addPlaylist(record: RecordOf<'playlist'>, format: string, now: WallClock): void {
+    const { name, description = '', isPrivate = false, file, songs } = record;
+    this.playlists.push({
+      name,
+      description,
+      format,
+      isPrivate,
+      file,
+      songs: songs.map((song) => this.#mention(song).key),
+      datesAdded: songs.map(({ addedAt }) => addedAt && Math.min(addedAt, now)),
+    });
+    this.#entries += songs.length;
+  }
+
+  #addPlayCount(record: RecordOf<'playCount'>, now: WallClock): void {
+    const { count, lastAt } = record;
+    this.#mention(record.song).collected.playCount = {
+      count,
+      lastAt: lastAt !== undefined && lastAt <= now ? lastAt : undefined,
+    };
+    this.#entries += count;
+  }
+
+  #addPlay(record: RecordOf<'play'>, format: string): void {
+    const { collected } = this.#mention(record.song);
+    if (record.delayMs) (collected.delays ??= new Map()).set(delayKey(format, record.at), record.delayMs);
+    playsIn(collected, format).push(record.at, record.listenedMs ?? record.song.durationMs ?? 0);
+    this.#entries += 1;
+  }
+
+  #mention(song: ImportedSong): { key: string; collected: Collected } {
     // Untagged songs on a server may differ only in size.
     const key = song.sizeBytes ? `${keyOf(song)}\n${song.sizeBytes}` : keyOf(song);
     const collected = this.songs.get(key) ?? { song, mentions: 0 };
     this.songs.set(key, collected);
     collected.mentions += 1;
-    return [key, collected];
+    return { key, collected };
   }
 
   #check(songs = 0, entries = 0, playlists = 0): void {

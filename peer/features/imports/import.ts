@@ -148,7 +148,7 @@ export class Import {
   }
 
   /** Only the files found in music folders have paths, so one that a person has chosen is always imported. */
-  #leaveOutAlbums(matches: ReadonlyMap<string, SongId>, library: PlanOptions['library']): void {
+  #leaveOutAlbumPlaylists(matches: ReadonlyMap<string, SongId>, library: PlanOptions['library']): void {
     const collection = this.#collection;
     for (const { file, songs } of collection.playlists) {
       if (file?.path === undefined) continue;
@@ -164,19 +164,10 @@ export class Import {
     const matches = this.#matches ?? (await this.#match());
     const scanning = wasScanning || this.#options.isScanning();
     this.#matches = scanning ? undefined : matches;
-    this.#leaveOutAlbums(matches, library);
+    this.#leaveOutAlbumPlaylists(matches, library);
 
     const { profile } = this.who;
-    const { files } = this.#status;
-    const header = {
-      id: this.id,
-      profile,
-      atMs: Math.round(this.#options.wall()),
-      files: files.slice(0, FILES_NAMED).map(({ name }) => name.slice(0, FILE_NAME_CHARACTERS).toWellFormed()),
-      fileCount: files.length,
-      formats: [...new Set(files.flatMap(({ formats }) => formats))],
-      clearedAt: people.plays.historyOf(profile).clearedAt,
-    };
+    const header = this.#header(people);
 
     const parts = await people.imports.partsOf(profile);
     const plays = await ImportedPlays.read(people, profile, parts);
@@ -211,13 +202,32 @@ export class Import {
       acknowledged,
     });
 
-    if (!isPreview) [this.#collection, this.#matches] = [new Collection(), undefined];
+    if (isPreview) return;
+    this.#collection = new Collection();
+    this.#matches = undefined;
+  }
+
+  #header(people: PlanOptions['people']): PlanOptions['header'] {
+    const { profile } = this.who;
+    const { files } = this.#status;
+    return {
+      id: this.id,
+      profile,
+      atMs: Math.round(this.#options.wall()),
+      files: files.slice(0, FILES_NAMED).map(({ name }) => name.slice(0, FILE_NAME_CHARACTERS).toWellFormed()),
+      fileCount: files.length,
+      formats: [...new Set(files.flatMap(({ formats }) => formats))],
+      clearedAt: people.plays.historyOf(profile).clearedAt,
+    };
   }
 
   async #preview(steps: Iterable<Step>): Promise<null> {
     let done = 0;
-    for (const { entries } of steps)
-      if (++done % STEPS_PER_TURN === 0 || entries[0]?.type === 'playlist') await setImmediate();
+    for (const { entries } of steps) {
+      done += 1;
+      const isPlaylist = entries[0]?.type === 'playlist';
+      if (isPlaylist || done % STEPS_PER_TURN === 0) await setImmediate();
+    }
     return null;
   }
 

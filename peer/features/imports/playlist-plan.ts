@@ -46,7 +46,7 @@ function appended(items: readonly SavedItem[], more: readonly SavedItem[]): Save
   return [...items, ...more.map((item, i) => ({ ...item, position: positions[i] as Position }))];
 }
 
-const sourceOf = (format: string): string =>
+const serviceOf = (format: string): string =>
   format === 'Exportify' ? 'Spotify' : (/^(Spotify|iTunes|Subsonic)/.exec(format)?.[0] ?? 'imported');
 
 export class PlaylistPlan {
@@ -78,8 +78,7 @@ export class PlaylistPlan {
     for (const { id, name: ownName } of people.playlists.all(header.profile).filter(({ isFollowing }) => isFollowing)) {
       // A playlist keeps its name when its file is renamed.
       const fileNames = people.playlists.following.sourcesOf(id).flatMap(({ name }) => listNames.get(name) ?? []);
-      for (const name of [ownName, ...fileNames])
-        if (!this.#following.get(name)?.push(id)) this.#following.set(name, [id]);
+      for (const name of [ownName, ...fileNames]) this.#following.set(name, [...(this.#following.get(name) ?? []), id]);
     }
 
     for (const { playlist, entries, items } of recordedPlaylists(people, header.profile, parts).flat()) {
@@ -143,7 +142,11 @@ export class PlaylistPlan {
   }
 
   /** Finds earlier imports of a name. Ids derive from the name, so that every computer chooses the same ones. */
-  #earlier(name: string): { existing: Map<PlaylistId, Playlist>; wasPrivate: boolean; freeId: () => PlaylistId } {
+  #earlierImports(name: string): {
+    existing: Map<PlaylistId, Playlist>;
+    wasPrivate: boolean;
+    freeId: () => PlaylistId;
+  } {
     const { playlists } = this.#options.people;
     const { profile } = this.#options.header;
 
@@ -175,7 +178,7 @@ export class PlaylistPlan {
   *#playlistsNamed(name: string, lists: readonly CollectedPlaylist[]): Generator<Step, Iterable<PlaylistLine>> {
     const { people, contents, header } = this.#options;
     const idsOf = ({ id, song }: { id: ItemId; song: SongId }): EntryIds => [id, contents.recordingOf(song)];
-    const { existing, wasPrivate, freeId } = this.#earlier(name);
+    const { existing, wasPrivate, freeId } = this.#earlierImports(name);
     const namesakes = new SameNamePlaylists();
     for (const id of existing.keys()) namesakes.add(id, people.playlists.storedItems(id).map(idsOf));
 
@@ -193,32 +196,30 @@ export class PlaylistPlan {
       const found = namesakes.find(items.map(idsOf), (id) => mayGrow(id) || lackedBy(id).length === 0);
       const fresh = found === undefined ? items : lackedBy(found);
 
-      const earlier = found && records.get(found);
-      const listed = new Set(earlier?.items.flatMap(idsOf));
-      const more = items.filter((item) => !idsOf(item).some((one) => listed.has(one)));
-      const fits = (earlier?.items.length ?? 0) + more.length <= PLAYLIST_ITEMS_MAX;
+      const planned = found && records.get(found);
+      const plannedIds = new Set(planned?.items.flatMap(idsOf));
+      const more = items.filter((item) => !idsOf(item).some((one) => plannedIds.has(one)));
+      const fits = (planned?.items.length ?? 0) + more.length <= PLAYLIST_ITEMS_MAX;
 
       const id = found !== undefined && fits ? found : freeId();
       namesakes.add(id, (id === found ? fresh : items).map(idsOf));
 
-      const playlist = existing.get(id);
-      records.set(
-        id,
-        earlier && fits
-          ? { ...earlier, items: appended(earlier.items, more) }
-          : {
-              type: 'playlist',
-              id,
-              profile: header.profile,
-              name: playlist?.name ?? this.#freeName(name, format),
-              createdAtMs: playlist?.createdAt ?? header.atMs,
-              visibility: playlist?.visibility ?? (isPrivate ? 'private' : 'collaborative'),
-              comment: playlist?.comment ?? description.slice(0, PLAYLIST_COMMENT_CHARACTERS_MAX).toWellFormed(),
-              cover: playlist?.cover ?? '',
-              rules: null,
-              items,
-            },
-      );
+      if (planned && fits) records.set(id, { ...planned, items: appended(planned.items, more) });
+      else {
+        const playlist = existing.get(id);
+        records.set(id, {
+          type: 'playlist',
+          id,
+          profile: header.profile,
+          name: playlist?.name ?? this.#freeName(name, format),
+          createdAtMs: playlist?.createdAt ?? header.atMs,
+          visibility: playlist?.visibility ?? (isPrivate ? 'private' : 'collaborative'),
+          comment: playlist?.comment ?? description.slice(0, PLAYLIST_COMMENT_CHARACTERS_MAX).toWellFormed(),
+          cover: playlist?.cover ?? '',
+          rules: null,
+          items,
+        });
+      }
       yield NO_STEP;
     }
 
@@ -229,8 +230,8 @@ export class PlaylistPlan {
   #freeName(wanted: string, format: string): string {
     let name = wanted;
     while (this.#takenNames.has(comparable(name))) {
-      const number = this.#suffixes(`${wanted}\n${sourceOf(format)}`) + 1;
-      const suffix = ` (${sourceOf(format)}${number > 1 ? ` ${number}` : ''})`;
+      const number = this.#suffixes(`${wanted}\n${serviceOf(format)}`) + 1;
+      const suffix = ` (${serviceOf(format)}${number > 1 ? ` ${number}` : ''})`;
       name = tidy(wanted.slice(0, PLAYLIST_NAME_CHARACTERS_MAX - suffix.length)) + suffix;
     }
     this.#takenNames.add(comparable(name));

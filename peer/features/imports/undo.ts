@@ -41,6 +41,9 @@ interface Recorded<Of> {
   readonly from: StoredPart;
 }
 
+const isSharedSince = (created: PlaylistEntry, playlist: RecordedPlaylist['playlist']): boolean =>
+  created.isPrivate && playlist.visibility !== 'private';
+
 export class Undo {
   readonly #options: UndoOptions;
   readonly #batches: Batches;
@@ -64,9 +67,9 @@ export class Undo {
     const { id, profile } = past;
     const { writer } = people.imports;
 
-    for (const recorded of recordedPlaylists(people, profile, parts)) await this.#playlist(recorded);
+    for (const recorded of recordedPlaylists(people, profile, parts)) await this.#undoPlaylist(recorded);
     // This takes turns with the person's own likes and ratings.
-    for (const type of MARK_TYPES) await writer.inTurn(`${type} ${profile}`, () => this.#marks(type));
+    for (const type of MARK_TYPES) await writer.inTurn(`${type} ${profile}`, () => this.#undoMarks(type));
 
     for (const { changes, gain } of (await ImportedPlays.read(people, profile, parts)).undo(id)) {
       await this.#batches.add(changes);
@@ -121,7 +124,7 @@ export class Undo {
     return all.filter(({ from }) => from.id === id).map((own) => ({ ...own, heir: heirs.get(keyOf(own.entry)) }));
   }
 
-  async #playlist(recorded: readonly RecordedPlaylist[]): Promise<void> {
+  async #undoPlaylist(recorded: readonly RecordedPlaylist[]): Promise<void> {
     const { people, past } = this.#options;
     const own = recorded.find(({ from }) => from.id === past.id);
     const playlist = own && people.playlists.find(own.playlist.id);
@@ -131,7 +134,7 @@ export class Undo {
     const creations = own.entries.filter(({ isOwned }) => isOwned);
     const unchanged = creations.find(({ fingerprint }) => fingerprint === playlistFingerprint(playlist));
     const created = unchanged ?? creations[0];
-    if (playlist.isFollowing) return this.#following({ ...own, playlist }, recorded, unchanged);
+    if (playlist.isFollowing) return this.#undoFollowedPlaylist({ ...own, playlist }, recorded, unchanged);
 
     const present = people.playlists.storedItems(playlist.id);
     let removed = present.filter((item) => own.items.get(itemFingerprint(item)));
@@ -145,8 +148,8 @@ export class Undo {
     this.#removed.playlistSongs += removed.length;
 
     if (created && heirs.length === 0) {
-      const isSharedSince = created.isPrivate && playlist.visibility !== 'private';
-      if (removed.length === present.length && unchanged && !isSharedSince) {
+      const isUntouched = removed.length === present.length && unchanged && !isSharedSince(created, playlist);
+      if (isUntouched) {
         await people.playlists.delete(playlist.id, { profile: past.profile, name: playlist.owner });
         this.#removed.playlists += 1;
         return;
@@ -160,41 +163,41 @@ export class Undo {
 
   /** A file chooses these songs, so none is removed. The playlist is deleted if the import created it, and detached if
    *  the import converted it. */
-  async #following(
+  async #undoFollowedPlaylist(
     { playlist, entries, from }: RecordedPlaylist,
     recorded: readonly RecordedPlaylist[],
     unchanged: PlaylistEntry | undefined,
   ): Promise<void> {
     const { playlists } = this.#options.people;
     const heirs = recorded.filter((other) => other.from.id !== from.id);
-    const isStarter = entries.some(({ startedFollowing }) => startedFollowing);
+    const startedFollowing = entries.some((entry) => entry.startedFollowing);
     const created = entries.find(({ isOwned }) => isOwned);
     const laterHeirs = heirs.filter((heir) => heir.from.atMs > from.atMs);
 
     if (laterHeirs.length > 0) {
       // A playlist that was converted since is no longer the import's own.
-      for (const heir of isStarter ? laterHeirs : []) this.#handOver(heir.from, entries);
-    } else if (isStarter && unchanged && !(unchanged.isPrivate && playlist.visibility !== 'private')) {
+      if (startedFollowing) for (const heir of laterHeirs) this.#handOver(heir.from, entries);
+    } else if (startedFollowing && unchanged && !isSharedSince(unchanged, playlist)) {
       await playlists.delete(playlist.id, { profile: playlist.profile, name: playlist.owner });
       this.#removed.playlists += 1;
       this.#removed.playlistSongs += playlist.songs;
     } else {
-      if (isStarter) await playlists.following.detach(playlist.id);
+      if (startedFollowing) await playlists.following.detach(playlist.id);
       if (created) this.#keptPlaylists.push(playlist.shownName);
     }
   }
 
-  async #marks(type: MarkEntry['type']): Promise<void> {
+  async #undoMarks(type: MarkEntry['type']): Promise<void> {
     const { people, past } = this.#options;
     const marks = await readMarks(people.imports.writer, past.profile, [type]);
     const all = [...this.#entries(type), ...(type === 'star' ? await this.#arrivedLikes(marks) : [])];
 
-    const thingOf = ({ what, id }: MarkEntry): string =>
+    const subjectOf = ({ what, id }: MarkEntry): string =>
       what === 'song' ? people.recordings().idOf(id as SongId) : (people.imports.writer.albumOrArtist(id)?.id ?? id);
 
     const done = new Set<string>();
     const removed = new Set<string>();
-    for (const { entry, from, heir } of this.#withHeirs<MarkEntry>(all, thingOf)) {
+    for (const { entry, from, heir } of this.#withHeirs<MarkEntry>(all, subjectOf)) {
       if (done.has(entry.id) || !isStillOwned(entry, from.lamport, marks)) continue;
       done.add(entry.id);
 
@@ -205,13 +208,13 @@ export class Undo {
         this.#handOver(heir.from, [next]);
         await this.#batches.add(next.value === entry.value ? [] : [change]);
       } else {
-        removed.add(thingOf(entry));
+        removed.add(subjectOf(entry));
         await this.#batches.add([{ key: change.key, value: null }]);
       }
     }
 
     this.#removed[MARK_COUNTS[type]] += removed.size;
-    if (type === 'star') await this.#waitingLikes();
+    if (type === 'star') await this.#undoWaitingLikes();
     await this.#batches.flush();
   }
 
@@ -238,7 +241,7 @@ export class Undo {
     );
   }
 
-  async #waitingLikes(): Promise<void> {
+  async #undoWaitingLikes(): Promise<void> {
     const { people, past } = this.#options;
     const done = new Set<string>();
     for (const { entry, heir } of this.#withHeirs(this.#entries('lateLike'), ({ tags }) => lateLikeId(tags))) {

@@ -37,7 +37,7 @@ interface Compared {
   readonly lacksSongs: boolean;
 }
 
-type Looked = Set<string> | 'all';
+type ScannedFolders = Set<string> | 'all';
 
 export class Follower {
   readonly #options: FollowerOptions;
@@ -52,7 +52,7 @@ export class Follower {
   #problems = new Map<string, FileProblem | null>();
   /** The files at the time of the previous update. */
   #listed: ReadonlySet<string> | undefined;
-  #looked: Looked = 'all';
+  #scanned: ScannedFolders = 'all';
   #hasLibraryChanged = false;
 
   constructor(options: FollowerOptions) {
@@ -65,8 +65,8 @@ export class Follower {
 
   /** @param folders undefined for all music folders */
   foldersChanged(folders: Iterable<string> | undefined): void {
-    if (folders === undefined) this.#looked = 'all';
-    else if (this.#looked !== 'all') for (const folder of folders) this.#looked.add(folder);
+    if (folders === undefined) this.#scanned = 'all';
+    else if (this.#scanned !== 'all') for (const folder of folders) this.#scanned.add(folder);
     this.check();
   }
 
@@ -87,54 +87,55 @@ export class Follower {
   async #update(signal: AbortSignal): Promise<void> {
     const people = await this.#options.people();
     const { following } = people.playlists;
-    if (following.all().every((id) => following.isFolder(id))) {
-      this.#looked = 'all';
+    const followsNoFile = following.all().every((id) => following.isFolder(id));
+    if (followsNoFile) {
+      this.#scanned = 'all';
       this.#listed = undefined;
       return;
     }
     if (!(await this.#options.isUpToDate())) return this.check();
 
-    const looked = this.#looked;
-    this.#looked = new Set();
+    const scanned = this.#scanned;
+    this.#scanned = new Set();
     await people.settled();
 
     const self = this.#options.self();
-    await this.#findFiles(people, looked);
+    await this.#findFiles(people, scanned);
     await this.#findMovedFiles(people, self);
 
     const sourcesBefore = new Map(Array.from(this.#paths.keys(), (id) => [id, following.sourcesOf(id)]));
-    await this.#readFiles(people, looked, signal);
-    await this.#compare(people, sourcesBefore, signal);
+    await this.#readFiles(people, scanned, signal);
+    await this.#updatePlaylists(people, sourcesBefore, signal);
     if (!signal.aborted) await this.#report(people, self);
   }
 
-  async #findFiles(people: People, looked: Looked): Promise<void> {
+  async #findFiles(people: People, scanned: ScannedFolders): Promise<void> {
     const { following } = people.playlists;
     const { files } = this.#options;
 
     // The whole tree is walked only as often as the scanner walks it. The folders of followed files are always listed,
     // so that both ends of a move are seen at once.
     const followed = [...this.#paths.values()].flatMap((path) => (path ? dirname(path) : []));
-    if (looked === 'all') await files.search();
-    else if (looked.size > 0) await files.search([...new Set([...looked, ...followed])]);
+    if (scanned === 'all') await files.search();
+    else if (scanned.size > 0) await files.search([...new Set([...scanned, ...followed])]);
 
     const ids = following.all().filter((id) => !following.isFolder(id));
     const before = this.#paths;
     const shared = new Set(files.paths);
-    const known = (id: PlaylistId): string | undefined =>
+    const knownPathOf = (id: PlaylistId): string | undefined =>
       following.sourcesOf(id).flatMap(({ reader }) => files.pathOf(reader) ?? [])[0] ??
       [before.get(id)].find((path) => path !== undefined && shared.has(path));
 
-    const lacking = ids.filter((id) => known(id) === undefined);
+    const lacking = ids.filter((id) => knownPathOf(id) === undefined);
     const acceptingCopy = new Set(lacking.filter((id) => following.acceptsCopy(id)));
     const isAnyNew = lacking.some((id) => !before.has(id) || (acceptingCopy.has(id) && !this.#acceptingCopy.has(id)));
-    const isSearched = lacking.length > 0 && (isAnyNew || looked === 'all' || looked.size > 0);
+    const shouldSearch = lacking.length > 0 && (isAnyNew || scanned === 'all' || scanned.size > 0);
 
-    const paths = new Map(ids.map((id) => [id, known(id)]));
-    const sought = isSearched ? ids.filter((id) => paths.get(id) === undefined) : [];
+    const paths = new Map(ids.map((id) => [id, knownPathOf(id)]));
+    const sought = shouldSearch ? ids.filter((id) => paths.get(id) === undefined) : [];
     const names = new Set(sought.flatMap((id) => following.sourcesOf(id).map(({ name }) => name)));
     const isCandidate = (path: string): boolean =>
-      (isAnyNew || looked === 'all' || looked.has(dirname(path))) && names.has(nameHash(path));
+      (isAnyNew || scanned === 'all' || scanned.has(dirname(path))) && names.has(nameHash(path));
 
     const byHash = new Map<string | null, ReadFile[]>();
     for (const path of names.size > 0 ? files.paths.filter(isCandidate) : []) {
@@ -176,8 +177,8 @@ export class Follower {
     const lost = [...this.#paths].flatMap(([id, path]) => {
       const status = path === undefined && following.statusOn(id, self);
       if (!status) return [];
-      const isRecent = status.problem !== 'missing';
-      return listed || isRecent ? { id, mayDiffer: listed && isRecent, candidates: [] as Candidate[] } : [];
+      const isNewlyLost = status.problem !== 'missing';
+      return listed || isNewlyLost ? { id, mayBeEdited: listed && isNewlyLost, candidates: [] as Candidate[] } : [];
     });
     if (lost.length === 0) return;
 
@@ -186,7 +187,7 @@ export class Follower {
       const file = await files.tryRead(path);
       if (!file) continue;
       const owners = lost.filter(({ id }) => hasSameBytes(people, id, file));
-      const seekers = owners.length > 0 ? owners : lost.filter(({ mayDiffer }) => mayDiffer);
+      const seekers = owners.length > 0 ? owners : lost.filter(({ mayBeEdited }) => mayBeEdited);
       if (seekers.length === 0) continue;
       const songs = await match(file.entries.map((entry) => resolvedIn(dirname(path), entry)));
       for (const { candidates } of seekers) candidates.push({ file, songs });
@@ -206,7 +207,7 @@ export class Follower {
     }
   }
 
-  async #readFiles({ playlists: { following } }: People, looked: Looked, signal: AbortSignal): Promise<void> {
+  async #readFiles({ playlists: { following } }: People, scanned: ScannedFolders, signal: AbortSignal): Promise<void> {
     const { clock, files } = this.#options;
     const read = new Map<string, ReadFile>();
     const changed = new Map<string, ReadFile>();
@@ -217,24 +218,27 @@ export class Follower {
 
     for (const [id, path] of this.#paths) {
       if (path === undefined || read.has(path) || changed.has(path)) continue;
-      const kept = this.#read.get(path);
-      // A kept version is news again if the file has been read since, by a command that started to follow it.
-      const isKept = kept && looked !== 'all' && !isWithin(path, looked) && !following.isNews(id, kept.source);
-      const file = isKept ? kept : await tryRead(path);
-      if (file) (following.isNews(id, file.source) ? changed : read).set(path, file);
+      const cached = this.#read.get(path);
+      // A cached version is stale if the file has been read since, by a command that started to follow it.
+      const isCurrent = cached && scanned !== 'all' && !isWithin(path, scanned) && !following.isNews(id, cached.source);
+      const file = isCurrent ? cached : await tryRead(path);
+      if (!file) continue;
+      if (following.isNews(id, file.source)) changed.set(path, file);
+      else read.set(path, file);
     }
 
     if (changed.size > 0) await sleep(clock, SETTLE_MS, signal);
     for (const [path, { source, mtimeMs }] of changed) {
       const file = await tryRead(path);
-      if (file?.source.content === source.content && file.mtimeMs === mtimeMs) read.set(path, file);
+      const hasSettled = file?.source.content === source.content && file.mtimeMs === mtimeMs;
+      if (hasSettled) read.set(path, file);
       else if (file) this.foldersChanged([dirname(path)]);
     }
 
     this.#read = read;
   }
 
-  async #compare(
+  async #updatePlaylists(
     { playlists }: People,
     sourcesBefore: ReadonlyMap<PlaylistId, readonly FileSource[]>,
     signal: AbortSignal,
@@ -251,7 +255,8 @@ export class Follower {
       const last = this.#compared.get(id);
       const revision = playlists.revisionOf(id);
       const isSame = last?.revision === revision && last.content === file.source.content;
-      if (isSame && !(last.lacksSongs && hasLibraryChanged)) {
+      const mayGainSongs = last?.lacksSongs && hasLibraryChanged;
+      if (isSame && !mayGainSongs) {
         compared.set(id, last);
         return [];
       }

@@ -17,7 +17,7 @@ import { LIKED } from './exportify.ts';
 import { type ImportedSong, type ImportRecord, leftOut, playRecord } from './records.ts';
 import type { Reader } from './source.ts';
 import { PLAY_MIN_MS } from './spotify.ts';
-import { tableReader } from './table.ts';
+import { type Row, tableReader } from './table.ts';
 
 /** Each field's headings, with the clearest ones first. */
 const HEADINGS = {
@@ -36,6 +36,9 @@ const HEADINGS = {
 const MOMENT = /\d.*[\sT](?!0?0:00(?!:(?!00))|12:00(?::00)?\s?a)\d\d?[:.]\d\d|^(?:\d[,.' ]?){9}|^\d{5}[.,]\d|\dE\+\d/i;
 /** A time of day that can't be the length of a song, as 3:35 can. */
 const CLOCK = /^\d\d:|^\d:[\d:]+\s?[ap]/i;
+const UNMISTAKABLE_CLOCK = /^(?:1[2-9]|2\d):|[ap]/i;
+const SONG_LENGTH = /^\d:\d\d$/;
+const NOT_A_TRACK_NUMBER = /[^\d/]/;
 const MARKDOWN_RULE = /^:?-{2,}:?$/;
 
 /** "Artist Name 1" becomes "artistname", unlike "Artist Name 2". "Track #" stays different from "Track". */
@@ -55,37 +58,77 @@ function playOf(song: ImportedSong, row: Record<'time' | 'clock' | 'end' | 'list
   return { type: 'play', song, at: row.end ? time - listenedMs : time, listenedMs };
 }
 
+class Columns {
+  readonly #headings: readonly string[];
+  readonly #sample: readonly Row[];
+
+  constructor(headingRow: Row, sample: readonly Row[]) {
+    this.#headings = headingRow.map(headingOf);
+    this.#sample = sample;
+  }
+
+  headed(heading: string): number {
+    return this.#headings.indexOf(heading);
+  }
+
+  find(field: keyof typeof HEADINGS, fits = (_column: number) => true): number {
+    const candidates = HEADINGS[field].map((pattern) => this.#headings.findIndex((heading) => pattern.test(heading)));
+    return candidates.find((column) => column >= 0 && fits(column)) ?? -1;
+  }
+
+  hasValue(column: number, pattern: RegExp): boolean {
+    return this.#sample.some((cells) => pattern.test(cells[column] ?? ''));
+  }
+
+  /** "Track" may also head the track numbers. */
+  holdsTrackNumbers(column: number): boolean {
+    return this.#headings[column] === 'track' && this.#sample.length > 0 && !this.hasValue(column, NOT_A_TRACK_NUMBER);
+  }
+}
+
+function timeColumnsOf(columns: Columns): Record<'time' | 'end' | 'clock', number> {
+  const hasMoments = (column: number): boolean => columns.hasValue(column, MOMENT);
+
+  const clock = columns.headed('time');
+  // Before a date, "Time" usually heads the lengths, so it takes more to be read as the time of day.
+  const isSurelyClock = columns.hasValue(clock, UNMISTAKABLE_CLOCK) && !columns.hasValue(clock, SONG_LENGTH);
+  const hasClockBeside = (date: number): boolean => {
+    const isBeside = clock === date + 1 || (clock === date - 1 && isSurelyClock);
+    return isBeside && !hasMoments(date) && columns.hasValue(clock, CLOCK);
+  };
+
+  const end = columns.find('end', hasMoments);
+  const start = columns.find('start');
+  // A date alone may be that of a release, and a time alone the length of a song.
+  const date = columns.find('date', (column) => hasMoments(column) || hasClockBeside(column));
+  const time = [end, start, date].find((column) => column >= 0) ?? -1;
+
+  return { time, end, clock: time >= 0 && hasClockBeside(time) ? clock : -1 };
+}
+
 export const songTable: Reader = tableReader({
   format: 'Table',
   layoutOf(row, _next, { following }) {
-    const headings = row.map(headingOf);
-    const has = (column: number, value: RegExp): boolean => following.some((cells) => value.test(cells[column] ?? ''));
-    const find = (field: keyof typeof HEADINGS, fits = (_column: number) => true): number =>
-      HEADINGS[field].map((name) => headings.findIndex((one) => name.test(one))).find((at) => at >= 0 && fits(at)) ??
-      -1;
-
-    // "Track" may also head the track numbers.
-    const title = find('title', (at) => headings[at] !== 'track' || following.length === 0 || has(at, /[^\d/]/));
-    const artist = find('artist');
+    const table = new Columns(row, following);
+    const title = table.find('title', (column) => !table.holdsTrackNumbers(column));
+    const artist = table.find('artist');
     if (title < 0 || artist < 0) return undefined;
 
-    // A date alone may be that of a release, and a time alone the length of a song.
-    const clock = headings.indexOf('time');
-    // Before a date, "Time" usually heads the lengths, so it takes more to be read as the time of day.
-    const isSurelyClock = has(clock, /^(?:1[2-9]|2\d):|[ap]/i) && !has(clock, /^\d:\d\d$/);
-    const hasClock = (at: number): boolean =>
-      (clock === at + 1 || (clock === at - 1 && isSurelyClock)) && !has(at, MOMENT) && has(clock, CLOCK);
-
-    const end = find('end', (at) => has(at, MOMENT));
-    const time =
-      [end, find('start'), find('date', (at) => has(at, MOMENT) || hasClock(at))].find((at) => at >= 0) ?? -1;
-
-    const times = { time, end, clock: time >= 0 && hasClock(time) ? clock : -1, listenedMs: find('listenedMs') };
-    const others = { list: find('list'), isPrivate: headings.indexOf('incognitomode'), surplus: row.length };
-    const columns = { title, artist, album: find('album'), addedAt: find('addedAt'), ...times, ...others };
+    const columns = {
+      title,
+      artist,
+      album: table.find('album'),
+      addedAt: table.find('addedAt'),
+      ...timeColumnsOf(table),
+      listenedMs: table.find('listenedMs'),
+      list: table.find('list'),
+      isPrivate: table.headed('incognitomode'),
+      surplus: row.length,
+    };
     return { columns, headings: row, isGuess: true, mayBeTyped: true };
   },
   async *read(rows, fileName, columns) {
+    const isHistory = columns.time >= 0;
     const playlists = new Map<string, ImportedSong[]>();
     let count = 0;
     for await (const row of rows) {
@@ -98,18 +141,21 @@ export const songTable: Reader = tableReader({
       const song = withDateAdded(songOf({ ...row, artist: creditField(row.artist) }), row.addedAt);
       if (!song?.artist) yield leftOut('incomplete');
       else if (/^(?:true|1)$/i.test(row.isPrivate)) yield leftOut('private');
-      else if (columns.time >= 0) yield playOf(song, row);
+      else if (isHistory) yield playOf(song, row);
       else {
         if (isUnclearDate(row.addedAt)) yield { type: 'droppedDate' };
         if (++count > IMPORT_SONGS_MAX) refuseMoreThan(IMPORT_SONGS_MAX, 'songs');
         const name = textField(row.list || nameOf(fileName)).normalize();
-        if (!playlists.get(name)?.push(song)) playlists.set(name, [song]);
+        const songs = playlists.get(name) ?? [];
+        songs.push(song);
+        playlists.set(name, songs);
       }
     }
 
     for (const [name, songs] of playlists) {
-      if (!LIKED.test(name.replaceAll('_', ' '))) yield { type: 'playlist', name, songs };
-      else for (const { addedAt, ...song } of songs) yield { type: 'like', song, at: addedAt };
+      const isLikedSongs = LIKED.test(name.replaceAll('_', ' '));
+      if (isLikedSongs) for (const { addedAt, ...song } of songs) yield { type: 'like', song, at: addedAt };
+      else yield { type: 'playlist', name, songs };
     }
   },
 });

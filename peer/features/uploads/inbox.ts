@@ -34,6 +34,8 @@ export interface InboxOptions {
   readonly onError: (error: unknown) => void;
 }
 
+type Offer = Pick<UploadRecord, 'id' | 'network' | 'person' | 'files' | 'undoKey'>;
+
 export class Inbox {
   setting: InboxSetting = { path: null, quotaBytes: 0 };
   readonly records = new Map<string, UploadRecord>();
@@ -49,7 +51,7 @@ export class Inbox {
   /** Whether no temporary files are left over, so that the hourly sweep needn't wake the disk. */
   #isClean = false;
   /** Calls of `alone` that have not ended. */
-  #busy = 0;
+  #runningAlone = 0;
 
   constructor(options: InboxOptions) {
     this.#options = options;
@@ -69,7 +71,7 @@ export class Inbox {
         const staging = new Staging(setting.path, record);
         this.#open.set(record, staging);
         try {
-          if (record.state === 'checking') this.#store(record, staging);
+          if (record.state === 'checking') this.#startStoring(record, staging);
           else record.atMs = Math.max(record.atMs, await staging.open());
         } catch (error) {
           await this.#end(record, uploadError(error));
@@ -88,7 +90,9 @@ export class Inbox {
   }
 
   #use(setting: InboxSetting): void {
-    [this.setting, this.#measured, this.#isClean] = [setting, undefined, false];
+    this.setting = setting;
+    this.#measured = undefined;
+    this.#isClean = false;
     this.#held?.release();
     this.#held = setting.path === null ? undefined : holdGate(setting.path, gateOf(setting.path));
   }
@@ -96,12 +100,12 @@ export class Inbox {
   change(setting: InboxSetting): Promise<void> {
     return this.#changes.run(async () => {
       const { path } = this.setting;
-      if (path !== null && path !== setting.path)
-        await Promise.all([...this.#open.keys()].map((one) => this.cancel(one)));
+      const leavesFolder = path !== null && path !== setting.path;
+      if (leavesFolder) await Promise.all([...this.#open.keys()].map((one) => this.cancel(one)));
       await this.#sweep();
 
       await this.#saved.save(setting);
-      if (path !== null && path !== setting.path) await rmdir(join(path, STAGING)).catch(() => undefined);
+      if (leavesFolder) await rmdir(join(path, STAGING)).catch(() => undefined);
       this.#use(setting);
       await this.#sweep();
     });
@@ -192,7 +196,7 @@ export class Inbox {
   /** Does nothing while bytes are missing. */
   finish(record: UploadRecord): void {
     const staging = this.#open.get(record);
-    if (record.state === 'receiving' && staging?.missingBytes === 0) this.#store(record, staging);
+    if (record.state === 'receiving' && staging?.missingBytes === 0) this.#startStoring(record, staging);
   }
 
   /** An upload whose files are already being moved into place is completed instead. */
@@ -204,9 +208,9 @@ export class Inbox {
 
   /** Runs work that changes stored files, while no upload is being stored. */
   alone<T>(work: () => Promise<T>): Promise<T> {
-    this.#busy += 1;
+    this.#runningAlone += 1;
     return this.#storing.run(work).finally(() => {
-      this.#busy -= 1;
+      this.#runningAlone -= 1;
       this.#measured = undefined;
     });
   }
@@ -236,7 +240,7 @@ export class Inbox {
     if (bytes.disk > diskLeft) throw diskFull();
   }
 
-  #store(record: UploadRecord, staging: Staging): void {
+  #startStoring(record: UploadRecord, staging: Staging): void {
     const { library, onStored, onError } = this.#options;
     const root = this.setting.path as string;
     const { signal } = staging.abort;
@@ -308,7 +312,7 @@ export class Inbox {
     const ended = [...this.records.values()].filter((record) => !this.#open.has(record));
     for (const { id, results } of ended.sort((a, b) => b.atMs - a.atMs).slice(UPLOADS_KEPT_MAX)) {
       // An undo may be about to record files in the trash.
-      if (this.#busy > 0 || results.some(isKept)) continue;
+      if (this.#runningAlone > 0 || results.some(isKept)) continue;
       this.records.delete(id);
       await this.#saved.remove(id);
     }
@@ -319,9 +323,8 @@ export class Inbox {
     const inUse = new Set([...this.#open.values()].map((staging) => staging.folder));
     const names = await readdir(folder).catch(() => undefined);
     const leftOver = names?.filter((name) => /^[\da-f]{16}$/.test(name) && !inUse.has(join(folder, name)));
-    if (leftOver?.length !== 0) this.#isClean = false;
+    const wasClean = leftOver?.length === 0;
+    if (!wasClean) this.#isClean = false;
     for (const name of leftOver ?? []) await rm(join(folder, name), { recursive: true, force: true }).catch(onError);
   }
 }
-
-type Offer = Pick<UploadRecord, 'id' | 'network' | 'person' | 'files' | 'undoKey'>;

@@ -186,22 +186,24 @@ export class LocalReceiver implements Receiver {
   async verify(check: Check): Promise<boolean> {
     const { peer, description, companion, isOriginal } = check;
     const { core, music } = this.#context;
-    const pace = (): void => this.#signal.throwIfAborted();
-    pace();
+    const throwIfStopping = (): void => this.#signal.throwIfAborted();
+    throwIfStopping();
 
     const { neighbours, cachedCopies } = await core.session();
     const isHere = peer === core.id;
 
-    if (companion)
-      return (isHere ? this : remoteReceiver(peer, neighbours.paths)).hasCompanion(
-        companion,
-        description.file,
-        !isOriginal,
-      );
+    if (companion) {
+      const holder = isHere ? this : remoteReceiver(peer, neighbours.paths);
+      return holder.hasCompanion(companion, description.file, !isOriginal);
+    }
 
     const stores = { files: music.files, originals: music.originals, cache: cachedCopies };
     const answer = isHere
-      ? verifyHere(stores, { payload: description.payload, file: description.file, isCopy: !isOriginal }, pace)
+      ? verifyHere(
+          stores,
+          { payload: description.payload, file: description.file, isCopy: !isOriginal },
+          throwIfStopping,
+        )
       : verifyRemoteFile(check, neighbours.paths, this.#signal);
     return (await answer) === 'intact';
   }

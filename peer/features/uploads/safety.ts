@@ -50,6 +50,65 @@ const holdersOf = (checks: readonly Check[]): Holders => ({
   copiers: checks.flatMap(({ peer, isOriginal }) => (isOriginal ? [] : peer)),
 });
 
+type HeldFile = SongFile & Holders;
+
+interface Row extends Pick<Result, 'json'> {
+  readonly audio: Result['audio'];
+  readonly checks: readonly Check[];
+  readonly passed: readonly Check[];
+  readonly isSafe: boolean;
+}
+
+async function heldFiles(results: readonly Result[], catalog: House['catalog']) {
+  // The songs of an album may be copied to different computers, and each takes the cover along.
+  const held = new Map<FileId | string | undefined, HeldFile[]>();
+  for (const { audio } of results) {
+    const song = audio && (await catalog.encoding(audio.song));
+    const file = song?.files.find(({ description }) => description.file === audio?.file);
+    if (!song || !file) continue;
+    const copies = song.copies.get(file.description.payload) ?? [];
+    const copiers = copies.flatMap(({ peer, files }) => (files.includes(file.description.file) ? peer : []));
+    for (const id of [file.description.file, ...companionsOf(file.description.details)]) {
+      if (!held.has(id)) held.set(id, []);
+      held.get(id)?.push({ ...file, copiers });
+    }
+  }
+  return held;
+}
+
+function checksOf(files: readonly HeldFile[], companion: string | undefined, house: House): Check[] {
+  const { computers, backsUp, keepsCopies, verifiesCompanions } = house;
+  return [...computers].flatMap((peer): Check[] => {
+    if (companion && !verifiesCompanions(peer)) return [];
+    const keepsSpares = keepsCopies || peer === backsUp;
+    const original = files.find(({ owners }) => owners.includes(peer));
+    const spare = files.find(({ copiers }) => keepsSpares && copiers.includes(peer));
+    return [
+      ...(original ? [{ peer, description: original.description, isOriginal: true, companion }] : []),
+      ...(spare ? [{ peer, description: spare.description, isOriginal: false, companion }] : []),
+    ];
+  });
+}
+
+function whatMayBeDeleted(rows: readonly Row[]): Report['mayDelete'] {
+  const songs = rows.filter(({ audio }) => audio);
+  const areSongsSafe = songs.length > 0 && songs.every(({ isSafe, json }) => isSafe && !json.isLibraryFile);
+  if (!areSongsSafe) return 'nothing';
+  return rows.every(({ isSafe }) => isSafe) ? 'everything' : 'songs';
+}
+
+function mayBecomeSafe({ audio, checks, isSafe }: Row, { computers, present, backsUp, keepsCopies }: House): boolean {
+  if (isSafe) return false;
+  const holders = holdersOf(checks);
+  const lacksOnlyVerification = isProtected(holders, present);
+  if (lacksOnlyVerification) return true;
+  if (audio === undefined) return false;
+
+  const { owners } = holders;
+  const futureCopiers = [...computers].filter((peer) => (keepsCopies && computers.size > 1) || peer === backsUp);
+  return owners.length === 0 ? futureCopiers.length > 0 : isProtected({ owners, copiers: futureCopiers }, present);
+}
+
 export class Safety {
   readonly #options: SafetyOptions;
   #intact = new Set<string>();
@@ -72,45 +131,21 @@ export class Safety {
     return this.#reportAfter(roll, results, { ...house, computers });
   }
 
-  async #reportAfter(
-    { unsure }: Roll,
-    results: readonly Result[],
-    { catalog, computers, present, backsUp, keepsCopies, verifiesCompanions }: House,
-  ): Promise<Report> {
+  async #reportAfter({ unsure }: Roll, results: readonly Result[], house: House): Promise<Report> {
     const now = this.#options.clock.now();
-    if (now - this.#askedAt > FRESH_MS) [this.#intact, this.#progressAt] = [new Set(), now];
+    if (now - this.#askedAt > FRESH_MS) {
+      this.#intact = new Set();
+      this.#progressAt = now;
+    }
     this.#askedAt = now;
 
-    // The songs of an album may be copied to different computers, and each takes the cover along.
-    const held = new Map<FileId | string | undefined, (SongFile & Holders)[]>();
-    for (const { audio } of results) {
-      const song = audio && (await catalog.encoding(audio.song));
-      const file = song?.files.find(({ description }) => description.file === audio?.file);
-      if (!song || !file) continue;
-      const copies = song.copies.get(file.description.payload) ?? [];
-      const copiers = copies.flatMap(({ peer, files }) => (files.includes(file.description.file) ? peer : []));
-      for (const id of [file.description.file, ...companionsOf(file.description.details)]) {
-        if (!held.has(id)) held.set(id, []);
-        held.get(id)?.push({ ...file, copiers });
-      }
-    }
-
-    const rows = results.map(({ json, audio, companion }) => {
-      const files = held.get(audio?.file ?? companion) ?? [];
-      const checks = [...computers].flatMap((peer): Check[] => {
-        if (companion && !verifiesCompanions(peer)) return [];
-        const keepsSpares = keepsCopies || peer === backsUp;
-        const original = files.find(({ owners }) => owners.includes(peer));
-        const spare = files.find(({ copiers }) => keepsSpares && copiers.includes(peer));
-        return [
-          ...(original ? [{ peer, description: original.description, isOriginal: true, companion }] : []),
-          ...(spare ? [{ peer, description: spare.description, isOriginal: false, companion }] : []),
-        ];
-      });
+    const held = await heldFiles(results, house.catalog);
+    const rows = results.map(({ json, audio, companion }): Row => {
+      const checks = checksOf(held.get(audio?.file ?? companion) ?? [], companion, house);
       const passed = checks.filter(
         (check) => this.#intact.has(keyOf(check)) && (check.isOriginal || !unsure.has(check.peer)),
       );
-      return { json, audio, checks, passed, isSafe: isProtected(holdersOf(passed), present) };
+      return { json, audio, checks, passed, isSafe: isProtected(holdersOf(passed), house.present) };
     });
 
     // A file that a computer has lost and fetched again has to be read again.
@@ -121,12 +156,6 @@ export class Safety {
     const songs = rows.filter(({ audio }) => audio);
     const count = (id: PeerId, list: 'checks' | 'passed'): number =>
       songs.filter((song) => song[list].some(({ peer }) => peer === id)).length;
-    const areSongsSafe = songs.length > 0 && songs.every(({ isSafe, json }) => isSafe && !json.isLibraryFile);
-    const takers = [...computers].filter((peer) => (keepsCopies && computers.size > 1) || peer === backsUp);
-    const expectsSpare = ({ owners }: Holders): boolean =>
-      owners.length === 0 ? takers.length > 0 : isProtected({ owners, copiers: takers }, present);
-    const mayImprove = ({ audio, checks, isSafe }: (typeof rows)[number]): boolean =>
-      !isSafe && (isProtected(holdersOf(checks), present) || (audio !== undefined && expectsSpare(holdersOf(checks))));
 
     return {
       results: rows.map(({ json, passed, isSafe }) => ({
@@ -134,7 +163,7 @@ export class Safety {
         verified: isSafe ? Math.max(2, new Set(passed.map(({ peer }) => peer)).size) : Math.min(1, passed.length),
       })),
       songs: songs.length,
-      holders: [...computers]
+      holders: [...house.computers]
         .map((id) => ({
           id,
           name: this.#options.nameOf(id),
@@ -142,8 +171,8 @@ export class Safety {
           verified: count(id, 'passed'),
         }))
         .filter((holder) => holder.songs > 0),
-      mayDelete: !areSongsSafe ? 'nothing' : rows.every(({ isSafe }) => isSafe) ? 'everything' : 'songs',
-      isCopying: now - this.#progressAt < STALLED_MS && rows.some(mayImprove),
+      mayDelete: whatMayBeDeleted(rows),
+      isCopying: now - this.#progressAt < STALLED_MS && rows.some((row) => mayBecomeSafe(row, house)),
     };
   }
 

@@ -58,16 +58,20 @@ async function isLibraryFile({ audio, modifiedMs = 0 }: Song, catalog: Catalog):
   );
 }
 
-export async function plan(uploaded: readonly StagedFile[], options: PlanOptions): Promise<Result[]> {
-  const { root, staging, tagEncoding, catalog, isOnline, verify, signal } = options;
-
+async function unpack(uploaded: readonly StagedFile[], options: PlanOptions): Promise<StagedFile[]> {
+  const { staging } = options;
   const unpacked: StagedFile[] = [];
   for (const [i, file] of uploaded.filter(({ path }) => !isSystemFile(path)).entries()) {
     const zipOptions = { ...options, to: join(staging, `zip${i}`), filesMax: UPLOAD_FILES_MAX - unpacked.length };
     unpacked.push(...(isArchive(file) ? await unzip(file, zipOptions) : [file]));
   }
-  const files = await examine(unpacked, tagEncoding, signal);
+  return unpacked;
+}
 
+async function songsAlreadyStored(
+  files: readonly Examined[],
+  { catalog, isOnline, verify, signal }: PlanOptions,
+): Promise<Set<Examined>> {
   await catalog.complete();
   const known = new Set<Examined>();
   for (const song of files.filter(isSong)) {
@@ -80,7 +84,16 @@ export async function plan(uploaded: readonly StagedFile[], options: PlanOptions
       if (!known.has(song) && (await verify(original).catch(() => false))) known.add(song);
     }
   }
+  return known;
+}
 
+export async function plan(uploaded: readonly StagedFile[], options: PlanOptions): Promise<Result[]> {
+  const { root, tagEncoding, catalog, signal } = options;
+
+  const unpacked = await unpack(uploaded, options);
+  const files = await examine(unpacked, tagEncoding, signal);
+
+  const known = await songsAlreadyStored(files, options);
   const inLibrary = new Set<Examined>();
   for (const song of [...known].filter(isSong)) if (await isLibraryFile(song, catalog)) inLibrary.add(song);
 

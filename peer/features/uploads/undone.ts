@@ -53,27 +53,29 @@ export class UndoneUploads {
   async #sweep(): Promise<void> {
     const { context } = this.#options;
     await this.#change(async () => {
-      for (const upload of await this.#uploads()) await this.#rollBack(upload).catch(context.onError);
+      for (const upload of await this.#uploadsInTrash()) await this.#rollBack(upload).catch(context.onError);
     });
     await this.dropOverdue();
   }
 
   /** The trash may have been emptied while this computer was offline, or through an older release. */
   async dropOverdue(): Promise<void> {
-    if ((await this.#uploads()).length === 0) return;
+    if ((await this.#uploadsInTrash()).length === 0) return;
     const { trash } = await this.#options.context.core.session();
-    await this.#drop(({ audio, undone }) => Boolean(audio && undone && !trash.keepsUndone(audio, undone.atMs)));
+    await this.#deleteForGood(({ audio, undone }) =>
+      Boolean(audio && undone && !trash.keepsUndone(audio, undone.atMs)),
+    );
   }
 
   /** Deletes songs for good. */
   discard(songs: readonly SongId[]): Promise<void> {
     const chosen = new Set(songs);
-    return this.#drop((file) => isSongIn(chosen, file));
+    return this.#deleteForGood((file) => isSongIn(chosen, file));
   }
 
   /** Lists the songs of undone uploads. Like this computer's music, they stay with it when it joins another house. */
   async songs(): Promise<KeptSong[]> {
-    return (await this.#uploads()).flatMap(({ results }) =>
+    return (await this.#uploadsInTrash()).flatMap(({ results }) =>
       results.flatMap(({ audio, json, undone, bytes = 0, changedMs = 0 }) => {
         if (!audio || undone?.state !== 'kept') return [];
         const { song: id, album, albumArtist } = audio;
@@ -107,22 +109,7 @@ export class UndoneUploads {
       const leaving = await this.#mark(upload, files, { state: 'leaving', atMs });
 
       try {
-        const times = new Map<Result, number>();
-        for (const file of leaving) {
-          if (!(await isUnchanged(upload.root, file))) continue;
-          times.set(file, Math.round((await lstat(placeOf(upload, file))).mtimeMs));
-          await unlink(placeOf(upload, file));
-        }
-        const removed = [...times.keys()];
-        await tidyUp(upload, removed);
-
-        await inbox.rewrite(upload, (file) => {
-          if (!leaving.includes(file)) return file;
-          const changedMs = times.get(file);
-          if (changedMs === undefined) return { ...file, undone: undefined };
-          return { ...file, changedMs, undone: { state: 'kept', atMs } };
-        });
-
+        const removed = await this.#removeOriginals(upload, leaving, { inbox, atMs });
         const songs = removed.reduce((sum, { audio }) => sum + (audio?.tracks ?? 0), 0);
         return done(songs, added - removed.length);
       } catch (error) {
@@ -139,28 +126,52 @@ export class UndoneUploads {
     return outcome;
   }
 
+  async #removeOriginals(
+    upload: StoredUpload,
+    leaving: readonly Result[],
+    { inbox, atMs }: { readonly inbox: Inbox; readonly atMs: number },
+  ): Promise<Result[]> {
+    const times = new Map<Result, number>();
+    for (const file of leaving) {
+      if (!(await isUnchanged(upload.root, file))) continue;
+      times.set(file, Math.round((await lstat(placeOf(upload, file))).mtimeMs));
+      await unlink(placeOf(upload, file));
+    }
+    const removed = [...times.keys()];
+    await tidyUp(upload, removed);
+
+    await inbox.rewrite(upload, (file) => {
+      if (!leaving.includes(file)) return file;
+      const changedMs = times.get(file);
+      if (changedMs === undefined) return { ...file, undone: undefined };
+      return { ...file, changedMs, undone: { state: 'kept', atMs } };
+    });
+    return removed;
+  }
+
   /** Checks that nothing is in the way. @returns the work itself @throws Obstacle, and the system's errors */
   async preparePutBack(songs: readonly SongId[]): Promise<() => Promise<Outcome>> {
     if (songs.length === 0) return async () => done(0, 0);
 
     const chosen = new Set(songs);
-    const filesOf = (upload: UploadRecord): Result[] => {
+    const filesToPutBack = (upload: UploadRecord): Result[] => {
       const kept = upload.results.filter(isKept);
       const returning = kept.filter((file) => isSongIn(chosen, file));
-      if (returning.length === songsAmong(kept).length) return kept;
+      const isWholeUpload = returning.length === songsAmong(kept).length;
+      if (isWholeUpload) return kept;
       return kept.filter((file) => (file.audio ? returning.includes(file) : belongsTo(file, returning, upload)));
     };
 
-    const forEach = (work: (upload: StoredUpload, files: Result[]) => Promise<void>): Promise<void> =>
+    const forEachUpload = (work: (upload: StoredUpload, files: Result[]) => Promise<void>): Promise<void> =>
       this.#change(async () => {
-        for (const upload of await this.#uploads()) {
-          const files = filesOf(upload);
+        for (const upload of await this.#uploadsInTrash()) {
+          const files = filesToPutBack(upload);
           if (songsAmong(files).length > 0) await withGate(upload.root, () => work(upload, files));
         }
       });
 
     const damaged = new Set<Result>();
-    await forEach(async (upload, files) => {
+    await forEachUpload(async (upload, files) => {
       await this.#checkFolder(upload, files);
       for (const file of files) if (!(await this.#files.isIntact(upload, file))) damaged.add(file);
     });
@@ -168,7 +179,7 @@ export class UndoneUploads {
     return async () => {
       // Several undone uploads may have the same song.
       const tracks = new Map<SongId, number>();
-      await forEach(async (upload, files) => {
+      await forEachUpload(async (upload, files) => {
         const intact = files.filter((file) => !damaged.has(file));
         await this.#restore(upload, intact);
         for (const { audio } of intact) if (audio) tracks.set(audio.song, audio.tracks);
@@ -180,7 +191,7 @@ export class UndoneUploads {
     };
   }
 
-  async #uploads(): Promise<StoredUpload[]> {
+  async #uploadsInTrash(): Promise<StoredUpload[]> {
     return [...(await this.#options.inbox()).records.values()]
       .filter(isStored)
       .filter(({ results }) => results.some(isKept));
@@ -232,21 +243,21 @@ export class UndoneUploads {
   }
 
   /** Deletes the chosen songs, and any covers or other files that no remaining song needs. */
-  async #drop(isChosen: (song: Result) => boolean): Promise<void> {
-    const goes = (file: Result): boolean => file.undone?.state === 'kept' && isChosen(file);
-    if (!(await this.#uploads()).some(({ results }) => results.some(goes))) return;
+  async #deleteForGood(isChosen: (song: Result) => boolean): Promise<void> {
+    const isToDelete = (file: Result): boolean => file.undone?.state === 'kept' && isChosen(file);
+    if (!(await this.#uploadsInTrash()).some(({ results }) => results.some(isToDelete))) return;
 
     await this.#change(async () => {
-      for (const upload of await this.#uploads()) {
+      for (const upload of await this.#uploadsInTrash()) {
         const kept = upload.results.filter(({ undone }) => undone?.state === 'kept');
-        const going = kept.filter(goes);
-        if (going.length === 0) continue;
+        const deleted = kept.filter(isToDelete);
+        if (deleted.length === 0) continue;
 
-        const staying = songsAmong(kept).filter((song) => !going.includes(song));
+        const staying = songsAmong(kept).filter((song) => !deleted.includes(song));
         const isOrphan = (file: Result): boolean =>
-          staying.length === 0 || (belongsTo(file, going, upload) && !belongsTo(file, staying, upload));
+          staying.length === 0 || (belongsTo(file, deleted, upload) && !belongsTo(file, staying, upload));
         const orphans = kept.filter((file) => !file.audio && isOrphan(file));
-        await this.#mark(upload, [...going, ...orphans], { state: 'gone', atMs: 0 });
+        await this.#mark(upload, [...deleted, ...orphans], { state: 'gone', atMs: 0 });
       }
     });
     this.#options.onChange();

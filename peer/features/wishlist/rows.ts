@@ -32,7 +32,8 @@ export const playsOf = (all: Iterable<{ readonly plays: number }>): number =>
 /** A credit without its guests, then the first name if it is a list. "Earth, Wind & Fire" is one name. */
 export function artistsIn(credit: string): Artist[] {
   const main = withoutGuests(credit).replace(/;.*/, '');
-  const names = /&| and /i.test(main) ? [main] : [main, main.replace(/,.*/, '')];
+  const isOneName = /&| and /i.test(main);
+  const names = isOneName ? [main] : [main, main.replace(/,.*/, '')];
   // "Not wanted" is stored with these ids, so the way they are derived must not change.
   return [...new Set(names)].map((name) => ({ id: contentId('unwanted artist', matchName(name)), name }));
 }
@@ -53,24 +54,40 @@ function rowOf(ids: readonly string[], releases: readonly Release[], isDismissed
 const isSingle = ({ songs, releases }: Row): boolean =>
   [...songs.values()].every(({ title }) => matchName(plainTitle(title)) === matchName(releases[0]?.album ?? ''));
 
+interface Claim {
+  readonly row: Row;
+  readonly isSingle: boolean;
+  readonly coveredPlays: number;
+  readonly songCount: number;
+  readonly ownPlays: number;
+}
+
+const strongestFirst = (a: Claim, b: Claim): number =>
+  Number(a.isSingle) - Number(b.isSingle) ||
+  Number(a.row.isDismissed) - Number(b.row.isDismissed) ||
+  b.coveredPlays - a.coveredPlays ||
+  b.songCount - a.songCount ||
+  b.ownPlays - a.ownPlays;
+
 /** Moves each song to the row that covers the most plays. A dismissed row keeps its songs, and only takes singles. */
 function creditSongs(rows: readonly Row[]): void {
-  const places = rows.flatMap((row) => Array.from(row.songs, ([key, song]) => ({ row, key, song, plays: song.plays })));
-  const bySong = groupBy(places, ({ key }) => key);
-  const totalOf = remembering((key) => playsOf(bySong.get(key) ?? []));
-  const claimOf = remembering((row: Row) => ({
+  const listings = rows.flatMap((row) =>
+    Array.from(row.songs, ([key, song]) => ({ row, key, song, plays: song.plays })),
+  );
+  const bySong = groupBy(listings, ({ key }) => key);
+  const totalPlaysOf = remembering((key) => playsOf(bySong.get(key) ?? []));
+  const claimOf = remembering((row: Row): Claim => ({
     row,
-    order: isSingle(row) ? 2 + Number(row.isDismissed) : Number(row.isDismissed),
-    covered: [...row.songs.keys()].reduce((sum, key) => sum + totalOf(key), 0),
-    size: row.songs.size,
-    plays: playsOf(row.songs.values()),
+    isSingle: isSingle(row),
+    coveredPlays: [...row.songs.keys()].reduce((sum, key) => sum + totalPlaysOf(key), 0),
+    songCount: row.songs.size,
+    ownPlays: playsOf(row.songs.values()),
   }));
-  for (const shared of bySong.values()) {
-    if (shared.length === 1) continue;
-    const [best] = shared
-      .map(({ row }) => claimOf(row))
-      .sort((a, b) => a.order - b.order || b.covered - a.covered || b.size - a.size || b.plays - a.plays);
-    for (const { row, key, song } of shared) {
+
+  for (const rivals of bySong.values()) {
+    if (rivals.length === 1) continue;
+    const [best] = rivals.map(({ row }) => claimOf(row)).sort(strongestFirst);
+    for (const { row, key, song } of rivals) {
       if (!best || row === best.row || row.isDismissed) continue;
       addSong(best.row, key, song);
       row.songs.delete(key);
@@ -79,8 +96,9 @@ function creditSongs(rows: readonly Row[]): void {
 }
 
 function albumArtist(releases: readonly Release[]): string {
-  if (releases.every(({ album, artistKey }) => album === '' || artistKey === releases[0]?.artistKey))
-    return releases.map(({ artist }) => artist).reduce(plainer);
+  const hasOneArtist = releases.every(({ album, artistKey }) => album === '' || artistKey === releases[0]?.artistKey);
+  if (hasOneArtist) return releases.map(({ artist }) => artist).reduce(plainer);
+
   const total = releases.reduce((sum, { songs }) => sum + songs.size, 0);
   return releases.find(({ songs }) => songs.size > MAIN_ARTIST_SHARE * total)?.artist ?? VARIOUS_ARTISTS;
 }
@@ -111,6 +129,23 @@ const bestFirst = (a: WishlistAlbumJson, b: WishlistAlbumJson): number =>
 export const topAlbums = (rows: readonly WishlistAlbumJson[]): WishlistAlbumJson[] =>
   rows.filter(({ album, plays }) => album !== '' && plays > 0).slice(0, TOP_ALBUMS);
 
+function isUseful(
+  { artist, album, liked, songCount }: WishlistAlbumJson,
+  artistsWithAlbums: ReadonlySet<string>,
+): boolean {
+  // Nobody can shop for a song without an artist or an album.
+  if (artist === '' && album === '') return false;
+  if (songCount > 0) return true;
+  if (album !== '') return liked;
+  // A liked artist needs no row beside their albums.
+  return liked && !artistsWithAlbums.has(matchName(artist));
+}
+
+function dismissedArtistRow(artist: Artist, releases: readonly Release[]): WishlistAlbumJson {
+  const json = toJson(rowOf([artist.id], releases, true), [artist]);
+  return { ...json, artist: artist.name, album: '', liked: false, wholeArtist: true };
+}
+
 export function rankRows(albums: readonly (readonly Release[])[], dismissedIds: ReadonlySet<string>): Rows {
   const artistsOf = remembering(artistsIn);
   const dismissedArtist = ({ artist }: Release) => artistsOf(artist).find(({ id }) => dismissedIds.has(id));
@@ -122,23 +157,22 @@ export function rankRows(albums: readonly (readonly Release[])[], dismissedIds: 
   });
   creditSongs(rows);
 
-  const withAlbums = new Set(albums.flat().flatMap(({ artist, album }) => (album === '' ? [] : matchName(artist))));
-  // A liked artist needs no row beside their albums, and nobody can shop for a song without an artist or an album.
-  const isUseful = ({ artist, album, liked, songCount }: WishlistAlbumJson): boolean =>
-    artist + album !== '' && (songCount > 0 || (liked && (album !== '' || !withAlbums.has(matchName(artist)))));
+  const artistsWithAlbums = new Set(
+    albums.flat().flatMap(({ artist, album }) => (album === '' ? [] : matchName(artist))),
+  );
   const wanted: WishlistAlbumJson[] = [];
   const unwanted: WishlistAlbumJson[] = [];
   for (const row of rows) {
     const artists = row.releases.flatMap(({ artist }) => artistsOf(artist).slice(0, 1));
     const json = toJson(row, artists);
-    if (isUseful(json)) (row.isDismissed ? unwanted : wanted).push(json);
+    if (isUseful(json, artistsWithAlbums)) (row.isDismissed ? unwanted : wanted).push(json);
   }
+
   for (const releases of groupBy(albums.flat(), (one) => dismissedArtist(one)?.id).values()) {
     const artist = dismissedArtist(releases[0]);
-    if (!artist) continue;
-    const json = toJson(rowOf([artist.id], releases, true), [artist]);
-    unwanted.push({ ...json, artist: artist.name, album: '', liked: false, wholeArtist: true });
+    if (artist) unwanted.push(dismissedArtistRow(artist, releases));
   }
+
   wanted.sort(bestFirst);
   // An artist's row may stand for many albums, so the top albums go before it.
   return { wanted: [...new Set([...topAlbums(wanted), ...wanted])], unwanted: unwanted.sort(bestFirst) };

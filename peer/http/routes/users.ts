@@ -86,14 +86,14 @@ function mayChange(core: Core, visitor: Visitor, people: People, account: Accoun
 }
 
 /** Finds the account whose password or apps somebody wants to change. @throws PeerError FORBIDDEN, NOT_FOUND */
-function changeable(core: Core, visitor: Visitor, people: People, nameOrId: string): Account {
+function changeableAccount(core: Core, visitor: Visitor, people: People, nameOrId: string): Account {
   const account = userNamed(people, nameOrId);
   if (mayChange(core, visitor, people, account)) return account;
   throw forbidden(visitor, people, account);
 }
 
 /** Finds the person whom somebody wants to rename. @throws PeerError FORBIDDEN, NOT_FOUND */
-function renamable(core: Core, visitor: Visitor, people: People, name: string): NamedProfile {
+function renamablePerson(core: Core, visitor: Visitor, people: People, name: string): NamedProfile {
   const who = people.profiles.named(name);
   if (!people.profiles.isUsed(who.name)) throw new PeerError('NOT_FOUND', `there is no person named ${who.name}`);
   const account = people.accounts.named(who.name);
@@ -120,15 +120,15 @@ async function requireRenameSupport(core: Core): Promise<void> {
   );
 }
 
-const hasCollection = ({ playlists, stars }: People, { profile }: NamedProfile): boolean =>
+const hasPlaylistsOrLikes = ({ playlists, stars }: People, { profile }: NamedProfile): boolean =>
   playlists.all(profile).length + stars.count(profile) > 0;
 
-const listed = (people: People): NamedProfile[] =>
+const listedProfiles = (people: People): NamedProfile[] =>
   people.profiles
     .all()
     .filter(
       (who) =>
-        !people.profiles.isUnlisted(who.profile) || people.accounts.hadAccount(who) || hasCollection(people, who),
+        !people.profiles.isUnlisted(who.profile) || people.accounts.hadAccount(who) || hasPlaylistsOrLikes(people, who),
     );
 
 export const userHandlers: Handlers<typeof userRoutes> = {
@@ -136,7 +136,7 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     core.people((people) => {
       const { accounts, profiles } = people;
       const locked = accounts.lockedProfiles();
-      return listed(people).map(({ profile, name }) => {
+      return listedProfiles(people).map(({ profile, name }) => {
         const isFormer = accounts.hadAccount({ profile }) && accounts.named(name) === undefined;
         const formerNames = profiles.namesOf(profile).filter((one) => comparable(one) !== comparable(name));
         const wanted = profiles.wantedBy(profile);
@@ -155,9 +155,11 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     const visitor = await access.visitorOf(request);
     return core.people(async (people) => {
       const { profiles, party } = people;
-      const who = renamable(core, visitor, people, from);
-      if (party.guests().some(({ name }) => visibleForm(profiles.idOf(name)) === visibleForm(profiles.idOf(to))))
-        throw new PeerError('EXISTS', 'a guest at the party has this name; choose another');
+      const who = renamablePerson(core, visitor, people, from);
+      const isGuestName = party
+        .guests()
+        .some(({ name }) => visibleForm(profiles.idOf(name)) === visibleForm(profiles.idOf(to)));
+      if (isGuestName) throw new PeerError('EXISTS', 'a guest at the party has this name; choose another');
       await requireRenameSupport(core);
       const acknowledged = await profiles.rename(who, to);
       await people.settled();
@@ -172,7 +174,7 @@ export const userHandlers: Handlers<typeof userRoutes> = {
       core.people((people) => {
         if (!core.open) throw new PeerError('BAD_USAGE', "this house is private; remove the person's account instead");
         const who = people.profiles.named(body.name);
-        if (hasCollection(people, who))
+        if (hasPlaylistsOrLikes(people, who))
           throw new PeerError(
             'EXISTS',
             `${who.name} has playlists or likes and cannot be removed; rename them instead`,
@@ -205,11 +207,12 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     return inClosed(core, async (people) => {
       const { accounts, profiles } = people;
       const named = profiles.named(wanted);
-      const isClaim =
+      const claimsProfile =
         rank === 'member' &&
         !accounts.hadAccount(named) &&
         profiles.all().some(({ profile }) => profile === named.profile);
-      if (!manages(visitor, people) && !(visitor.kind === 'machine' && isClaim)) throw forbidden(visitor, people);
+      const mayAdd = manages(visitor, people) || (visitor.kind === 'machine' && claimsProfile);
+      if (!mayAdd) throw forbidden(visitor, people);
       const endsAt = days === undefined ? undefined : Date.now() + days * DAY_MS;
       const account = await accounts.add({
         name: wanted,
@@ -265,7 +268,7 @@ export const userHandlers: Handlers<typeof userRoutes> = {
   'POST /api/users/app-password': async ({ body: { user: who, label: wanted }, core, access, request }) => {
     const visitor = await access.visitorOf(request);
     return inClosed(core, async (people) => {
-      const account = changeable(core, visitor, people, who);
+      const account = changeableAccount(core, visitor, people, who);
       return {
         user: account.name,
         label: wanted.trim(),
@@ -278,12 +281,12 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     const visitor = await access.visitorOf(request);
     return written(
       inClosed(core, (people) => {
-        const account = changeable(core, visitor, people, who);
+        const account = changeableAccount(core, visitor, people, who);
         const apps = people.accounts.apps(account.id);
         const found = apps.filter(({ id, label: appLabel }) => id === wanted || appLabel === wanted);
-        const [app, more] = found;
+        const [app, namesake] = found;
         if (!app) throw new PeerError('NOT_FOUND', `${account.name} has no app named ${wanted}`);
-        if (more)
+        if (namesake)
           throw new PeerError('BAD_USAGE', `${account.name} has several apps named ${wanted}; specify one by its ID`);
         return people.accounts.removeApp(account.id, app.id);
       }),

@@ -25,7 +25,8 @@ import { viewerOf } from './viewer.ts';
 /** Some apps drop a song that takes no time. */
 export const toSubsonicSeconds = (ms: number): number => (ms > 0 ? Math.max(1, Math.round(ms / 1_000)) : 0);
 
-const some = <T extends number | string>(value: T): T | undefined => (value === 0 || value === '' ? undefined : value);
+const unlessEmpty = <T extends number | string>(value: T): T | undefined =>
+  value === 0 || value === '' ? undefined : value;
 export const toSubsonicCover = (cover: string | null | undefined): string =>
   cover ? toSubsonicCoverId(cover) : NO_COVER;
 const named = (name: string): Content => ({ name });
@@ -96,9 +97,9 @@ function songShown(asker: Asker, song: SongJson): Content {
     albumId,
     artist: song.artist || UNKNOWN_ARTIST,
     artistId: artists[0]?.id ?? NO_ARTIST,
-    track: some(song.shownTrack ?? song.track),
-    discNumber: some(song.disc),
-    year: some(song.year),
+    track: unlessEmpty(song.shownTrack ?? song.track),
+    discNumber: unlessEmpty(song.disc),
+    year: unlessEmpty(song.year),
     genre: song.genre[0],
     genres: song.genre.map(named),
     coverArt: toSubsonicCover(song.cover),
@@ -107,9 +108,9 @@ function songShown(asker: Asker, song: SongJson): Content {
     suffix: song.suffix,
     duration: toSubsonicSeconds(song.durationMs),
     bitRate: Math.round(song.bitrate / 1_000),
-    bitDepth: some(song.bitsPerSample ?? 0),
-    samplingRate: some(song.samplesPerSecond ?? 0),
-    channelCount: some(song.channels ?? 0),
+    bitDepth: unlessEmpty(song.bitsPerSample ?? 0),
+    samplingRate: unlessEmpty(song.samplesPerSecond ?? 0),
+    channelCount: unlessEmpty(song.channels ?? 0),
     path: uniquePathOf(song, asker.library),
     isVideo: false,
     type: song.genre.some(isAudiobookGenre) ? 'audiobook' : 'music',
@@ -122,10 +123,10 @@ function songShown(asker: Asker, song: SongJson): Content {
     played: playedShown(count),
     bookmarkPosition: asker.people.bookmarks.positionOf(asker.profile, song.id as SongId),
     artists,
-    displayArtist: some(song.artist),
+    displayArtist: unlessEmpty(song.artist),
     albumArtists,
-    displayAlbumArtist: some(song.albumArtist),
-    displayComposer: some((song.composers ?? []).join(', ')),
+    displayAlbumArtist: unlessEmpty(song.albumArtist),
+    displayComposer: unlessEmpty((song.composers ?? []).join(', ')),
     replayGain: {
       trackGain: trackLoudness?.gainDb,
       trackPeak: trackLoudness?.peak || undefined,
@@ -145,11 +146,11 @@ export function albumShown(asker: Omit<Asker, 'visible'>, album: AlbumJson): Con
     artist: album.artist || UNKNOWN_ARTIST,
     artistId: album.artists[0]?.id ?? NO_ARTIST,
     artists: album.artists,
-    displayArtist: some(album.artist),
+    displayArtist: unlessEmpty(album.artist),
     songCount: album.songs,
     duration: toSubsonicSeconds(album.durationMs),
     created: toSubsonicDate(album.addedAtMs),
-    year: some(album.year),
+    year: unlessEmpty(album.year),
     genre: album.genres[0],
     genres: album.genres.map(named),
     coverArt: toSubsonicCover(album.cover),
@@ -220,9 +221,9 @@ export function folderOf(album: Content): Content {
 }
 
 /** Things written between two turns of other requests. */
-const PER_TURN = 200;
+const ITEMS_PER_TURN = 200;
 
-const showing =
+const listConverter =
   <T>(show: (asker: Asker, thing: T) => Content) =>
   async (call: Call, things: readonly T[]): Promise<Content[]> => {
     if (things.length === 0) return [];
@@ -237,15 +238,18 @@ const showing =
     const asker = { people, profile, library, visible: everyone.filter((person) => viewer.seesListeningOf(person)) };
 
     const shown: Content[] = [];
-    for (const thing of things) if (shown.push(show(asker, thing)) % PER_TURN === 0) await setImmediate();
+    for (const thing of things) {
+      shown.push(show(asker, thing));
+      if (shown.length % ITEMS_PER_TURN === 0) await setImmediate();
+    }
     return shown;
   };
 
-export const toSubsonicSongs = showing(songShown);
-export const toSubsonicAlbums = showing(albumShown);
-export const toSubsonicFolders = showing<AlbumJson>((asker, album) => folderOf(albumShown(asker, album)));
+export const toSubsonicSongs = listConverter(songShown);
+export const toSubsonicAlbums = listConverter(albumShown);
+export const toSubsonicFolders = listConverter<AlbumJson>((asker, album) => folderOf(albumShown(asker, album)));
 
 export async function toSubsonicArtists(call: Call, artists: readonly ArtistJson[]): Promise<Content[]> {
   const imageBase = await artistImageBase(call);
-  return showing<ArtistJson>((asker, artist) => artistShown(asker, artist, imageBase))(call, artists);
+  return listConverter<ArtistJson>((asker, artist) => artistShown(asker, artist, imageBase))(call, artists);
 }

@@ -161,6 +161,7 @@ export class Collection {
     this.#entries += 1;
   }
 
+  /** Finds or adds a song, and counts the mention. */
   #mention(song: ImportedSong): { key: string; collected: Collected } {
     // Untagged songs on a server may differ only in size.
     const key = song.sizeBytes ? `${keyOf(song)}\n${song.sizeBytes}` : keyOf(song);
@@ -170,6 +171,7 @@ export class Collection {
     return { key, collected };
   }
 
+  /** Checks the limits, with room for this many more. @throws PeerError TOO_LARGE */
   #check(songs = 0, entries = 0, playlists = 0): void {
     checkCount(this.songs.size + this.namedMarks.length + songs, IMPORT_SONGS_MAX, 'songs');
     checkCount(this.#entries + entries, IMPORT_PLAYS_MAX, 'plays and playlist entries');

@@ -50,6 +50,7 @@ export class Import {
   readonly who: NamedProfile;
   readonly #options: ImportOptions;
   #collection = new Collection();
+  /** The paths of playlist files that were left out because they only repeat an album. */
   readonly #albumFiles = new Set<string>();
   /** Kept from the preview, which took most of the time, unless a scan was still adding songs. */
   #matches: Map<string, SongId> | undefined;
@@ -74,6 +75,7 @@ export class Import {
 
   /** Adds all of a file's records, or none of them. @throws PeerError */
   async add(name: string, records: AsyncIterable<FormatRecord>): Promise<void> {
+    // The file is collected separately, so that an error halfway through leaves the import as it was.
     const file = new Collection();
     const formats = new Set<string>();
     const guesses = new Map<string, FormatRecord>();
@@ -82,6 +84,7 @@ export class Import {
 
     for await (const record of records) {
       file.add(record, now);
+      // These records are not imported, so they count towards neither the file's size nor its formats.
       if (['leftOut', 'droppedDate', 'podcast'].includes(record.record.type)) continue;
       formats.add(record.format);
       if (record.guessedFile !== undefined) guesses.set(record.guessedFile, record);
@@ -137,6 +140,7 @@ export class Import {
     const all = [...this.#collection.songs];
     for (let first = 0; first < all.length; first += MATCHED_AT_ONCE) {
       const some = all.slice(first, first + MATCHED_AT_ONCE);
+      // A song that has an id needs no matching. An empty entry keeps its place in the batch.
       const found = await this.#options.match(some.map(([, { song }]) => (song.id ? {} : song)));
       for (const [i, [key, { song }]] of some.entries()) {
         const id = song.id ?? found[i];
@@ -158,6 +162,8 @@ export class Import {
     collection.playlists = collection.playlists.filter(({ file }) => !this.#albumFiles.has(file?.path ?? ''));
   }
 
+  /** Matches the songs, plans the changes, and sets the summary. A preview goes through the same steps as the real
+   *  import, so that its counts are the same, but writes none of them. */
   async #run({ isPreview, follows }: { readonly isPreview: boolean; readonly follows: boolean }): Promise<void> {
     const wasScanning = this.#options.isScanning();
     const { people, library } = await this.#options.target();
@@ -202,11 +208,13 @@ export class Import {
       acknowledged,
     });
 
+    // A finished import is only asked for its status, so its records can be freed.
     if (isPreview) return;
     this.#collection = new Collection();
     this.#matches = undefined;
   }
 
+  /** The fields that every part of the import's record repeats. */
   #header(people: PlanOptions['people']): PlanOptions['header'] {
     const { profile } = this.who;
     const { files } = this.#status;
@@ -221,6 +229,7 @@ export class Import {
     };
   }
 
+  /** Runs through the steps, because the plan counts as it produces them. */
   async #preview(steps: Iterable<Step>): Promise<null> {
     let done = 0;
     for (const { entries } of steps) {
@@ -241,6 +250,7 @@ export class Import {
     const total = collection.playlists.length + songSteps + collection.namedMarks.length;
     this.#set({ state: 'writing', done: 0, total });
 
+    // Each batch also carries a part of the import's record, so that an interrupted import can be undone.
     const { writer } = people.imports;
     const pending: Entry[] = [];
     let recorded = importCounts();

@@ -46,6 +46,7 @@ function appended(items: readonly SavedItem[], more: readonly SavedItem[]): Save
   return [...items, ...more.map((item, i) => ({ ...item, position: positions[i] as Position }))];
 }
 
+/** The name that tells an imported playlist from an existing one: see `#freeName`. */
 const serviceOf = (format: string): string =>
   format === 'Exportify' ? 'Spotify' : (/^(Spotify|iTunes|Subsonic)/.exec(format)?.[0] ?? 'imported');
 
@@ -72,6 +73,7 @@ export class PlaylistPlan {
     this.arePrivate = people.accounts.all().length > 0;
     this.#takenNames = new Set(people.playlists.all(header.profile).map(({ shownName }) => comparable(shownName)));
 
+    // The names of this import's lists, by the hash of their file's name.
     const listNames = new Map(
       options.collection.playlists.map(({ name, file }) => [file?.path ? nameHash(file.path) : file?.copy?.name, name]),
     );
@@ -88,6 +90,7 @@ export class PlaylistPlan {
     }
   }
 
+  /** Yields a step for each playlist, and counts it. Followed files are already written, so they are only recorded. */
   *steps(): Generator<Step> {
     const { collection, followed } = this.#options;
     for (const { entry, songs, missing } of followed) {
@@ -111,6 +114,7 @@ export class PlaylistPlan {
     return { ...item, addedAtMs: addedAt };
   }
 
+  /** Works out the changes that merge one planned playlist into the stored one, and the entries that undo needs. */
   #step(name: string, listed: PlaylistLine): Step {
     const { people, contents, library } = this.#options;
     const { items, alreadyThere } = placeItems(listed, people.playlists.storedItems(listed.id), contents);
@@ -155,6 +159,7 @@ export class PlaylistPlan {
     const isUsed = (id: PlaylistId): boolean => isDeleted(id) || playlists.find(id) !== undefined;
 
     const ids = new Set([...(this.#recorded.get(name) ?? []), ...(this.#following.get(name) ?? [])]);
+    // A deleted playlist continues under a derived id. If it was private, its successor is private too.
     let used = 0;
     let wasPrivate = false;
     for (; isUsed(idAt(used)); used += 1) {
@@ -174,7 +179,8 @@ export class PlaylistPlan {
     return { existing: new Map(own.map((playlist) => [playlist.id, playlist])), wasPrivate, freeId };
   }
 
-  /** Returns one record for each playlist, however many files list it. */
+  /** Returns one record for each playlist, however many files list it. It yields empty steps, so that other work gets
+   *  a turn between lists. */
   *#playlistsNamed(name: string, lists: readonly CollectedPlaylist[]): Generator<Step, Iterable<PlaylistLine>> {
     const { people, contents, header } = this.#options;
     const idsOf = ({ id, song }: { id: ItemId; song: SongId }): EntryIds => [id, contents.recordingOf(song)];
@@ -183,6 +189,7 @@ export class PlaylistPlan {
     for (const id of existing.keys()) namesakes.add(id, people.playlists.storedItems(id).map(idsOf));
 
     const isPrivate = this.arePrivate || wasPrivate || lists.some((list) => list.isPrivate);
+    // Private songs must not be added to a playlist that others can see.
     const wouldExpose = (id: PlaylistId): boolean =>
       isPrivate && (existing.get(id)?.visibility ?? 'private') !== 'private';
 
@@ -191,11 +198,13 @@ export class PlaylistPlan {
       const { description, format } = list;
       const items = this.#items(list);
 
+      // A playlist that may not grow only matches if it already has every song of the list.
       const lackedBy = (id: PlaylistId): SavedItem[] => items.filter((item) => !namesakes.holds(id, idsOf(item)));
       const mayGrow = (id: PlaylistId): boolean => !wouldExpose(id) && !existing.get(id)?.isFollowing;
       const found = namesakes.find(items.map(idsOf), (id) => mayGrow(id) || lackedBy(id).length === 0);
       const fresh = found === undefined ? items : lackedBy(found);
 
+      // Another list of this import may have matched the same playlist. The two are joined if they fit into one.
       const planned = found && records.get(found);
       const plannedIds = new Set(planned?.items.flatMap(idsOf));
       const more = items.filter((item) => !idsOf(item).some((one) => plannedIds.has(one)));
@@ -238,6 +247,7 @@ export class PlaylistPlan {
     return name;
   }
 
+  /** An item's id derives from its song, so that importing the same list again adds nothing. */
   #items({ songs: keys, datesAdded, format }: CollectedPlaylist): SavedItem[] {
     const { collection, matches, library, header } = this.#options;
     const positions = positionsBetween(null, null, keys.length) ?? [];
@@ -252,6 +262,7 @@ export class PlaylistPlan {
         addedBy: header.profile,
       };
 
+      // A song that the library lacks is stored with its tags, so that it can be matched when it arrives.
       const track = matches.get(key);
       if (track === undefined) {
         const tags = calledBy(collection.songs.get(key)?.song ?? {});

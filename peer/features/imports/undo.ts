@@ -1,5 +1,5 @@
-// Undoes an import. What the person has changed since stays, and what another import contains passes to that one. The
-// record is deleted last, so an interrupted undo can be repeated.
+// Undoes an import. Anything that the person has changed since then stays. Anything that another import also contains
+// is handed over to that import, its heir. The record is deleted last, so an interrupted undo can be repeated.
 import type { UndoneImportJson } from '../../../lib/api/imports.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { importCounts } from '../../../lib/user-data/import-counts.ts';
@@ -36,11 +36,13 @@ export interface UndoOptions extends Pick<ImportOptions, 'match'> {
   readonly parts: readonly StoredPart[];
 }
 
+/** An entry, with the part of an import's record that holds it. */
 interface Recorded<Of> {
   readonly entry: Of;
   readonly from: StoredPart;
 }
 
+/** Whether the person has shared a playlist that the import created as private. */
 const isSharedSince = (created: PlaylistEntry, playlist: RecordedPlaylist['playlist']): boolean =>
   created.isPrivate && playlist.visibility !== 'private';
 
@@ -124,6 +126,8 @@ export class Undo {
     return all.filter(({ from }) => from.id === id).map((own) => ({ ...own, heir: heirs.get(keyOf(own.entry)) }));
   }
 
+  /** Removes the songs that only this import added. A playlist that it created is deleted, unless the person has
+   *  changed it or another import has it too. `recorded` has one element for each import of the playlist. */
   async #undoPlaylist(recorded: readonly RecordedPlaylist[]): Promise<void> {
     const { people, past } = this.#options;
     const own = recorded.find(({ from }) => from.id === past.id);
@@ -187,11 +191,13 @@ export class Undo {
     }
   }
 
+  /** Removes the import's likes, ratings or hidden songs, except those that the person has set again since. */
   async #undoMarks(type: MarkEntry['type']): Promise<void> {
     const { people, past } = this.#options;
     const marks = await readMarks(people.imports.writer, past.profile, [type]);
     const all = [...this.#entries(type), ...(type === 'star' ? await this.#arrivedLikes(marks) : [])];
 
+    // Two imports may name different encodings of one recording, so marks are compared by their subject.
     const subjectOf = ({ what, id }: MarkEntry): string =>
       what === 'song' ? people.recordings().idOf(id as SongId) : (people.imports.writer.albumOrArtist(id)?.id ?? id);
 
@@ -218,7 +224,8 @@ export class Undo {
     await this.#batches.flush();
   }
 
-  /** The late likes whose songs have arrived, as entries about ordinary likes. */
+  /** A late like is an imported like of a song that the library lacked. This returns those whose songs have arrived,
+   *  as entries about ordinary likes. */
   async #arrivedLikes(marks: StoredMarks): Promise<Recorded<MarkEntry>[]> {
     const { people, past, match } = this.#options;
     const late = this.#entries('lateLike');
@@ -236,11 +243,13 @@ export class Undo {
         const likedAt = marks(entry)?.lamport ?? 0;
         const { deletedKeys } = people.lateLikes.slotOf(past.profile, tags);
         const isUntouched = deletedKeys.some((key) => deletions.has(`${key} ${likedAt - 1}`));
+        // Dating the record after the star makes `isStillOwned` count the star as the import's.
         return { entry, from: isUntouched ? { ...from, lamport: likedAt + 1 } : from };
       }),
     );
   }
 
+  /** Removes the late likes whose songs are still missing. */
   async #undoWaitingLikes(): Promise<void> {
     const { people, past } = this.#options;
     const done = new Set<string>();

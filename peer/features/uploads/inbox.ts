@@ -41,12 +41,16 @@ export class Inbox {
   readonly records = new Map<string, UploadRecord>();
   readonly #options: InboxOptions;
   readonly #saved: Records;
+  /** The uploads that have not ended, with their temporary files. */
   readonly #open = new Map<UploadRecord, Staging>();
+  /** Loading, changing the setting, creating an upload and sweeping run one at a time. */
   readonly #changes = new SerialQueue();
   /** Uploads are stored one at a time, so that two never plan the same path. */
   readonly #storing = new SerialQueue();
+  /** The size of the inbox when it was last measured. */
   #measured: { readonly atMs: number; readonly bytes: Promise<number> } | undefined;
   readonly #sweeping: Task;
+  /** The gate through which the inbox's disk is accessed. */
   #held: HeldGate | undefined;
   /** Whether no temporary files are left over, so that the hourly sweep needn't wake the disk. */
   #isClean = false;
@@ -60,6 +64,7 @@ export class Inbox {
     this.#sweeping = tasks.add('abandoned uploads', { onError }, () => this.#changes.run(() => this.#sweep()));
   }
 
+  /** Reads the saved uploads, and resumes those that a stop interrupted. */
   load(): Promise<void> {
     return this.#changes.run(async () => {
       const { setting, records } = await this.#saved.load();
@@ -97,6 +102,7 @@ export class Inbox {
     this.#held = setting.path === null ? undefined : holdGate(setting.path, gateOf(setting.path));
   }
 
+  /** Changes the folder or the quota. Leaving a folder cancels the uploads that are on their way into it. */
   change(setting: InboxSetting): Promise<void> {
     return this.#changes.run(async () => {
       const { path } = this.setting;
@@ -111,6 +117,7 @@ export class Inbox {
     });
   }
 
+  /** Open uploads count with their full size. `isMissing` is set if the inbox's folder can't be used. */
   async space(): Promise<{ usedBytes: number; quotaLeft: number; diskLeft: number; isMissing: boolean }> {
     const { path, quotaBytes } = this.setting;
     if (path === null) return { usedBytes: 0, quotaLeft: 0, diskLeft: 0, isMissing: false };
@@ -137,6 +144,7 @@ export class Inbox {
     );
   }
 
+  /** Starts an upload, or resumes the unfinished one of the same files. @throws PeerError */
   create(offer: Offer): Promise<UploadRecord> {
     return this.#changes.run(async () => {
       if (this.setting.path === null) throw new PeerError('NO_INBOX', 'that computer does not accept uploads');
@@ -153,6 +161,7 @@ export class Inbox {
       const staging = new Staging(this.setting.path, record);
       await this.#checkRoom({ quota: staging.reservedBytes, disk: staging.reservedBytes });
 
+      // At the limit of open uploads, the one that has been idle longest makes room.
       const [stalest] = [...this.#open.keys()].sort((a, b) => a.atMs - b.atMs);
       if (stalest && this.#open.size >= UPLOADS_OPEN_MAX) await this.cancel(stalest);
 
@@ -177,6 +186,7 @@ export class Inbox {
     return bytes ?? 0;
   }
 
+  /** @returns the number of bytes of that file that have arrived */
   async append(record: UploadRecord, piece: Piece): Promise<number> {
     if (record.error?.code === 'CANCELLED') throw new PeerError('NOT_FOUND', record.error.message);
     if (record.error) throw new PeerError(record.error.code as PeerError['code'], record.error.message);
@@ -188,6 +198,7 @@ export class Inbox {
     try {
       return await staging.append(piece);
     } catch (error) {
+      // A PeerError only refuses this piece. Any other error, such as a full disk, ends the upload.
       if (!(error instanceof PeerError)) await this.#end(record, uploadError(error));
       throw uploadError(error);
     }
@@ -240,10 +251,12 @@ export class Inbox {
     if (bytes.disk > diskLeft) throw diskFull();
   }
 
+  /** Plans where the files go and moves them there, in the background. */
   #startStoring(record: UploadRecord, staging: Staging): void {
     const { library, onStored, onError } = this.#options;
     const root = this.setting.path as string;
     const { signal } = staging.abort;
+    // An archive counts towards the quota with its unpacked size, once that is known.
     const reserve: PlanOptions['reserve'] = async ({ packed, unpacked }) => {
       staging.reservedBytes += unpacked - packed;
       await this.#checkRoom({ quota: 0, disk: unpacked });
@@ -253,6 +266,7 @@ export class Inbox {
     void this.#storing.run(async () => {
       try {
         const { plan, carryOut } = await import('./store.ts');
+        // An upload that was interrupted while being stored already has its plan.
         if (record.results.length === 0) {
           const results = await plan(staging.files, {
             ...(await library()),
@@ -273,6 +287,7 @@ export class Inbox {
         await this.#end(record);
         onStored();
       } catch (error) {
+        // A cancelled upload is ended by `cancel`.
         if (signal.aborted) return;
         if (!(error instanceof PeerError)) onError(error);
         await this.#end(record, uploadError(error));
@@ -280,6 +295,7 @@ export class Inbox {
     });
   }
 
+  /** Deletes an upload's temporary files, and records it as done or failed. Only the first call has any effect. */
   async #end(record: UploadRecord, error?: PeerError): Promise<void> {
     const staging = this.#open.get(record);
     if (!staging) return;
@@ -317,12 +333,15 @@ export class Inbox {
       await this.#saved.remove(id);
     }
 
+    // The flag is set before the folder is read, so that an upload that is discarded meanwhile can clear it again.
     if (this.#isClean) return;
     this.#isClean = true;
     const folder = join(this.setting.path, STAGING);
     const inUse = new Set([...this.#open.values()].map((staging) => staging.folder));
     const names = await readdir(folder).catch(() => undefined);
     const leftOver = names?.filter((name) => /^[\da-f]{16}$/.test(name) && !inUse.has(join(folder, name)));
+
+    // The next sweep looks again if the folder couldn't be read, or if a deletion below may have failed.
     const wasClean = leftOver?.length === 0;
     if (!wasClean) this.#isClean = false;
     for (const name of leftOver ?? []) await rm(join(folder, name), { recursive: true, force: true }).catch(onError);

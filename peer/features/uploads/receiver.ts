@@ -34,6 +34,7 @@ export interface ReceiverOptions {
 const isSameKey = (one: string, other: string): boolean =>
   Buffer.byteLength(one) === Buffer.byteLength(other) && timingSafeEqual(Buffer.from(one), Buffer.from(other));
 
+/** Groups an upload's songs by album. Songs that the library doesn't have yet are grouped by their tags. */
 function albumsOf(results: readonly Result[], library: Library): UploadJson['albums'] {
   const albums = new Map<string, UploadJson['albums'][number]>();
   for (const { json, audio } of results) {
@@ -79,6 +80,7 @@ export class LocalReceiver implements Receiver {
       const added = results.filter(isAdded);
       const albums = albumsOf(added, await (await core.session()).catalog.library());
       const songs = albums.reduce((sum, album) => sum + album.songs, 0);
+      // Releases before 0.5 didn't record the folder that the files went to.
       const canUndo = record.root !== undefined;
       if (songs > 0) recent.push({ id, profile: (await core.person(person)).name, atMs, songs, albums, canUndo });
     }
@@ -97,6 +99,7 @@ export class LocalReceiver implements Receiver {
     return (await probe(path).catch(isDiskFault)) || isSharedIn(path, this.#context.musicFolders());
   }
 
+  /** Resumes the unfinished upload of these files. If there is none, it starts one only if `mayCreate` is set. */
   async offer(person: string, offered: readonly OfferedFile[], mayCreate: boolean): Promise<UploadJson | null> {
     const inbox = await this.#inbox();
     const files = offered.map(({ path, bytes, modifiedMs = 0 }) => ({ path, bytes, modifiedMs }));
@@ -126,6 +129,7 @@ export class LocalReceiver implements Receiver {
     return (await this.#inbox()).append(record, piece);
   }
 
+  /** Whether this computer can read a cover or lyrics. For a copied song, files in the music folders don't count. */
   async hasCompanion(id: string, file: FileId, isCopy: boolean): Promise<boolean> {
     const { core, music } = this.#context;
     const beside = isCopy ? undefined : await new CompanionFiles(music.files).read(id, file);
@@ -165,6 +169,7 @@ export class LocalReceiver implements Receiver {
     return this.#options.undone.discard(songs);
   }
 
+  /** The files that uploads since `sinceMs` rely on, which an undo of `person`'s upload must therefore leave. */
   async knownSongs(person: string, sinceMs: number): Promise<FileId[]> {
     const later = [...(await this.#inbox()).records.values()].filter(({ atMs }) => atMs >= sinceMs);
     return knownSongsOf(othersAmong(later, person));
@@ -174,6 +179,7 @@ export class LocalReceiver implements Receiver {
     return storeOf((await this.#context.core.session()).network);
   }
 
+  /** A null `caller` skips the check of whose upload it is. @throws PeerError NOT_FOUND, FORBIDDEN */
   async #find({ id, caller }: UploadRef): Promise<UploadRecord> {
     const record = (await this.#inbox()).records.get(id);
     if (!record || !this.#context.areOneHouse(record.network, await this.#network()))
@@ -183,6 +189,7 @@ export class LocalReceiver implements Receiver {
     return record;
   }
 
+  /** Has a computer, which may be this one, read a file back. @returns whether the file is intact */
   async verify(check: Check): Promise<boolean> {
     const { peer, description, companion, isOriginal } = check;
     const { core, music } = this.#context;
@@ -208,6 +215,7 @@ export class LocalReceiver implements Receiver {
     return (await answer) === 'intact';
   }
 
+  /** Describes an upload. For a finished one, this also starts verifying its copies. */
   async #toJson(record: UploadRecord): Promise<UploadJson> {
     const { core, clock } = this.#context;
     const inbox = await this.#inbox();

@@ -52,13 +52,16 @@ const holdersOf = (checks: readonly Check[]): Holders => ({
 
 type HeldFile = SongFile & Holders;
 
+/** The state of one uploaded file. */
 interface Row extends Pick<Result, 'json'> {
   readonly audio: Result['audio'];
+  /** A check for each original and copy that the library lists. */
   readonly checks: readonly Check[];
   readonly passed: readonly Check[];
   readonly isSafe: boolean;
 }
 
+/** Finds the holders of the upload's songs, by the id of each audio file and of each of its covers and lyrics. */
 async function heldFiles(results: readonly Result[], catalog: House['catalog']) {
   // The songs of an album may be copied to different computers, and each takes the cover along.
   const held = new Map<FileId | string | undefined, HeldFile[]>();
@@ -76,6 +79,7 @@ async function heldFiles(results: readonly Result[], catalog: House['catalog']) 
   return held;
 }
 
+/** Lists the originals and copies of one uploaded file that are worth reading back. */
 function checksOf(files: readonly HeldFile[], companion: string | undefined, house: House): Check[] {
   const { computers, backsUp, keepsCopies, verifiesCompanions } = house;
   return [...computers].flatMap((peer): Check[] => {
@@ -97,6 +101,7 @@ function whatMayBeDeleted(rows: readonly Row[]): Report['mayDelete'] {
   return rows.every(({ isSafe }) => isSafe) ? 'everything' : 'songs';
 }
 
+/** Whether waiting can still make a file safe, through verification or through copies that have yet to be made. */
 function mayBecomeSafe({ audio, checks, isSafe }: Row, { computers, present, backsUp, keepsCopies }: House): boolean {
   if (isSafe) return false;
   const holders = holdersOf(checks);
@@ -111,6 +116,7 @@ function mayBecomeSafe({ audio, checks, isSafe }: Row, { computers, present, bac
 
 export class Safety {
   readonly #options: SafetyOptions;
+  /** The keys of the checks that have passed. */
   #intact = new Set<string>();
   #askedAt = -Infinity;
   #progressAt = 0;
@@ -142,6 +148,7 @@ export class Safety {
     const held = await heldFiles(results, house.catalog);
     const rows = results.map(({ json, audio, companion }): Row => {
       const checks = checksOf(held.get(audio?.file ?? companion) ?? [], companion, house);
+      // A verified copy doesn't count while it may be on a backup disk that is gone.
       const passed = checks.filter(
         (check) => this.#intact.has(keyOf(check)) && (check.isOriginal || !unsure.has(check.peer)),
       );

@@ -58,6 +58,7 @@ async function isLibraryFile({ audio, modifiedMs = 0 }: Song, catalog: Catalog):
   );
 }
 
+/** Replaces archives with their contents, and leaves out system files. */
 async function unpack(uploaded: readonly StagedFile[], options: PlanOptions): Promise<StagedFile[]> {
   const { staging } = options;
   const unpacked: StagedFile[] = [];
@@ -68,6 +69,7 @@ async function unpack(uploaded: readonly StagedFile[], options: PlanOptions): Pr
   return unpacked;
 }
 
+/** Finds the uploaded songs of which some computer has the identical file. */
 async function songsAlreadyStored(
   files: readonly Examined[],
   { catalog, isOnline, verify, signal }: PlanOptions,
@@ -87,6 +89,7 @@ async function songsAlreadyStored(
   return known;
 }
 
+/** Decides whether each file is added, already known or skipped, and where it goes. Nothing is moved yet. */
 export async function plan(uploaded: readonly StagedFile[], options: PlanOptions): Promise<Result[]> {
   const { root, tagEncoding, catalog, signal } = options;
 

@@ -88,7 +88,9 @@ export class UndoneUploads {
     );
   }
 
-  /** @throws Obstacle, the system's errors, and PeerError NOT_FOUND */
+  /** Copies an upload's files to the trash, records them as `leaving`, and then removes them from the music folder.
+   *  @param knownElsewhere files that must stay, because uploads to other computers rely on them
+   *  @throws Obstacle, the system's errors, and PeerError NOT_FOUND */
   async undo(upload: UploadRecord, knownElsewhere: FileId[]): Promise<Outcome> {
     const { context, signal, onChange } = this.#options;
     if (upload.state !== 'done') throw new PeerError('NOT_FOUND', 'that upload has not added any songs');
@@ -121,11 +123,13 @@ export class UndoneUploads {
     };
 
     const outcome = await this.#change((inbox) => withGate(upload.root, () => undo(inbox)));
-    // This starts the 30 days.
+    // Asking the trash about the new songs starts their 30 days.
     await this.dropOverdue().catch(context.onError);
     return outcome;
   }
 
+  /** Deletes files from the music folder, and records them as `kept`. A file that has changed since the upload
+   *  stays. Returns the deleted files. */
   async #removeOriginals(
     upload: StoredUpload,
     leaving: readonly Result[],
@@ -154,6 +158,7 @@ export class UndoneUploads {
     if (songs.length === 0) return async () => done(0, 0);
 
     const chosen = new Set(songs);
+    // Covers and other files return with the songs that they belong to, and all of them with the upload's last song.
     const filesToPutBack = (upload: UploadRecord): Result[] => {
       const kept = upload.results.filter(isKept);
       const returning = kept.filter((file) => isSongIn(chosen, file));
@@ -185,6 +190,7 @@ export class UndoneUploads {
         for (const { audio } of intact) if (audio) tracks.set(audio.song, audio.tracks);
       }).finally(this.#options.onChange);
 
+      // Damage is reported last, so that the intact songs are put back anyway.
       if (damaged.size > 0) throw new Obstacle('damaged');
       const count = [...tracks.values()].reduce((sum, each) => sum + each, 0);
       return done(count, 0);
@@ -213,6 +219,7 @@ export class UndoneUploads {
     return upload.results.filter((file) => file.undone === undone);
   }
 
+  /** Checks that the upload's folder is present and shared, and that the files' folders are writable. */
   async #checkFolder(upload: StoredUpload, files: readonly Result[]): Promise<void> {
     const { music, musicFolders } = this.#options.context;
     const { root } = upload;
@@ -232,6 +239,7 @@ export class UndoneUploads {
     });
   }
 
+  /** Puts back the files of an undo that was interrupted. */
   async #rollBack(upload: StoredUpload): Promise<void> {
     const files = upload.results.filter(({ undone }) => undone?.state === 'leaving');
     if (files.length === 0) return;

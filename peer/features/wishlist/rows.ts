@@ -1,4 +1,7 @@
 // Turns releases into the rows of a wishlist, and ranks them by what a purchase would bring.
+//
+// A row is one album, which may join several releases, or an artist's songs that have no album. A person can dismiss a
+// row or a whole artist as "Not wanted".
 import type { WishlistAlbumJson } from '../../../lib/api/wishlist.ts';
 import { TOP_ALBUMS } from '../../../lib/user-data/wishlist-summary.ts';
 import { groupBy } from '../../../lib/collections/group-by.ts';
@@ -10,6 +13,7 @@ import { plainTitle } from '../../user-data/playlists/files/store-title.ts';
 import { byText, plainer, type Release, type Song, songIn } from './releases.ts';
 
 interface Row {
+  /** The ids of all its releases. Dismissing any of them dismisses the row. */
   readonly ids: readonly string[];
   readonly releases: readonly Release[];
   readonly songs: Map<string, Song>;
@@ -51,17 +55,21 @@ function rowOf(ids: readonly string[], releases: readonly Release[], isDismissed
   return row;
 }
 
+/** Whether the row is named after its only song, in one version or several. */
 const isSingle = ({ songs, releases }: Row): boolean =>
   [...songs.values()].every(({ title }) => matchName(plainTitle(title)) === matchName(releases[0]?.album ?? ''));
 
+/** A row's claim to a song that other rows list too. */
 interface Claim {
   readonly row: Row;
   readonly isSingle: boolean;
+  /** The plays of the row's songs on any release, all of which buying this one would cover. */
   readonly coveredPlays: number;
   readonly songCount: number;
   readonly ownPlays: number;
 }
 
+/** An album beats a single, and then a wanted row beats a dismissed one. After that, the better purchase wins. */
 const strongestFirst = (a: Claim, b: Claim): number =>
   Number(a.isSingle) - Number(b.isSingle) ||
   Number(a.row.isDismissed) - Number(b.row.isDismissed) ||
@@ -69,13 +77,15 @@ const strongestFirst = (a: Claim, b: Claim): number =>
   b.songCount - a.songCount ||
   b.ownPlays - a.ownPlays;
 
-/** Moves each song to the row that covers the most plays. A dismissed row keeps its songs, and only takes singles. */
+/** Moves each song that several rows list to the row with the strongest claim, so that its plays count for one
+ *  purchase. A dismissed row keeps its songs, and only takes singles. */
 function creditSongs(rows: readonly Row[]): void {
   const listings = rows.flatMap((row) =>
     Array.from(row.songs, ([key, song]) => ({ row, key, song, plays: song.plays })),
   );
   const bySong = groupBy(listings, ({ key }) => key);
   const totalPlaysOf = remembering((key) => playsOf(bySong.get(key) ?? []));
+  // Claims are cached, so a row's claim stays the same while its songs are being moved.
   const claimOf = remembering((row: Row): Claim => ({
     row,
     isSingle: isSingle(row),
@@ -122,10 +132,12 @@ function toJson({ ids: [id = '', ...otherIds], releases, songs: all }: Row, arti
   };
 }
 
+/** Counts likes and playlist entries, which break ties between rows with equal plays. */
 const marksOf = (row: WishlistAlbumJson): number => Number(row.liked) + row.likes + row.playlistEntries;
 const bestFirst = (a: WishlistAlbumJson, b: WishlistAlbumJson): number =>
   b.plays - a.plays || marksOf(b) - marksOf(a) || byText(a.artist, b.artist) || byText(a.album, b.album);
 
+/** The first rows that are albums and have been played. `rows` must be ranked already. */
 export const topAlbums = (rows: readonly WishlistAlbumJson[]): WishlistAlbumJson[] =>
   rows.filter(({ album, plays }) => album !== '' && plays > 0).slice(0, TOP_ALBUMS);
 
@@ -141,14 +153,19 @@ function isUseful(
   return liked && !artistsWithAlbums.has(matchName(artist));
 }
 
+/** A dismissed artist gets one row for all their releases, so that they can be put back together. */
 function dismissedArtistRow(artist: Artist, releases: readonly Release[]): WishlistAlbumJson {
   const json = toJson(rowOf([artist.id], releases, true), [artist]);
   return { ...json, artist: artist.name, album: '', liked: false, wholeArtist: true };
 }
 
+/** Builds the wanted and the dismissed rows, each with the best first. An element of `albums` holds the releases
+ *  that were joined into one album. */
 export function rankRows(albums: readonly (readonly Release[])[], dismissedIds: ReadonlySet<string>): Rows {
   const artistsOf = remembering(artistsIn);
   const dismissedArtist = ({ artist }: Release) => artistsOf(artist).find(({ id }) => dismissedIds.has(id));
+
+  // The releases of dismissed artists are left out here, and get their own rows below.
   const rows = albums.flatMap((releases) => {
     const ids = releases.map(({ id }) => id);
     const kept = releases.filter((one) => !dismissedArtist(one));

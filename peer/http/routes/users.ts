@@ -26,7 +26,8 @@ const isOwner = (visitor: Visitor): boolean => visitor.kind === 'person' && visi
 export const manages = (visitor: Visitor, { accounts }: People): boolean =>
   isOwner(visitor) || (visitor.kind === 'machine' && !accounts.all().some(({ rank }) => rank === 'owner'));
 
-/** @param account of whoever may do it too */
+/** The refusal for something that only owners may do. On the command line, it suggests whom to act as.
+ *  @param account a person who may do it too */
 export function forbidden(visitor: Visitor, { accounts }: People, account?: Account): PeerError {
   const who = account ?? accounts.all().find(({ rank }) => rank === 'owner');
   const help = visitor.kind === 'machine' && who ? `; add: --as '${who.name}'` : '';
@@ -96,6 +97,7 @@ function changeableAccount(core: Core, visitor: Visitor, people: People, nameOrI
 function renamablePerson(core: Core, visitor: Visitor, people: People, name: string): NamedProfile {
   const who = people.profiles.named(name);
   if (!people.profiles.isUsed(who.name)) throw new PeerError('NOT_FOUND', `there is no person named ${who.name}`);
+
   const account = people.accounts.named(who.name);
   if (account) {
     if (mayChange(core, visitor, people, account)) return account;
@@ -104,6 +106,8 @@ function renamablePerson(core: Core, visitor: Visitor, people: People, name: str
       reason: 'needsOwner',
     });
   }
+
+  // This person has no account, so there is no login of their own to ask for.
   if (core.open || visitor.kind === 'machine' || isOwner(visitor)) return who;
   throw forbidden(visitor, people);
 }
@@ -123,6 +127,7 @@ async function requireRenameSupport(core: Core): Promise<void> {
 const hasPlaylistsOrLikes = ({ playlists, stars }: People, { profile }: NamedProfile): boolean =>
   playlists.all(profile).length + stars.count(profile) > 0;
 
+/** A profile that was removed from the list is still shown if it has had an account, or has playlists or likes. */
 const listedProfiles = (people: People): NamedProfile[] =>
   people.profiles
     .all()
@@ -161,6 +166,8 @@ export const userHandlers: Handlers<typeof userRoutes> = {
         .some(({ name }) => visibleForm(profiles.idOf(name)) === visibleForm(profiles.idOf(to)));
       if (isGuestName) throw new PeerError('EXISTS', 'a guest at the party has this name; choose another');
       await requireRenameSupport(core);
+
+      // Another computer may give the name to someone else at the same time, so the result is checked.
       const acknowledged = await profiles.rename(who, to);
       await people.settled();
       if (profiles.idOf(to) !== who.profile)
@@ -207,12 +214,14 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     return inClosed(core, async (people) => {
       const { accounts, profiles } = people;
       const named = profiles.named(wanted);
+      // The machine's login may give an account to an existing profile that never had one.
       const claimsProfile =
         rank === 'member' &&
         !accounts.hadAccount(named) &&
         profiles.all().some(({ profile }) => profile === named.profile);
       const mayAdd = manages(visitor, people) || (visitor.kind === 'machine' && claimsProfile);
       if (!mayAdd) throw forbidden(visitor, people);
+
       const endsAt = days === undefined ? undefined : Date.now() + days * DAY_MS;
       const account = await accounts.add({
         name: wanted,
@@ -230,6 +239,8 @@ export const userHandlers: Handlers<typeof userRoutes> = {
       inClosed(core, (people) => {
         const account = userNamed(people, who);
         if (mayChange(core, visitor, people, account)) return people.accounts.setPassword(account.id, secret);
+
+        // The machine's login is also told on which computer it can reset this password.
         const refusal = forbidden(visitor, people, account);
         if (visitor.kind !== 'machine') throw refusal;
         throw new PeerError('FORBIDDEN', `${refusal.message}. ${resetAdvice(core, account, people.accounts.all())}`, {

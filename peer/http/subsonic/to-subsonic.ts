@@ -1,6 +1,6 @@
-// Songs, albums, artists and playlists as music apps get them. What is unknown is left out: some apps fail on an empty
-// text, and take an empty date for a star. Fields of integer type are rounded, since one fraction costs some apps the
-// whole answer.
+// Converts songs, albums and artists to Subsonic's objects. Unknown fields are left out, because some apps fail on an
+// empty string, and take an empty date for a star. Integer fields are rounded, because a single fraction makes some
+// apps reject the whole response.
 import { setImmediate } from 'node:timers/promises';
 import type { AlbumJson, ArtistJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -31,7 +31,7 @@ export const toSubsonicCover = (cover: string | null | undefined): string =>
   cover ? toSubsonicCoverId(cover) : NO_COVER;
 const named = (name: string): Content => ({ name });
 
-/** Person who asks, with what everybody made. */
+/** The person who made the request, and the data from which their likes, ratings and plays are read. */
 interface Asker {
   readonly people: People;
   readonly profile: Profile;
@@ -63,6 +63,7 @@ function averageRatingShown({ people, visible }: Asker, id: string, storedIds: r
   return count === 0 ? undefined : Math.round((100 * sum) / count) / 100;
 }
 
+/** The date of the last play. Plays from an imported play count have none. */
 const playedShown = (count: Count | undefined): string | undefined =>
   count === undefined || count.lastAt < UNDATED_BEFORE ? undefined : toSubsonicDate(count.lastAt);
 
@@ -72,6 +73,7 @@ function albumCountOf({ people, profile, library }: Omit<Asker, 'visible'>, id: 
   let lastAt = 0;
   for (const song of albumOrOthers(library, id)?.songs ?? []) {
     const { id: songId } = song;
+    // Most songs have only one id, and passing it saves looking up the others.
     const storedIds = library.recordings.standsAlone(song) && !song.is('reissue') ? [songId] : undefined;
     const count = people.plays.countOf(profile, songId, storedIds);
     if (count === undefined) continue;
@@ -220,7 +222,7 @@ export function folderOf(album: Content): Content {
   return Object.assign(folder, { title: name, album: name, parent: artistId, isDir: true, mediaType: 'album' });
 }
 
-/** Things written between two turns of other requests. */
+/** A long list pauses after this many items, so that other requests get a turn. */
 const ITEMS_PER_TURN = 200;
 
 const listConverter =

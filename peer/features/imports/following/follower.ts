@@ -37,6 +37,7 @@ interface Compared {
   readonly lacksSongs: boolean;
 }
 
+/** The folders that the scanner has looked at since the previous update. */
 type ScannedFolders = Set<string> | 'all';
 
 export class Follower {
@@ -84,10 +85,13 @@ export class Follower {
     return this.#task.runNow();
   }
 
+  /** Finds each playlist's file, reads the files that may have changed, updates their playlists, and then reports
+   *  problems to the other computers. */
   async #update(signal: AbortSignal): Promise<void> {
     const people = await this.#options.people();
     const { following } = people.playlists;
     const followsNoFile = following.all().every((id) => following.isFolder(id));
+    // Nothing is tracked meanwhile, so the next followed file starts with a full search.
     if (followsNoFile) {
       this.#scanned = 'all';
       this.#listed = undefined;
@@ -109,6 +113,7 @@ export class Follower {
     if (!signal.aborted) await this.#report(people, self);
   }
 
+  /** Fills `#paths`. A file whose path is unknown is recognised by its name and folder, or as an exact copy. */
   async #findFiles(people: People, scanned: ScannedFolders): Promise<void> {
     const { following } = people.playlists;
     const { files } = this.#options;
@@ -128,6 +133,8 @@ export class Follower {
 
     const lacking = ids.filter((id) => knownPathOf(id) === undefined);
     const acceptingCopy = new Set(lacking.filter((id) => following.acceptsCopy(id)));
+    // Reading candidates is costly. A playlist that is new to the search is sought everywhere, and the others only in
+    // folders that were just scanned.
     const isAnyNew = lacking.some((id) => !before.has(id) || (acceptingCopy.has(id) && !this.#acceptingCopy.has(id)));
     const shouldSearch = lacking.length > 0 && (isAnyNew || scanned === 'all' || scanned.size > 0);
 
@@ -137,6 +144,7 @@ export class Follower {
     const isCandidate = (path: string): boolean =>
       (isAnyNew || scanned === 'all' || scanned.has(dirname(path))) && names.has(nameHash(path));
 
+    // Candidates are indexed by both hashes: `place` finds the original, and `content` finds copies.
     const byHash = new Map<string | null, ReadFile[]>();
     for (const path of names.size > 0 ? files.paths.filter(isCandidate) : []) {
       const file = await files.tryRead(path);
@@ -174,6 +182,7 @@ export class Follower {
     // After a start every file looks new, so only an exact copy counts, and only if the original can't be offline.
     if (!listed && files.isAnyFolderAway) return;
 
+    // A file is lost if this computer had it before. Only one that has just vanished may also have been edited.
     const lost = [...this.#paths].flatMap(([id, path]) => {
       const status = path === undefined && following.statusOn(id, self);
       if (!status) return [];
@@ -186,6 +195,7 @@ export class Follower {
     for (const path of files.paths.filter((one) => !listed?.has(one) && !taken.has(one))) {
       const file = await files.tryRead(path);
       if (!file) continue;
+      // A file with the same bytes as a lost one is not offered to other playlists as an edited copy.
       const owners = lost.filter(({ id }) => hasSameBytes(people, id, file));
       const seekers = owners.length > 0 ? owners : lost.filter(({ mayBeEdited }) => mayBeEdited);
       if (seekers.length === 0) continue;
@@ -196,6 +206,7 @@ export class Follower {
     for (const { id, candidates } of lost) this.#paths.set(id, await movedFile(people, id, candidates));
   }
 
+  /** Records whether this computer can read each file. A computer that never had a file reports nothing about it. */
   async #report(people: People, self: PeerId): Promise<void> {
     const { following } = people.playlists;
     await people.settled();
@@ -207,6 +218,7 @@ export class Follower {
     }
   }
 
+  /** Fills `#read` and `#problems`. A file that is still being written is left for another update. */
   async #readFiles({ playlists: { following } }: People, scanned: ScannedFolders, signal: AbortSignal): Promise<void> {
     const { clock, files } = this.#options;
     const read = new Map<string, ReadFile>();
@@ -238,6 +250,7 @@ export class Follower {
     this.#read = read;
   }
 
+  /** Matches the entries of all files in one batch, and skips playlists for which nothing has changed. */
   async #updatePlaylists(
     { playlists }: People,
     sourcesBefore: ReadonlyMap<PlaylistId, readonly FileSource[]>,

@@ -36,6 +36,7 @@ const HEADINGS = {
 const MOMENT = /\d.*[\sT](?!0?0:00(?!:(?!00))|12:00(?::00)?\s?a)\d\d?[:.]\d\d|^(?:\d[,.' ]?){9}|^\d{5}[.,]\d|\dE\+\d/i;
 /** A time of day that can't be the length of a song, as 3:35 can. */
 const CLOCK = /^\d\d:|^\d:[\d:]+\s?[ap]/i;
+/** A time from 12:00 on, or one with AM or PM. */
 const UNMISTAKABLE_CLOCK = /^(?:1[2-9]|2\d):|[ap]/i;
 const SONG_LENGTH = /^\d:\d\d$/;
 const NOT_A_TRACK_NUMBER = /[^\d/]/;
@@ -48,7 +49,9 @@ const headingOf = (cell: string): string =>
     .toLowerCase()
     .replace(/^master_metadata|[^a-z02-9#]/g, '');
 
+/** Reads a row of a history. `end` is filled if the row's time is the end of the play rather than its start. */
 function playOf(song: ImportedSong, row: Record<'time' | 'clock' | 'end' | 'listenedMs', string>): ImportRecord {
+  // A small number may be a year or a spreadsheet's day number, so it is refused rather than guessed.
   if (isSmallNumber(row.time)) throw unclearTime(row.time);
   const time = playTimeField(`${row.time} ${row.clock}`);
   if (!time || !row.listenedMs) return playRecord(song, time);
@@ -58,6 +61,7 @@ function playOf(song: ImportedSong, row: Record<'time' | 'clock' | 'end' | 'list
   return { type: 'play', song, at: row.end ? time - listenedMs : time, listenedMs };
 }
 
+/** Finds a table's columns by their headings and a sample of the rows below. A missing column has the index -1. */
 class Columns {
   readonly #headings: readonly string[];
   readonly #sample: readonly Row[];
@@ -71,6 +75,7 @@ class Columns {
     return this.#headings.indexOf(heading);
   }
 
+  /** The column with the clearest of a field's headings, among those whose values fit. */
   find(field: keyof typeof HEADINGS, fits = (_column: number) => true): number {
     const candidates = HEADINGS[field].map((pattern) => this.#headings.findIndex((heading) => pattern.test(heading)));
     return candidates.find((column) => column >= 0 && fits(column)) ?? -1;
@@ -86,6 +91,8 @@ class Columns {
   }
 }
 
+/** Finds the columns that say when a song was played. `time` is -1 if the table is not a history. `end` is the same
+ *  column if it holds the ends of plays, and `clock` is set if the time of day has a column of its own. */
 function timeColumnsOf(columns: Columns): Record<'time' | 'end' | 'clock', number> {
   const hasMoments = (column: number): boolean => columns.hasValue(column, MOMENT);
 
@@ -123,6 +130,7 @@ export const songTable: Reader = tableReader({
       listenedMs: table.find('listenedMs'),
       list: table.find('list'),
       isPrivate: table.headed('incognitomode'),
+      // This column lies beyond the last heading, so it is only filled in a row with too many cells.
       surplus: row.length,
     };
     return { columns, headings: row, isGuess: true, mayBeTyped: true };
@@ -131,7 +139,9 @@ export const songTable: Reader = tableReader({
     const isHistory = columns.time >= 0;
     const playlists = new Map<string, ImportedSong[]>();
     let count = 0;
+
     for await (const row of rows) {
+      // A Markdown table has a row of dashes below its headings.
       if (MARKDOWN_RULE.test(row.title) && MARKDOWN_RULE.test(row.artist)) continue;
       if (row.surplus) {
         const problem = `the row of "${textField(row.title).slice(0, 40)}" has more cells than there are headings`;

@@ -82,8 +82,33 @@ export interface SortedTexts {
  * up in their old position.
  */
 export async function sortTexts(ids: Uint32Array, { texts, vocabulary }: TextSource): Promise<SortedTexts> {
+  const unpacked = await unpackWords(ids, texts);
+
+  await setImmediate();
+  const { places, letters: letterOfWord } = vocabulary.places();
+  const letters = firstLetters(unpacked, letterOfWord);
+  replaceWordsWithRanks(unpacked, places);
+
+  await setImmediate();
+  const order = await orderByRanks(unpacked);
+
+  return {
+    ids: numbersOf(ids.length, (i) => ids[order[i] as number] as number),
+    letters: numbersOf(ids.length, (i) => letters[order[i] as number] as number),
+  };
+}
+
+/** The words of all texts in one array, because comparing them packed takes several times as long. */
+interface UnpackedTexts {
+  /** The number of texts. */
+  readonly length: number;
+  readonly words: Uint32Array;
+  /** Text `i` has the words from `starts[i]` up to `starts[i + 1]`. */
+  readonly starts: Uint32Array;
+}
+
+async function unpackWords(ids: Uint32Array, texts: Texts): Promise<UnpackedTexts> {
   const { length } = ids;
-  // The words of all texts are unpacked into one array, because comparing them packed takes several times as long.
   let words = new Uint32Array(length * WORDS_OF_MOST_TEXTS) as Uint32Array;
   const starts = new Uint32Array(length + 1);
   for (let i = 0; i < length; i++) {
@@ -94,17 +119,27 @@ export async function sortTexts(ids: Uint32Array, { texts, vocabulary }: TextSou
     words.set(some, start);
     starts[i + 1] = start + some.length;
   }
+  return { length, words, starts };
+}
 
-  await setImmediate();
-  const { places, letters: letterOfWord } = vocabulary.places();
-  const lengthOf = (i: number): number => (starts[i + 1] as number) - (starts[i] as number);
-  const letterOf = (i: number): number =>
-    lengthOf(i) === 0 ? NAMELESS : (letterOfWord[words[starts[i] as number] as number] as number);
-  const letters = numbersOf(length, letterOf);
+/** The index in LETTERS of each text. */
+function firstLetters({ length, words, starts }: UnpackedTexts, letterOfWord: Uint8Array): Uint32Array {
+  return numbersOf(length, (i) => {
+    const start = starts[i] as number;
+    const isEmpty = start === starts[i + 1];
+    return isEmpty ? NAMELESS : (letterOfWord[words[start] as number] as number);
+  });
+}
+
+/** Ranks start at 1, so that 0 can stand for the end of a text. */
+function replaceWordsWithRanks({ length, words, starts }: UnpackedTexts, places: Uint32Array): void {
   const end = starts[length] as number;
   for (let i = 0; i < end; i++) words[i] = (places[words[i] as number] as number) + 1;
+}
 
-  await setImmediate();
+/** The indexes of the texts in sorted order. Their words must have been replaced with ranks. */
+async function orderByRanks({ length, words, starts }: UnpackedTexts): Promise<Uint32Array> {
+  const lengthOf = (i: number): number => (starts[i + 1] as number) - (starts[i] as number);
   /** The rank of a text's word in the vocabulary, or 0 past the end of the text. */
   const wordAt = (i: number, word: number): number =>
     word < lengthOf(i) ? (words[(starts[i] as number) + word] as number) : 0;
@@ -121,6 +156,7 @@ export async function sortTexts(ids: Uint32Array, { texts, vocabulary }: TextSou
     return lengthA - lengthB || a - b;
   };
 
+  // Texts without words go last.
   const order = indexesBy(length, (i) => wordAt(i, 0) || 2 ** 32 - 1);
 
   let compared = 0;
@@ -134,6 +170,7 @@ export async function sortTexts(ids: Uint32Array, { texts, vocabulary }: TextSou
       const same = order.subarray(start, next);
       if (same.length <= TEXTS_PER_TURN) same.sort(compare);
       else {
+        // This run is too long to compare in one turn, so it is divided by its next word.
         const before = same.slice();
         const sorted = indexesBy(before.length, (i) => wordAt(before[i] as number, word));
         for (let i = 0; i < sorted.length; i++) same[i] = before[sorted[i] as number] as number;
@@ -149,8 +186,5 @@ export async function sortTexts(ids: Uint32Array, { texts, vocabulary }: TextSou
   };
 
   await refine(0, length, 1);
-  return {
-    ids: numbersOf(length, (i) => ids[order[i] as number] as number),
-    letters: numbersOf(length, (i) => letters[order[i] as number] as number),
-  };
+  return order;
 }

@@ -65,6 +65,97 @@ function writeMatch(description: FileDescription): void {
   if (bareTitle !== title) writeId(COLUMN.match, matchOf(description, bareTitle), 1);
 }
 
+const capped = (value: number): number => Math.min(value, CELL_MAX);
+const secondsOf = (ms: number): number => capped(Math.floor(ms / 1_000));
+
+/** The flags that don't depend on this machine or on how vague the tags are. */
+function flagsOf(entry: Entry, { song, tags, details, excerpt }: FileDescription): number {
+  const isReissue = !excerpt && entry.id !== song;
+  return (
+    (entry.state === 'gone' ? 0 : FLAG[entry.state]) |
+    (excerpt ? FLAG.cueTrack : 0) |
+    (isReissue ? FLAG.reissue : 0) |
+    (entry.places.wasPart ? FLAG.deletedPart : 0) |
+    (details.trackVersion === '' ? 0 : FLAG.versioned) |
+    (titleWithoutGuests(tags.title) === tags.title ? 0 : FLAG.guestInTitle)
+  );
+}
+
+/** Writes the size, length and quality of the audio, and which part of which file it is. */
+function writeAudio(columns: Columns, shown: FileDescription): void {
+  const { excerpt, bitrate, durationMs } = shown;
+
+  // A cue track has no file of its own, so its size is an estimate.
+  const sizeBytes = excerpt ? Math.round((bitrate * durationMs) / 8_000) : sizeOf(shown);
+  cells[COLUMN.sizeBytes] = sizeBytes % 2 ** 32;
+  cells[COLUMN.sizeBytes + 1] = Math.floor(sizeBytes / 2 ** 32);
+
+  cells[COLUMN.durationMs] = durationMs;
+  cells[COLUMN.quality] = qualityOf(shown);
+  cells[COLUMN.format] = columns.formats.numberOf(formatOf(shown));
+  cells[COLUMN.bitrate] = capped(bitrate);
+
+  cells[COLUMN.shownFile] = cellOf(shown.file);
+  cells[COLUMN.startFrames] = capped(excerpt?.startFrames ?? 0);
+  cells[COLUMN.endFrames] = capped(excerpt?.endFrames ?? 0);
+}
+
+function writeDates({ addedMs, changedMs }: FileDetails, others: readonly FileDescription[]): void {
+  const firstAddedMs = others.reduce((first, other) => Math.min(first, other.details.addedMs || first), addedMs);
+  cells[COLUMN.addedSeconds] = secondsOf(addedMs);
+  cells[COLUMN.firstAddedSeconds] = secondsOf(firstAddedMs);
+  cells[COLUMN.changedSeconds] = secondsOf(changedMs);
+}
+
+/** @param discInAlbumName the disc that the album's name gives, or 0 */
+function writeTags(columns: Columns, shown: FileDescription & ManualGrouping, discInAlbumName: number): void {
+  const { tags } = shown;
+  cells[COLUMN.titleHash] = hashOf(plainName(tags.title));
+  cells[COLUMN.artistHash] = hashOf(leadArtist(tags.artist));
+
+  // "Live (Disc 2)" is often the only sign of the disc, while the disc tag says 1.
+  cells[COLUMN.disc] = capped(discInAlbumName || tags.disc);
+  cells[COLUMN.taggedDisc] = capped(tags.disc);
+  cells[COLUMN.track] = capped(tags.track);
+  cells[COLUMN.year] = capped(tags.year);
+
+  cells[COLUMN.credit] = columns.credits.numberOf(creditOf(shown));
+  cells[COLUMN.albumTags] = columns.albumTags.numberOf(albumTagsOf(shown));
+  cells[COLUMN.taggedAlbumCredit] = columns.credits.numberOf(albumCreditOf(shown));
+  cells[COLUMN.genres] = columns.genres.numberOf(tags.genre);
+}
+
+/** A picture that the shown file lacks may come from another file of the entry. */
+function writePictures(columns: Columns, shown: FileDescription, others: readonly FileDescription[]): void {
+  const cover = shown.details.cover ?? others.find((other) => other.details.cover)?.details.cover;
+  cells[COLUMN.cover] = columns.covers.numberOf(cover?.id ?? '');
+  const [artistPicture, picturedArtist] = pictureTextsOf([shown, ...others]);
+  cells[COLUMN.artistPicture] = columns.covers.numberOf(artistPicture);
+  cells[COLUMN.picturedArtist] = columns.texts.numberOf(picturedArtist);
+
+  const guest = guestPictureOf([shown, ...others]);
+  cells[COLUMN.guestPicture] = columns.covers.numberOf(guest?.id ?? '');
+  cells[COLUMN.picturedGuest] = columns.texts.numberOf(guest ? pictureKeyOf(guest.artist, 'guest') : '');
+}
+
+/** Writes the cells by which grouping finds the other songs of an album. @param album its name without the disc */
+function writeAlbumClues(columns: Columns, entry: Entry, { tags, details }: FileDescription, album: string): void {
+  cells[COLUMN.fileAlbum] = entry.album;
+
+  const isAlbumTrack = album !== '' && entry.state !== 'image';
+  const isInFolder = isAlbumTrack && details.folder !== '';
+  cells[COLUMN.folder] = isInFolder ? columns.texts.numberOf(`${details.folder} ${plainName(album)}`) : 0;
+
+  const hasYearAndTrackTotal = tags.year > 0 && tags.track > 0 && details.tracks >= tags.track;
+  if (isAlbumTrack && hasYearAndTrackTotal) {
+    cells[COLUMN.albumAndYear] = hashOf(`${plainName(album)} ${tags.year}`) || 1; // 0 means "none"
+    cells[COLUMN.trackTotal] = capped(details.tracks);
+  }
+
+  cells[COLUMN.nameNumbers] = columns.texts.numberOf(entry.places.nameNumbers);
+  cells[COLUMN.allFolders] = columns.texts.numberOf(entry.places.folders);
+}
+
 /** @param shown the entry's description with people's corrections applied
  *  @param isOwn whether this machine has a file with the entry's audio */
 export function describeRow(
@@ -74,7 +165,7 @@ export function describeRow(
   isOwn: boolean,
 ): DescribedRow {
   const { description: original, owners } = entry.shown;
-  const { tags, details, excerpt } = shown;
+  const { tags, details } = shown;
   const { album, disc } = splitDisc(tags.album);
   const others = shown === original ? entry.others : [original, ...entry.others];
 
@@ -85,74 +176,17 @@ export function describeRow(
 
   const isOriginalVague = isVague(original);
   if (!isOriginalVague) writeMatch(original);
+  const isShownVague = shown === original ? isOriginalVague : isVague(shown);
+  cells[COLUMN.flags] = flagsOf(entry, shown) | (isOwn ? FLAG.own : 0) | (isShownVague ? FLAG.vague : 0);
 
-  const sizeBytes = excerpt ? Math.round((shown.bitrate * shown.durationMs) / 8_000) : sizeOf(shown);
-  cells[COLUMN.sizeBytes] = sizeBytes % 2 ** 32;
-  cells[COLUMN.sizeBytes + 1] = Math.floor(sizeBytes / 2 ** 32);
-
-  cells[COLUMN.flags] =
-    (entry.state === 'gone' ? 0 : FLAG[entry.state]) |
-    (excerpt ? FLAG.cueTrack : entry.id === shown.song ? 0 : FLAG.reissue) |
-    (isOwn ? FLAG.own : 0) |
-    (entry.places.wasPart ? FLAG.deletedPart : 0) |
-    (details.trackVersion === '' ? 0 : FLAG.versioned) |
-    (titleWithoutGuests(tags.title) === tags.title ? 0 : FLAG.guestInTitle) |
-    ((shown === original ? isOriginalVague : isVague(shown)) ? FLAG.vague : 0);
-
-  cells[COLUMN.titleHash] = hashOf(plainName(tags.title));
-  cells[COLUMN.artistHash] = hashOf(leadArtist(tags.artist));
-
-  // "Live (Disc 2)" is often the only sign of the disc, while the disc tag says 1.
-  cells[COLUMN.disc] = Math.min(disc || tags.disc, CELL_MAX);
-  cells[COLUMN.track] = Math.min(tags.track, CELL_MAX);
-  cells[COLUMN.year] = Math.min(tags.year, CELL_MAX);
-  cells[COLUMN.durationMs] = shown.durationMs;
-
-  cells[COLUMN.addedSeconds] = Math.min(Math.floor(details.addedMs / 1_000), CELL_MAX);
-  const firstAddedMs = others.reduce(
-    (first, other) => Math.min(first, other.details.addedMs || first),
-    details.addedMs,
-  );
-  cells[COLUMN.firstAddedSeconds] = Math.min(Math.floor(firstAddedMs / 1_000), CELL_MAX);
-
-  cells[COLUMN.quality] = qualityOf(shown);
+  writeAudio(columns, shown);
+  writeDates(details, others);
+  writeTags(columns, shown, disc);
+  writePictures(columns, shown, others);
   cells[COLUMN.addedBy] = columns.peers.numberOf(owners[0] ?? '');
-  cells[COLUMN.credit] = columns.credits.numberOf(creditOf(shown));
-  cells[COLUMN.albumTags] = columns.albumTags.numberOf(albumTagsOf(shown));
-  cells[COLUMN.taggedAlbumCredit] = columns.credits.numberOf(albumCreditOf(shown));
-  cells[COLUMN.genres] = columns.genres.numberOf(tags.genre);
-
-  const cover = details.cover ?? others.find((other) => other.details.cover)?.details.cover;
-  cells[COLUMN.cover] = columns.covers.numberOf(cover?.id ?? '');
-  const [artistPicture, picturedArtist] = pictureTextsOf([shown, ...others]);
-  cells[COLUMN.artistPicture] = columns.covers.numberOf(artistPicture);
-  cells[COLUMN.picturedArtist] = columns.texts.numberOf(picturedArtist);
-
-  const guest = guestPictureOf([shown, ...others]);
-  cells[COLUMN.guestPicture] = columns.covers.numberOf(guest?.id ?? '');
-  cells[COLUMN.picturedGuest] = columns.texts.numberOf(guest ? pictureKeyOf(guest.artist, 'guest') : '');
-
   cells[COLUMN.keywords] = columns.texts.numberOf(keywordsOf(shown, others));
   cells[COLUMN.successor] = columns.successors.numberOf(entry.successor ?? '');
-
-  cells[COLUMN.fileAlbum] = entry.album;
-  const isInFolder = album !== '' && details.folder !== '' && entry.state !== 'image';
-  cells[COLUMN.folder] = isInFolder ? columns.texts.numberOf(`${details.folder} ${plainName(album)}`) : 0;
-  if (album !== '' && entry.state !== 'image' && tags.year > 0 && tags.track > 0 && details.tracks >= tags.track) {
-    cells[COLUMN.albumAndYear] = hashOf(`${plainName(album)} ${tags.year}`) || 1;
-    cells[COLUMN.trackTotal] = Math.min(details.tracks, CELL_MAX);
-  }
-
-  cells[COLUMN.nameNumbers] = columns.texts.numberOf(entry.places.nameNumbers);
-  cells[COLUMN.allFolders] = columns.texts.numberOf(entry.places.folders);
-
-  cells[COLUMN.format] = columns.formats.numberOf(formatOf(shown));
-  cells[COLUMN.bitrate] = Math.min(shown.bitrate, CELL_MAX);
-  cells[COLUMN.taggedDisc] = Math.min(tags.disc, CELL_MAX);
-  cells[COLUMN.changedSeconds] = Math.min(Math.floor(details.changedMs / 1_000), CELL_MAX);
-  cells[COLUMN.shownFile] = cellOf(shown.file);
-  cells[COLUMN.startFrames] = Math.min(excerpt?.startFrames ?? 0, CELL_MAX);
-  cells[COLUMN.endFrames] = Math.min(excerpt?.endFrames ?? 0, CELL_MAX);
+  writeAlbumClues(columns, entry, shown, album);
 
   return { cells, title: Buffer.from(tags.title), details: encodeKept(details) };
 }

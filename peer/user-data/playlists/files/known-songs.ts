@@ -5,6 +5,7 @@ import type { FileDescription } from '../../../../lib/music/song.ts';
 import type { FileStore } from '../../../../storage/file-store.ts';
 import type { Artist, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import type { Catalog } from '../../../../storage/library/catalog.ts';
+import type { Library } from '../../../../storage/library/library.ts';
 import { plainName, splitDisc } from '../../../../lib/music/names.ts';
 import { artistIdOf } from '../../../../storage/library/names.ts';
 import { groupBy } from '../../../../lib/collections/group-by.ts';
@@ -63,58 +64,89 @@ export interface KnownSongsOptions {
   readonly catalog: Pick<Catalog, 'library' | 'search'>;
 }
 
+/** The artists that a credit may mean. */
+interface CreditedArtists {
+  /** The artist whose name is the whole credit. */
+  readonly exact: Artist | undefined;
+  /** All of them, the exact one first. */
+  readonly artists: readonly Artist[];
+}
+
+interface SpelledSong {
+  readonly song: LibrarySong;
+  /** The song's title, or its Latin spelling. */
+  readonly spelled: string;
+}
+
+/** Reduces a title to the part that is compared. */
+type TitleKey = (title: string) => string;
+
+/** An artist's songs by the keys of their titles. A title in another script is also listed by its Latin spelling. */
+function songsByTitle(artist: Artist, keyOf: TitleKey): ReadonlyMap<string, readonly SpelledSong[]> {
+  const titles = new Map<string, SpelledSong[]>();
+  for (const song of artist.songs) {
+    const latin = latinName(song.title, () => song.furtherDetails.sort.title);
+    for (const spelled of latin === '' ? [song.title] : [song.title, latin]) {
+      const key = keyOf(spelled);
+      const namesakes = titles.get(key);
+      if (namesakes) namesakes.push({ song, spelled });
+      else titles.set(key, [{ song, spelled }]);
+    }
+  }
+  return titles;
+}
+
+/** Makes a function that finds songs by artist and title. It indexes an artist's songs when they are first needed. */
+function titleFinder(artistsOf: (credit: string) => CreditedArtists, keyOf: TitleKey): KnownSongs['titled'] {
+  const titlesOf = remembering((artist: Artist) => songsByTitle(artist, keyOf));
+
+  return ({ artist, title }) => {
+    const { exact, artists } = artistsOf(artist);
+    if (artists.length === 0) return [];
+
+    const key = keyOf(title);
+    return artists.flatMap((one) =>
+      (titlesOf(one).get(key) ?? []).map(({ song, spelled }) => ({
+        song: song.id,
+        title: spelled,
+        artist: one === exact ? artist : creditLike(artist, song),
+        album: song.album?.text ?? '',
+        latinAlbum: latinName(song.albumTags.name, () => song.albumTags.sort),
+        advisory: song.isExplicit ? 'explicit' : song.albumTags.explicit,
+        durationMs: song.durationMs,
+      })),
+    );
+  };
+}
+
+/** The same audio may be on several albums, and a file stands for the track on the album in its own tags. */
+function trackOfFile({ song, tags }: FileDescription, library: Library): SongId | undefined {
+  const album = plainName(splitDisc(tags.album).album);
+  const isOnAlbum = (id: SongId): boolean => plainName(library.song(id)?.album?.text ?? '') === album;
+  return [song, ...library.recordings.tracksOf(song)].find(isOnAlbum);
+}
+
 export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise<KnownSongs> {
   const library = await catalog.library();
   const byName = await artistsByName(library);
-  const artistsOf = remembering((credit: string) => {
+  const artistsOf = remembering((credit: string): CreditedArtists => {
     // The id also finds an artist whose name was edited.
     const exact = library.artist(artistIdOf(credit));
     const others = [...keysOf(credit)].flatMap(byName);
     return { exact, artists: [...new Set(exact ? [exact, ...others] : others)] };
   });
-  const finderBy = (nameOf: (title: string) => string): KnownSongs['titled'] => {
-    const titlesOf = remembering((artist: Artist) => {
-      const titles = new Map<string, { song: LibrarySong; spelled: string }[]>();
-      for (const song of artist.songs) {
-        const latin = latinName(song.title, () => song.furtherDetails.sort.title);
-        for (const spelled of latin === '' ? [song.title] : [song.title, latin]) {
-          const name = nameOf(spelled);
-          if (!titles.get(name)?.push({ song, spelled })) titles.set(name, [{ song, spelled }]);
-        }
-      }
-      return titles;
-    });
-    return ({ artist, title }) => {
-      const { exact, artists } = artistsOf(artist);
-      if (artists.length === 0) return [];
-      const name = nameOf(title);
-      return artists.flatMap((one) =>
-        (titlesOf(one).get(name) ?? []).map(({ song, spelled }) => ({
-          song: song.id,
-          title: spelled,
-          artist: one === exact ? artist : creditLike(artist, song),
-          album: song.album?.text ?? '',
-          latinAlbum: latinName(song.albumTags.name, () => song.albumTags.sort),
-          advisory: song.isExplicit ? 'explicit' : song.albumTags.explicit,
-          durationMs: song.durationMs,
-        })),
-      );
-    };
-  };
+
   let bySize: ReadonlyMap<number, readonly LibrarySong[]> | undefined;
   return {
     paths: () => files.paths(),
     async at(path) {
       const { description, sizeBytes = 0 } = (await files.get(path)) ?? {};
       if (!description) return undefined;
-      // The same audio may be on several albums, and the path means the one in this file's tags.
-      const album = plainName(splitDisc(description.tags.album).album);
-      const isOnAlbum = (id: SongId): boolean => plainName(library.song(id)?.album?.text ?? '') === album;
-      const song = [description.song, ...library.recordings.tracksOf(description.song)].find(isOnAlbum);
+      const song = trackOfFile(description, library);
       return { ...knownSong(description), sizeBytes, ...(song && { song }) };
     },
-    titled: finderBy((title) => readTitle(title).name),
-    withMainTitle: finderBy(mainTitle),
+    titled: titleFinder(artistsOf, (title) => readTitle(title).name),
+    withMainTitle: titleFinder(artistsOf, mainTitle),
     sized(bytes) {
       bySize ??= groupBy([...library.allEntries()], (song) => song.sizeBytes);
       return (bySize.get(bytes) ?? [])

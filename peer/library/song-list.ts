@@ -133,22 +133,13 @@ export class SongList {
     const computer = query.computer && catalog.currentComputer(query.computer);
     const asked = JSON.stringify([words, order, descending, only, profile, computer]);
     const earlier = version === undefined ? undefined : this.#lists.get(version);
-    if (earlier?.asked === asked && earlier.orders === orders && orders.areNumbersValid(earlier.moment)) return earlier;
+    const canKeepPaging =
+      earlier?.asked === asked && earlier.orders === orders && orders.areNumbersValid(earlier.moment);
+    if (canKeepPaging) return earlier;
 
     const library = await catalog.soFar();
     const lone = only === 'alone' ? this.#loneSongs(library, orders) : undefined;
-    const usesListening = order === 'plays' || only === 'unplayed' || only === 'loved';
-    const hidden =
-      profile === undefined
-        ? ''
-        : people.hidden
-            .songsAndArtistsOf(profile)
-            .map(({ id }) => id)
-            .join();
-    // Another encoding can bring a like or a play to a song without changing the orders.
-    const links = usesListening || hidden !== '' ? library.version : '';
-    const files = computer && library.filesVersion;
-    const state = [orders.version, links, usesListening && this.#userData, hidden, lone?.state, files].join(' ');
+    const state = this.#stateOf({ ...query, computer }, library, orders, lone?.state);
 
     for (const [known, list] of this.#lists.entries())
       if (list.asked === asked && list.state === state && list.orders === orders) return this.#lists.get(known) ?? list;
@@ -164,6 +155,19 @@ export class SongList {
     });
     this.#building.set(key, building);
     return building.finally(() => this.#building.delete(key));
+  }
+
+  /** A text that changes whenever anything changes that the list for a query depends on. */
+  #stateOf(query: SongListQuery, library: Library, orders: SongOrders, loneState: string | undefined): string {
+    const { order, only, profile, computer } = query;
+    const usesListening = order === 'plays' || only === 'unplayed' || only === 'loved';
+    const hiddenThings = profile === undefined ? [] : this.#options.people.hidden.songsAndArtistsOf(profile);
+    const hidden = hiddenThings.map(({ id }) => id).join();
+
+    // Another encoding can bring a like or a play to a song without changing the orders.
+    const links = usesListening || hidden !== '' ? library.version : '';
+    const files = computer && library.filesVersion;
+    return [orders.version, links, usesListening && this.#userData, hidden, loneState, files].join(' ');
   }
 
   /** Tests whether only one online machine holds a song. The state changes whenever the results may change. */

@@ -49,7 +49,7 @@ const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)];
 export class Recordings {
   readonly #table: SongTable;
   readonly #version: () => number;
-  #large = { version: 0, byEntry: new Map<LibrarySong, readonly LibrarySong[]>() };
+  #largeRecordings = { version: 0, byEntry: new Map<LibrarySong, readonly LibrarySong[]>() };
 
   constructor(table: SongTable, version: () => number) {
     this.#table = table;
@@ -176,7 +176,7 @@ export class Recordings {
   /** The other entries whose files have the same tags. They share corrections, which would otherwise separate them. */
   twinsOf(song: LibrarySong): LibrarySong[] {
     const album = song.cell(COLUMN.fileAlbum);
-    return this.#alike(song).filter(
+    return this.#withSameFileTags(song).filter(
       (other) => other.cell(COLUMN.fileAlbum) === album && !areTaggedAsOtherVersions(song, other),
     );
   }
@@ -221,16 +221,16 @@ export class Recordings {
   /** @param withStableIds those of the songs whose corrections also count if they are stored under a stable id */
   scopeOf(songs: readonly LibrarySong[], withStableIds = songs): CorrectionScope {
     const ids = new Set([...songs.map((song) => song.storedId), ...withStableIds.map((song) => song.stableId)]);
-    return { ids: [...ids], includes: (id, origin) => songs.includes(this.#corrected(id, origin) as LibrarySong) };
+    return { ids: [...ids], includes: (id, origin) => songs.includes(this.#correctedEntry(id, origin) as LibrarySong) };
   }
 
   /** The id of the track that a stored correction applies to, or of its deleted file if no encoding is left. */
   correctedTrack(id: SongId, origin: CorrectionOrigin): SongId {
-    const song = this.#corrected(id, origin);
+    const song = this.#correctedEntry(id, origin);
     return song ? this.#table.leaderOf(song).id : id;
   }
 
-  #corrected(id: SongId, { at, madeFor = id }: CorrectionOrigin): LibrarySong | undefined {
+  #correctedEntry(id: SongId, { at, madeFor = id }: CorrectionOrigin): LibrarySong | undefined {
     const found = this.#table.find(id);
     if (!found) return undefined;
     const songs = this.#withSameAudio(found);
@@ -247,7 +247,7 @@ export class Recordings {
     return song.is('cueTrack') ? [song] : this.#table.ofAudio(song.audio).filter((other) => !other.is('cueTrack'));
   }
 
-  #alike(song: LibrarySong): LibrarySong[] {
+  #withSameFileTags(song: LibrarySong): LibrarySong[] {
     return this.#candidates('match', song).filter((other) => haveSameFileTags(song, other));
   }
 
@@ -273,15 +273,16 @@ export class Recordings {
   #recording(id: SongId): readonly LibrarySong[] {
     const first = this.#table.find(id);
     if (!first || this.standsAlone(first)) return first ? [first] : [];
-    if (this.#large.version !== this.version) this.#large = { version: this.version, byEntry: new Map() };
-    const known = this.#large.byEntry.get(first);
+    if (this.#largeRecordings.version !== this.version)
+      this.#largeRecordings = { version: this.version, byEntry: new Map() };
+    const known = this.#largeRecordings.byEntry.get(first);
     if (known) return known;
-    const songs = this.#follow(first);
-    if (songs.length >= LARGE_RECORDING) for (const song of songs) this.#large.byEntry.set(song, songs);
+    const songs = this.#followLinks(first);
+    if (songs.length >= LARGE_RECORDING) for (const song of songs) this.#largeRecordings.byEntry.set(song, songs);
     return songs;
   }
 
-  #follow(first: LibrarySong): LibrarySong[] {
+  #followLinks(first: LibrarySong): LibrarySong[] {
     const songs = new Set<LibrarySong>();
     for (let next: LibrarySong | undefined = first; next && !songs.has(next);) {
       const linked = this.#linkedTo(next);
@@ -312,7 +313,9 @@ export class Recordings {
     const songs = new Set([first]);
     const visited = new Set<SongId>();
     for (const song of songs) {
-      const isNewAudio = visited.size < visited.add(song.storedId).size;
+      const isNewAudio = !visited.has(song.storedId);
+      visited.add(song.storedId);
+
       const linked = [
         ...this.#track(song),
         ...(isNewAudio ? this.#withSameAudio(song) : []),

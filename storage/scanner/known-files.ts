@@ -150,7 +150,7 @@ export class KnownFiles {
   async load(isOver: () => boolean): Promise<void> {
     for await (const file of this.#options.store.all()) {
       if (isOver()) return;
-      this.#remember(file);
+      this.#putInIndex(file);
     }
   }
 
@@ -162,7 +162,7 @@ export class KnownFiles {
 
     for (const path of paths) {
       const known = await this.#storedRecord(path);
-      if (known !== undefined && this.index.get(path) === undefined) this.#remember(known);
+      if (known !== undefined && this.index.get(path) === undefined) this.#putInIndex(known);
     }
   }
 
@@ -175,7 +175,7 @@ export class KnownFiles {
     const { path, ctimeMs, disk, companionStamp = NO_COMPANIONS } = seen;
     const sheetStamp = hasUnreadSheets ? UNREAD_SHEETS : seen.sheetStamp;
     const { readAs } = this.#options;
-    this.#keep(
+    this.#saveScan(
       { path, ctimeMs, disk, sheetStamp, companionStamp, ...scanned, description, readAs, problem: null },
       manifest,
       how,
@@ -186,13 +186,13 @@ export class KnownFiles {
   refuse(seen: SeenFile, problem: string, how?: Acceptance): void {
     const { path, sizeBytes, mtimeMs, ctimeMs, inode, disk, companionStamp = NO_COMPANIONS } = seen;
     const stamp = { sizeBytes, mtimeMs, ctimeMs, inode, disk, companionStamp };
-    this.#keep({ path, ...stamp, description: null, readAs: this.#options.readAs, problem }, null, how);
+    this.#saveScan({ path, ...stamp, description: null, readAs: this.#options.readAs, problem }, null, how);
   }
 
   /** Keeps the description of a song whose tags can no longer be read, and doesn't retry them. */
   leave(before: KnownFile, { ctimeMs, disk, sheetStamp, companionStamp = NO_COMPANIONS }: SeenFile): void {
     const { readAs } = this.#options;
-    this.#keep({ sidecars: {}, ...before, ctimeMs, disk, sheetStamp, companionStamp, readAs }, null);
+    this.#saveScan({ sidecars: {}, ...before, ctimeMs, disk, sheetStamp, companionStamp, readAs }, null);
   }
 
   /** Records the result of verifying a file, unless it has been scanned again meanwhile. */
@@ -275,25 +275,30 @@ export class KnownFiles {
     this.#changes.add({ paths: [from, path], plan });
   }
 
-  #keep(found: KnownFile, manifest: Uint8Array | null, { isAccepted = false }: Acceptance = {}): void {
-    this.#remember(found);
+  #saveScan(found: KnownFile, manifest: Uint8Array | null, { isAccepted = false }: Acceptance = {}): void {
+    this.#putInIndex(found);
 
     const plan = async (before: KnownFile | undefined): Promise<Plan> => {
       const { store, flawOf } = this.#options;
-      const problem = !isOriginal(before) && isOriginal(found) && (await flawOf?.(found));
+      const isNewSong = !isOriginal(before) && isOriginal(found);
+      const problem = isNewSong && (await flawOf?.(found));
       if (problem) {
         const { path, sizeBytes, mtimeMs, ctimeMs, inode, disk, readAs } = found;
         const refused = { path, sizeBytes, mtimeMs, ctimeMs, inode, disk, readAs, description: null, problem };
-        if (this.index.get(path)) this.#remember(refused);
+        if (this.index.get(path)) this.#putInIndex(refused);
         return { writes: [{ path, file: refused }] };
       }
 
-      const file = await withKeptId(isOriginal(before) ? found : await this.#dated(found), before, this.#options);
+      const file = await withKeptId(
+        isOriginal(before) ? found : await this.#withDateAdded(found),
+        before,
+        this.#options,
+      );
       // Growth is checked first, because `recordToKeep` discards the scan if the file has changed again meanwhile.
       const fragment = await this.#fragmentOf(file, before);
       const kept = !isAccepted && isOriginal(before) && (await recordToKeep({ before, after: file, manifest, store }));
-      if (!kept) return this.#record(fragment ?? before, file, manifest, fragment && { hasGrown: true });
-      if (this.index.get(file.path)) this.#remember(kept);
+      if (!kept) return this.#planWrite(fragment ?? before, file, manifest, fragment && { hasGrown: true });
+      if (this.index.get(file.path)) this.#putInIndex(kept);
       return { writes: [{ path: file.path, file: kept }] };
     };
 
@@ -306,7 +311,7 @@ export class KnownFiles {
     return isOriginal(before) && isOriginal(after) && (await hasGrown({ before, after })) ? before : undefined;
   }
 
-  async #dated(file: KnownFile): Promise<KnownFile> {
+  async #withDateAdded(file: KnownFile): Promise<KnownFile> {
     const { path, description, cue } = file;
     const addedMs = description && (await this.#options.dateAdded?.(path, description).catch(() => undefined));
     if (!addedMs || addedMs === description.details.addedMs) return file;
@@ -314,7 +319,7 @@ export class KnownFiles {
     return { ...file, description: dated(description), ...(cue && { cue: { ...cue, tracks: cue.tracks.map(dated) } }) };
   }
 
-  #record(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null, cause?: LossCause): Plan {
+  #planWrite(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null, cause?: LossCause): Plan {
     const description = before ? before.description : file.description && this.#lost.get(file.description.song);
     const after = withHistory(file, description, before?.cue);
     return {
@@ -336,7 +341,7 @@ export class KnownFiles {
     } else if (after.description && manifest) await listener.onFound(after, manifest);
   }
 
-  #remember(file: KnownFile): void {
+  #putInIndex(file: KnownFile): void {
     const { path, sizeBytes, mtimeMs, inode, disk = '', description, readAs, problem, sheetStamp, cue } = file;
     const ctimeMs = readAs === this.#options.readAs ? file.ctimeMs : UNKNOWN_TIME;
     const song = description !== null;
@@ -362,7 +367,7 @@ export class KnownFiles {
     for (const path of paths) {
       const known = await this.#storedRecord(path);
       this.index.delete(path);
-      if (known !== undefined) this.#remember(known);
+      if (known !== undefined) this.#putInIndex(known);
     }
     this.#options.onTakenBack(paths, error);
   }

@@ -114,27 +114,27 @@ function clean(name: string, isNoise: (bracketed: string) => boolean): string {
     .trim();
 }
 
-interface Place {
+interface FolderGuess {
   readonly artist: string;
   readonly album: string;
   readonly disc: number;
   readonly year: number;
-  readonly says: number;
+  readonly evidence: number;
 }
 
 /** Reads a folder such as "Part 2" as a disc of the album above it, if that folder names one. */
-function placeOfPart(path: readonly string[]): Place | undefined {
+function guessFromPartFolder(path: readonly string[]): FolderGuess | undefined {
   const disc = Number(PART.exec(clean(path.at(-1) ?? '', isFileAnnotation))?.[1] ?? 0);
-  const whole = disc > 0 ? placeOf(path.slice(0, -1)) : undefined;
+  const whole = disc > 0 ? guessFromFolders(path.slice(0, -1)) : undefined;
   if (!whole?.album) return undefined;
 
   // A single folder above may be the artist as well as the album, and releases up to 0.8 took it for the artist.
-  return { ...whole, artist: whole.artist || whole.album, disc, says: ON_ALBUM };
+  return { ...whole, artist: whole.artist || whole.album, disc, evidence: ON_ALBUM };
 }
 
 const discIn = (text: string): string | undefined => (PART.test(text) ? undefined : DISC.exec(text)?.[1]);
 
-function placeOf(path: readonly string[]): Place {
+function guessFromFolders(path: readonly string[]): FolderGuess {
   let disc = 0;
   let year = 0;
   const takeNumber = (text: string): boolean => {
@@ -152,7 +152,7 @@ function placeOf(path: readonly string[]): Place {
     .filter(({ key }) => !GENERIC_FOLDERS.has(key));
   const last = folders.pop();
   if (last === undefined || UNKNOWN_ARTIST.has(last.key) || VARIOUS.has(last.key))
-    return { artist: '', album: '', disc, year, says: LOOSE };
+    return { artist: '', album: '', disc, year, evidence: LOOSE };
 
   // Skips category folders, as in "Rock/Artist", "2003/Artist" and "A/Artist".
   const above = folders.findLast(
@@ -160,7 +160,7 @@ function placeOf(path: readonly string[]): Place {
   );
   const isKnown = above !== undefined && !UNKNOWN_ARTIST.has(above.key);
   const artist = isKnown ? (clean(above.name, (text) => YEAR.test(text)).split(SEPARATOR)[0] as string) : '';
-  if (UNKNOWN_ALBUM.has(last.key)) return { artist, album: '', disc, year, says: ON_ALBUM };
+  if (UNKNOWN_ALBUM.has(last.key)) return { artist, album: '', disc, year, evidence: ON_ALBUM };
 
   // "2003 - Album", "Artist - 2003 - Album", "Album CD2"; but in "Prince - 1999" the year is the album.
   const parts = clean(last.name, takeNumber)
@@ -172,13 +172,13 @@ function placeOf(path: readonly string[]): Place {
     album.length > 1 && (artist === '' || isSame(album[0] as string, artist)) ? (album.shift() as string) : artist;
 
   const isAlbum = named !== '' || above !== undefined || disc > 0 || year > 0;
-  return { artist: named, album: album.join(' - ') || last.name, disc, year, says: isAlbum ? ON_ALBUM : IN_FOLDER };
+  return { artist: named, album: album.join(' - ') || last.name, disc, year, evidence: isAlbum ? ON_ALBUM : IN_FOLDER };
 }
 
 /** The disc number in the name of a file's folder, as in "CD2" and "Blue Hour (Disc 2)"; otherwise 0. */
 export function discOfFolder(path: string): number {
   const folders = path.split(/[\\/]/).slice(0, -1);
-  return /\d/.test(folders.slice(-2).join()) ? placeOf(folders).disc : 0;
+  return /\d/.test(folders.slice(-2).join()) ? guessFromFolders(folders).disc : 0;
 }
 
 interface Names {
@@ -207,7 +207,7 @@ function aroundNumber(name: string, numbers: ReadonlySet<string>): Names | undef
 }
 
 /** Parses "Artist - Title". */
-function namesIn(text: string, { artist, album }: Place): Names {
+function namesIn(text: string, { artist, album }: FolderGuess): Names {
   const parts = text.split(SEPARATOR);
   const first = parts[0] as string;
   const last = parts.at(-1) as string;
@@ -225,16 +225,16 @@ function namesIn(text: string, { artist, album }: Place): Names {
 }
 
 /** Parses a file name, given what is known about its folder. */
-function readName(name: string, place: Place, numbers: ReadonlySet<string>): Names & { readonly disc: number } {
+function readName(name: string, folder: FolderGuess, numbers: ReadonlySet<string>): Names & { readonly disc: number } {
   // The first of three parts is more likely a track number than an artist: "12 - Artist - Title".
-  const says = name.split(SEPARATOR).length > 2 ? Math.max(place.says, IN_FOLDER) : place.says;
+  const evidence = name.split(SEPARATOR).length > 2 ? Math.max(folder.evidence, IN_FOLDER) : folder.evidence;
   const fitting = NUMBERS.find(
     ([, needs, pattern]) =>
-      pattern.test(name) && (needs === AMONG_OTHERS ? isAmongOthers(name, numbers) : says >= needs),
+      pattern.test(name) && (needs === AMONG_OTHERS ? isAmongOthers(name, numbers) : evidence >= needs),
   );
 
   const { title: text = name, track = 0, disc = 0, side } = fitting?.[2].exec(name)?.groups ?? {};
-  const names = (fitting === undefined ? aroundNumber(name, numbers) : undefined) ?? namesIn(text, place);
+  const names = (fitting === undefined ? aroundNumber(name, numbers) : undefined) ?? namesIn(text, folder);
   return {
     ...names,
     track: Number(track) || names.track,
@@ -250,6 +250,15 @@ function nameOf(file: string): string {
 /** Whether enough names agree to classify a folder. A few outliers aren't enough. */
 const areEnough = (count: number, files: number): boolean => count > 0 && count >= files / 3;
 
+/** @param credits the artists that the files' names give
+ *  @param hosts the same artists without their guests */
+function artistOfFolder(credits: readonly string[], hosts: readonly string[], files: number): string {
+  // "Simon & Garfunkel" is one artist unless a song is by Simon alone.
+  const [shared] = [credits, hosts].find((each) => new Set(each.map(keyOf)).size === 1) ?? [];
+  if (shared !== undefined && credits.length === files) return shared;
+  return areEnough(credits.length, files) ? VARIOUS_ARTISTS : '';
+}
+
 /** @param files the names of all music files in one folder */
 export function folderNamesOf(files: readonly string[]): FolderNames {
   const names = files.map(nameOf);
@@ -260,34 +269,29 @@ export function folderNamesOf(files: readonly string[]): FolderNames {
       .filter((number) => number !== ''),
   );
   // A single "01" in the folder mustn't turn "21 Guns" into track 21.
-  const numbers = new Set(written.filter(({ length }) => length > 0).length > names.length / 2 ? written.flat() : []);
+  const haveMostNumbers = written.filter(({ length }) => length > 0).length > names.length / 2;
+  const numbers = new Set(haveMostNumbers ? written.flat() : []);
 
   const songs = names.map((name) =>
-    readName(name, { artist: '', album: '', disc: 0, year: 0, says: IN_FOLDER }, numbers),
+    readName(name, { artist: '', album: '', disc: 0, year: 0, evidence: IN_FOLDER }, numbers),
   );
   const credits = songs.map(({ artist }) => artist).filter((artist) => artist !== '');
   const hosts = credits.map(withoutGuests);
-  // "Simon & Garfunkel" is one artist unless a song is by Simon alone.
-  const [ofAll] = [credits, hosts].find((each) => new Set(each.map(keyOf)).size === 1) ?? [];
 
   return {
     numbers,
     isNumbered: areEnough(songs.filter(({ track }) => track > 0).length, songs.length),
     artists: new Set([...credits, ...hosts].map(keyOf)),
-    artist:
-      ofAll !== undefined && credits.length === songs.length
-        ? ofAll
-        : areEnough(credits.length, songs.length)
-          ? VARIOUS_ARTISTS
-          : '',
+    artist: artistOfFolder(credits, hosts, songs.length),
   };
 }
 
 /** Classifies a folder whose path names no artist: it is an artist, or an album by one, various or unknown artists. */
-function settle(place: Place, { isNumbered, artists, artist }: FolderNames): Place {
-  if (place.artist !== '' || place.album === '') return place;
-  const isArtist = place.says === IN_FOLDER && (artists.has(keyOf(place.album)) || (artist === '' && !isNumbered));
-  return isArtist ? { ...place, artist: place.album, album: '' } : { ...place, artist };
+function classifyFolder(folder: FolderGuess, { isNumbered, artists, artist }: FolderNames): FolderGuess {
+  if (folder.artist !== '' || folder.album === '') return folder;
+  const isArtist =
+    folder.evidence === IN_FOLDER && (artists.has(keyOf(folder.album)) || (artist === '' && !isNumbered));
+  return isArtist ? { ...folder, artist: folder.album, album: '' } : { ...folder, artist };
 }
 
 /** @param names the naming pattern of all music files in the folder
@@ -295,21 +299,21 @@ function settle(place: Place, { isNumbered, artists, artist }: FolderNames): Pla
 export function guessTags(path: string, names: FolderNames, { partsAreDiscs = true } = {}): Guess {
   const folders = path.split(/[\\/]/);
   const file = folders.pop() as string;
-  const place = settle((partsAreDiscs && placeOfPart(folders)) || placeOf(folders), names);
-  const own = readName(nameOf(file), place, names.numbers);
+  const folder = classifyFolder((partsAreDiscs && guessFromPartFolder(folders)) || guessFromFolders(folders), names);
+  const own = readName(nameOf(file), folder, names.numbers);
 
-  const album = own.album || place.album;
-  const isCompilation = VARIOUS.has(keyOf(place.artist));
-  const artist = own.artist || (isCompilation ? '' : place.artist);
-  const albumArtist = isCompilation ? VARIOUS_ARTISTS : place.artist;
-  const isOther = album !== '' && keyOf(albumArtist) !== keyOf(artist);
+  const album = own.album || folder.album;
+  const isCompilation = VARIOUS.has(keyOf(folder.artist));
+  const artist = own.artist || (isCompilation ? '' : folder.artist);
+  const albumArtist = isCompilation ? VARIOUS_ARTISTS : folder.artist;
+  const hasOtherAlbumArtist = album !== '' && keyOf(albumArtist) !== keyOf(artist);
   return {
     title: own.title,
     artist,
     album,
-    albumArtist: isOther ? albumArtist : '',
+    albumArtist: hasOtherAlbumArtist ? albumArtist : '',
     track: own.track,
-    disc: own.disc || place.disc,
-    year: place.year,
+    disc: own.disc || folder.disc,
+    year: folder.year,
   };
 }

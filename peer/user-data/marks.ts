@@ -97,7 +97,7 @@ export class Marks {
   /** Marked things of a person, the latest first. Each is listed once, under its current id and name. */
   of(profile: Profile, only?: Thing['what']): readonly MarkedThing[] {
     const things = [...(this.#marks().things.get(profile)?.values() ?? [])].filter(
-      ({ what }) => what === (only ?? what),
+      ({ what }) => only === undefined || what === only,
     );
     const listed = new Map<string, MarkedThing>();
     for (const thing of things.sort(latestFirst)) {
@@ -171,7 +171,9 @@ export class Marks {
       );
       // A like from an import or an older release has no time, but it has a date.
       const changedAt = winner?.at ?? (winner?.value ? MARK.decode(winner.value).number : 0);
-      return changedAt > at && changedAt <= Math.max(at, this.#writer.wall()) + AHEAD_MS_MAX;
+      if (changedAt <= at) return false;
+      const isFromWrongClock = changedAt > Math.max(at, this.#writer.wall()) + AHEAD_MS_MAX;
+      return !isFromWrongClock;
     });
   }
 

@@ -10,7 +10,7 @@ import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { groupBy } from '../../lib/collections/group-by.ts';
 import { formatDuration } from '../../lib/text/duration-text.ts';
-import { contentId, hex, type PeerId, type PlayId, randomHalfId, type SongId } from '../../lib/ids.ts';
+import { contentId, hex, ID_BYTES, type PeerId, type PlayId, randomHalfId, type SongId } from '../../lib/ids.ts';
 import { SUMMARY_BYTES_MAX } from '../../lib/limits.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
@@ -149,6 +149,7 @@ export function timesHeard(winners: Winners, history: History = DEFAULT_HISTORY)
 
 /** Summaries without this number were made by releases that cleared plays by their time alone. */
 const SUMMARY_VERSION = 2;
+const ID_DIGITS = 2 * ID_BYTES;
 
 /** Packs everything as [plays, skips, histories, version]. Plays and skips are lists of [profile, song ids, number of
  *  times for each song, all times]. Columns take a third of the room and time that rows would take. */
@@ -168,30 +169,38 @@ function pack({ play, skip, histories }: Heard): Uint8Array {
   ]);
 }
 
+/** Reads the plays or the skips that `pack` wrote. */
+function unpackTimes(columns: unknown): AllTimes {
+  const all: AllTimes = new Map();
+  for (const column of check.list(columns)) {
+    const [profile, ids, counts, times] = check.list(column, 4);
+    const songs = hex(check.bytes(ids, { atMost: SUMMARY_BYTES_MAX }));
+    const flat = check.list(times).map((at) => check.count(at));
+
+    let end = 0;
+    const rows = check.list(counts).map((count, i) => {
+      const start = end;
+      end += check.count(count);
+      const song = songs.slice(ID_DIGITS * i, ID_DIGITS * (i + 1)) as SongId;
+      return [song, flat.slice(start, end)] as const;
+    });
+    all.set(checkProfile(profile), new Map(rows));
+  }
+  return all;
+}
+
 /** @throws PeerError BAD_OPERATION */
 function unpack(bytes: Uint8Array): Heard {
   const list = check.list(decode(bytes, { bytesMax: SUMMARY_BYTES_MAX, code: 'BAD_OPERATION' }), 3);
   if (list[3] !== SUMMARY_VERSION) check.fail('a summary of another version');
-  const [play, skip] = list.slice(0, 2).map((columns): AllTimes => {
-    const all: AllTimes = new Map();
-    for (const column of check.list(columns)) {
-      const [profile, ids, counts, times] = check.list(column, 4);
-      const songs = hex(check.bytes(ids, { atMost: SUMMARY_BYTES_MAX }));
-      const flat = check.list(times).map((at) => check.count(at));
-      let end = 0;
-      const timesOf = (count: unknown): Times => flat.slice(end, (end += check.count(count)));
-      const rows = check
-        .list(counts)
-        .map((count, i) => [songs.slice(32 * i, 32 * (i + 1)) as SongId, timesOf(count)] as const);
-      all.set(checkProfile(profile), new Map(rows));
-    }
-    return all;
-  });
+
+  const play = unpackTimes(list[0]);
+  const skip = unpackTimes(list[1]);
   const histories = check.list(list[2]).map((row): [Profile, History] => {
     const [profile, value] = check.list(row, 2);
     return [checkProfile(profile), HISTORY.decode(check.bytes(value, { atMost: SUMMARY_BYTES_MAX }))];
   });
-  return { play: play as AllTimes, skip: skip as AllTimes, histories: new Map(histories) };
+  return { play, skip, histories: new Map(histories) };
 }
 
 function totalsOf(histories: Iterable<TimesOfSongs>): ReadonlyMap<SongId, number> {
@@ -280,7 +289,7 @@ class Plays {
 
   /** How often everyone except private listeners played each song, without books. */
   musicTotals(): ReadonlyMap<SongId, number> {
-    return totalsOf(this.#public().map((person) => this.musicByRecording(person)));
+    return totalsOf(this.#publicListeners().map((person) => this.musicByRecording(person)));
   }
 
   skipsOf(profile: Profile): ReadonlyMap<SongId, Count> {
@@ -290,11 +299,11 @@ class Plays {
   /** When each person played each song, without books, private listeners and those who opted out of recommendations.
    *  @param own a person to include even if their listening is private, because the result is only for them */
   shared(own?: Profile): ReadonlyMap<Profile, TimesOfSongs> {
-    const sharing = this.#public(own).filter((profile) => this.historyOf(profile).counts);
+    const sharing = this.#publicListeners(own).filter((profile) => this.historyOf(profile).counts);
     return new Map(sharing.map((profile) => [profile, this.musicByRecording(profile)]));
   }
 
-  #public(own?: Profile): readonly Profile[] {
+  #publicListeners(own?: Profile): readonly Profile[] {
     return [...this.#heard().play.keys()].filter(
       (profile) => profile === own || !this.#writer.isListeningPrivate(profile),
     );
@@ -341,7 +350,9 @@ class Plays {
       if (profile === undefined || origin === this.#writer.self || value === null) continue;
       const atMs = readable(value, HISTORY.decode)?.clearing?.atMs;
       if (atMs === undefined || atMs > this.#writer.wall()) continue;
-      if (!(await this.#clearingTimesBefore(key, changes)).includes(atMs)) await this.#clearOwnPlays(profile, atMs);
+
+      const isKnownClearing = (await this.#clearingTimesBefore(key, changes)).includes(atMs);
+      if (!isKnownClearing) await this.#clearOwnPlays(profile, atMs);
     }
   }
 
@@ -391,13 +402,15 @@ class Plays {
   timesOf(song: SongId, profile?: Profile): number {
     if (profile !== undefined) return this.countOf(profile, song)?.times ?? 0;
     let all = 0;
-    for (const person of this.#public()) all += this.timesOf(song, person);
+    for (const person of this.#publicListeners()) all += this.timesOf(song, person);
     return all;
   }
 
   /** How often a person played each song; without a profile, how often everyone except private listeners did. */
   times(profile?: Profile): ReadonlyMap<SongId, number> {
-    return totalsOf((profile === undefined ? this.#public() : [profile]).map((person) => this.#timesBy(person)));
+    return totalsOf(
+      (profile === undefined ? this.#publicListeners() : [profile]).map((person) => this.#timesBy(person)),
+    );
   }
 
   /** How often each song was played, including private listening. Don't show these counts to people. */

@@ -221,10 +221,12 @@ class PeopleIndex {
       for (const [i, operation] of some.entries()) {
         const { key } = operation;
         const [only, other] = held.slice(i * writers.length, (i + 1) * writers.length).filter(Boolean);
+        const isOnlyValue = only && !other && compareStamps(only, operation) === 0;
+
         const register = registerOf(key)?.register;
-        const parts = only && !other && compareStamps(only, operation) === 0 && register?.parts(key);
-        if (!parts || !register?.add?.(this.shown[name], parts, operation))
-          this.#staleOf(name).set(unitOf(key) as string, operation);
+        const parts = isOnlyValue && register?.parts(key);
+        const wasAdded = parts && register?.add?.(this.shown[name], parts, operation);
+        if (!wasAdded) this.#staleOf(name).set(unitOf(key) as string, operation);
       }
 
       this.version += 1;

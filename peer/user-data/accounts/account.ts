@@ -88,13 +88,13 @@ export interface InvitationStore {
 const DAY_MS = 86_400_000;
 const APPS_MAX = 100;
 
-interface Made extends AccountRecord {
+interface StoredAccount extends AccountRecord {
   readonly madeOn: PeerId;
 }
 
 export interface Shown {
   /** Removed ones too: their names may still be those of playlists and stars. */
-  readonly accounts: Map<AccountId, Made>;
+  readonly accounts: Map<AccountId, StoredAccount>;
   readonly passwords: Map<AccountId, Uint8Array>;
   readonly successors: Map<AccountId, ResetsOn>;
   readonly apps: Map<AccountId, Map<AppId, AppRecord>>;
@@ -159,10 +159,11 @@ export class Accounts {
     const { directory } = this.#writer;
     return [...accountNames(this.#shown())].flatMap(([id, firstName]) => {
       if (removed.has(id)) return [];
-      const { name: requested, rank, createdAt, endsAt, madeOn } = all.get(id) as Made;
+      const { name: requested, rank, createdAt, endsAt, madeOn } = all.get(id) as StoredAccount;
       const { profile } = profileNamed(firstName);
       const name = directory.laterNamesOf(profile).at(-1) ?? firstName;
-      const wanted = directory.wantedBy(profile) ?? (name === firstName && name !== requested ? requested : undefined);
+      const isNumberedNamesake = name === firstName && name !== requested;
+      const wanted = directory.wantedBy(profile) ?? (isNumberedNamesake ? requested : undefined);
       return {
         id,
         name,
@@ -189,7 +190,7 @@ export class Accounts {
   called(name: string): readonly Account[] {
     const typed = comparable(name.trim());
     return this.all().filter(({ id, profile }) => {
-      const names = [this.#shown().accounts.get(id) as Made, ...this.#writer.directory.claimsOf(profile)];
+      const names = [this.#shown().accounts.get(id) as StoredAccount, ...this.#writer.directory.claimsOf(profile)];
       return profile === typed || names.some((one) => comparable(one.name) === typed);
     });
   }
@@ -261,7 +262,11 @@ export class Accounts {
 
       const requested = this.#nameToStore(wanted);
       const name = mayHaveNamesake ? numbered(requested, Number.parseInt(id.slice(0, 6), 16)) : requested;
-      if (!this.#knows(await this.#writer.takeName(requested, id), { new: id })) throw nameTaken(wanted.name);
+      const holder = await this.#writer.takeName(requested, id);
+      // An account that has the name and is unknown here was made on another machine a moment ago.
+      const isTakenElsewhere = holder !== id && !this.#shown().accounts.has(holder as AccountId);
+      if (isTakenElsewhere) throw nameTaken(wanted.name);
+
       // Another computer's account may have arrived while the role was being asked.
       await this.#writer.settled();
       this.checkFree(typed);
@@ -280,6 +285,7 @@ export class Accounts {
       ]);
     });
 
+    // An empty turn waits until the new account is shown.
     await this.#writer.inTurn('accounts', async () => undefined);
     return this.account(id) as Account;
   }
@@ -311,11 +317,6 @@ export class Accounts {
     return this.#everybody()
       .filter((one) => !usable.has(one.id) && (one.profile === profile || locked.get(one.id) === profile))
       .map(({ id, name }) => this.#removal(id, name));
-  }
-
-  /** An account that has the name and is unknown here was made on another machine a moment ago. */
-  #knows(account: string, { new: id }: { readonly new: AccountId }): boolean {
-    return account === id || this.#shown().accounts.has(account as AccountId);
   }
 
   /** Ends all logins too. @throws PeerError BAD_USAGE, NOT_FOUND */
@@ -355,20 +356,20 @@ export class Accounts {
   /** Names the successor of this computer, which is leaving. */
   nameSuccessor(successor: PeerId): Promise<void> {
     const { self } = this.#writer;
-    return this.#passOn((resetsOn) => canReset(resetsOn, self), { computer: successor, leaving: self });
+    return this.#passOnResetRight((resetsOn) => canReset(resetsOn, self), { computer: successor, leaving: self });
   }
 
   cancelSuccessor(): Promise<void> {
     const { self } = this.#writer;
-    return this.#passOn(({ leaving }) => leaving === self, { computer: self, leaving: null });
+    return this.#passOnResetRight(({ leaving }) => leaving === self, { computer: self, leaving: null });
   }
 
   /** The caller must have checked an owner's login. */
   replaceComputer({ retired, successor }: { readonly retired: PeerId; readonly successor: PeerId }): Promise<void> {
-    return this.#passOn(({ computer }) => computer === retired, { computer: successor, leaving: null });
+    return this.#passOnResetRight(({ computer }) => computer === retired, { computer: successor, leaving: null });
   }
 
-  #passOn(isAffected: (resetsOn: ResetsOn) => boolean, next: ResetsOn): Promise<void> {
+  #passOnResetRight(isAffected: (resetsOn: ResetsOn) => boolean, next: ResetsOn): Promise<void> {
     return this.#writer.inTurn('accounts', async () => {
       const affected = this.all().filter(({ resetsOn }) => isAffected(resetsOn));
       if (affected.length === 0) return;

@@ -43,14 +43,19 @@ const writesIn = (winners: Winners): Operation[] =>
 function decodeAction(write: Operation, time: Value): Action {
   const { at, seen, original } = ACTION_TIME.decode(time);
   const action = { ...write, seen, at: at ?? undefined };
-  return original ? { ...action, lamport: Math.min(original.lamport, write.lamport), value: original.value } : action;
+  if (!original) return action;
+
+  // The write only repeats the winner (see `rewrite`), so the computer's own action is the one stored with the time.
+  return { ...action, lamport: Math.min(original.lamport, write.lamport), value: original.value };
 }
 
 /** Each computer's action, the latest in logical time first. @param winners those of a key and of its time */
 function actionsIn(winners: Winners): Action[] {
   const actions = writesIn(winners).map((write) => {
+    // A time belongs to the write that directly follows it. An older one is left over from an earlier action.
     const time = winners.find(({ origin, lamport }) => origin === write.origin && lamport === write.lamport - 1);
-    return (time?.value && readable(time.value, (value) => decodeAction(write, value))) ?? write;
+    if (!time?.value) return write;
+    return readable(time.value, (value) => decodeAction(write, value)) ?? write;
   });
   return actions.sort(latestFirst);
 }
@@ -64,10 +69,17 @@ const isReadable = ({ value }: Operation, read: Read): boolean => value === null
 /** The action that counts, ignoring values that `read` refuses. */
 export function laterAction(winners: Winners, read: Read): Action | undefined {
   const all = actionsIn(winners).filter((action) => isReadable(action, read));
+
+  // The latest action in logical time wins, unless one that was made apart from it is later by the clock.
   let [winner] = all;
   for (const action of all) {
+    // A write without a time keeps its logical order, so none of the actions before it can win.
     if (action.at === undefined) break;
-    if (action.at > (winner?.at ?? 0) && !all.some((other) => hasSeen(other, action))) winner = action;
+
+    const isLaterByClock = action.at > (winner?.at ?? 0);
+    if (!isLaterByClock) continue;
+    const wasReplaced = all.some((other) => hasSeen(other, action));
+    if (!wasReplaced) winner = action;
   }
   return winner;
 }
@@ -83,14 +95,14 @@ export function timedChanges(change: Change, at: WallClock, winners: Winners): C
   return seen.length > PRIVACY_WRITERS_MAX ? [change] : withTime(change, { at, seen }, null);
 }
 
-const isSame = ({ value: a }: Operation, { value: b }: Operation): boolean =>
+const haveSameValue = ({ value: a }: Operation, { value: b }: Operation): boolean =>
   a && b ? Buffer.compare(a, b) === 0 : a === b;
 
 /** Whether releases up to 0.5, which follow the latest write, show something other than the winner. */
 export function misleadsOlderReleases(winners: Winners, winner: Action, read: Read): boolean {
   const [latest = winner] = writesIn(winners);
   // A newer version's value must not be overwritten.
-  return !isSame(latest, winner) && isReadable(latest, read);
+  return !haveSameValue(latest, winner) && isReadable(latest, read);
 }
 
 /** Writes the winner again for older releases, once. This computer's own action moves into the time's register, so the
@@ -100,6 +112,10 @@ export function rewrite(winners: Winners, winner: Action, self: PeerId): Change[
   const own = actionsIn(winners).find(({ origin }) => origin === self);
   // After a change of key, this computer's own action may have yet to return, and a write would erase it.
   if (!written || !own) return [];
-  if (written.lamport !== own.lamport && isSame(written, winner)) return [];
+
+  const isRewrite = written.lamport !== own.lamport;
+  const repeatsWinnerAlready = isRewrite && haveSameValue(written, winner);
+  if (repeatsWinnerAlready) return [];
+
   return withTime({ key: winner.key, value: winner.value }, own, { lamport: own.lamport, value: own.value });
 }

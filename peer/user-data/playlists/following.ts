@@ -153,7 +153,8 @@ export class Following {
     if (!latest?.record.problem || !this.isFollowed(id)) return undefined;
     const sources = [...(this.#options.data().sources.get(id)?.values() ?? [])];
     const unreported = sources.filter(({ writers }) => !statuses.some(({ peer }) => writers.includes(peer)));
-    return unreported.some(({ lamport }) => lamport > latest.lamport) ? undefined : latest.record.problem;
+    const wasReadSince = unreported.some(({ lamport }) => lamport > latest.lamport);
+    return wasReadSince ? undefined : latest.record.problem;
   }
 
   /** Undefined if that computer never had the file. Under release 0.5, only writing a source showed that it had. */
@@ -171,7 +172,10 @@ export class Following {
       const last = data().fileStatuses.get(id)?.get(peer)?.record;
       const isSame = last?.reader === status.reader && last.problem === status.problem;
       const overrules = status.problem === null && this.problemOf(id) !== undefined;
-      if (!this.isOn(id) || this.#computersOf(id).length === 0 || (isSame && !overrules)) return;
+      if (isSame && !overrules) return;
+
+      const isDetachedOrRestored = !this.isOn(id) || this.#computersOf(id).length === 0;
+      if (isDetachedOrRestored) return;
 
       // After a move, a new file at the old path has nothing to do with this playlist.
       const hasMoved = last && last.reader !== status.reader && data().sources.get(id)?.has(status.reader);
@@ -222,7 +226,8 @@ export class Following {
       await writer.settledRecordings();
       await beforeReplacing?.();
 
-      const round = this.#roundOf(id) + Number(!this.isOn(id));
+      // Each time that following is turned on starts a new round, whose items get new ids.
+      const round = this.#roundOf(id) + (this.isOn(id) ? 0 : 1);
       const { ids } = this.#itemIds(id, reading.entries, round);
       // The choice is written last, so that no computer takes the earlier songs for an edit.
       return writer.write([
@@ -254,11 +259,15 @@ export class Following {
       // A command that follows the file again may have read a newer version in the meantime.
       const ownVersion = (sources: readonly FileSource[]): string | undefined =>
         sources.find(({ reader }) => reader === reading.source.reader)?.content;
-      if (isNews && sourcesBefore && ownVersion(sourcesBefore) !== ownVersion(this.sourcesOf(id))) return;
-      if (!isNews && this.sourcesOf(id)[0]?.content !== reading.source.content) return;
+      const wasOvertaken = isNews && sourcesBefore && ownVersion(sourcesBefore) !== ownVersion(this.sourcesOf(id));
+      if (wasOvertaken) return;
+
+      const isBehindAnotherComputer = !isNews && this.sourcesOf(id)[0]?.content !== reading.source.content;
+      if (isBehindAnotherComputer) return;
 
       const { ids, isAnyRemovedByHand } = this.#itemIds(id, reading.entries, this.#roundOf(id));
-      if (isAnyRemovedByHand || !items(id).every(hasFileMark)) return void (await this.#turnOff(id));
+      const wasEditedByHand = isAnyRemovedByHand || !items(id).every(hasFileMark);
+      if (wasEditedByHand) return void (await this.#turnOff(id));
 
       const owner = { profile, name: writer.nameOf(profile) };
       // The source is written first, so that no computer puts its own version back while the items arrive.
@@ -336,7 +345,9 @@ export class Following {
       const item = byId.get(id);
       const found = songs[i];
       const isSameSong = item && (!found || recordings.idOf(found) === recordings.idOf(item.song));
-      if (isSameSong && !positions.has(id) && hasFileMark(item)) return [];
+      const isUpToDate = isSameSong && !positions.has(id) && hasFileMark(item);
+      if (isUpToDate) return [];
+
       const { song, rest } = isSameSong ? item : newItem(found ?? describe(entries[i] ?? {}), owner);
       const position = (positions.get(id) ?? item?.position) as Item['position'];
       const at = item?.addedAt ?? addedAt.get(recordings.idOf(song)) ?? writer.wall();

@@ -43,7 +43,7 @@ export function readNsp(bytes: Uint8Array): SmartFile {
     refuse('all and any cannot both be at the top level; nest one inside the other');
 
   const unknown = new Set<string>();
-  if (Number(plain(offset, 'offset') ?? 0) !== 0) unknown.add('offset');
+  if (Number(refuseObjects(offset, 'offset') ?? 0) !== 0) unknown.add('offset');
   const group = all === undefined ? { any: readList(any, unknown) } : { all: readList(all, unknown) };
   const order = readOrder(file, unknown);
   if (unknown.size > 0) refuse(`this playlist uses unsupported fields: ${[...unknown].join(', ')}`);
@@ -72,7 +72,7 @@ function checkDepth(json: string): void {
 }
 
 /** Refuses objects where a string or number is expected, because converting one can throw a TypeError. */
-function plain(value: unknown, what: string): unknown {
+function refuseObjects(value: unknown, what: string): unknown {
   const hasObject = [value].flat(NSP_DEPTH_MAX).some((part) => typeof part === 'object' && part !== null);
   return hasObject ? refuse(`${what} cannot be ${quoted(value)}`) : value;
 }
@@ -143,7 +143,7 @@ function readAdvisory(operator: string, value: unknown): unknown {
   });
   if (operator !== 'is' && operator !== 'isnot') return marked(readTruth('explicitstatus', operator, value));
 
-  const text = String(plain(value, 'explicitstatus')).toLowerCase();
+  const text = String(refuseObjects(value, 'explicitstatus')).toLowerCase();
   if (text === '') return marked(operator === 'isnot');
   const field = flags.find((flag) => text === flag || text === flag[0]);
   if (field === undefined) return refuse(`explicitstatus must be "e", "c" or "", not ${quoted(value)}`);
@@ -181,7 +181,7 @@ const readNumber = (value: unknown): unknown =>
 
 function readTruth(name: string, operator: string, value: unknown): boolean {
   const truth = TRUTHS.get(operator) ?? refuse(`${operator} cannot be used with ${name}`);
-  const text = String(plain(value, name)).toLowerCase();
+  const text = String(refuseObjects(value, name)).toLowerCase();
   if (['true', 't', '1'].includes(text)) return truth;
   if (['false', 'f', '0'].includes(text)) return !truth;
   return refuse(`${name} must be true or false, not ${quoted(value)}`);
@@ -199,12 +199,12 @@ function playlistNamed(value: unknown): string {
 }
 
 function readOrder({ sort, order }: Fields, unknown: Set<string>): unknown {
-  const direction = String(plain(order, 'order') || 'asc')
+  const direction = String(refuseObjects(order, 'order') || 'asc')
     .trim()
     .toLowerCase();
   if (direction !== 'asc' && direction !== 'desc') refuse(`order must be asc or desc, not ${quoted(order)}`);
 
-  const names = String(plain(sort, 'sort') || 'title')
+  const names = String(refuseObjects(sort, 'sort') || 'title')
     .toLowerCase()
     .split(',')
     .map((name) => name.trim());
@@ -220,10 +220,10 @@ function readOrder({ sort, order }: Fields, unknown: Set<string>): unknown {
 
 /** Reads the limit. Zero and negative numbers mean no limit. */
 function readLimit({ limit, limitpercent }: Fields): unknown {
-  const [songs, percent] = [limit, limitpercent].map((value) => readNumber(plain(value, 'limit') ?? 0) as number) as [
-    number,
-    number,
-  ];
+  const songs = readNumber(refuseObjects(limit, 'limit') ?? 0) as number;
+  const percent = readNumber(refuseObjects(limitpercent, 'limit') ?? 0) as number;
+
+  // Unlike `songs > 0`, this also passes on what isn't a number, so that `decodeRules` refuses it.
   if (!(songs <= 0)) return { songs };
   return percent <= 0 ? null : { percent: Math.min(100, percent) };
 }

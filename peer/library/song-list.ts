@@ -29,6 +29,7 @@ export interface SongListQuery {
   readonly words: string;
   readonly order: 'title' | 'artist' | 'album' | 'added' | 'plays' | 'length';
   readonly descending: boolean;
+  /** Liked songs, songs that were never played, or those that only one online computer has. */
   readonly only?: 'loved' | 'unplayed' | 'alone' | undefined;
   readonly computer?: PeerId | undefined;
   /** The person whose plays, likes and hidden songs apply. Default: everyone's plays, and no hidden songs. */
@@ -125,11 +126,14 @@ export class SongList {
     return { version: list.version, letters: lettersOf(list, query) };
   }
 
+  /** Finds a list in this order: the version that the client is paging through, a cached list that is up to date, one
+   *  that is being built, or a new one. */
   async #list(query: SongListQuery): Promise<List> {
     const { words, order, descending, only, profile, version } = query;
     const { catalog, people } = this.#options;
     const orders = await catalog.orders();
     await people.settled();
+
     const computer = query.computer && catalog.currentComputer(query.computer);
     const asked = JSON.stringify([words, order, descending, only, profile, computer]);
     const earlier = version === undefined ? undefined : this.#lists.get(version);
@@ -141,6 +145,7 @@ export class SongList {
     const lone = only === 'alone' ? this.#loneSongs(library, orders) : undefined;
     const state = this.#stateOf({ ...query, computer }, library, orders, lone?.state);
 
+    // `get` renews the list's time in the cache, which iterating doesn't.
     for (const [known, list] of this.#lists.entries())
       if (list.asked === asked && list.state === state && list.orders === orders) return this.#lists.get(known) ?? list;
 
@@ -212,6 +217,7 @@ export class SongList {
       return orders.byValue((song) => times[song] ?? 0, { descending });
     }
 
+    // Only the unfiltered list is sorted. Filtered lists start from its cached order.
     const isWhole = words === '' && only === undefined && profile === undefined && computer === undefined;
     if (isByText(order)) {
       if (isWhole && !descending) return orders.byText(order);

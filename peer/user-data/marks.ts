@@ -148,7 +148,7 @@ export class Marks {
     return this.#write(who, things, reportedAt, () => null);
   }
 
-  /** Tells older releases where a later action has beaten the latest write. */
+  /** Writes the winning action again wherever it has beaten the latest write, which is all that older releases read. */
   async concede(): Promise<void> {
     for (const profile of [...this.#marks().toRewrite.keys()]) {
       await this.#writer.inTurn(`${this.#kind.kind} ${profile}`, async () => {
@@ -163,6 +163,7 @@ export class Marks {
     return this.#marks().winners.get(key) ?? [];
   }
 
+  /** Whether a mark was changed after an action that is reported late, and which must therefore be ignored. */
   #hasChangedSince(at: WallClock, { profile, what, id }: Marked): boolean {
     return this.#ids.all(id).some((each) => {
       const winner = laterAction(
@@ -201,6 +202,7 @@ export class Marks {
     return isSong ? found.sort(latestFirst) : found;
   }
 
+  /** The marks that a new action on this thing replaces, including those under its former ids. */
   #replacedBy(profile: Profile, thing: Thing): readonly MarkedThing[] {
     if (thing.what !== 'computer' && thing.what !== 'playlist') return this.#stored(profile, thing.id);
     const id = this.currentId(thing);
@@ -265,6 +267,7 @@ async function thingInEvent({ what, id = '', ...facts }: Record<string, string>,
   return what === 'computer' ? `computer ${names.peer(id)}` : `${what} ${facts[what ?? ''] ?? id.slice(0, 11)}`;
 }
 
+/** Defines a kind of user data, such as likes or ratings, whose values are marks. */
 export function defineMarks<Actions>(
   kind: MarkKind<Actions>,
 ): Kind<AllMarks, Actions & Pick<Marks, 'concede'>> & UsesStoredIds {
@@ -280,6 +283,7 @@ export function defineMarks<Actions>(
         },
         move: moveMark,
         put: (marks, { profile, what, id }, changed) => {
+          // A mark and its time arrive separately, so the operations of the one that hasn't changed are kept.
           const { key: changedKey } = changed[0] as Operation;
           const key = actionKeyOf(changedKey);
           const kept = marks.winners.get(key)?.filter((operation) => operation.key !== changedKey) ?? [];

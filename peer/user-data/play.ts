@@ -313,7 +313,7 @@ class Plays {
     return this.#heard().histories.get(profile) ?? DEFAULT_HISTORY;
   }
 
-  /** Whether this is a play or skip that its person has cleared. The log does not tell of it any more. */
+  /** Whether this is a play or skip that its person has cleared, which the event log leaves out. */
   isCleared(operation: Operation): boolean {
     const { profile } = PLAY_KEY.parse(operation.key) ?? SKIP_KEY.parse(operation.key) ?? {};
     return profile !== undefined && isClearedIn(this.historyOf(profile), operation);
@@ -327,7 +327,7 @@ class Plays {
     return history.clearedAt <= this.#writer.wall() ? history.clearedAt : Math.max(byTimeMs, latestPlayMs);
   }
 
-  /** Says whether suggestions may use what a person hears. */
+  /** Sets whether recommendations may use a person's listening history. */
   setCounts(who: NamedProfile, counts: boolean): Promise<Acknowledgement> {
     return this.#changeHistory(who, (history) => ({ ...history, counts }));
   }
@@ -356,7 +356,8 @@ class Plays {
     }
   }
 
-  /** Every later change of a history repeats the time of its clearing. */
+  /** The times of the clearings that were known before these changes. Every later change of a history repeats its
+   *  clearing, which must not be completed twice. */
   async #clearingTimesBefore(key: string, changes: readonly RegisterChange[]): Promise<WallClock[]> {
     const winners = new Map<PeerId, Operation | undefined>();
     for await (const some of this.#writer.registers(`${key}\0`)) for (const one of some) winners.set(one.origin, one);
@@ -472,6 +473,7 @@ const registerOf = (what: PlayOrSkip, did: string) =>
     move: unchanged,
     put: (heard, { profile, song }, winners) =>
       setTimes(heard[what], { profile, song }, timesHeard(winners, heard.histories.get(profile))),
+    // Returning false makes the index read all plays of the song again, because an equal time may be the same play.
     add: (heard, { profile, song }, operation) => {
       const [at] = timesHeard([operation], heard.histories.get(profile)) ?? [];
       if (at === undefined) return true;
@@ -488,7 +490,7 @@ const registerOf = (what: PlayOrSkip, did: string) =>
     sentence: {
       needs: ['profile', 'song'],
       words: async ({ profile, song = '' }, { event: { listenedMs }, deleted, names }) => {
-        // a play is written down before the song is over, so its length would mislead
+        // A play is recorded before the song is over, so its length would mislead.
         const howLong = what === 'skip' && typeof listenedMs === 'number' ? ` after ${formatDuration(listenedMs)}` : '';
         return `${profile} ${deleted ? `removed a ${what} of` : did} ${await names.song(song)}${howLong}`;
       },
@@ -503,7 +505,7 @@ const historyRegister = defineRegister<Heard, { readonly profile: Profile }>({
 });
 
 export const plays = defineKind({
-  // a whole reading needs the histories first
+  // Histories are read first, because they decide which plays are cleared.
   registers: { history: historyRegister, play: registerOf('play', 'played'), skip: registerOf('skip', 'skipped') },
   empty: (): Heard => ({ play: new Map(), skip: new Map(), histories: new Map() }),
   summary: { pack, unpack },

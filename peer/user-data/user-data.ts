@@ -304,12 +304,13 @@ class PeopleIndex {
       }
       if (needsFullRead(stale)) return false;
 
+      // The empty unit stands for keys that aren't shown.
       stale.delete('');
       this.#show(name, data);
       await this.#readStale(name, kind, data);
       return true;
     } catch (error) {
-      // the summary is damaged or of another version: count everything
+      // The summary is damaged or of another version, so the whole kind has to be read.
       if (error instanceof PeerError) return false;
       throw error;
     }

@@ -136,6 +136,7 @@ export class Recordings {
     return this.#variants(id).map((song) => song.id);
   }
 
+  /** The version of a track that is tagged as clean, if the library has one. */
   cleanVersionOf(id: SongId): SongId | undefined {
     const own = this.playable(id);
     const isClean = (song: LibrarySong): boolean =>
@@ -230,6 +231,7 @@ export class Recordings {
     return song ? this.#table.leaderOf(song).id : id;
   }
 
+  /** The entry that a correction stored under this id applies to. */
   #correctedEntry(id: SongId, { at, madeFor = id }: CorrectionOrigin): LibrarySong | undefined {
     const found = this.#table.find(id);
     if (!found) return undefined;
@@ -251,6 +253,7 @@ export class Recordings {
     return this.#candidates('match', song).filter((other) => haveSameFileTags(song, other));
   }
 
+  /** The candidates that are the same version of the song, or that somebody has merged with it. */
   #ofSameVersion(column: 'match' | 'recording', song: LibrarySong): LibrarySong[] {
     const others = this.#candidates(column, song);
     if (others.length === 0) return others;
@@ -258,12 +261,14 @@ export class Recordings {
     return others.filter((other, i) => (keys[i] === own || areMergedSongs(song, other)) && !areKeptApart(song, other));
   }
 
+  /** The other entries with the same value in a column. The whole file of a cue sheet (an image) matches nothing. */
   #candidates(column: 'match' | 'recording', song: LibrarySong): LibrarySong[] {
     const songs = this.#table.having(column, song.cell(COLUMN[column]), CANDIDATES_MAX + 1);
     if (songs.length > CANDIDATES_MAX || song.is('image')) return [];
     return songs.filter((other) => other !== song && !other.is('image'));
   }
 
+  /** All entries of a song's track, starting with the one that represents it. */
   #track(song: LibrarySong): LibrarySong[] {
     const leader = this.#table.leaderOf(song);
     return [leader, ...this.#table.having('leader', leader.row).sort(bestFirst)];
@@ -273,10 +278,12 @@ export class Recordings {
   #recording(id: SongId): readonly LibrarySong[] {
     const first = this.#table.find(id);
     if (!first || this.standsAlone(first)) return first ? [first] : [];
+
     if (this.#largeRecordings.version !== this.version)
       this.#largeRecordings = { version: this.version, byEntry: new Map() };
     const known = this.#largeRecordings.byEntry.get(first);
     if (known) return known;
+
     const songs = this.#followLinks(first);
     if (songs.length >= LARGE_RECORDING) for (const song of songs) this.#largeRecordings.byEntry.set(song, songs);
     return songs;
@@ -284,11 +291,15 @@ export class Recordings {
 
   #followLinks(first: LibrarySong): LibrarySong[] {
     const songs = new Set<LibrarySong>();
+
+    // First follow deleted entries forward to their successors.
     for (let next: LibrarySong | undefined = first; next && !songs.has(next);) {
       const linked = this.#linkedTo(next);
       for (const song of linked) songs.add(song);
       next = this.#successorOf(linked);
     }
+
+    // Then add the deleted entries that lead to any of these. The loop also visits the entries that it adds.
     for (const song of songs) {
       for (const earlier of this.#table.having('successor', this.#table.columns.successors.find(song.id))) {
         const linked = songs.has(earlier) ? [] : this.#linkedTo(earlier);
@@ -298,6 +309,7 @@ export class Recordings {
     return [...songs].sort(bestFirst);
   }
 
+  /** The best recorded replacement for a group of linked entries, unless one of them still has a file. */
   #successorOf(linked: readonly LibrarySong[]): LibrarySong | undefined {
     if (linked.some((song) => song.exists)) return undefined;
     const successors = linked.flatMap((song) => {

@@ -251,6 +251,7 @@ export class KnownFiles {
     this.#changes.add({ paths: [path], plan });
   }
 
+  /** Moves a file's record to its new path, without reading the file again. */
   move(from: string, { path, disk }: SeenFile): void {
     const stamp = this.index.get(from);
     const problem = this.problems.get(from);
@@ -275,6 +276,8 @@ export class KnownFiles {
     this.#changes.add({ paths: [from, path], plan });
   }
 
+  /** Shows the result of a scan in the index at once, and queues it for the store. The plan then decides between three
+   *  outcomes: a flawed new song is refused, a damaged file keeps its earlier record, and any other scan counts. */
   #saveScan(found: KnownFile, manifest: Uint8Array | null, { isAccepted = false }: Acceptance = {}): void {
     this.#putInIndex(found);
 
@@ -285,6 +288,7 @@ export class KnownFiles {
       if (problem) {
         const { path, sizeBytes, mtimeMs, ctimeMs, inode, disk, readAs } = found;
         const refused = { path, sizeBytes, mtimeMs, ctimeMs, inode, disk, readAs, description: null, problem };
+        // The file may have been forgotten meanwhile, and must not return to the index.
         if (this.index.get(path)) this.#putInIndex(refused);
         return { writes: [{ path, file: refused }] };
       }
@@ -319,6 +323,7 @@ export class KnownFiles {
     return { ...file, description: dated(description), ...(cue && { cue: { ...cue, tracks: cue.tracks.map(dated) } }) };
   }
 
+  /** A file inherits the history of its earlier record. A new path inherits that of a recently deleted song. */
   #planWrite(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null, cause?: LossCause): Plan {
     const description = before ? before.description : file.description && this.#lost.get(file.description.song);
     const after = withHistory(file, description, before?.cue);
@@ -343,6 +348,7 @@ export class KnownFiles {
 
   #putInIndex(file: KnownFile): void {
     const { path, sizeBytes, mtimeMs, inode, disk = '', description, readAs, problem, sheetStamp, cue } = file;
+    // An unknown time makes the next look at the folder read a file again whose tags were read in an older way.
     const ctimeMs = readAs === this.#options.readAs ? file.ctimeMs : UNKNOWN_TIME;
     const song = description !== null;
     const companionStamp = song ? companionStampOf(file, description) : undefined;
@@ -359,6 +365,7 @@ export class KnownFiles {
     else this.problems.set(path, problem);
   }
 
+  /** If the store cannot be read, this notes the path for `finishRollbacks` and returns undefined. */
   #storedRecord(path: string): Promise<KnownFile | undefined> {
     return this.#options.store.get(path).catch(() => void this.#notRolledBack.add(path));
   }

@@ -92,8 +92,9 @@ interface StoredAccount extends AccountRecord {
   readonly madeOn: PeerId;
 }
 
+/** The merged registers of all accounts. */
 export interface Shown {
-  /** Removed ones too: their names may still be those of playlists and stars. */
+  /** Includes removed accounts, because playlists and likes may still be stored under their names. */
   readonly accounts: Map<AccountId, StoredAccount>;
   readonly passwords: Map<AccountId, Uint8Array>;
   readonly successors: Map<AccountId, ResetsOn>;
@@ -138,7 +139,7 @@ export class Accounts {
     return profiles;
   }
 
-  /** Has anybody of this profile an account, or had one that ended or was removed? */
+  /** Whether this profile has an account, or had one that ended or was removed. */
   hadAccount({ profile }: Pick<NamedProfile, 'profile'>): boolean {
     return firstAccountName(this.#shown(), profile) !== undefined;
   }
@@ -195,7 +196,8 @@ export class Accounts {
     });
   }
 
-  /** Takes as long for a name that nobody has. */
+  /** Checks a password, and stores an owner's join record if it is missing. An unknown name takes just as long, so that
+   *  the timing doesn't reveal who has an account. */
   async logIn(name: string, password: string): Promise<Account | undefined> {
     const accounts = this.called(name);
     if (accounts.length === 0) await verifyPassword(password);
@@ -241,11 +243,13 @@ export class Accounts {
     return this.#shown().passwords.get(id);
   }
 
+  /** Whether a login was ended by logging out. */
   isOver(id: AccountId, login: LoginId): boolean {
     return this.#shown().logouts.get(id)?.has(login) ?? false;
   }
 
-  /** @param admit may refuse the account just before it is written, and returns changes to write with it
+  /** Creates an account. Its name is checked here, reserved with the `users` role, and checked again before the write.
+   *  @param admit may refuse the account just before it is written, and returns changes to write with it
    *  @throws PeerError BAD_USAGE, EXISTS */
   async add(
     { name: typed, rank, password, endsAt = 0, invitation, mayHaveNamesake }: NewAccount,
@@ -405,12 +409,13 @@ export class Accounts {
     return this.#change(id, () => [{ key: APP_KEY.of({ account: id, part: app }), value: null }]);
   }
 
-  /** Writes down that an app was used, once a day. */
+  /** Records that an app was used, at most once a day. */
   async used(id: AccountId, app: AppId): Promise<void> {
     const day = Math.floor(this.#writer.wall() / DAY_MS);
     const isNew = (): boolean => this.#shown().days.get(id)?.get(app) !== day;
     if (!isNew()) return;
-    // an app begins with many calls at once
+
+    // An app starts with many requests at once, and only the first of them should write.
     await this.#writer.inTurn('accounts', async () => {
       if (isNew())
         await this.#writer.note([{ key: APP_DAY_KEY.of({ account: id, app }), value: APP_DAY.encode({ day }) }]);

@@ -22,12 +22,14 @@ const ACTION_TIME = defineValue({
 
 type Original = codec.Decoded<typeof ACTION_TIME>['original'];
 
+/** Both fields are missing for a write without a time. */
 interface Timing {
   readonly at?: WallClock | undefined;
   readonly seen?: readonly Pick<Operation, 'origin' | 'lamport'>[];
 }
 
 type Action = Operation & Timing;
+/** Decodes a value, and throws if this version cannot read it. */
 type Read = (value: Value) => unknown;
 
 const TIME_SUFFIX = '/at';
@@ -37,6 +39,7 @@ const latestFirst = (a: Operation, b: Operation): number => compareStamps(b, a);
 export const actionKeyOf = (key: string): string =>
   key.endsWith(TIME_SUFFIX) ? key.slice(0, -TIME_SUFFIX.length) : key;
 
+/** Each computer's write of the value itself, the latest in logical time first. */
 const writesIn = (winners: Winners): Operation[] =>
   winners.filter(({ key }) => !key.endsWith(TIME_SUFFIX)).sort(latestFirst);
 
@@ -60,6 +63,7 @@ function actionsIn(winners: Winners): Action[] {
   return actions.sort(latestFirst);
 }
 
+/** Whether the computer that made `action` knew of `other`, or of a later action by the same computer. */
 const hasSeen = (action: Action, other: Action): boolean =>
   action.lamport > other.lamport &&
   (action.seen ?? []).some(({ origin, lamport }) => origin === other.origin && lamport >= other.lamport);
@@ -84,6 +88,7 @@ export function laterAction(winners: Winners, read: Read): Action | undefined {
   return winner;
 }
 
+/** The time goes first, so that its logical time is exactly one less than that of the change. */
 function withTime(change: Change, { at, seen = [] }: Timing, original: Original): Change[] {
   const value = ACTION_TIME.encode({ at: at ?? null, seen: [...seen], original });
   return [{ key: change.key + TIME_SUFFIX, value }, change];

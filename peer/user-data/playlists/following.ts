@@ -84,6 +84,7 @@ export class Following {
     this.#options = options;
   }
 
+  /** Whether following is turned on, even if no computer has the file at present. Compare `isFollowed`. */
   isOn(id: PlaylistId): boolean {
     const { follows, playlists } = this.#options.data();
     return follows.get(id)?.isOn === true && playlists.has(id);
@@ -131,7 +132,7 @@ export class Following {
     return [...this.#options.data().follows.keys()].filter((id) => this.isOn(id));
   }
 
-  /** The latest is first. They outlast a detachment. */
+  /** The versions of the file that computers have read, the latest first. Detaching the playlist keeps them. */
   sourcesOf(id: PlaylistId): StoredSource[] {
     return [...(this.#options.data().sources.get(id)?.values() ?? [])]
       .sort((a, b) => b.lamport - a.lamport || (a.record.reader < b.record.reader ? -1 : 1))
@@ -165,7 +166,8 @@ export class Following {
     return own && !own.isRestored ? { reader: own.reader, problem: null } : undefined;
   }
 
-  /** A problem is reported once, and any computer that can still read the file overrules it. */
+  /** Records whether a computer can read the file. A problem is reported once, and any computer that can still read
+   *  the file overrules it. */
   report(id: PlaylistId, peer: PeerId, status: FileStatus): Promise<void> {
     const { writer, data } = this.#options;
     return writer.inTurn(PLAYLIST_KEY.of({ playlist: id }), async () => {
@@ -183,7 +185,8 @@ export class Following {
     });
   }
 
-  /** Undefined unless the playlist follows a file and has no edits that would end this. */
+  /** The state of following that a backup keeps. Undefined unless the playlist follows a file and has no edits that
+   *  would end this. */
   saved(id: PlaylistId): SavedFollow | undefined {
     if (!this.isOn(id) || this.isOrphaned(id) || !this.#options.items(id).every(hasFileMark)) return undefined;
     const sources = this.sourcesOf(id).slice(0, FOLLOWED_SOURCES_MAX);
@@ -295,7 +298,8 @@ export class Following {
     return this.#options.data().follows.get(id)?.round ?? 0;
   }
 
-  /** A removal is final, so an entry that returns takes the next id of a sequence. */
+  /** The item id of each entry. Removing an item is final, so an entry that returns to the file takes the next id of a
+   *  sequence, as does an entry that the file repeats. */
   #itemIds(
     playlist: PlaylistId,
     entries: readonly PlaylistEntry[],
@@ -316,6 +320,7 @@ export class Following {
     return { ids, isAnyRemovedByHand };
   }
 
+  /** The changes that add, move, replace and remove items until they match the entries. */
   #itemChanges(
     playlist: PlaylistId,
     {

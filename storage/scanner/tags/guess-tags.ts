@@ -114,11 +114,13 @@ function clean(name: string, isNoise: (bracketed: string) => boolean): string {
     .trim();
 }
 
+/** The tags that the names of a file's folders suggest. */
 interface FolderGuess {
   readonly artist: string;
   readonly album: string;
   readonly disc: number;
   readonly year: number;
+  /** LOOSE, IN_FOLDER or ON_ALBUM. */
   readonly evidence: number;
 }
 
@@ -134,9 +136,11 @@ function guessFromPartFolder(path: readonly string[]): FolderGuess | undefined {
 
 const discIn = (text: string): string | undefined => (PART.test(text) ? undefined : DISC.exec(text)?.[1]);
 
+/** Takes the album from the last folder that isn't a disc or a generic name, and the artist from a folder above it. */
 function guessFromFolders(path: readonly string[]): FolderGuess {
   let disc = 0;
   let year = 0;
+  /** If the text is a disc or a year, stores it above and returns true. */
   const takeNumber = (text: string): boolean => {
     const discFound = discIn(text);
     const yearFound = YEAR.exec(text)?.[1];
@@ -147,6 +151,7 @@ function guessFromFolders(path: readonly string[]): FolderGuess {
 
   const names = path.map((name) => clean(name, isFileAnnotation)).filter((name) => name !== '');
   if (discIn(names.at(-1) ?? '')) takeNumber(names.pop() as string);
+
   const folders = names
     .map((name) => ({ name, key: keyBeforeBrackets(name) }))
     .filter(({ key }) => !GENERIC_FOLDERS.has(key));

@@ -116,7 +116,7 @@ function readRule(operator: string, operand: unknown, unknown: Set<string>): unk
 
   if (operator.endsWith('inplaylist'))
     return { field: 'playlist', op: operator === 'inplaylist' ? 'is' : 'isNot', value: playlistNamed(value) };
-  // songs without files are never shown here: 'missing' fits none of them, and 'not missing' fits all
+  // Songs without files are never listed, so "missing" must match no song, and "not missing" every song.
   if (name === 'missing')
     return { field: 'plays', op: readTruth(name, operator, value) ? 'lessThan' : 'atLeast', value: 0 };
   if (name === 'explicitstatus') return readAdvisory(operator, value);

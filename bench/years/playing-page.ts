@@ -1,6 +1,6 @@
 // Measures how often an album's page is drawn while one of its songs is playing.
 import { setTimeout as pause } from 'node:timers/promises';
-import { heardTo, secondOf, visit } from '../../test/browser/app-parts/visitor.ts';
+import { heardTo, secondOf, Watch } from '../../test/browser/app-parts/visitor.ts';
 import { openBrowser, shell } from '../../test/browser/engine-parts/browser.ts';
 import { perSecond, printResult } from '../rows.ts';
 import type { Fixtures } from './fixtures.ts';
@@ -21,7 +21,7 @@ export async function measurePlayingPage(fixtures: Fixtures): Promise<void> {
     const browser = await openBrowser(chromium);
     try {
       const page = await browser.newPage({ viewport: { width: 1_440, height: 900 }, reducedMotion: 'no-preference' });
-      await visit(page, `${http}/albums`, 'Anna');
+      await new Watch(browser).visit(`${http}/albums`, { name: 'Anna', page });
       await page.locator('.tile').getByRole('link', { name: LOSSLESS.album }).click();
       await page.getByRole('button', { name: 'Play Noise 1' }).click();
       // The pointer would replace the mark of the playing row with a button.

@@ -5,7 +5,7 @@ import { chromium } from 'playwright-core';
 import t from 'tap';
 import * as book from '../browser/app-parts/book-listener.ts';
 import { knowsSongs } from '../browser/app-parts/house.ts';
-import { heardTo, secondOf, visit } from '../browser/app-parts/visitor.ts';
+import { heardTo, secondOf, Watch } from '../browser/app-parts/visitor.ts';
 import { FLAGS } from '../browser/engine-parts/browser.ts';
 import { findChromium } from '../fixtures/chromium.ts';
 import { home, songsOf, startPeerOf } from '../fixtures/whole-peer.ts';
@@ -60,7 +60,10 @@ t.test('a book changes its speed and keeps its pitch', { skip, timeout: TEST_MS 
   });
   try {
     const page = await browser.newPage();
-    await visit(page, `${peer.httpUrl}/albums/${(await songsOf(peer))[0]?.albumId}`, 'Anna');
+    await new Watch(browser).visit(`${peer.httpUrl}/albums/${(await songsOf(peer))[0]?.albumId}`, {
+      name: 'Anna',
+      page,
+    });
     await book.playAlbum(page);
 
     for (const speed of [2, 0.75, 1.5, 1]) {

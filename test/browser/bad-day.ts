@@ -29,10 +29,9 @@ async function newComputerWithDisk(t: Test, house: Parameters<typeof lostHouse>[
 appTest('a rebuild that a restart interrupts is offered again, and brings everything back', async (t, watch) => {
   const { disk, files, data, listDrives, fresh } = await newComputerWithDisk(t, { songs: 24, isPrivate: false });
   const onDisk = await hashesIn(disk);
-  const page = await watch.open();
+  const page = await watch.visit(fresh.peer.loginLink());
   const card = page.locator('.restore-card');
   const dialog = page.getByRole('dialog');
-  await page.goto(fresh.peer.loginLink());
   await card.getByText('Elements has 24 songs, 2 playlists, 2 likes and 2 plays that aren’t here.').waitFor();
   await press(card, 'Restore');
   await dialog.getByText(/24 songs · .+B · .+B free/).waitFor();
@@ -74,8 +73,7 @@ appTest('a rebuild that a restart interrupts is offered again, and brings everyt
 
 appTest('an open house is rebuilt with three clicks and no typing', async (t, watch) => {
   const { files, data, fresh } = await newComputerWithDisk(t, { songs: 2, isPrivate: false });
-  const page = await watch.open(PHONE);
-  await page.goto(fresh.peer.loginLink());
+  const page = await watch.visit(fresh.peer.loginLink(), { device: PHONE });
   await press(page, 'Restore');
   await press(page.getByRole('dialog'), 'Restore');
   await page.getByText('Playlists: 2').waitFor();
@@ -88,8 +86,7 @@ appTest('an open house is rebuilt with three clicks and no typing', async (t, wa
 
 appTest('the last step is still offered if the computer restarts after the music has arrived', async (t, watch) => {
   const { fresh, listDrives } = await newComputerWithDisk(t, { songs: 2, isPrivate: false });
-  const page = await watch.open();
-  await page.goto(fresh.peer.loginLink());
+  const page = await watch.visit(fresh.peer.loginLink());
   for (const within of [page, page.getByRole('dialog')]) await press(within, 'Restore');
   await page.getByText('Restored 2 of 2 songs').waitFor();
   // The restarted peer has another port, so the browser's storage is carried over.
@@ -108,9 +105,8 @@ appTest('the last step is still offered if the computer restarts after the music
 appTest('a house that is already private is asked about namesakes', async (t, watch) => {
   const { fresh } = await newComputerWithDisk(t, { songs: 2, isPrivate: true });
   await fresh.api.post('network/close', { owner: { name: 'Anna', password: PASSWORD } });
-  const page = await watch.open(PHONE);
+  const page = await watch.visit(fresh.peer.loginLink(), { device: PHONE });
   const dialog = page.getByRole('dialog');
-  await page.goto(fresh.peer.loginLink());
   for (const within of [page, dialog]) await press(within, 'Restore');
   await dialog.getByLabel('They’re the same people').check();
   t.strictSame(await fresh.api.get('playlists'), []);
@@ -123,9 +119,8 @@ appTest('the card can be dismissed, and forgetting the disk names and keeps what
   const { disk, fresh } = await newComputerWithDisk(t, { songs: 2, isPrivate: false });
   const backups = async () => (await readdir(disk, { recursive: true })).filter((name) => name.endsWith('.jsonl.gz'));
   const saved = await backups();
-  const page = await watch.open(PHONE);
+  const page = await watch.visit(fresh.peer.loginLink(), { device: PHONE });
   const dialog = page.getByRole('dialog');
-  await page.goto(fresh.peer.loginLink());
   await press(page, 'Restore');
   await dialog.getByLabel('Include playlists, likes and history').uncheck();
   await press(dialog, 'Restore');
@@ -151,11 +146,10 @@ appTest(
     await cp(inBackup(disk, 'Music'), folders.music, { recursive: true });
     const desk = await computer(t, 'desk', folders);
     await hasSongs(fresh, 2);
-    const page = await watch.open();
+    const page = await watch.visit(fresh.peer.loginLink());
     const card = page.locator('.restore-card');
     const dialog = page.getByRole('dialog');
     const confirm = dialog.getByRole('button', { name: 'Restore', exact: true });
-    await page.goto(fresh.peer.loginLink());
     await card.getByText('Elements has 2 playlists').waitFor();
     await press(card, 'Restore');
     await confirm.click({ trial: true });

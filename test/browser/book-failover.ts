@@ -12,7 +12,7 @@ import { appTest } from './app-parts/app-test.ts';
 import * as book from './app-parts/book-listener.ts';
 import { knowsSongs } from './app-parts/house.ts';
 import { labels } from './app-parts/labels.ts';
-import { becomesTrue, heardTo, secondOf, UNREACHABLE, visit, type Watch } from './app-parts/visitor.ts';
+import { becomesTrue, heardTo, secondOf, UNREACHABLE, type Watch } from './app-parts/visitor.ts';
 
 /** Release 0.8 refuses newer fields and routes. */
 const UNKNOWN_TO_OLDER = /status of (400.*\/api\/queues\/|404.*\/api\/)/;
@@ -34,7 +34,7 @@ async function failOver(t: Test, watch: Watch, attic: { readonly http: string; r
   const { peer: hall } = await newComputer(t, 'hall');
   const page = await watch.open();
   await book.observe(page);
-  await visit(page, `${hall.httpUrl}/albums/${(await songsOf(hall))[0]?.albumId}`, 'Anna');
+  await watch.visit(`${hall.httpUrl}/albums/${(await songsOf(hall))[0]?.albumId}`, { name: 'Anna', page });
   await becomesTrue(page, `sessionStorage.machines?.includes(':${new URL(attic.http).port}')`);
 
   await book.playAlbum(page);
@@ -95,8 +95,7 @@ appTest(
     const api = new Listener(hall.httpUrl, where);
     const address = `${hall.httpUrl}/albums/${(await songsOf(hall))[0]?.albumId}`;
 
-    const tablet = await watch.open();
-    await visit(tablet, address, 'Anna');
+    const tablet = await watch.visit(address, { name: 'Anna' });
     await book.playAlbum(tablet);
     await heardTo(tablet, 1);
     await book.press(tablet, labels.player.next);
@@ -107,8 +106,7 @@ appTest(
     const debug = await tablet.context().newCDPSession(tablet);
     await debug.send('Debugger.enable');
     await debug.send('Debugger.pause');
-    const phone = await watch.open();
-    await visit(phone, address, 'Anna');
+    const phone = await watch.visit(address, { name: 'Anna' });
     await phone.locator('.player').getByRole('button', { name: labels.common.pause }).waitFor();
 
     await clock.skip(100_000);

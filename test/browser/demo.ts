@@ -10,7 +10,7 @@ import { PROGRAM } from '../fixtures/command.ts';
 import { SOON_MS, until } from '../lab/until.ts';
 import { faultsOf } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
-import { heardTo, UNREACHABLE, visit } from './app-parts/visitor.ts';
+import { heardTo, UNREACHABLE } from './app-parts/visitor.ts';
 
 /** @returns the address of its web app */
 async function startDemo(t: Test): Promise<string> {
@@ -34,10 +34,9 @@ else
   appTest('the music and the roles outlive a power cut at the computer that served the page', async (t, watch) => {
     const address = await startDemo(t);
     const { name } = (await statusAt(address)).peer;
-    const page = await watch.open();
+    const page = await watch.visit(`${address}/house`, { name: 'Inés' });
     const press = (label: string): Promise<void> => page.getByRole('button', { name: label }).click();
     const holders = (): Promise<string[]> => page.locator('.demo-roles b').allInnerTexts();
-    await visit(page, `${address}/house`, 'Inés');
     await press('Play a song');
     await heardTo(page, 1);
     await page.locator('.player .source', { hasText: name }).waitFor();

@@ -10,7 +10,7 @@ import { home, songsOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, machineWith, SALT, WINDOW } from './app-parts/house.ts';
-import { heardTo, PHONE, shows, visit } from './app-parts/visitor.ts';
+import { heardTo, PHONE, shows } from './app-parts/visitor.ts';
 
 const NOTICE = /Your library is incomplete\. attic is still scanning its music\.\d+ of \d+ files/;
 
@@ -36,7 +36,7 @@ appTest('a search brings a waiting album from another computer, and it plays', a
   const page = await watch.open();
   watch.expect(/status of 404.*\/api\/albums\/al-0+$/);
   for (const path of ['/', '/albums', '/artists', '/songs', '/genres', `/albums/al-${'0'.repeat(32)}`, '/search']) {
-    await visit(page, url + path, 'Anna');
+    await watch.visit(url + path, { name: 'Anna', page });
     await t.resolves(noticeIn(page), `${path} has the notice`);
   }
 
@@ -65,8 +65,7 @@ for (const [path, found] of Object.entries({
 })) {
   appTest(`the filter ${path} shows a waiting match by itself`, async (t, watch) => {
     const { url } = await houseWithScan(t);
-    const page = await watch.open(PHONE);
-    await visit(page, `${url}/genres`, 'Anna');
+    const page = await watch.visit(`${url}/genres`, { name: 'Anna', device: PHONE });
     await noticeIn(page);
 
     await page.goto(url + path);
@@ -78,8 +77,7 @@ for (const [path, found] of Object.entries({
 appTest("a playlist's search shows a waiting song by itself", async (t, watch) => {
   const { desk, url } = await houseWithScan(t);
   const { id } = (await asMachine(desk, '/api/playlists', { profile: 'Anna', name: 'Mornings' })).json;
-  const page = await watch.open();
-  await visit(page, `${url}/playlists/${id}`, 'Anna');
+  const page = await watch.visit(`${url}/playlists/${id}`, { name: 'Anna' });
   await noticeIn(page);
 
   await page.getByRole('button', { name: 'Add songs' }).first().click();

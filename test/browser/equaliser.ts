@@ -5,7 +5,7 @@ import { until } from '../lab/until.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { machineWith, WINDOW } from './app-parts/house.ts';
-import { heardTo, visit, type Watch } from './app-parts/visitor.ts';
+import { heardTo, type Watch } from './app-parts/visitor.ts';
 import { type Call, callIn, pageScript } from './engine-parts/browser.ts';
 
 const script = await pageScript('test/browser/engine-parts/equaliser-page.ts');
@@ -98,7 +98,7 @@ appTest('the sliders change the playing song, also in an audio element', async (
   const peer = await machineWith(t, [WINDOW]);
   const page = await watch.open();
   await page.addInitScript(TAP_OUTPUTS);
-  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
+  await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', page });
   await page.getByRole('button', { name: 'Play Kitchen Window' }).click();
   await heardTo(page, 1);
   await go(page, '/settings');
@@ -129,8 +129,7 @@ appTest('the sliders change the playing song, also in an audio element', async (
   await changesBy(cutDb);
   await page.keyboard.press('Escape');
   await go(page, '/settings');
-  const remote = await watch.open();
-  await visit(remote, `${peer.httpUrl}/settings`, 'Anna');
+  const remote = await watch.visit(`${peer.httpUrl}/settings`, { name: 'Anna' });
   await remote.locator('.player').getByRole('button', { name: 'Pause', exact: true }).waitFor();
   await remote.getByRole('slider', { name: 'Crossfade' }).waitFor();
   const remoteBass = remote.getByRole('slider', { name: 'Bass' });

@@ -7,7 +7,6 @@ import { home, songsOf } from '../fixtures/whole-peer.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, SALT, WINDOW } from './app-parts/house.ts';
-import { visit } from './app-parts/visitor.ts';
 
 /** A peer that only listens on loopback tells pages no address. */
 const LISTED = { http: { port: 0 } };
@@ -33,9 +32,7 @@ appTest('an open house with two computers', async (t, watch) => {
   await addAlbums(folders, [WINDOW, SALT]);
   const study = await computer(t, 'study', folders, LISTED);
   const laptop = await computer(t, 'laptop', undefined, LISTED);
-  const page = await watch.open();
-  await visit(page, study.peer.loginLink(), 'Ana');
-  await page.locator('main').waitFor();
+  const page = await watch.visit(study.peer.loginLink(), { name: 'Ana' });
   const { origin } = new URL(page.url());
 
   await t.test('the link to the other’s settings takes the name along, but no login, and has a way back', async (t) => {
@@ -59,8 +56,7 @@ appTest('an open house with two computers', async (t, watch) => {
     await go(page, '/house');
     t.match(await page.locator('.window', { hasText: 'This computer' }).innerText(), /^study/);
 
-    const elsewhere = await watch.open();
-    await visit(elsewhere, `http://study.localhost:${study.peer.httpPort}/house`, 'Ana');
+    const elsewhere = await watch.visit(`http://study.localhost:${study.peer.httpPort}/house`, { name: 'Ana' });
     await elsewhere.locator('.window-name', { hasText: 'laptop' }).waitFor();
     t.notMatch(await textOf(elsewhere), /this computer/i);
     await elsewhere.locator('.window-name', { hasText: 'study' }).click();
@@ -127,14 +123,14 @@ appTest('an open house with two computers', async (t, watch) => {
 appTest('in a private house, a name in a link logs nobody in', async (t, watch) => {
   const study = await privateHouse(t, { Nora: 'owner' }, undefined, { name: 'study', ...LISTED });
   const laptop = await joined(t, study, { name: 'laptop', ...LISTED });
-  const page = await watch.open();
-  await visit(page, `${laptop.httpUrl}/settings/advanced?from=${study.core.id}#listener=Nora&section=computer`);
+  const page = await watch.visit(
+    `${laptop.httpUrl}/settings/advanced?from=${study.core.id}#listener=Nora&section=computer`,
+  );
   await page.getByRole('button', { name: 'Log in' }).waitFor();
   t.equal(await rename(page), 403);
   t.equal((await asMachine(laptop, '/api/computer')).json.name, 'laptop');
 
-  await page.request.post(`${study.httpUrl}/api/login`, { data: { name: 'Nora', password: PASSWORD } });
-  await page.goto(`${study.httpUrl}/house/computers/${laptop.core.id}`);
+  await watch.visit(`${study.httpUrl}/house/computers/${laptop.core.id}`, { name: 'Nora', password: PASSWORD, page });
   await page.getByText('You may be asked for your name and password there. To choose its folders').waitFor();
   t.match(await link(page, 'Open laptop’s settings').getAttribute('href'), /\/settings\/advanced\?from=\w+$/);
 });

@@ -13,7 +13,7 @@ import { appTest } from './app-parts/app-test.ts';
 import { knowsSongs } from './app-parts/house.ts';
 import { labels } from './app-parts/labels.ts';
 import { chooseInLibraryMenu } from './app-parts/library-menu.ts';
-import { becomesTrue, PHONE, titlesBecome, UNREACHABLE, visit } from './app-parts/visitor.ts';
+import { becomesTrue, PHONE, titlesBecome, UNREACHABLE } from './app-parts/visitor.ts';
 
 const { artistPage, common, downloads, lists, songs: words } = labels;
 const FILES = await recordShelf();
@@ -82,8 +82,7 @@ appTest('the library’s lists', async (t, watch) => {
   const { peer, songCalled, queueHas } = await startHall(t);
   const liked = ['Suite', 'Tide 2', 'Heron Song'].map((title) => songCalled(title).id);
   await asMachine(peer, '/api/stars', { profile: 'Anna', songs: liked, starred: true });
-  const page = await watch.open(SMALL_PHONE);
-  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', device: SMALL_PHONE });
 
   await t.test('each list remembers its own order after a reload, and a link’s order wins', async () => {
     await chooseInLibraryMenu(page, lists.albumOrders.artist);
@@ -220,8 +219,10 @@ appTest('the library’s lists', async (t, watch) => {
     await openChip(page, '/downloads');
     await titlesBecome(async () => (await texts(page, '.downloads li h2')).sort(), ['90s Forever', 'Two Suites']);
 
-    const spanish = await watch.open({ ...SMALL_PHONE, locale: 'es' });
-    await visit(spanish, `${peer.httpUrl}/wishlist?downloaded=1`, 'Anna');
+    const spanish = await watch.visit(`${peer.httpUrl}/wishlist?downloaded=1`, {
+      name: 'Anna',
+      device: { ...SMALL_PHONE, locale: 'es' },
+    });
     await spanish.locator('.shelves a').nth(7).waitFor();
     const isWhole = `(chip) => {
       const { left, right, top } = chip.getBoundingClientRect();
@@ -250,10 +251,9 @@ appTest('the library’s lists', async (t, watch) => {
 appTest('after a failover to release 0.8, the lists work without the newer options', async (t, watch) => {
   const attic = await releasedComputer(t, EIGHTH_COMMIT, FILES, '--name', 'attic', '--http', '0.0.0.0:0');
   const { peer, queueHas } = await startHall(t);
-  const page = await watch.open(SMALL_PHONE);
   watch.expect(/status of 40[04].*\/api\//);
   watch.expect(UNREACHABLE);
-  await visit(page, `${peer.httpUrl}/artists`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/artists`, { name: 'Anna', device: SMALL_PHONE });
   await becomesTrue(page, `sessionStorage.machines?.includes(':${new URL(attic.http).port}')`);
   await peer.stop();
 

@@ -4,7 +4,7 @@ import { settled } from '../fixtures/settled.ts';
 import { home, songsOf, startPeerOf } from '../fixtures/whole-peer.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { knowsSongs, machineWith, SALT, WINDOW } from './app-parts/house.ts';
-import { becomesTrue, heardTo, UNREACHABLE, visit } from './app-parts/visitor.ts';
+import { becomesTrue, heardTo, UNREACHABLE } from './app-parts/visitor.ts';
 
 const ARTWORK = 'navigator.mediaSession.metadata?.artwork[0]?.src';
 
@@ -21,8 +21,7 @@ appTest('the lock screen keeps its cover after a failover', async (t, watch) => 
   await knowsSongs(hall, 3);
   await settled(attic, hall);
 
-  const page = await watch.open();
-  await visit(page, `${hall.httpUrl}/albums/${(await songsOf(attic))[0]!.albumId}`, 'Anna');
+  const page = await watch.visit(`${hall.httpUrl}/albums/${(await songsOf(attic))[0]!.albumId}`, { name: 'Anna' });
   await becomesTrue(page, `sessionStorage.machines?.includes(':${attic.httpPort}')`);
   await page.locator('.song-play').first().click();
   await heardTo(page, 1);
@@ -35,8 +34,7 @@ appTest('the lock screen keeps its cover after a failover', async (t, watch) => 
 
 appTest('the lock screen shows the cover of a download away from home', async (t, watch) => {
   const hall = await machineWith(t, [SALT]);
-  const page = await watch.open();
-  await visit(page, `${hall.httpUrl}/albums/${(await songsOf(hall))[0]!.albumId}`, 'Anna');
+  const page = await watch.visit(`${hall.httpUrl}/albums/${(await songsOf(hall))[0]!.albumId}`, { name: 'Anna' });
   await page.getByRole('button', { name: 'Download to this device', exact: true }).first().click();
   await page.getByLabel('Downloaded', { exact: true }).nth(2).waitFor();
 

@@ -3,15 +3,7 @@ import { privateHouse, PASSWORD } from '../fixtures/private-house.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { machineWith, SALT, WINDOW } from './app-parts/house.ts';
 import { labels } from './app-parts/labels.ts';
-import {
-  becomesTrue,
-  chooseInPersonMenu,
-  PHONE,
-  REFUSED,
-  titlesBecome,
-  UNREACHABLE,
-  visit,
-} from './app-parts/visitor.ts';
+import { becomesTrue, chooseInPersonMenu, PHONE, REFUSED, titlesBecome, UNREACHABLE } from './app-parts/visitor.ts';
 import { Link } from './away-parts/phone-link.ts';
 import { navigateTo } from './away-parts/phone.ts';
 
@@ -42,14 +34,12 @@ appTest('pages lead to the wishlist, which opens away from home until its owner 
   const peer = await privateHouse(t, { Anna: 'owner' });
   const link = await Link.to(t, peer.httpUrl);
   const url = `http://127.0.0.1:${link.port}`;
-  const page = await watch.open(PHONE);
+  const page = await watch.visit(url, { name: 'Anna', password: PASSWORD, device: PHONE });
   const go = (path: string) => page.evaluate(navigateTo(path));
   const follow = (name: string) => page.getByRole('link', { name, exact: true }).tap();
   const lists = (...albums: string[]) =>
     titlesBecome(async () => (await page.locator('.wishlist-row summary b').allTextContents()).sort(), albums);
 
-  await page.request.post(`${url}/api/login`, { data: { name: 'Anna', password: PASSWORD } });
-  await page.goto(url);
   await follow(imports.open);
   await page.locator('.import-drop input').setInputFiles(EXPORT);
   await page.getByRole('button', { name: imports.apply, exact: true }).tap();
@@ -91,8 +81,7 @@ appTest('pages lead to the wishlist, which opens away from home until its owner 
 appTest('a sung line is highlighted together with its translation', async (t, watch) => {
   const words = '[00:00.00]水が沸く\n[00:00.00]The kettle sings\n[01:50.00]止まる\n[01:50.00]and then it stops\n';
   const peer = await machineWith(t, [{ ...WINDOW, words }]);
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/songs`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/songs`, { name: 'Anna' });
   await page.getByRole('button', { name: 'Play Kettle' }).click();
   await page.evaluate(navigateTo('/playing'));
   const current = page.locator('.lyrics [aria-current]');

@@ -5,12 +5,11 @@ import { songsOf } from '../fixtures/whole-peer.ts';
 import { faultsOf, go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { machineWith, SALT, WINDOW } from './app-parts/house.ts';
-import { following, shows, titlesBecome, visit } from './app-parts/visitor.ts';
+import { following, shows, titlesBecome } from './app-parts/visitor.ts';
 
 appTest('autoplayed songs are not credited to the album before them', async (t, watch) => {
   const peer = await machineWith(t, [{ ...WINDOW, songs: { Kettle: 120 } }, SALT]);
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna' });
   await page.getByRole('button', { name: 'Play Kitchen Window' }).click();
   await shows(page, 'Kettle');
   await go(page, '/playing');
@@ -36,8 +35,7 @@ appTest("an artist's Play starts with the top songs", async (t, watch) => {
   const peer = await machineWith(t, [SALT]);
   const top = (await songsOf(peer)).find(({ title }) => title === 'Driftwood')!;
   await peer.core.people(({ plays }) => plays.played(profileNamed('Anna'), top.id as SongId, { listenedMs: 120_000 }));
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/artists/${top.artists![0]!.id}`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/artists/${top.artists![0]!.id}`, { name: 'Anna' });
   await page.locator('.artist-head').getByRole('button', { name: 'Play', exact: true }).click();
   await shows(page, 'Driftwood');
   await go(page, '/playing');

@@ -3,7 +3,7 @@ import { settled } from '../fixtures/settled.ts';
 import { home, startPeerOf } from '../fixtures/whole-peer.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { knowsSongs, SALT, WINDOW } from './app-parts/house.ts';
-import { becomesTrue, heardTo, shows, UNREACHABLE, visit } from './app-parts/visitor.ts';
+import { becomesTrue, heardTo, shows, UNREACHABLE } from './app-parts/visitor.ts';
 import { navigateTo } from './away-parts/phone.ts';
 import { EAR, LISTENER, toneHouse } from './away-parts/phone-music.ts';
 
@@ -30,9 +30,7 @@ appTest(
     const go = (path: string) => page.evaluate(navigateTo(path));
     const button = (name: string) => page.getByRole('button', { name, exact: true }).first();
     await page.addInitScript(EAR);
-    await visit(page, loginLink, LISTENER);
-    await page.locator('main').waitFor();
-    await page.goto(origin + house.albumPath(SALT.name));
+    await watch.visit(origin + house.albumPath(SALT.name), { name: LISTENER, loginLink, page });
     await becomesTrue(page, `sessionStorage.machines?.includes(':${attic.httpPort}')`);
     await button('Download to this device').waitFor();
 

@@ -7,7 +7,7 @@ import { TESTS_AT_ONCE } from '../fixtures/concurrency.ts';
 import { writeNoise } from '../fixtures/music/images.ts';
 import { until } from '../lab/until.ts';
 import { labels } from './app-parts/labels.ts';
-import { secondOf, visit, Watch } from './app-parts/visitor.ts';
+import { secondOf, Watch } from './app-parts/visitor.ts';
 import { openBrowser, shell, withChromium } from './engine-parts/browser.ts';
 import { KilledPeer } from './engine-parts/peers.ts';
 import { withFfmpeg } from './engine-parts/sounds.ts';
@@ -68,9 +68,9 @@ t.test('streaming quality', { skip, jobs: TESTS_AT_ONCE }, async (t) => {
     type Found = { readonly songs: readonly { readonly id: string }[] };
     const [song] = (await peer.until<Found>('/api/search?q=', ({ songs }) => songs.length === 1)).songs;
     const link = await SlowLink.start(t, peer.url);
-    const page = await new Watch(browser).open(userAgent ? { userAgent } : {});
+    const device = userAgent ? { userAgent } : {};
+    const page = await new Watch(browser).visit(`${link.urls[0]}/`, { name: 'Anna', device });
     t.teardown(() => page.context().close());
-    await visit(page, `${link.urls[0]}/`, 'Anna');
     const play = async (): Promise<void> => {
       await page.getByRole('button', { name: 'Play', exact: true }).last().click();
       await page.locator('.player a[href="/playing"]').first().click();

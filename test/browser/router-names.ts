@@ -6,8 +6,8 @@ import { joined } from '../fixtures/private-house.ts';
 import { withHostname } from '../fixtures/faults/hostname.ts';
 import { home, startPeerOf } from '../fixtures/whole-peer.ts';
 import { knowsSongs, machineWith, WINDOW } from './app-parts/house.ts';
-import { logIn, makePrivate } from './app-parts/login.ts';
-import { heardTo, visit, Watch } from './app-parts/visitor.ts';
+import { logInWithForm, makePrivate } from './app-parts/login.ts';
+import { heardTo, Watch } from './app-parts/visitor.ts';
 import { FLAGS, shell, withChromium } from './engine-parts/browser.ts';
 
 const http = { port: 0 };
@@ -15,11 +15,11 @@ const RESOLVER = '--host-resolver-rules=MAP nas.* 127.0.0.1, MAP * ~NOTFOUND, EX
 
 const urlOf = (peer: Peer, name: string): string => `http://${name}:${new URL(peer.httpUrl).port}`;
 
-async function openPage(t: Test): Promise<Page> {
+async function openWatch(t: Test): Promise<Watch> {
   const args = [...FLAGS, '--no-proxy-server', RESOLVER];
   const browser = await chromium.launch({ executablePath: shell as string, args });
   t.teardown(() => browser.close());
-  return new Watch(browser).open();
+  return new Watch(browser);
 }
 
 /** Stops the computer that served the page, and plays a song of the other one. */
@@ -41,8 +41,12 @@ t.test('an open house opens at nas.fritz.box and fails over', withChromium, asyn
   await withHostname('desk', () => machineWith(t, [WINDOW], { http }));
   const nas = await withHostname('NAS', async () => startPeerOf(t, await home(t), { http, name: 'cellar' }));
   await knowsSongs(nas, 3);
-  const page = await openPage(t);
-  await Promise.all([learnsComputers(page), visit(page, `${urlOf(nas, 'nas.fritz.box')}/albums`, 'Anna')]);
+  const watch = await openWatch(t);
+  const page = await watch.open();
+  await Promise.all([
+    learnsComputers(page),
+    watch.visit(`${urlOf(nas, 'nas.fritz.box')}/albums`, { name: 'Anna', page }),
+  ]);
   await t.resolves(playWithout(page, nas));
 });
 
@@ -51,9 +55,9 @@ t.test('a private house logs in at nas.lan with a cookie for that name, and fail
   await makePrivate(desk);
   const nas = await withHostname('nas.example.org', () => joined(t, desk, { http }));
   await knowsSongs(nas, 3);
-  const page = await openPage(t);
-  await visit(page, `${urlOf(nas, 'nas.lan')}/albums`);
-  await Promise.all([learnsComputers(page), logIn(page, 'Nora')]);
+  const watch = await openWatch(t);
+  const page = await watch.visit(`${urlOf(nas, 'nas.lan')}/albums`);
+  await Promise.all([learnsComputers(page), logInWithForm(page, 'Nora')]);
   const cookies = await page.context().cookies();
   t.strictSame([...new Set(cookies.map(({ domain }) => domain))], ['nas.lan']);
   await t.resolves(playWithout(page, nas));
@@ -61,7 +65,7 @@ t.test('a private house logs in at nas.lan with a cookie for that name, and fail
 
 t.test('the page for an unknown name leads to the app', withChromium, async (t) => {
   const nas = await withHostname('nas', async () => startPeerOf(t, await home(t)));
-  const page = await openPage(t);
+  const page = await (await openWatch(t)).open();
   t.equal((await page.goto(urlOf(nas, 'nas.example.com')))?.status(), 403);
   const [response] = await Promise.all([page.waitForResponse(`${nas.httpUrl}/`), page.getByRole('link').click()]);
   t.equal(response.status(), 200);

@@ -3,7 +3,6 @@ import { settled } from '../fixtures/settled.ts';
 import { home, startPeerOf } from '../fixtures/whole-peer.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, knowsSongs, machineWith, SALT, WINDOW } from './app-parts/house.ts';
-import { visit } from './app-parts/visitor.ts';
 
 appTest('only computers that share a name are shown with the start of their IDs', async (t, watch) => {
   const first = await machineWith(t, [WINDOW], { name: 'raspberrypi' });
@@ -15,8 +14,7 @@ appTest('only computers that share a name are shown with the start of their IDs'
   await settled(first, second, attic);
   const names = [first, second].map(({ core }) => `raspberrypi (${core.id.slice(0, 4)})`).sort();
 
-  const page = await watch.open();
-  await visit(page, `${first.httpUrl}/house`, 'Anna');
+  const page = await watch.visit(`${first.httpUrl}/house`, { name: 'Anna' });
   const windows = page.locator('.window-name');
   await windows.nth(2).waitFor();
   t.strictSame((await windows.allTextContents()).sort(), ['attic', ...names]);

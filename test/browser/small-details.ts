@@ -7,7 +7,7 @@ import { home, startPeerOf } from '../fixtures/whole-peer.ts';
 import { faultsOf } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { SALT, WINDOW } from './app-parts/house.ts';
-import { drawn, hold, visit } from './app-parts/visitor.ts';
+import { drawn, hold } from './app-parts/visitor.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { Phone } from './away-parts/phone.ts';
 
@@ -58,10 +58,8 @@ appTest('the warning about a login without a name waits until joining has ended'
   await eventually(async () => (await asMachine(laptop, '/api/computers')).json.length, 2);
   await kitchen.core.network.close({ newKey: false });
   await addPeople(kitchen, { Ana: 'owner' });
-  const page = await watch.open();
+  const page = await watch.visit(`${laptop.httpUrl}/playlists`, { name: 'Ana', loginLink: laptop.loginLink() });
   const warning = page.getByText('logged in without a name');
-  await visit(page, laptop.loginLink(), 'Ana');
-  await page.goto(`${laptop.httpUrl}/playlists`);
   await page.getByRole('button', { name: 'Add laptop' }).first().click();
   await page.locator('dialog [name=name]').fill('Ana');
   await page.locator('dialog [name=password]').fill(PASSWORD);
@@ -78,8 +76,7 @@ appTest('the warning about a login without a name waits until joining has ended'
   await page.getByText('laptop has joined your private house').waitFor();
   t.equal(await warning.count(), 0);
 
-  await visit(page, laptop.loginLink());
-  await page.goto(`${laptop.httpUrl}/playlists`);
+  await watch.visit(`${laptop.httpUrl}/playlists`, { loginLink: laptop.loginLink(), page });
   await t.resolves(warning.waitFor(), 'a browser that stays without a name is still warned');
 });
 
@@ -92,9 +89,10 @@ appTest('a restore counts songs, and mentions files only if a song has several',
   await protectedSongs(hall, 5);
   await attic.peer.stop();
 
-  const page = await watch.open();
-  await visit(page, hall.peer.loginLink(), 'Ana');
-  await page.goto(new URL('/restore#computers', page.url()).href);
+  const page = await watch.visit(`${hall.peer.httpUrl}/restore#computers`, {
+    name: 'Ana',
+    loginLink: hall.peer.loginLink(),
+  });
   await page
     .locator('#computers')
     .getByRole('button', { name: /Restore/ })

@@ -5,7 +5,7 @@ import { home, songsOf, startPeerOf } from '../fixtures/whole-peer.ts';
 import { go } from './app-parts/accessibility.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, knowsSongs, machineWith } from './app-parts/house.ts';
-import { drawn, PHONE, shows, titlesBecome, visit } from './app-parts/visitor.ts';
+import { drawn, PHONE, shows, titlesBecome } from './app-parts/visitor.ts';
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 740 } };
 // These names are short, so any text that is cut off is the app's own.
@@ -71,8 +71,10 @@ for (const locale of ['en', 'es'])
     await ask('/api/stars', { ...mine, starred: true });
     await ask('/api/plays', { profile: 'Anna', song: song.id, listenedMs: 120_000 });
     const playlist = await ask('/api/playlists', { ...mine, name: 'Car' });
-    const page = await watch.open({ ...SMALL_PHONE, locale });
-    await visit(page, `${peer.httpUrl}/albums/${song.albumId}`, 'Anna');
+    const page = await watch.visit(`${peer.httpUrl}/albums/${song.albumId}`, {
+      name: 'Anna',
+      device: { ...SMALL_PHONE, locale },
+    });
 
     const cut: string[] = [];
     const check = async (place: string): Promise<void> => {
@@ -102,11 +104,10 @@ appTest('a phone shows a playlist’s search on request, and closing it shows al
   const peer = await machineWith(t, [SEA]);
   const songs = (await songsOf(peer)).toSorted((a, b) => a.title.localeCompare(b.title)).map(({ id }) => id);
   const { json: playlist } = await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Car', songs });
-  const page = await watch.open(SMALL_PHONE);
+  const page = await watch.visit(`${peer.httpUrl}/playlists/${playlist.id}`, { name: 'Anna', device: SMALL_PHONE });
   const titles = (): Promise<string[]> => page.locator('.item .song-title').allTextContents();
   const toggle = page.getByLabel('Search and sort');
   const field = page.getByLabel('Search in playlist');
-  await visit(page, `${peer.httpUrl}/playlists/${playlist.id}`, 'Anna');
   await titlesBecome(titles, ['Ebb', 'Fog']);
   t.notOk(await field.isVisible());
   await toggle.tap();

@@ -5,7 +5,7 @@ import { eventually } from '../fixtures/clients/listener.ts';
 import { FOURTH, releasedMissing, releasedProgramWithWebApp, startProgram } from '../fixtures/released.ts';
 import { GROUP, home, networkNamed, startPeerOf } from '../fixtures/whole-peer.ts';
 import { WINDOW } from './app-parts/house.ts';
-import { logIn, makePrivate } from './app-parts/login.ts';
+import { logInWithForm, makePrivate } from './app-parts/login.ts';
 import { Phone } from './away-parts/phone.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { withChromium } from './engine-parts/browser.ts';
@@ -121,7 +121,7 @@ t.test(
     await page.goto('about:blank');
     await makePrivate(house.peer);
     await page.goto(`${phone.url}/albums`);
-    const [login] = await Promise.all([page.waitForResponse('**/api/login'), logIn(page, 'Nora')]);
+    const [login] = await Promise.all([page.waitForResponse('**/api/login'), logInWithForm(page, 'Nora')]);
     await page.locator('.tabs').waitFor();
     await phone.download(house.albumPath(ALBUM.name));
     t.notOk((await page.evaluate<string>('JSON.stringify(localStorage)')).includes((await login.json()).pass));
@@ -138,7 +138,7 @@ t.test(
     await page.context().clearCookies();
     const update = page.waitForResponse('**/offline-player.js');
     phone.link.set('pass');
-    await logIn(page, 'Nora');
+    await logInWithForm(page, 'Nora');
     await becomes(phone, UNSENT, 0);
     await sees(phone, 'Downloaded · 2 songs');
     const sent = await page.evaluate("fetch('/api/plays?profile=Nora').then((response) => response.json())");

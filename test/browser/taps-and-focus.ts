@@ -9,7 +9,7 @@ import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, knowsSongs, SALT, WINDOW } from './app-parts/house.ts';
 import { labels } from './app-parts/labels.ts';
 import { type Expectation, tapGrid } from './app-parts/tap-grid.ts';
-import { drawn, following, PHONE, secondOf, shows, titlesBecome, visit } from './app-parts/visitor.ts';
+import { drawn, following, PHONE, secondOf, shows, titlesBecome } from './app-parts/visitor.ts';
 
 const { common, devices, player, playlists, songMenu } = labels;
 const PARTS = 'Read Aloud';
@@ -54,7 +54,7 @@ appTest('taps and focus', async (t, watch) => {
     await rowOf(phone, 'Kettle').tap();
     await shows(phone, 'Kettle');
   };
-  await visit(phone, `${peer.httpUrl}/albums`, 'Anna');
+  await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', page: phone });
 
   await t.test('all of a tile opens its album', async () => {
     const tile = phone.locator('.tile', { hasText: WINDOW.name });
@@ -119,13 +119,12 @@ appTest('taps and focus', async (t, watch) => {
   const ids = songs.filter(({ album }) => album === SALT.name).map(({ id }) => id);
   const { id } = await api.post('playlists', { profile: 'Ben', name: 'Chill', songs: ids });
   for (const name of ['Dinner', 'Evening']) await api.post('playlists', { profile: 'Ben', name });
-  const page = await watch.open();
+  const page = await watch.visit(peer.httpUrl + pathOf(SALT.name), { name: 'Ben' });
   const dialog = page.getByRole('dialog');
   const choose = async (title: string, item: string): Promise<void> => {
     await button(page, songMenu.moreAbout(title)).click();
     await page.getByRole('menuitem', { name: item }).click();
   };
-  await visit(page, peer.httpUrl + pathOf(SALT.name), 'Ben');
   await button(page, songMenu.playNow('Low Tide')).click();
 
   await t.test('every window wider than a phone has Like and the volume', async () => {

@@ -16,7 +16,7 @@ import { releasedMissing, releasedProgramWithWebApp, SEVENTH, startProgram } fro
 import { GROUP, type Home, home, networkNamed } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { WINDOW } from './app-parts/house.ts';
-import { logIn } from './app-parts/login.ts';
+import { logInWithForm } from './app-parts/login.ts';
 import { Phone } from './away-parts/phone.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { makeChanges, unsentOn } from './away-parts/unsent-changes.ts';
@@ -208,7 +208,7 @@ t.test(`a private house of ${SEVENTH} loses nothing in the upgrade`, options, as
 
   // The phone downloads an album, and makes changes away from home.
   await phone.page.goto(`${phone.url}/albums`);
-  await logIn(phone.page, 'Anna');
+  await logInWithForm(phone.page, 'Anna');
   await phone.page.locator('.tabs').waitFor();
   await phone.download(albumPath);
   const oldApp = await appOf(laptop);

@@ -15,7 +15,7 @@ import { releasedMissing, releasedProgramWithWebApp, SIXTH, startProgram } from 
 import { GROUP, type Home, home, networkNamed } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { WINDOW } from './app-parts/house.ts';
-import { logIn } from './app-parts/login.ts';
+import { logInWithForm } from './app-parts/login.ts';
 import { Phone } from './away-parts/phone.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { makeChanges, unsentOn } from './away-parts/unsent-changes.ts';
@@ -146,7 +146,7 @@ t.test(`a private house of ${SIXTH} loses nothing in the upgrade`, options, asyn
   const withoutBlue = ['BLUE unplugged 3', 'RED complete 3'];
 
   await phone.page.goto(`${phone.url}/albums`);
-  await logIn(phone.page, 'Anna');
+  await logInWithForm(phone.page, 'Anna');
   await phone.page.locator('.tabs').waitFor();
   await phone.download(tones.albumPath(ALBUM.name));
   phone.link.set('refuse');

@@ -18,7 +18,7 @@ import {
 } from '../fixtures/released.ts';
 import { GROUP, home, networkNamed } from '../fixtures/whole-peer.ts';
 import { WINDOW } from './app-parts/house.ts';
-import { logIn } from './app-parts/login.ts';
+import { logInWithForm } from './app-parts/login.ts';
 import { Phone } from './away-parts/phone.ts';
 import { toneHouse } from './away-parts/phone-music.ts';
 import { withChromium } from './engine-parts/browser.ts';
@@ -77,7 +77,7 @@ for (const release of [FOURTH, FIFTH] as const)
       await apiOf(1).post('storage/folder', { folder: disk });
       await apiOf(1).post('storage', { fullCopy: true });
       await phone.page.goto(`${phone.url}/albums`);
-      await logIn(phone.page, 'Anna');
+      await logInWithForm(phone.page, 'Anna');
       await phone.page.locator('.tabs').waitFor();
       await phone.download(tones.albumPath(ALBUM.name));
 

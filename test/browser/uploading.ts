@@ -15,7 +15,7 @@ import { sha256, wav } from '../lab/music.ts';
 import { until } from '../lab/until.ts';
 import { appTest } from './app-parts/app-test.ts';
 import { addAlbums, MARKUP, WINDOW } from './app-parts/house.ts';
-import { heardTo, hold, PHONE, UNREACHABLE, visit } from './app-parts/visitor.ts';
+import { heardTo, hold, PHONE, UNREACHABLE } from './app-parts/visitor.ts';
 import { KilledPeer } from './engine-parts/peers.ts';
 
 const REFUSED_UPLOAD = /status of 4\d\d.*\/api\/uploads/;
@@ -80,8 +80,7 @@ appTest('an album from a phone survives a cut link, and plays after the inbox co
   ]);
   await hall.hasFoundTheOther();
   const link = await weakLink(t, hall.url);
-  const phone = await watch.open(PHONE);
-  await visit(phone, `${link.url}/albums`, 'Anna');
+  const phone = await watch.visit(`${link.url}/albums`, { name: 'Anna', device: PHONE });
   await phone.getByRole('link', { name: 'Upload music' }).first().tap();
   await sees(phone, 'No computer is accepting uploads');
   await (await Client.local(atticHome.data)).api('POST /api/inbox', { body: { path: atticHome.music } });
@@ -148,8 +147,7 @@ appTest('dropped folders and ZIPs can be refused, cancelled, and continued after
   const page = await watch.open();
   page.on('dialog', (dialog) => void dialog.accept());
   watch.expect(REFUSED_UPLOAD);
-  await visit(page, peer.loginLink(), 'Ben');
-  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
+  await watch.visit(`${peer.httpUrl}/house/this-computer#folders`, { name: 'Ben', loginLink: peer.loginLink(), page });
   await button(page, 'Change folder').click();
   await page.getByRole('list', { name: 'Folders' }).waitFor();
   await page.getByRole('textbox', { name: 'Folder path' }).fill(where.music);
@@ -197,9 +195,7 @@ appTest('dropped folders and ZIPs can be refused, cancelled, and continued after
 
 appTest('a guest is told that guests cannot upload', async (t, watch) => {
   const peer = await privateHouse(t, { Nora: 'owner', Gil: 'guest' });
-  const page = await watch.open();
-  await page.request.post(`${peer.httpUrl}/api/login`, { data: { name: 'Gil', password: PASSWORD } });
-  await page.goto(`${peer.httpUrl}/upload`);
+  const page = await watch.visit(`${peer.httpUrl}/upload`, { name: 'Gil', password: PASSWORD });
   await sees(page, 'Guests can’t upload');
   await drop(page, (await home(t)).music);
   await page.locator('.toast', { hasText: 'Guests can’t upload' }).waitFor();

@@ -1,15 +1,15 @@
 // The alarms page, and snoozing from another page.
 import { alarmHouse, eventually } from '../../fixtures/houses/alarm-house.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { logIn, makePrivate } from './login.ts';
-import { chooseInPersonMenu, visit } from './visitor.ts';
+import { makePrivate } from './login.ts';
+import { chooseInPersonMenu } from './visitor.ts';
 
 appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
   const { peer, client, skipTo, mock } = await alarmHouse(t, 1);
-  const page = await watch.open();
+  const page = await watch.visit(`${peer.httpUrl}/alarms`, { name: 'Anna' });
   const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
-  await visit(page, `${peer.httpUrl}/alarms`, 'Anna');
   await click('Add alarm');
   await page.getByText('A sleeping computer can’t ring').waitFor();
   await click('Mon');
@@ -39,9 +39,7 @@ appTest('an alarm is added, snoozed, stopped and removed', async (t, watch) => {
 appTest('a guest is told why there are no alarms to set', async (t, watch) => {
   const peer = await startPeerOf(t, await home(t));
   await makePrivate(peer);
-  const page = await watch.open();
-  await page.goto(`${peer.httpUrl}/alarms`);
-  await logIn(page, 'Gast');
+  const page = await watch.visit(`${peer.httpUrl}/alarms`, { name: 'Gast', password: PASSWORD });
   await page.getByText('Guests can’t set alarms').waitFor();
   t.equal(await page.getByRole('button', { name: 'Add alarm' }).count(), 0);
 });

@@ -10,7 +10,7 @@ import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
 import { modulesOf, modulesOn } from './qr-codes.ts';
-import { PHONE, REFUSED, visit } from './visitor.ts';
+import { PHONE, REFUSED } from './visitor.ts';
 
 const { backupDisks, logins, recovery } = labels;
 
@@ -30,16 +30,18 @@ appTest('in an open house, a phone scans a code, puts back an album and adds a b
   await rm(album, { recursive: true });
 
   const desktop = await watch.open();
-  const phone = await watch.open(PHONE);
-  await visit(phone, `${httpUrl}/recovery`, 'Anna');
+  const phone = await watch.visit(`${httpUrl}/recovery`, { name: 'Anna', device: PHONE });
   await phone.getByRole('link', { name: recovery.allowDevice }).tap();
   await phone.getByText(logins.whereToScan('study')).waitFor();
   t.equal(await button(phone, logins.allowPhone).count(), 0);
 
   // A computer that only listens on loopback lists no address.
   await desktop.route('**/api/addresses', (route) => route.fulfill({ json: [{ url: httpUrl }] }));
-  await visit(desktop, study.peer.loginLink(), 'Anna');
-  await desktop.goto(`${httpUrl}/house/this-computer`);
+  await watch.visit(`${httpUrl}/house/this-computer`, {
+    name: 'Anna',
+    loginLink: study.peer.loginLink(),
+    page: desktop,
+  });
   await button(desktop, logins.allowPhone).click();
   const dialog = desktop.getByRole('dialog');
   const scan = async (): Promise<string> => {

@@ -6,7 +6,7 @@ import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { knowsSongs } from './house.ts';
-import { PHONE, UNREACHABLE, visit } from './visitor.ts';
+import { PHONE, UNREACHABLE } from './visitor.ts';
 
 const PIXEL = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
 
@@ -23,7 +23,7 @@ appTest("an artist's page shows their picture, also offline", async (t, watch) =
   watch.expect(/status of 404.*lyrics/);
   const artistPage = `${peer.httpUrl}/artists/${song!.artists![0]!.id}`;
   const width = () => page.evaluate("document.querySelector('.artist-head .cover img')?.naturalWidth");
-  await visit(page, artistPage, 'Anna');
+  await watch.visit(artistPage, { name: 'Anna', page });
   t.equal(...(await eventually(width, 1)));
 
   await page.goto(`${peer.httpUrl}/albums/${song!.albumId}`);

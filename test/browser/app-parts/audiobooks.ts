@@ -6,10 +6,9 @@ import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { MusicApp } from '../../fixtures/clients/music-app.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { heardTo, shows, visit } from './visitor.ts';
+import { heardTo, shows } from './visitor.ts';
 
 appTest('an audiobook shows the time left, continues in its chapter, and is bookmarked on pause', async (t, watch) => {
-  const page = await watch.open();
   const where = await home(t);
   for (const track of [1, 2]) {
     const tags = { title: `Chapter ${track}`, track, artist: 'Ida Wren', album: 'Tide', genre: 'Audiobook' };
@@ -21,7 +20,7 @@ appTest('an audiobook shows the time left, continues in its chapter, and is book
   const peer = await startPeerOf(t, where);
   const anna = new Listener(peer.httpUrl, where);
   const [, second] = await anna.album('Tide', 2);
-  await visit(page, `${peer.httpUrl}/albums/${second?.albumId}`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/albums/${second?.albumId}`, { name: 'Anna' });
   const row = page.locator('.chapter', { hasText: 'Chapter 2' });
   await row.waitFor();
 

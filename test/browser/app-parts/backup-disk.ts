@@ -8,7 +8,7 @@ import { home } from '../../fixtures/whole-peer.ts';
 import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, WINDOW } from './house.ts';
-import { PHONE, visit } from './visitor.ts';
+import { PHONE } from './visitor.ts';
 
 appTest('the first run restores a private house from its backup disk', async (t, watch) => {
   // The page may still be asking for Guest's data when the house becomes private.
@@ -16,10 +16,9 @@ appTest('the first run restores a private house from its backup disk', async (t,
   const { disk, files, data } = await lostHouse(t, { songs: 2, isPrivate: true });
   const fresh = await computer(t, 'fresh');
   const { api, peer } = fresh;
-  const page = await watch.open();
+  const page = await watch.visit(peer.loginLink());
   const dialog = page.getByRole('dialog');
   const press = (name: string) => dialog.getByRole('button', { name, exact: true }).click();
-  await page.goto(peer.loginLink());
   await page.getByRole('link', { name: 'Restore from a backup' }).click();
   await page.getByLabel('Or enter a folder’s path').fill(disk);
   await page.getByRole('button', { name: 'Find backup' }).click();
@@ -68,10 +67,9 @@ appTest('a connected disk is added from House, appears in the house, and can be 
   await mkdir(disk);
   const drives: string[] = [];
   const { peer, api } = await computer(t, 'laptop', folders, { listDrives: async () => drives });
-  const page = await watch.open(PHONE);
+  const page = await watch.visit(peer.loginLink(), { name: 'Anna', device: PHONE });
   const dialog = page.getByRole('dialog');
   const card = page.locator('#backup-disks .backup-disk');
-  await visit(page, peer.loginLink(), 'Anna');
   await page.getByRole('link', { name: 'House', exact: true }).tap();
   await page.locator('.attention').getByRole('button', { name: 'Add backup disk' }).tap();
   await dialog.getByText('Connect a disk to laptop').waitFor();
@@ -117,9 +115,8 @@ appTest('playlists without a backup can be included, and going private asks abou
   await addAlbums(folders, [WINDOW]);
   const { peer, api } = await computer(t, 'laptop', folders);
   await api.post('storage/disks', { folder: join(dirname((await home(t)).music), 'RED') });
-  const page = await watch.open(PHONE);
+  const page = await watch.visit(peer.loginLink(), { name: 'Anna', device: PHONE });
   const dialog = page.getByRole('dialog');
-  await visit(page, peer.loginLink(), 'Anna');
   await page.getByRole('link', { name: 'House', exact: true }).tap();
   await page.getByText('No current backup on any disk or other computer').waitFor();
   for (const within of [page, dialog]) await within.getByRole('button', { name: 'Include playlists' }).tap();
@@ -140,9 +137,8 @@ appTest('forgetting a disk names its user data, and deletes it only on request',
   const { peer, api } = await computer(t, 'laptop', folders);
   const disk = join(dirname((await home(t)).music), 'RED');
   await api.post('playlists', { profile: 'Anna', name: 'Diary', songs: [] });
-  const page = await watch.open(PHONE);
+  const page = await watch.visit(peer.loginLink(), { name: 'Anna', device: PHONE });
   const dialog = page.getByRole('dialog');
-  await visit(page, peer.loginLink(), 'Anna');
   await page.getByRole('link', { name: 'House', exact: true }).tap();
   for (const deletes of [false, true]) {
     await api.post('storage/disks', { folder: disk, withData: true });
@@ -174,7 +170,7 @@ appTest("another library's disk can be restored, or get a second backup", async 
     await dialog.getByText('a backup of another library').waitFor();
   };
   watch.expect(/status of 409.*storage\/disks$/);
-  await visit(page, peer.loginLink(), 'Anna');
+  await watch.visit(peer.loginLink(), { name: 'Anna', page });
   await page.getByRole('link', { name: 'Restore from a backup' }).waitFor();
   await page.goto(`${peer.httpUrl}/house`);
   await choose();
@@ -193,8 +189,7 @@ appTest("a disk that the system can't tell from the music's is confirmed from a 
   await addAlbums(folders, [WINDOW]);
   const { peer, api } = await computer(t, 'nas', folders, { diskOf: async () => ({ ids: [], isShare: false }) });
   await api.post('storage/disks', { folder: (await home(t)).music });
-  const page = await watch.open(PHONE);
-  await visit(page, peer.loginLink(), 'Anna');
+  const page = await watch.visit(peer.loginLink(), { name: 'Anna', device: PHONE });
   await page.getByRole('link', { name: 'House', exact: true }).tap();
   await page.locator('.attention').getByText('Can’t tell whether').waitFor();
   t.strictSame(await faultsOf(page), []);

@@ -5,10 +5,8 @@ import { m4a } from '../../fixtures/audio.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { visit } from './visitor.ts';
 
 appTest('Edit info turns a book into music and back, and Undo reverts that', async (t, watch) => {
-  const page = await watch.open();
   const where = await home(t);
   // Their genres differ, and neither is one of music, so the field is empty both before and after the edit.
   for (const [i, genre] of ['Speech', 'Hörbuch'].entries()) {
@@ -18,7 +16,7 @@ appTest('Edit info turns a book into music and back, and Undo reverts that', asy
   const peer = await startPeerOf(t, where);
   const genres = async (): Promise<string[]> => (await songsOf(peer)).map(({ genre }) => genre.join()).sort();
   await eventually(genres, ['Hörbuch', 'Speech,Audiobook']);
-  await visit(page, `${peer.httpUrl}/albums/${(await songsOf(peer))[0]?.albumId}`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/albums/${(await songsOf(peer))[0]?.albumId}`, { name: 'Anna' });
 
   const saveAs = async (isBook: boolean): Promise<void> => {
     await page.locator('.actions').getByRole('button', { name: /^More/ }).click();

@@ -14,7 +14,7 @@ import { toneHouse } from '../away-parts/phone-music.ts';
 import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { chooseSpeed } from './book-listener.ts';
-import { becomesTrue, heardTo, shows, titlesBecome, UNREACHABLE, visit } from './visitor.ts';
+import { becomesTrue, heardTo, shows, titlesBecome, UNREACHABLE } from './visitor.ts';
 
 const go = (page: Page, path: string): Promise<unknown> => page.evaluate(navigateTo(path));
 const row = (page: Page, title: string) => page.locator('.chapter', { has: page.getByText(title, { exact: true }) });
@@ -34,8 +34,7 @@ appTest('a one-file M4B lists its chapters, and follows playback through them', 
   const peer = await startPeerOf(t, where);
   await new Listener(peer.httpUrl, where).album('Dome', 1, 'm4a');
 
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna' });
   await page.getByRole('heading', { name: 'Books' }).waitFor();
   await page.locator('.tile a', { hasText: 'Dome' }).click();
   await row(page, 'Yonder Hill').click();
@@ -75,8 +74,7 @@ appTest('a book of 40 files and a podcast show what is finished, and continue wh
   const [, knives] = await anna.album('Kitchen Science', 3, 'mp3');
   await anna.act('bookmarks', { places: [{ song: knives?.id, positionMs: 50_000 }] });
 
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/albums/${part?.albumId}`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/albums/${part?.albumId}`, { name: 'Anna' });
   await row(page, 'Part 37').click();
   await heardTo(page, 1);
   await page.locator('.player .seek input').fill('35');
@@ -146,8 +144,7 @@ appTest('Albums and Artists leave books out, and list them after a failover to r
   const peer = await startPeerOf(t, where, { http: { port: 0 } });
   await eventually(async () => (await new Listener(peer.httpUrl, where).get('songs')).total, 3);
 
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/artists`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/artists`, { name: 'Anna' });
   await tilesBecome(page, ['Kit']);
   await page.getByRole('link', { name: 'Albums', exact: true }).click();
   await tilesBecome(page, ['Live']);

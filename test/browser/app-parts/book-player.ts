@@ -11,7 +11,7 @@ import { appTest } from './app-test.ts';
 import * as book from './book-listener.ts';
 import { addAlbums, knowsSongs, SALT } from './house.ts';
 import { labels } from './labels.ts';
-import { becomesTrue, heardTo, secondOf, shows, UNREACHABLE, visit, type Watch } from './visitor.ts';
+import { becomesTrue, heardTo, secondOf, shows, UNREACHABLE, type Watch } from './visitor.ts';
 
 const { player: words, common } = labels;
 
@@ -27,7 +27,7 @@ async function openBook(t: Test, watch: Watch, name: string, files: Files) {
     `${peer.httpUrl}/albums/${songs.find((song) => song.album === album)?.albumId}`;
   const page = await watch.open();
   await book.observe(page);
-  await visit(page, pageOf(name), 'Anna');
+  await watch.visit(pageOf(name), { name: 'Anna', page });
 
   const api = new Listener(peer.httpUrl, where);
   const queueBecomes = (claim: string, holds: (queue: any) => boolean): Promise<unknown> =>
@@ -90,7 +90,7 @@ appTest('a book in one file', async (t, watch) => {
   await t.test('a second device changes the speed, and takes the book over at that speed', async () => {
     const other = await watch.open();
     await book.observe(other);
-    await visit(other, peer.httpUrl, 'Anna');
+    await watch.visit(peer.httpUrl, { name: 'Anna', page: other });
     await book.showsSpeed(other, 2);
     await book.chooseSpeed(other, 1.5);
     await book.elementPlaysAt(page, 1.5);

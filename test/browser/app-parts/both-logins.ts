@@ -4,18 +4,16 @@ import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
-import { logIn } from './login.ts';
-import { PHONE, REFUSED, visit } from './visitor.ts';
+import { logInWithForm } from './login.ts';
+import { PHONE, REFUSED } from './visitor.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 appTest('the owner has both logins, and stays logged in after removing the computer’s', async (t, watch) => {
   const peer = await privateHouse(t, { Anna: 'owner' });
-  const page = await watch.open();
-  await page.goto(peer.loginLink());
-  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
+  const page = await watch.visit(`${peer.httpUrl}/house/this-computer#folders`, { loginLink: peer.loginLink() });
   await button(page, 'Log in with your name').click();
-  await logIn(page, 'Anna');
+  await logInWithForm(page, 'Anna');
   await page.getByText('It only works while Anna is logged in').waitFor();
   await button(page, 'Add folder').waitFor();
 
@@ -33,13 +31,12 @@ appTest('the computer login warns that it shows private data, until an account l
   const peer = await privateHouse(t, { Anna: 'owner', Ben: 'member' });
   await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'Diary', visibility: 'private' });
   await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'Road trip' });
-  const page = await watch.open();
-  await page.goto(peer.loginLink());
+  const page = await watch.visit(peer.loginLink());
   await page.getByRole('link', { name: 'Diary' }).first().waitFor();
   await page.getByRole('link', { name: 'Log in as yourself' }).click();
   await button(page, 'Log in with your name').click();
   watch.expect(REFUSED);
-  await logIn(page, 'Anna');
+  await logInWithForm(page, 'Anna');
   await page.getByText('It only works while Anna is logged in').waitFor();
   await page.getByRole('link', { name: 'Road trip' }).waitFor();
   t.equal(await page.getByText(/Diary|Log in as yourself/).count(), 0);
@@ -47,7 +44,7 @@ appTest('the computer login warns that it shows private data, until an account l
 
   await asMachine(peer, '/api/users/password', { user: 'Anna', password: `new ${PASSWORD}` });
   await page.getByText('Someone else').click();
-  await logIn(page, 'Ben');
+  await logInWithForm(page, 'Ben');
   await page.getByText('An owner can help').waitFor();
   t.equal(await page.locator('#folders').count(), 0, 'the next person does not get the computer login');
 });
@@ -61,7 +58,7 @@ appTest('the link to join a private house leads to how to get the computer’s l
     json.network.privateNearby = [{ peer: '1'.repeat(32), name: 'kitchen' }];
     await route.fulfill({ response, json });
   });
-  await visit(page, `${peer.httpUrl}/albums`, 'Ben');
+  await watch.visit(`${peer.httpUrl}/albums`, { name: 'Ben', page });
   await page.locator('.network-banner').getByRole('link').click();
   await until(
     'the command comes into view',

@@ -6,7 +6,6 @@ import { replace } from '../../fixtures/replace.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT } from './house.ts';
-import { visit } from './visitor.ts';
 
 const USER_DATA = /^\/api\/(stars|hidden|playlists|charts|profiles)/;
 
@@ -34,7 +33,7 @@ appTest('an open page follows changes', async (t, watch) => {
 
   await t.test('a change that is made while the page is still connecting shows up', async () => {
     const stream = new Promise<Route>((resolve) => void page.route('**/api/events?*', resolve, { times: 1 }));
-    await visit(page, `${peer.httpUrl}/playlists/${id}`, nora.name);
+    await watch.visit(`${peer.httpUrl}/playlists/${id}`, { name: nora.name, page });
     await liked(1);
     await listed('Draft');
     await core.people(({ playlists }) => playlists.rename(id, 'Open'));

@@ -10,10 +10,9 @@ import { flacFile } from '../../fixtures/music/tagged-files.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
-import { heardTo, shows, visit } from './visitor.ts';
+import { heardTo, shows } from './visitor.ts';
 
 appTest('an album names its works, and a song can be played from each chapter', async (t, watch) => {
-  const page = await watch.open();
   const where = await home(t);
   for (const [i, TITLE] of ['Allegro', 'Adagio', 'Allegro', 'Adagio'].entries()) {
     const work = { WORK: `Sonata in ${i < 2 ? 'D' : 'F'}`, MOVEMENTNAME: TITLE };
@@ -36,7 +35,7 @@ appTest('an album names its works, and a song can be played from each chapter', 
     /\nSonata in D\n.*Allegro.*\n.*Adagio.*\n\nSonata in F\n.*Allegro.*\n.*Adagio.*\n\n.*Talk/,
   );
 
-  await visit(page, `${peer.httpUrl}/albums/${talk?.albumId}`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/albums/${talk?.albumId}`, { name: 'Anna' });
   await page.locator('.song-title', { hasText: 'Talk' }).dblclick();
   await shows(page, 'Talk');
   t.same(await page.locator('.song-heading').allTextContents(), [

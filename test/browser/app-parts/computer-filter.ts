@@ -4,20 +4,19 @@ import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
 import { activeFilter, chooseInLibraryMenu, openLibraryMenu } from './library-menu.ts';
-import { titlesBecome, UNREACHABLE, visit } from './visitor.ts';
+import { titlesBecome, UNREACHABLE } from './visitor.ts';
 
 appTest(
   "one computer's music stays chosen until that computer is forgotten without a replacement",
   async (t, watch) => {
     const { desk, laptop } = await twoCollections(t);
-    const page = await watch.open();
+    const page = await watch.visit(`${desk.peer.httpUrl}/albums`, { name: 'Anna' });
     const filter = (name: string) => activeFilter(page, labels.lists.onlyFrom(name));
     const shows = (...albums: string[]): Promise<unknown> =>
       titlesBecome(async () => {
         const text = await page.locator('main').innerText();
         return ['Both', 'Punk', 'Waltz'].filter((album) => text.includes(album));
       }, albums);
-    await visit(page, `${desk.peer.httpUrl}/albums`, 'Anna');
     await shows('Both', 'Punk', 'Waltz');
     await chooseInLibraryMenu(page, labels.lists.onlyFrom('desk'));
     await shows('Both', 'Waltz');

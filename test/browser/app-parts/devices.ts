@@ -3,15 +3,14 @@ import type { Page, Route } from 'playwright-core';
 import type { Test } from 'tap';
 import { appTest } from './app-test.ts';
 import { twoComputers } from './two-computers.ts';
-import { heardTo, secondOf, PHONE, shows, UNREACHABLE, visit, type Watch } from './visitor.ts';
+import { heardTo, secondOf, PHONE, shows, UNREACHABLE, type Watch } from './visitor.ts';
 
 const plays = (page: Page): Promise<void> => page.locator('.player .lamp[aria-label=Pause]').waitFor();
 
 /** Anna plays Kettle on her laptop. @returns also the time before which it cannot have started */
 async function annaListens(t: Test, watch: Watch) {
   const { kitchen, attic } = await twoComputers(t);
-  const laptop = await watch.open();
-  await visit(laptop, `${kitchen.httpUrl}/albums`, 'Anna');
+  const laptop = await watch.visit(`${kitchen.httpUrl}/albums`, { name: 'Anna' });
   await laptop.locator('.tile').getByRole('link', { name: 'Kitchen Window' }).click();
   const since = performance.now();
   await laptop.locator('main').getByRole('button', { name: 'Play', exact: true }).click();
@@ -22,8 +21,7 @@ async function annaListens(t: Test, watch: Watch) {
 appTest('one press takes the music to a phone, and the laptop controls it there', async (t, watch) => {
   const { attic, laptop, since } = await annaListens(t, watch);
   await heardTo(laptop, 2);
-  const phone = await watch.open(PHONE);
-  await visit(phone, attic.httpUrl, 'Anna');
+  const phone = await watch.visit(attic.httpUrl, { name: 'Anna', device: PHONE });
   await phone.locator('main').getByText('Playing on Anna’s computer').waitFor();
   const before = await secondOf(laptop);
   await phone.getByRole('button', { name: 'Play here' }).click();
@@ -60,8 +58,7 @@ appTest('one press takes the music to a phone, and the laptop controls it there'
 
 appTest('a press that the house did not hear changes nothing later', async (t, watch) => {
   const { attic, laptop } = await annaListens(t, watch);
-  const phone = await watch.open(PHONE);
-  await visit(phone, attic.httpUrl, 'Anna');
+  const phone = await watch.visit(attic.httpUrl, { name: 'Anna', device: PHONE });
   await phone.getByRole('button', { name: 'Play here' }).click();
   await plays(phone);
   const source = laptop.locator('.player .source b', { hasText: 'on Anna’s phone' });
@@ -96,8 +93,7 @@ appTest('somebody else listens along, and plays other music without taking that 
   await laptop.getByRole('button', { name: 'Next', exact: true }).click();
   await shows(laptop, 'Blue Plates');
   await laptop.getByRole('link', { name: 'Library', exact: true }).click();
-  const sofa = await watch.open();
-  await visit(sofa, attic.httpUrl, 'Ben');
+  const sofa = await watch.visit(attic.httpUrl, { name: 'Ben' });
   await sofa.getByRole('button', { name: 'Listen along' }).first().click();
   await shows(sofa, 'Blue Plates');
   await sofa.locator('.player .source', { hasText: 'here and on' }).waitFor();

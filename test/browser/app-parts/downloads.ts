@@ -6,7 +6,7 @@ import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
 import { makePrivate } from './login.ts';
-import { chooseInPersonMenu, heardTo, PHONE, REFUSED, shows, UNREACHABLE, visit } from './visitor.ts';
+import { chooseInPersonMenu, heardTo, PHONE, REFUSED, shows, UNREACHABLE } from './visitor.ts';
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).first().click();
 const sees = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
@@ -27,7 +27,7 @@ appTest(
     await like({ songs: songs.slice(1) });
     const browser = await page.context().newCDPSession(page);
     await browser.send('Storage.overrideQuotaForOrigin', { origin: peer.httpUrl, quotaSize: 300_000 });
-    await visit(page, `${peer.httpUrl}/liked`, 'Anna');
+    await watch.visit(`${peer.httpUrl}/liked`, { name: 'Anna', page });
     await download(page);
     await page.locator('.downloads').getByText('can’t store more music').waitFor();
     await sees(page, '0 of 2 downloaded');
@@ -56,13 +56,16 @@ appTest(
   'downloads outlast going private and an expired login, are hidden from others, and end with a logout',
   async (t, watch) => {
     const peer = await machineWith(t, [WINDOW]);
-    const page = await watch.open(PHONE);
     watch.expect(REFUSED);
-    await visit(page, `${peer.httpUrl}/albums/${(await songsOf(peer))[0]!.albumId}`, 'Nora');
+    const page = await watch.visit(`${peer.httpUrl}/albums/${(await songsOf(peer))[0]!.albumId}`, {
+      name: 'Nora',
+      device: PHONE,
+    });
     await download(page);
     await sees(page, 'Downloaded · 3 songs');
     await page.goto('about:blank');
     await makePrivate(peer);
+    // The browser has to keep its storage, which `watch.visit` would clear.
     const returnsAs = async (name: string, text: string) => {
       await page.context().clearCookies();
       await page.goto(`${peer.httpUrl}/downloads`);
@@ -92,7 +95,7 @@ appTest('an iPhone has track buttons and no volume, resumes after a call, and pl
     Audio.prototype.play = function () { return play.call((window.audio = this)); };
     window.ring = () => { audio.pause = audio.onemptied = () => (window.isTouched = true); pause.call(audio); };`);
   const get = async (path: string) => (await page.request.get(`${peer.httpUrl}/api/${path}`)).json();
-  await visit(page, `${peer.httpUrl}/albums/${(await songsOf(peer))[0]!.albumId}`, 'Anna');
+  await watch.visit(`${peer.httpUrl}/albums/${(await songsOf(peer))[0]!.albumId}`, { name: 'Anna', page });
   await download(page);
   await sees(page, 'Downloaded · 3 songs');
   await press(page, 'Play');
@@ -132,7 +135,7 @@ appTest('the download of a deleted playlist is marked, and stays until it is rem
   const post = (path: string, data = {}) =>
     page.request.post(`${peer.httpUrl}/api/${path}`, { data: { profile: 'Anna', ...data } });
   const { id } = await (await post('playlists', { name: 'Trip', songs: [(await songsOf(peer))[0]!.id] })).json();
-  await visit(page, `${peer.httpUrl}/playlists/${id}`, 'Anna');
+  await watch.visit(`${peer.httpUrl}/playlists/${id}`, { name: 'Anna', page });
   await download(page);
   watch.expect(/status of 404/);
   await post(`playlists/${id}/delete`);

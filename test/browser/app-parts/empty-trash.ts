@@ -5,10 +5,8 @@ import { computer } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { visit } from './visitor.ts';
 
 appTest('the trash lists the songs that it will delete, and deletes only those', async (t, watch) => {
-  const page = await watch.open();
   const folders = await home(t);
   const write = (album: string, titles: string[]) => writeAlbum(folders.music, { ...DELUXE, album, titles });
   const albums = [await write('Updraft', DELUXE.titles), await write('Memos', ['Diary', 'Shopping'])];
@@ -17,7 +15,7 @@ appTest('the trash lists the songs that it will delete, and deletes only those',
   await eventually(async () => (await peer.core.status()).catalog.songs, 8);
   for (const album of albums) await rm(album, { recursive: true });
   await eventually(async () => (await api.get('trash')).total, 7);
-  await visit(page, peer.httpUrl, 'Ben');
+  const page = await watch.visit(peer.httpUrl, { name: 'Ben' });
   await page.getByText('Trash or Recycle Bin').waitFor();
   await page.goto(peer.loginLink());
   await page.goto(`${peer.httpUrl}/recovery`);

@@ -2,9 +2,10 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { ALL_SONGS, labelOf, writeExplicitSongs } from '../../fixtures/music/explicit-songs.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { logIn, makePrivate } from './login.ts';
+import { makePrivate } from './login.ts';
 import { heardTo, shows } from './visitor.ts';
 
 appTest('explicit songs are marked, and the browser never loads one once they are off', async (t, watch) => {
@@ -15,15 +16,8 @@ appTest('explicit songs are marked, and the browser never loads one once they ar
   await eventually(async () => (await songsOf(peer)).length, ALL_SONGS);
   const songs = await songsOf(peer);
   const named = (label: string) => songs.find((song) => labelOf(song) === label) as SongJson;
-  const page = await watch.open();
-  const guest = await watch.open();
-  for (const [each, name] of [
-    [page, 'Nora'],
-    [guest, 'Gast'],
-  ] as const) {
-    await each.goto(`${peer.httpUrl}/settings`);
-    await logIn(each, name);
-  }
+  const page = await watch.visit(`${peer.httpUrl}/settings`, { name: 'Nora', password: PASSWORD });
+  const guest = await watch.visit(`${peer.httpUrl}/settings`, { name: 'Gast', password: PASSWORD });
   const own = { name: 'Allow explicit songs', exact: true };
   await page.locator('.side-house').click();
   await page.getByRole('button', { name: /^More.*: Gast/ }).click();

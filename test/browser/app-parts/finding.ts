@@ -2,13 +2,12 @@
 import { asMachine } from '../../fixtures/private-house.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { heardTo, shows, titlesBecome, visit } from './visitor.ts';
+import { heardTo, shows, titlesBecome } from './visitor.ts';
 
 appTest("a row's heart likes its song, and Liked Songs can be searched and sorted", async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, SALT]);
-  const page = await watch.open();
+  const page = await watch.visit(`${peer.httpUrl}/songs`, { name: 'Anna' });
   const titles = () => page.locator('main .song-title').allTextContents();
-  await visit(page, `${peer.httpUrl}/songs`, 'Anna');
   for (const title of ['Driftwood', 'Kettle', 'Low Tide'])
     await Promise.all([
       page.waitForResponse('**/api/stars'),
@@ -33,8 +32,7 @@ appTest('playlists can be filtered, and one without playable songs says so', asy
   await asMachine(peer, `/api/playlists/${id}/add`, {
     called: [{ artist: 'Nobody', title: 'Unowned', album: '', durationMs: 0 }],
   });
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/playlists`, 'Zoe');
+  const page = await watch.visit(`${peer.httpUrl}/playlists`, { name: 'Zoe' });
   for (const [list, name] of [
     ['.side-lists', 'a .cut'],
     ['main', '.arched-tile:not([href="/liked"]) h3'],
@@ -52,9 +50,8 @@ appTest('playlists can be filtered, and one without playable songs says so', asy
 appTest('search forgives typos, leaves Space to the player, and remembers what was used', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, SALT]);
   await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Sunday morning' });
-  const page = await watch.open();
+  const page = await watch.visit(`${peer.httpUrl}/search`, { name: 'Anna' });
   const field = page.getByRole('searchbox', { name: 'Search your library' });
-  await visit(page, `${peer.httpUrl}/search`, 'Anna');
   await page.getByRole('link', { name: 'Ambient' }).waitFor();
   for (const [query, group, hasText] of [
     ['marta qull', 'artists', SALT.artist],
@@ -92,13 +89,13 @@ appTest('a copied link opens its song, album or playlist, without the Clipboard 
     [`/albums/${albumId}`, WINDOW.name],
     [`/playlists/${id}`, 'Car'],
   ] as const) {
-    await visit(page, peer.httpUrl + path, 'Anna');
+    await watch.visit(peer.httpUrl + path, { name: 'Anna', page });
     await page.getByRole('button', { name: `More options for ${name}` }).click();
     await page.getByRole('menuitem', { name: 'Copy link' }).click();
     await page.getByText('Link copied').waitFor();
     const field = page.getByRole('searchbox', { name: 'Search your library' });
     await field.press('ControlOrMeta+v');
-    await visit(page, await field.inputValue(), 'Ben');
+    await watch.visit(await field.inputValue(), { name: 'Ben', page });
     await page.locator('main h1', { hasText: name }).waitFor();
   }
 });

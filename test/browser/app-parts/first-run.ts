@@ -13,7 +13,7 @@ import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { expand } from './sections.ts';
 import { knowsSongs, machineWith, SALT, WINDOW } from './house.ts';
-import { heardTo, PHONE, REFUSED, shows, UNREACHABLE, visit } from './visitor.ts';
+import { heardTo, PHONE, REFUSED, shows, UNREACHABLE } from './visitor.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
@@ -38,7 +38,6 @@ const http = { port: 0 };
 
 appTest('from an empty peer to a playing song, then a second folder comes and goes', async (t, watch) => {
   const page = await watch.open();
-  const other = await watch.open();
   const folders = await home(t);
   const first = folders.music;
   const second = join(dirname(folders.music), 'More <b>music');
@@ -97,7 +96,7 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   await page.getByText('Living room shares 1 song').waitFor();
 
   watch.expect(REFUSED);
-  await visit(other, link, 'Ben');
+  const other = await watch.visit(link, { name: 'Ben' });
   await other.getByText('That link has expired or was already used').waitFor();
   await other.goto(`${peer.httpUrl}/house#music`);
   await other.locator('#music li', { hasText: '1 file' }).waitFor();
@@ -112,7 +111,7 @@ appTest('from an empty peer to a playing song, then a second folder comes and go
   await new Listener(peer.httpUrl, folders).act('playlists', { name: 'Mornings' });
   const next = await startPeerOf(t, await home(t), { folders: [], name: 'attic' });
   await hasSongs(next, 1);
-  await visit(other, next.loginLink());
+  await watch.visit(next.loginLink(), { page: other });
   await other.getByRole('link', { name: 'Add folder' }).waitFor();
   t.pass('the next computer gets the welcome page too, although the house has songs and a listener');
 });
@@ -141,7 +140,6 @@ appTest('the setup returns after the library has been indexed, and ends on anoth
 
 appTest('a new computer offers to join the private network that it finds', async (t, watch) => {
   const page = await watch.open();
-  const other = await watch.open();
   const kitchen = await machineWith(t, [SALT], { name: 'kitchen', http });
   const { code } = await kitchen.core.network.close({ newKey: false });
   await addPeople(kitchen, { Nora: 'owner' });
@@ -154,7 +152,7 @@ appTest('a new computer offers to join the private network that it finds', async
   await button(page, 'Join').click();
   await page.getByText(/songs? in your library/).waitFor();
 
-  await visit(other, kitchen.httpUrl);
+  const other = await watch.visit(kitchen.httpUrl);
   await other.getByRole('textbox', { name: 'Name' }).fill('Nora');
   await other.getByLabel('Password').fill(PASSWORD);
   await button(other, 'Log in').click();
@@ -179,11 +177,10 @@ appTest('a new computer offers to join the private network that it finds', async
 appTest(
   'when the computer of a page goes off, a link leads to another with the same name and queue',
   async (t, watch) => {
-    const page = await watch.open();
     const attic = await machineWith(t, [WINDOW], { name: 'attic', http });
     const kitchen = await startPeerOf(t, await home(t), { name: 'kitchen', http });
     await knowsSongs(kitchen, Object.keys(WINDOW.songs).length);
-    await visit(page, `${kitchen.httpUrl}/albums`, 'Carla');
+    const page = await watch.visit(`${kitchen.httpUrl}/albums`, { name: 'Carla' });
     await page.getByRole('link', { name: WINDOW.name }).first().click();
     await page.locator('.song-play').first().click();
     const [title = ''] = Object.keys(WINDOW.songs);

@@ -4,7 +4,6 @@ import { Caller } from '../../fixtures/houses/every-role.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { visit } from './visitor.ts';
 
 appTest('a hidden genre stays out of a shuffled playlist, and its album still plays', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, SALT]);
@@ -12,7 +11,7 @@ appTest('a hidden genre stays out of a shuffled playlist, and its album still pl
   const songs = await songsOf(peer);
   const body = { profile: 'Anna', name: 'Everything', songs: songs.map(({ id }) => id) };
   const playlist = (await caller.ask('POST /api/playlists', { body })).json;
-  const page = await watch.open();
+  const page = await watch.visit(`${peer.httpUrl}/genres`, { name: 'Anna' });
   const choose = async (name: string, item: string): Promise<void> => {
     await page
       .getByRole('button', { name: `More options for ${name}` })
@@ -35,7 +34,6 @@ appTest('a hidden genre stays out of a shuffled playlist, and its album still pl
     await until(`only ${album.name} is queued`, SOON_MS, read, (titles) => titles === expected);
   };
 
-  await visit(page, `${peer.httpUrl}/genres`, 'Anna');
   await page.getByRole('link', { name: /Folk/ }).first().click();
   await choose('Folk', 'Hide genre');
   const readMenu = async (): Promise<string | null> => {

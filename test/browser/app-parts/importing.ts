@@ -8,7 +8,6 @@ import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, knowsSongs, SALT } from './house.ts';
 import { labels } from './labels.ts';
-import { visit } from './visitor.ts';
 
 const ADDRESS = '203.0.113.77';
 
@@ -43,7 +42,7 @@ appTest('a Spotify export is previewed, imported and undone, without its IP addr
   const cells = (name: string): Promise<string[]> =>
     page.getByRole('row', { name }).getByRole('cell').allTextContents();
 
-  await visit(page, `${peer.httpUrl}/playlists`, 'Anna');
+  await watch.visit(`${peer.httpUrl}/playlists`, { name: 'Anna', page });
   await page.getByRole('link', { name: 'Import' }).click();
   watch.expect(/status of 400.*name=Cut\+off/);
   await choose([...files, fileOf('Cut off.json', JSON.stringify(playlists).slice(0, -20))]);
@@ -102,8 +101,7 @@ appTest('a playlist file is followed from the import page, and its playlist is d
   const where = await homeWithPlaylist(t, ['Owl', 'Bat']);
   const peer = await startPeerOf(t, where);
   await knowsSongs(peer, 5);
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/playlists`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/playlists`, { name: 'Anna' });
   await page.getByRole('link', { name: 'Import' }).click();
   await page.locator('input[type=file]').setInputFiles(where.file);
   await page.getByRole('switch', { name: 'Follow playlist files' }).check();
@@ -133,9 +131,7 @@ appTest('a playlist is made from a folder that is offered, and from one that is 
     );
   const peer = await startPeerOf(t, where);
   await knowsSongs(peer, 10);
-  const page = await watch.open();
-  await visit(page, peer.loginLink(), 'Anna');
-  await page.goto(`${peer.httpUrl}/import`);
+  const page = await watch.visit(`${peer.httpUrl}/import`, { name: 'Anna', loginLink: peer.loginLink() });
   await page.getByRole('button', { name: 'Look in music folders' }).click();
   const offer = page.getByRole('button', { name: 'Make playlist: Wedding' });
   await offer.waitFor();
@@ -156,9 +152,8 @@ appTest('a playlist is made from a folder that is offered, and from one that is 
 
 appTest('the preview says how a table was read, and which rows were left out', async (t, watch) => {
   const peer = await startPeerOf(t, await home(t));
-  const page = await watch.open();
   const play = '2024-03-01 18:05,Pine,Bo Lund\n';
-  await visit(page, `${peer.httpUrl}/playlists`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/playlists`, { name: 'Anna' });
   await page.getByRole('link', { name: 'Import', exact: true }).click();
   await page.locator('input[type=file]').setInputFiles(fileOf('plays.csv', `Date,Song,Band\n${play}${play},Oak,\n`));
   const preview = await page.locator('.import-result').textContent();

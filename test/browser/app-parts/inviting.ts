@@ -12,8 +12,8 @@ import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
-import { logIn } from './login.ts';
-import { PHONE, REFUSED, visit } from './visitor.ts';
+import { logInWithForm } from './login.ts';
+import { PHONE, REFUSED } from './visitor.ts';
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 740 } };
 
@@ -36,8 +36,7 @@ appTest('going private ends with an owner, and the laptop joins without the join
   const other = await watch.open();
   const dialog = page.getByRole('dialog');
   const otherDialog = other.getByRole('dialog');
-  await visit(page, kitchen.loginLink(), 'Ana');
-  await page.goto(`${kitchen.httpUrl}/house`);
+  await watch.visit(`${kitchen.httpUrl}/house`, { name: 'Ana', loginLink: kitchen.loginLink(), page });
   await page.getByRole('link', { name: 'To invite someone' }).click();
   await page.locator('#add .setting-body').getByText('It joins by itself.').waitFor();
   t.equal(await button(page, 'Invite a person').count(), 0, 'an open house needs no invitations');
@@ -49,14 +48,13 @@ appTest('going private ends with an owner, and the laptop joins without the join
   await dialog.getByText('Still open to everyone. Open spotify-peer on it and select “Add laptop”.').waitFor();
   t.strictSame(await userOf(page), { name: 'Ana', rank: 'owner' });
 
-  await visit(other, laptop.loginLink(), 'Ana');
-  await other.goto(`${laptop.httpUrl}/playlists`);
+  await watch.visit(`${laptop.httpUrl}/playlists`, { name: 'Ana', loginLink: laptop.loginLink(), page: other });
   await other.getByText('kitchen is now private.').waitFor();
   await button(other, 'Add laptop').click();
   watch.expect(REFUSED);
-  await logIn(other, 'Ana', 'not her password');
+  await logInWithForm(other, 'Ana', 'not her password');
   await otherDialog.getByText(labels.goPrivate.notOwner).waitFor();
-  await logIn(other, 'Ana');
+  await logInWithForm(other, 'Ana');
   await other.getByText('laptop has joined your private house').waitFor();
   t.strictSame(await userOf(other), { name: 'Ana', rank: 'owner' });
   await other.locator('main').getByRole('link', { name: 'Road trip' }).waitFor();
@@ -100,8 +98,7 @@ appTest('a computer that was off while the house went private offers to join on 
   await before.stop();
   await kitchen.core.network.close({ newKey: false });
   const attic = await startPeerOf(t, atticHome, { name: 'attic' });
-  const page = await watch.open();
-  await visit(page, attic.loginLink());
+  const page = await watch.visit(attic.loginLink());
   await page.getByText('We found a private house (kitchen)').waitFor();
   await button(page, 'Add attic').click();
   await page.getByRole('dialog').getByLabel('Password').waitFor();
@@ -110,8 +107,7 @@ appTest('a computer that was off while the house went private offers to join on 
 appTest('what an unnamed browser saved belongs to the owner afterwards', async (t, watch) => {
   const peer = await startPeerOf(t, await home(t));
   const { id } = (await asMachine(peer, '/api/playlists', { profile: 'Guest', name: 'Road trip' })).json;
-  const page = await watch.open();
-  await visit(page, peer.loginLink());
+  const page = await watch.visit(peer.loginLink());
   const activity = JSON.stringify({ actions: [{ route: 'POST /api/playlists', id }] });
   await page.evaluate(`localStorage.setItem('guest-activity', '${activity}')`);
   await page.goto(`${peer.httpUrl}/house`);
@@ -132,8 +128,7 @@ appTest('an owner invites a person in four taps on a phone, and the link works o
   // The fixture has no address on a LAN.
   const lan = 'http://192.0.2.7:7700';
   await page.route('**/api/addresses', (route) => route.fulfill({ json: [{ url: lan }] }));
-  await page.goto(peer.httpUrl);
-  await logIn(page, 'Nora');
+  await watch.visit(peer.httpUrl, { name: 'Nora', password: PASSWORD, page });
   await page.getByRole('link', { name: 'House', exact: true }).tap();
   await button(page, 'Invite a person').tap();
   await dialog.locator('[name=name]:focus').waitFor();
@@ -170,9 +165,7 @@ appTest('an owner invites a person in four taps on a phone, and the link works o
 
 appTest('an owner is told that an invitation was used twice, and invites the person again', async (t, watch) => {
   const peer = await privateHouse(t, { Nora: 'owner' });
-  const page = await watch.open(SMALL_PHONE);
-  await page.goto(peer.httpUrl);
-  await logIn(page, 'Nora');
+  const page = await watch.visit(peer.httpUrl, { name: 'Nora', password: PASSWORD, device: SMALL_PHONE });
   await peer.core.people(async ({ accounts }) => {
     const ben = { name: 'Ben', rank: 'member', invitation: randomHalfId<InvitationId>() } as const;
     await accounts.add({ ...ben, password: PASSWORD });
@@ -197,8 +190,7 @@ appTest('a phone removes a mistyped name in an open house, but not a person with
   const peer = await startPeerOf(t, await home(t));
   await asMachine(peer, '/api/playlists', { profile: 'Ana', name: 'Road trip' });
   await peer.core.people(({ privacy, profiles }) => privacy.set(profiles.named('Aan'), 'listening', false));
-  const page = await watch.open(SMALL_PHONE);
-  await visit(page, peer.httpUrl, 'Ana');
+  const page = await watch.visit(peer.httpUrl, { name: 'Ana', device: SMALL_PHONE });
   await page.goto(`${peer.httpUrl}/house`);
   const remove = async (name: string): Promise<void> => {
     await button(page, `${common.more}: ${name}`).click();

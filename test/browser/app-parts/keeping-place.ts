@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, type MadeAlbum, WINDOW } from './house.ts';
-import { becomesTrue, PHONE, shows, visit } from './visitor.ts';
+import { becomesTrue, PHONE, shows } from './visitor.ts';
 
 const LONG: MadeAlbum = {
   name: 'Long Walk',
@@ -19,7 +19,7 @@ appTest('each page has a title, and Back returns to the link or closes the lyric
   for (const isSecure of [true, false]) {
     const page = await watch.open();
     await page.addInitScript(`Object.defineProperty(window, 'isSecureContext', { value: ${isSecure} })`);
-    await visit(page, `${peer.httpUrl}/albums`, 'Anna');
+    await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', page });
     await hasTitle(page, 'Albums · spotify-peer');
     await page.locator('.tile a', { hasText: WINDOW.name }).press('Enter');
     await hasTitle(page, `${WINDOW.name} · spotify-peer`);
@@ -38,9 +38,8 @@ appTest('each page has a title, and Back returns to the link or closes the lyric
     await hasTitle(page, 'House · spotify-peer');
   }
 
-  const phone = await watch.open(PHONE);
+  const phone = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', device: PHONE });
   const lyrics = phone.locator('main').getByRole('button', { name: 'Lyrics', exact: true });
-  await visit(phone, `${peer.httpUrl}/albums`, 'Anna');
   await phone.locator('.tile a', { hasText: WINDOW.name }).tap();
   await phone.locator('.actions .lamp').tap();
   await shows(phone, 'Kettle');

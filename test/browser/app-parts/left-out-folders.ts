@@ -5,10 +5,8 @@ import { wav } from '../../fixtures/audio.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { visit } from './visitor.ts';
 
 appTest('a folder that is left out is announced, and can be shared in the settings', async (t, watch) => {
-  const page = await watch.open();
   const folders = await home(t);
   const lessons = join(folders.music, 'Lessons');
   await mkdir(lessons);
@@ -16,8 +14,7 @@ appTest('a folder that is left out is announced, and can be shared in the settin
   await writeFile(join(lessons, 'Scales.wav'), wav({ seconds: 2 }));
   const { peer, api } = await computer(t, 'hall', folders);
   await api.act('playlists', { name: 'Mornings' });
-  await visit(page, peer.loginLink());
-  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
+  const page = await watch.visit(`${peer.httpUrl}/house/this-computer#folders`, { loginLink: peer.loginLink() });
   await page.getByText('hall shares 2 songs').waitFor();
 
   await writeFile(join(lessons, '.nomedia'), '');
@@ -30,7 +27,6 @@ appTest('a folder that is left out is announced, and can be shared in the settin
 });
 
 appTest('songs that match an ignore file at startup stay until that is confirmed in the settings', async (t, watch) => {
-  const page = await watch.open();
   const folders = await home(t);
   await writeFile(join(folders.music, 'Morning.wav'), wav({ seconds: 1 }));
   await writeFile(join(folders.music, 'Scales.wav'), wav({ seconds: 2 }));
@@ -38,8 +34,7 @@ appTest('songs that match an ignore file at startup stay until that is confirmed
   await writeFile(join(folders.music, '.ndignore'), 'Scales*');
   const { peer, api } = await computer(t, 'hall', folders);
   await api.act('playlists', { name: 'Mornings' });
-  await visit(page, peer.loginLink());
-  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
+  const page = await watch.visit(`${peer.httpUrl}/house/this-computer#folders`, { loginLink: peer.loginLink() });
   await page.getByText('hall shares 2 songs').waitFor();
 
   await page.getByRole('button', { name: 'Stop sharing' }).click();

@@ -7,7 +7,7 @@ import { appTest } from './app-test.ts';
 import { machineWith, type MadeAlbum, SALT, WINDOW } from './house.ts';
 import { labels } from './labels.ts';
 import { activeFilter, chooseInLibraryMenu } from './library-menu.ts';
-import { becomesTrue, following, hold, PHONE, shows, titlesBecome, visit } from './visitor.ts';
+import { becomesTrue, following, hold, PHONE, shows, titlesBecome } from './visitor.ts';
 
 const { common, downloads, frame, genrePages, lists, songMenu, songs: words } = labels;
 const LONG: MadeAlbum = {
@@ -28,7 +28,7 @@ appTest('an album takes its cover’s colour, and keeps its title and Play butto
   for (const [name, device] of Object.entries({ Anna: {}, Ben: PHONE })) {
     const page = await watch.open(device);
     const release = await hold(page, '**/api/covers/*', (request) => request.url().endsWith('size=800'));
-    await visit(page, `${peer.httpUrl}/albums`, name);
+    await watch.visit(`${peer.httpUrl}/albums`, { name, page });
     await becomesTrue(page, "document.querySelector('.tile img')?.naturalWidth");
     await page.locator('.tile a').click();
     await becomesTrue(page, `document.querySelector('.sleeve img[src$="size=320"]')?.naturalWidth`);
@@ -53,9 +53,8 @@ appTest('an album takes its cover’s colour, and keeps its title and Play butto
 appTest('albums can be dragged to a playlist, which has a full cover and column headings', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, SALT]);
   await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Car' });
-  const page = await watch.open();
+  const page = await watch.visit(`${peer.httpUrl}/albums?order=year`, { name: 'Anna' });
   const playlist = page.locator('.side-playlist');
-  await visit(page, `${peer.httpUrl}/albums?order=year`, 'Anna');
   await page.getByText(`1990 · ${WINDOW.artist}`).dragTo(playlist);
   await playlist.locator('img').waitFor();
   await page.getByText(`2000 · ${SALT.artist}`).click();
@@ -77,8 +76,7 @@ appTest('albums can be dragged to a playlist, which has a full cover and column 
 appTest('the library has five chips, a list view and a Downloaded filter', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, SALT]);
   await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Car' });
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/playlists`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/playlists`, { name: 'Anna' });
   await reads(page, 'main h3', [common.likedPage, 'Car']);
   t.equal(await page.locator('.shelves a').count(), 5);
   await go(page, `/albums/${(await songsOf(peer)).find(({ album }) => album === SALT.name)!.albumId}`);
@@ -113,8 +111,7 @@ appTest('the library has five chips, a list view and a Downloaded filter', async
 
 appTest('the library’s controls fit in one row on a phone and at 200% zoom, also with a filter', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
-  const page = await watch.open({ locale: 'es' });
-  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', device: { locale: 'es' } });
   for (const size of [
     { width: 360, height: 640 },
     { width: 720, height: 450 },
@@ -139,14 +136,13 @@ appTest('the library’s controls fit in one row on a phone and at 200% zoom, al
 
 appTest('a menu doesn’t lead to the page that is open, and an album’s header has no list icons', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
-  const page = await watch.open();
+  const page = await watch.visit(`${peer.httpUrl}/songs`, { name: 'Anna' });
   const offers = async (...links: string[]): Promise<void> => {
     await page.locator('.song [aria-haspopup=menu]').first().click();
     await page.getByRole('menu').waitFor();
     t.strictSame(await page.getByRole('menuitem', { name: /^Go to/ }).allTextContents(), links);
     await page.getByRole('menuitem', { name: links[0]! }).click();
   };
-  await visit(page, `${peer.httpUrl}/songs`, 'Anna');
   await offers(songMenu.goToAlbum, songMenu.goToArtist);
   await page.getByRole('heading', { level: 1, name: WINDOW.name }).waitFor();
   t.equal(
@@ -179,8 +175,7 @@ appTest('search leads to the genres, shows albums beside songs, and narrows to o
       songs: { [`Drop ${i}`]: 3 },
     })),
   );
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/search`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/search`, { name: 'Anna' });
   await page.locator('.genre-cards a', { hasText: 'Folk' }).waitFor();
   await follow(page, genrePages.allGenres);
   await page.getByRole('heading', { level: 1, name: common.genresPage }).waitFor();

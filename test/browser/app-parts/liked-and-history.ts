@@ -6,7 +6,7 @@ import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.t
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, knowsSongs, machineWith, SALT, WINDOW } from './house.ts';
-import { shows, visit } from './visitor.ts';
+import { shows } from './visitor.ts';
 
 appTest('Liked Songs and listening history', async (t, watch) => {
   const page = await watch.open();
@@ -36,7 +36,7 @@ appTest('Liked Songs and listening history', async (t, watch) => {
   for (const day of [1, 2]) await play('Kettle', new Date(lastYear, 5, day).getTime());
   await play('Blue Plates', new Date(lastYear, 6).getTime());
   await play('Low Tide', Date.now());
-  await visit(page, peer.httpUrl, 'Anna');
+  await watch.visit(peer.httpUrl, { name: 'Anna', page });
 
   await t.test('Home shows recent albums, with initials for a missing cover', async (t) => {
     const recent = section('Recently played');
@@ -90,7 +90,7 @@ appTest('Most played opens on the month of the last play, or on all time if that
   ] as const) {
     const at = new Date(year, 5, 15).getTime();
     await asMachine(peer, '/api/plays', { profile: 'Anna', song: song!.id, listenedMs: 120_000, at });
-    await visit(page, `${peer.httpUrl}/history/top`, 'Anna');
+    await watch.visit(`${peer.httpUrl}/history/top`, { name: 'Anna', page });
     await page.locator('main .song-title').waitFor();
     t.equal(await page.getByLabel('Period').inputValue(), period);
   }

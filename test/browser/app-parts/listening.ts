@@ -9,14 +9,13 @@ import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
 import { twoComputers } from './two-computers.ts';
-import { drawn, following, heardTo, hold, playerOf, secondOf, shows, titlesBecome, visit } from './visitor.ts';
+import { drawn, following, heardTo, hold, playerOf, secondOf, shows, titlesBecome } from './visitor.ts';
 
 const BELLS = { name: 'Doorbells', artist: 'Ida Wren', songs: { Ding: 4, Dong: 2 } };
 
 appTest('somebody new plays an album in two presses, and sound moves on', async (t, watch) => {
   const kitchen = await machineWith(t, [SALT]);
-  const page = await watch.open();
-  await visit(page, kitchen.httpUrl);
+  const page = await watch.visit(kitchen.httpUrl);
   await page.getByText('Nothing is playing').waitFor();
   await page.getByRole('link', { name: 'Salt Hours' }).first().click();
   await page.locator('main').getByRole('button', { name: 'Play', exact: true }).click();
@@ -29,8 +28,7 @@ appTest('somebody new plays an album in two presses, and sound moves on', async 
 
 appTest('search as one types, and all of it with the keyboard', async (t, watch) => {
   const { kitchen } = await twoComputers(t);
-  const page = await watch.open();
-  await visit(page, kitchen.httpUrl, 'Anna');
+  const page = await watch.visit(kitchen.httpUrl, { name: 'Anna' });
   const { keyboard } = page;
   const focused = (): Promise<string> => page.evaluate("document.activeElement?.textContent ?? ''");
   await page.locator('main h2').first().waitFor();
@@ -87,9 +85,8 @@ appTest('search as one types, and all of it with the keyboard', async (t, watch)
 
 appTest('the queue: play next, move, take out, undo, shuffle and repeat', async (t, watch) => {
   const kitchen = await machineWith(t, [WINDOW, SALT]);
-  const page = await watch.open();
   await kitchen.core.people(({ queues }) => queues.setAutoplay(profileNamed('Anna'), false));
-  await visit(page, `${kitchen.httpUrl}/albums`, 'Anna');
+  const page = await watch.visit(`${kitchen.httpUrl}/albums`, { name: 'Anna' });
   const press = (name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
   const album = async (name: string): Promise<void> => {
     if (page.url().endsWith('/playing')) await press('Close');
@@ -188,8 +185,7 @@ appTest('the queue: play next, move, take out, undo, shuffle and repeat', async 
 
 appTest('a song that comes late is heard from its beginning', async (t, watch) => {
   const kitchen = await machineWith(t, [WINDOW]);
-  const page = await watch.open();
-  await visit(page, kitchen.httpUrl, 'Anna');
+  const page = await watch.visit(kitchen.httpUrl, { name: 'Anna' });
   await page.getByRole('button', { name: 'Play Kitchen Window' }).first().waitFor();
   // These delays are the fault under test. A busy computer only adds to them.
   const late = [
@@ -209,8 +205,7 @@ appTest('a song that comes late is heard from its beginning', async (t, watch) =
 
 appTest('after a reload in mid-song one press goes on at the same second', async (t, watch) => {
   const kitchen = await machineWith(t, [WINDOW]);
-  const page = await watch.open();
-  await visit(page, kitchen.httpUrl, 'Anna');
+  const page = await watch.visit(kitchen.httpUrl, { name: 'Anna' });
   await page.getByRole('button', { name: 'Play Kitchen Window' }).first().click();
   await heardTo(page, 1);
   const since = performance.now();
@@ -229,8 +224,7 @@ appTest('after a reload in mid-song one press goes on at the same second', async
 
 appTest('a reloaded page stays paused when a read of the queue overtakes its pause', async (t, watch) => {
   const kitchen = await machineWith(t, [WINDOW]);
-  const page = await watch.open();
-  await visit(page, kitchen.httpUrl, 'Anna');
+  const page = await watch.visit(kitchen.httpUrl, { name: 'Anna' });
   await page.getByRole('button', { name: 'Play Kitchen Window' }).first().click();
   await heardTo(page, 1);
   await eventually(async () => (await kitchen.core.remote.queues())[0]?.place.playing, true);
@@ -258,8 +252,7 @@ appTest('a reloaded page stays paused when a read of the queue overtakes its pau
 
 appTest('plays and skips are those of the listener, who never hears what they hide', async (t, watch) => {
   const kitchen = await machineWith(t, [SALT, BELLS]);
-  const page = await watch.open();
-  await visit(page, `${kitchen.httpUrl}/settings`);
+  const page = await watch.visit(`${kitchen.httpUrl}/settings`);
   await page.getByRole('textbox', { name: 'Your name' }).fill('Clara');
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Clara: settings and more' }).waitFor();

@@ -11,7 +11,6 @@ import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums } from './house.ts';
 import { twoComputers } from './two-computers.ts';
-import { visit } from './visitor.ts';
 
 appTest('an open page tells what somebody does on another machine, in words', async (t, watch) => {
   const { kitchen, attic } = await twoComputers(t);
@@ -19,7 +18,7 @@ appTest('an open page tells what somebody does on another machine, in words', as
   const line = (text: string) => page.locator('.entry', { hasText: text }).first();
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
   await kitchen.core.people(({ playlists }) => playlists.create(profileNamed('Anna'), { name: 'Downstairs' }));
-  await visit(page, `${kitchen.httpUrl}/log`, 'Nora');
+  await watch.visit(`${kitchen.httpUrl}/log`, { name: 'Nora', page });
   await page.locator('.entry-told').first().waitFor();
   const ben = profileNamed('Ben');
   const songs = (await songsOf(attic)).filter(({ album }) => album === 'Salt Hours').map(({ id }) => id as SongId);
@@ -56,8 +55,7 @@ appTest('an open page tells what somebody does on another machine, in words', as
 
 appTest('new music is told once, and not again after a reload', async (t, watch) => {
   const { kitchen, atticHome } = await twoComputers(t);
-  const page = await watch.open();
-  await visit(page, `${kitchen.httpUrl}/playlists`, 'Nora');
+  const page = await watch.visit(`${kitchen.httpUrl}/playlists`, { name: 'Nora' });
   const notice = (text: string) => page.getByRole('status').getByText(text, { exact: true });
   const add = async (name: string): Promise<void> => {
     const music = join(atticHome.music, name);
@@ -75,13 +73,12 @@ appTest('new music is told once, and not again after a reload', async (t, watch)
 
 if (isLong)
   appTest('a log of a hundred thousand events costs what is looked at', async (t, watch) => {
-    const page = await watch.open();
     const { peer, core, ids } = await startLonePeer(t);
     const [song] = ids;
     const log = scriptLog(t, core);
     for (let i = 1; i <= 100_000; i += 1)
       log.add(i, `play/${i % 2 ? 'anna' : 'ben'}/${song}/${String(i).padStart(16, '0')}`);
-    await visit(page, `${peer.httpUrl}/log`);
+    const page = await watch.visit(`${peer.httpUrl}/log`);
     const entries = page.getByRole('listitem').filter({ has: page.locator('.entry-told') });
     await entries.first().waitFor();
     const heightOf = (): Promise<number> => page.evaluate('document.body.scrollHeight');

@@ -9,7 +9,8 @@ export async function makePrivate(peer: Peer): Promise<void> {
   await addPeople(peer, { Nora: 'owner', Gast: 'guest' });
 }
 
-export async function logIn(page: Page, name: string, password = PASSWORD): Promise<void> {
+/** Only for tests of the form, or of a browser that keeps its storage. Others log in with `watch.visit`. */
+export async function logInWithForm(page: Page, name: string, password = PASSWORD): Promise<void> {
   await page.locator('[type=password]').waitFor();
   if (await page.locator('[name=name]').isVisible()) await page.locator('[name=name]').fill(name);
   await page.locator('[type=password]').fill(password);

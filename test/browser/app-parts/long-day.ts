@@ -3,7 +3,6 @@ import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { isLong } from '../../fixtures/effort.ts';
 import { appTest } from './app-test.ts';
 import { twoComputers } from './two-computers.ts';
-import { visit } from './visitor.ts';
 
 /** The page looks at the house once a second. */
 const LOOKS = 3_600;
@@ -24,7 +23,7 @@ if (isLong)
     const { kitchen: peer } = await twoComputers(t);
     const page = await watch.open();
     await page.clock.install();
-    await visit(page, `${peer.httpUrl}/house`, 'Anna');
+    await watch.visit(`${peer.httpUrl}/house`, { name: 'Anna', page });
     await page.locator('.window').first().waitFor();
     const session = await page.context().newCDPSession(page);
     await session.send('Performance.enable');

@@ -11,7 +11,7 @@ import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { touch } from './finger.ts';
 import { COVER } from './house.ts';
-import { becomesTrue, drawn, hold, PHONE, visit } from './visitor.ts';
+import { becomesTrue, drawn, hold, PHONE } from './visitor.ts';
 
 const coverOf = (index: number): string => contentId(`cover ${index}`);
 
@@ -39,9 +39,8 @@ async function longHouse(t: Test, total: number, { hasCovers = false } = {}): Pr
 }
 
 appTest('a hundred thousand songs scroll to the end, with a few dozen rows in the page', async (t, watch) => {
-  const page = await watch.open();
   const long = await longHouse(t, 100_000);
-  await visit(page, `${long.url}/songs`);
+  const page = await watch.visit(`${long.url}/songs`);
   const row = (number: number) => page.locator(`.song[aria-rowindex="${number}"][aria-selected]`);
   await row(2)
     .getByRole('button', { name: /^More options for/ })
@@ -75,8 +74,7 @@ async function showRow(page: Page, index: number): Promise<void> {
 }
 
 appTest('rows are reused, and are read and tabbed through in the order on the screen', async (t, watch) => {
-  const page = await watch.open();
-  await visit(page, `${(await longHouse(t, 100_000)).url}/songs`);
+  const page = await watch.visit(`${(await longHouse(t, 100_000)).url}/songs`);
   await rowAt(page, 0).waitFor();
   await showRow(page, 500);
   await page.evaluate(`void (window.known = new Set(document.querySelectorAll('.song-title')))`);
@@ -121,7 +119,7 @@ appTest('rows are reused, and are read and tabbed through in the order on the sc
 appTest('a reused row keeps nothing of its previous song', async (t, watch) => {
   const page = await watch.open({ ...PHONE, reducedMotion: 'no-preference' });
   await page.route('**/api/covers/*', (route) => route.fulfill({ body: COVER, contentType: 'image/png' }));
-  await visit(page, `${(await longHouse(t, 100_000, { hasCovers: true })).url}/songs`, 'Anna');
+  await watch.visit(`${(await longHouse(t, 100_000, { hasCovers: true })).url}/songs`, { name: 'Anna', page });
   const marked = page.locator(`.song:is(:focus-within, [aria-selected=true], [data-swiping], [style*=translate]),
     .song :is([aria-pressed=true], .swipe-hint):visible`);
   await rowAt(page, 2).locator('.love').click();

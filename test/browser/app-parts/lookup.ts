@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import type { Test } from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
-import { addPeople, asMachine } from '../../fixtures/private-house.ts';
+import { addPeople, asMachine, PASSWORD } from '../../fixtures/private-house.ts';
 import { eventually } from '../../fixtures/clients/listener.ts';
 import { release } from '../../fixtures/lookup/releases.ts';
 import { type LookupServices, lookupServices } from '../../fixtures/lookup/services.ts';
@@ -13,8 +13,7 @@ import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, COVER, knowsSongs, MARKUP, SALT } from './house.ts';
 import { labels } from './labels.ts';
-import { logIn } from './login.ts';
-import { hold, PHONE, UNREACHABLE, visit } from './visitor.ts';
+import { hold, PHONE, UNREACHABLE } from './visitor.ts';
 
 const { lookup, player, songMenu } = labels;
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 640 } };
@@ -60,9 +59,8 @@ async function openPlaying(phone: Page, title: string): Promise<void> {
 
 appTest('an owner turns lookups on, reads lyrics, removes wrong results and turns lookups off', async (t, watch) => {
   const { peer, services, albumUrl } = await bareAlbum(t);
-  const phone = await watch.open(SMALL_PHONE);
   watch.expect(UNSAVED_QUEUE);
-  await visit(phone, albumUrl, 'Anna');
+  const phone = await watch.visit(albumUrl, { name: 'Anna', device: SMALL_PHONE });
   await button(phone, songMenu.playNow('Low Tide')).waitFor();
   t.equal(await button(phone, lookup.findCover).count(), 0, 'only an owner gets the offer');
   await phone.goto(peer.loginLink());
@@ -121,8 +119,7 @@ appTest('a private listener has to ask for lyrics, and a download gets them afte
       headers: { origin: peer.httpUrl! },
       failOnStatusCode: true,
     });
-  await phone.goto(albumUrl);
-  await logIn(phone, 'Anna');
+  await watch.visit(albumUrl, { name: 'Anna', password: PASSWORD, page: phone });
   await openPlaying(phone, 'Low Tide');
   await setPrivate(true);
   await button(phone, player.lyrics).tap();

@@ -3,13 +3,13 @@ import { buffer } from 'node:stream/consumers';
 import type { Test } from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
-import { asMachine, PASSWORD } from '../../fixtures/private-house.ts';
+import { PASSWORD } from '../../fixtures/private-house.ts';
 import { settled } from '../../fixtures/settled.ts';
 import { contentsOf, laptopFromFriend } from '../../fixtures/houses/two-houses.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
-import { REFUSED, visit } from './visitor.ts';
+import { REFUSED } from './visitor.ts';
 
 const words = labels.network;
 
@@ -32,12 +32,13 @@ appTest('opening a network and moving in with namesakes ask about the people fir
   await theirs.core.backups.merge(backup, { profile: 'Tom' });
   const lists = () =>
     ours.core.people(({ playlists }) => playlists.all().map(({ owner, name }) => `${owner}: ${name}`));
-  const page = await watch.open();
+  const page = await watch.visit(`${ours.httpUrl}/house/this-computer#network`, {
+    name: 'Kim',
+    loginLink: ours.loginLink(),
+  });
   const dialog = page.getByRole('dialog');
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
   const agree = (name: string): Promise<void> => dialog.getByRole('button', { name, exact: true }).click();
-  await visit(page, ours.httpUrl + (await asMachine(ours, '/api/login-link', {})).json.url, 'Kim');
-  await page.goto(`${ours.httpUrl}/house/this-computer#network`);
 
   await press('Make open');
   await dialog.getByText('private listening: Anna, Dad.').waitFor();
@@ -73,9 +74,10 @@ appTest('copying to a network without accounts says whose private data it shows'
   const theirs = await startPeerOf(t, await home(t));
   await theirs.core.network.close({ newKey: false });
   await ours.core.network.join((await theirs.core.network.show()).code as string);
-  const page = await watch.open();
-  await visit(page, ours.httpUrl + (await asMachine(ours, '/api/login-link', {})).json.url, 'Kim');
-  await page.goto(`${ours.httpUrl}/house/this-computer#network`);
+  const page = await watch.visit(`${ours.httpUrl}/house/this-computer#network`, {
+    name: 'Kim',
+    loginLink: ours.loginLink(),
+  });
   await page.getByText('Previous house', { exact: true }).click();
   await page.getByRole('button', { name: 'Copy them to this house' }).click();
   await page.getByLabel(words.whose).selectOption({ label: words.everyone });
@@ -88,9 +90,10 @@ appTest('copying to a network without accounts says whose private data it shows'
 
 appTest('a computer enters another open house alone, and offers to bring its own person', async (t, watch) => {
   const { desk, laptop } = await laptopFromFriend(t);
-  const page = await watch.open();
-  await visit(page, laptop.peer.loginLink(), 'Anna');
-  await page.goto(`${laptop.peer.httpUrl}/house/this-computer#network`);
+  const page = await watch.visit(`${laptop.peer.httpUrl}/house/this-computer#network`, {
+    name: 'Anna',
+    loginLink: laptop.peer.loginLink(),
+  });
   for (const name of [words.joinHouseOf('desk'), words.joinIt, words.bringIt])
     await page.getByRole('button', { name, exact: true }).click();
   await page.getByText(words.brought).waitFor();

@@ -6,7 +6,7 @@ import { until } from '../../lab/until.ts';
 import { go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, type MadeAlbum, SALT, WINDOW } from './house.ts';
-import { becomesTrue, chooseInPersonMenu, drawn, PHONE, shows, titlesBecome, visit } from './visitor.ts';
+import { becomesTrue, chooseInPersonMenu, drawn, PHONE, shows, titlesBecome } from './visitor.ts';
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 640 } };
 const SINGLES = Array.from({ length: 14 }, (_, i): MadeAlbum => ({
@@ -42,8 +42,7 @@ async function rowsAboveFirstCover(page: Page): Promise<number> {
 appTest('a low window shows five links and six playlists, and Back when it is scrolled', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, ...SINGLES]);
   for (let i = 0; i < 12; i++) await asMachine(peer, '/api/playlists', { profile: 'Anna', name: `List ${i}` });
-  const page = await watch.open({ viewport: { width: 1366, height: 650 } });
-  await visit(page, peer.httpUrl, 'Anna');
+  const page = await watch.visit(peer.httpUrl, { name: 'Anna', device: { viewport: { width: 1366, height: 650 } } });
   await page.getByRole('link', { name: 'Library', exact: true }).click();
   await page.getByRole('button', { name: `Play ${WINDOW.name}` }).click();
   await shows(page, 'Kettle');
@@ -65,8 +64,7 @@ appTest(
     const peer = await machineWith(t, [WINDOW, ...SINGLES]);
     await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Car' });
     for (const [locale, back] of Object.entries({ en: 'Go back', es: 'Volver' })) {
-      const phone = await watch.open({ ...SMALL_PHONE, locale });
-      await visit(phone, `${peer.httpUrl}/stations`, 'Anna');
+      const phone = await watch.visit(`${peer.httpUrl}/stations`, { name: 'Anna', device: { ...SMALL_PHONE, locale } });
       for (const path of ['/playlists', '/artists', '/songs', '/albums']) {
         await go(phone, '/nowhere');
         await phone.locator('.tabs a').nth(2).tap();
@@ -88,13 +86,12 @@ appTest(
 
 appTest('the person’s menu leads to the rare pages, and to Alarms once there is a speaker', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
-  const phone = await watch.open(PHONE);
+  const phone = await watch.visit(peer.httpUrl, { name: 'Anna', device: PHONE });
   const hasItems = async (...items: string[]): Promise<void> => {
     await phone.getByRole('button', { name: 'Anna: settings and more' }).tap();
     await t.resolves(titlesBecome(() => phone.getByRole('menuitem').allTextContents(), items));
     await phone.locator('.menu-title').tap();
   };
-  await visit(phone, peer.httpUrl, 'Anna');
   await hasItems('Switch person', 'Listening history', 'Settings');
   await chooseInPersonMenu(phone, 'Listening history');
   await phone.waitForURL('**/history');
@@ -112,8 +109,7 @@ appTest('the person’s menu leads to the rare pages, and to Alarms once there i
 appTest('Home shows an album on one shelf only, and a phone’s queue has no hearts', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, SALT]);
   const { albumId } = (await songsOf(peer)).find(({ title }) => title === 'Kettle')!;
-  const phone = await watch.open(PHONE);
-  await visit(phone, `${peer.httpUrl}/albums/${albumId}`, 'Anna');
+  const phone = await watch.visit(`${peer.httpUrl}/albums/${albumId}`, { name: 'Anna', device: PHONE });
   await phone.locator('.actions .lamp').tap();
   const recent = async () => (await asMachine(peer, '/api/history/recent?profile=Anna')).json.sources.length;
   await until('the album was started', SOON_MS, recent, Boolean);

@@ -4,13 +4,12 @@ import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT } from './house.ts';
-import { visit } from './visitor.ts';
 
 appTest('network speakers are chosen, muted and hidden', async (t, watch) => {
   const peer = await machineWith(t, [SALT], { name: 'kitchen' });
   const amplifier = new ListedSpeaker(peer, 'Amplifier', { isDriven: true });
   new ListedSpeaker(peer, 'Bedroom TV', { volume: undefined });
-  const page = await watch.open();
+  const page = await watch.visit(`${peer.httpUrl}/albums/${(await songsOf(peer))[0]?.albumId}`, { name: 'Anna' });
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   const player = page.locator('.player');
   const sheet = page.getByRole('dialog');
@@ -23,7 +22,6 @@ appTest('network speakers are chosen, muted and hidden', async (t, watch) => {
       ({ length }) => length >= count,
     );
 
-  await visit(page, `${peer.httpUrl}/albums/${(await songsOf(peer))[0]?.albumId}`, 'Anna');
   await button('Play Low Tide').click();
   await openPicker();
   await sheet.getByText('can’t play in sync with other rooms').waitFor();

@@ -4,7 +4,7 @@ import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, type MadeAlbum } from './house.ts';
-import { heardTo, shows, visit } from './visitor.ts';
+import { heardTo, shows } from './visitor.ts';
 import type { SongId } from '../../../lib/ids.ts';
 
 const numbered = (name: string): Record<string, number> =>
@@ -23,7 +23,7 @@ appTest('a radio goes on and learns, and mixes say what they were made from', as
   const titles = (): Promise<string[]> => rows.locator('b').allTextContents();
   const next = (): Promise<void> => page.keyboard.press('Shift+ArrowRight');
 
-  await visit(page, `${peer.httpUrl}/songs`, 'Dora');
+  await watch.visit(`${peer.httpUrl}/songs`, { name: 'Dora', page });
   await page.getByRole('button', { name: 'More options for Hum 3' }).click();
   await page.getByRole('menuitem', { name: 'Start radio' }).click();
   await current.getByText('Your starting point').waitFor();

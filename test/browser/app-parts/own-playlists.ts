@@ -2,7 +2,7 @@
 import { asMachine } from '../../fixtures/private-house.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
-import { titlesBecome, visit } from './visitor.ts';
+import { titlesBecome } from './visitor.ts';
 
 appTest('Add to playlist offers your own first, follows pins, and leaves out hidden ones', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
@@ -16,9 +16,8 @@ appTest('Add to playlist offers your own first, follows pins, and leaves out hid
   await make('Anna', 'Dinner', { isPinned: true });
   await make('Ben', 'Workout', { isPinned: true });
   await make('Ben', 'Metal');
-  const page = await watch.open();
+  const page = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Ben' });
   const offers = (...names: string[]) => titlesBecome(() => page.locator('.choices b').allTextContents(), names);
-  await visit(page, `${peer.httpUrl}/albums`, 'Ben');
   await page.getByRole('link', { name: WINDOW.name }).click();
   await page.locator('.actions [aria-haspopup=menu]').click();
   await page.getByRole('menuitem', { name: 'Add to playlist' }).click();
@@ -34,7 +33,7 @@ appTest('a collaborator is not offered Delete, and the maker is told of a deleti
   const old = await make('Old');
   const page = await watch.open();
   for (const [person, offered] of Object.entries({ Ben: 0, Anna: 1 })) {
-    await visit(page, `${peer.httpUrl}/playlists/${chill}`, person);
+    await watch.visit(`${peer.httpUrl}/playlists/${chill}`, { name: person, page });
     await page.locator('.actions [aria-haspopup=menu]').click();
     await page.getByRole('menuitem', { name: 'Edit details' }).waitFor();
     t.equal(await page.getByRole('menuitem', { name: /^Delete/ }).count(), offered, person);

@@ -1,12 +1,12 @@
 // Every page of the app in a closed house: who may enter, what guests see, and whether everybody can use it.
 import type { Peer } from '../../../peer/peer.ts';
-import { asMachine } from '../../fixtures/private-house.ts';
+import { asMachine, PASSWORD } from '../../fixtures/private-house.ts';
 import { isLong } from '../../fixtures/effort.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, MARKUP, ODD, SALT, WINDOW } from './house.ts';
-import { logIn, makePrivate } from './login.ts';
+import { logInWithForm, makePrivate } from './login.ts';
 import { drawn, heardTo, REFUSED } from './visitor.ts';
 import { faultsOf, go } from './accessibility.ts';
 
@@ -40,10 +40,10 @@ appTest('an open page shows the door when the house is closed, and a guest chang
   const { ask, playlist, album } = await privateLibrary(peer);
   await page.getByRole('heading', { name: 'Log in' }).waitFor();
   const refusal = page.waitForResponse('**/api/login');
-  await logIn(page, 'Gast', 'wrong boats');
+  await logInWithForm(page, 'Gast', 'wrong boats');
   await page.getByRole('alert').getByText('Incorrect name or password').waitFor();
   t.match(String((await refusal).status()), /40[13]/);
-  await logIn(page, 'Gast');
+  await logInWithForm(page, 'Gast');
   await page.getByRole('button', { name: 'Gast: settings and more' }).waitFor();
   t.notMatch(page.url(), /boats|Gast/);
   const CHANGES = /\blike\b|playlist|edit info|hide song|rename|delete|remove from|^new$|add songs|smart/i;
@@ -81,7 +81,7 @@ appTest('an open page shows the door when the house is closed, and a guest chang
   });
   let isRefused = false;
   page.on('response', (answer) => (isRefused ||= /queues/.test(answer.url()) && isChange(answer.request())));
-  await logIn(page, 'Nora');
+  await logInWithForm(page, 'Nora');
   await page.getByRole('button', { name: 'Nora: settings and more' }).waitFor();
   // House polls this route once a second, by when the page has also fetched the queues.
   await page.locator('.side a[href="/house"]').click();
@@ -101,9 +101,7 @@ appTest('an open page shows the door when the house is closed, and a guest chang
 appTest('texts of tags and people stay texts', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, ODD]);
   const { playlist, albums, artists } = await privateLibrary(peer);
-  const page = await watch.open();
-  await page.goto(peer.httpUrl);
-  await logIn(page, 'Nora');
+  const page = await watch.visit(peer.httpUrl, { name: 'Nora', password: PASSWORD });
   await page.locator('main h2').first().waitFor();
   const album = idOf(albums, ODD.name);
   const artist = idOf(artists, ODD.artist);
@@ -167,7 +165,7 @@ for (const { name, ...look } of isLong ? looks : looks.slice(0, 2)) {
     const question = look.locale === 'es' ? 'Iniciar sesión' : 'Log in';
     await page.getByRole('heading', { name: question }).waitFor();
     await check('login');
-    await logIn(page, 'Nora');
+    await logInWithForm(page, 'Nora');
     await page.locator('main h2').first().waitFor();
     await go(page, `/albums/${album}`);
     await page.locator('.song-play').first().click();

@@ -1,20 +1,18 @@
 // Parties on a private and on an open network, as the person who starts one and a guest with a phone see them.
 import type { Page } from 'playwright-core';
 import { contentId } from '../../../lib/ids.ts';
-import { asMachine } from '../../fixtures/private-house.ts';
+import { asMachine, PASSWORD } from '../../fixtures/private-house.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, type MadeAlbum, SALT, WINDOW } from './house.ts';
-import { logIn, makePrivate } from './login.ts';
-import { heardTo, PHONE, REFUSED, shows, visit } from './visitor.ts';
+import { makePrivate } from './login.ts';
+import { heardTo, PHONE, REFUSED, shows } from './visitor.ts';
 
 appTest('a guest comes to the party by a link, adds a song, and it is heard next', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, SALT]);
   await makePrivate(peer);
-  const laptop = await watch.open();
-  await laptop.goto(`${peer.httpUrl}/albums`);
-  await logIn(laptop, 'Nora');
+  const laptop = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Nora', password: PASSWORD });
   await laptop.getByRole('button', { name: 'Play Kitchen Window' }).click();
   await heardTo(laptop, 1);
   await laptop.locator('.player').getByRole('button', { name: 'Connect to a device' }).click();
@@ -91,7 +89,7 @@ appTest('a party on an open network', async (t, watch) => {
   const button = (page: Page, name: string) => page.locator('main').getByRole('button', { name, exact: true });
 
   await t.test('the player of the person who started it controls the party on a speaker', async () => {
-    await visit(host, `${url}/albums`, 'Anna');
+    await watch.visit(`${url}/albums`, { name: 'Anna', page: host });
     await host.getByRole('button', { name: 'Play Long Night' }).click();
     await heardTo(host, 1);
     await host.locator('.player').getByRole('button', { name: 'Connect to a device' }).click();
@@ -111,7 +109,7 @@ appTest('a party on an open network', async (t, watch) => {
   });
 
   await t.test('a phone joins from Home', async () => {
-    await visit(phone, url, 'Ben');
+    await watch.visit(url, { name: 'Ben', page: phone });
     await phone.getByRole('link', { name: 'Join the party' }).click();
     await phone.getByRole('region', { name: 'Now playing' }).getByText('Opener').waitFor();
   });
@@ -164,7 +162,7 @@ appTest('a party on an open network', async (t, watch) => {
   });
 
   await t.test('someone without a name is asked for one when they start a party', async (t) => {
-    await visit(phone, `${url}/party`);
+    await watch.visit(`${url}/party`, { page: phone });
     await phone.getByRole('link', { name: 'Browse albums' }).click();
     await phone.getByRole('link', { name: 'Long Night' }).first().click();
     await button(phone, 'Play').click();
@@ -186,8 +184,7 @@ appTest(
     const peer = await machineWith(t, [SALT]);
     const [song] = (await asMachine(peer, '/api/search?q=tide')).json.songs;
     await asMachine(peer, '/api/party', { profile: 'Nora', songs: [song.id], devices: [SPEAKER] });
-    const phone = await watch.open(PHONE);
-    await visit(phone, `${peer.httpUrl}/party#guest`, 'Mia');
+    const phone = await watch.visit(`${peer.httpUrl}/party#guest`, { name: 'Mia', device: PHONE });
     await phone.getByRole('searchbox', { name: 'Add a song' }).fill('drift');
     await phone.getByRole('button', { name: 'Add Driftwood' }).click();
     await phone.getByText('Added by Mia').waitFor();

@@ -10,9 +10,11 @@ import { PHONE } from './visitor.ts';
 appTest('a person exports their data, and another house asks whose it is', async (t, watch) => {
   const { peer, as, songs } = await houseWithEveryRole(t);
   await as.Anna.ask('POST /api/plays', { body: { profile: 'Anna', song: songs[0], listenedMs: 1_000 } });
-  const phone = await watch.open(PHONE);
-  await phone.request.post(`${peer.httpUrl}/api/login`, { data: { name: 'Anna', password: PASSWORD } });
-  await phone.goto(`${peer.httpUrl}/settings#export`);
+  const phone = await watch.visit(`${peer.httpUrl}/settings#export`, {
+    name: 'Anna',
+    password: PASSWORD,
+    device: PHONE,
+  });
   const [download] = await Promise.all([
     phone.waitForEvent('download'),
     phone.getByRole('button', { name: 'Export your data' }).tap(),
@@ -29,9 +31,7 @@ appTest('a person exports their data, and another house asks whose it is', async
   await flat.api.post('users/add', { name: 'Anna', password: PASSWORD, rank: 'owner' });
   await flat.api.act('history/forget', {});
   const owners = async (): Promise<string[]> => (await flat.api.get('playlists')).map(({ owner }: any) => owner);
-  const page = await watch.open();
-  await page.goto(flat.peer.loginLink());
-  await page.goto(`${flat.peer.httpUrl}/restore`);
+  const page = await watch.visit(`${flat.peer.httpUrl}/restore`, { loginLink: flat.peer.loginLink() });
   const restore = page.getByRole('dialog').getByRole('button', { name: 'Restore' });
   await page.locator('input[type=file]').setInputFiles(own);
   await restore.click();

@@ -8,7 +8,7 @@ import { appTest } from './app-test.ts';
 import { swipe, touch } from './finger.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
 import { labels } from './labels.ts';
-import { becomesTrue, drawn, following, PHONE, shows, titlesBecome, visit, type Watch } from './visitor.ts';
+import { becomesTrue, drawn, following, PHONE, shows, titlesBecome, type Watch } from './visitor.ts';
 
 const { common, player, songList, songMenu } = labels;
 const SMALL = { width: 360, height: 640 };
@@ -30,8 +30,10 @@ async function openPlaylist(t: Test, watch: Watch): Promise<Page> {
   const all = await songsOf(peer);
   const songs = TITLES.map((title) => all.find((song) => song.title === title)!.id);
   const { id } = (await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Chill', songs })).json;
-  const phone = await watch.open({ ...PHONE, viewport: SMALL });
-  await visit(phone, `${peer.httpUrl}/playlists/${id}`, 'Anna');
+  const phone = await watch.visit(`${peer.httpUrl}/playlists/${id}`, {
+    name: 'Anna',
+    device: { ...PHONE, viewport: SMALL },
+  });
   await rowOf(phone, 'Blue Plates').evaluate((row: any) => row.scrollIntoView({ block: 'center' }));
   return phone;
 }

@@ -6,7 +6,7 @@ import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { chooseInPersonMenu, shows, visit } from './visitor.ts';
+import { chooseInPersonMenu, shows } from './visitor.ts';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 const WINDOWS = 8;
@@ -29,10 +29,9 @@ async function annasComputer(t: Test) {
 
 appTest('a new browser is asked who is listening, and takes only its own things from Guest', async (t, watch) => {
   const { url, api, song, likesOf, album } = await annasComputer(t);
-  const phone = await watch.open(PHONE);
+  const phone = await watch.visit(`${url}/playlists`, { device: PHONE });
   const banner = phone.getByRole('group', { name: 'Who’s listening?' });
   const dialog = phone.getByRole('dialog');
-  await visit(phone, `${url}/playlists`);
   await button(banner, 'Anna').waitFor();
   await button(phone, 'Guest: settings and more').waitFor();
   await api('/api/stars', { profile: 'Guest', songs: [song('Driftwood').id], starred: true });
@@ -71,9 +70,8 @@ appTest('a new browser is asked who is listening, and takes only its own things 
 
 appTest('Back closes menus and dialogs, and otherwise leaves the page in one step', async (t, watch) => {
   const { url, album } = await annasComputer(t);
-  const phone = await watch.open(PHONE);
+  const phone = await watch.visit(album, { name: 'Anna', device: PHONE });
   const dialog = phone.getByRole('dialog');
-  await visit(phone, album, 'Anna');
   await button(phone.locator('main'), 'Play').click();
   await phone.locator('.playing-song strong').click();
   const more = phone.locator('.playing-title [aria-haspopup=menu]');

@@ -8,7 +8,7 @@ import { until } from '../../lab/until.ts';
 import { go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { PHONE, shows, titlesBecome, visit } from './visitor.ts';
+import { PHONE, shows, titlesBecome } from './visitor.ts';
 
 /** A library needs twelve songs to have mixes. */
 const HUMS = {
@@ -21,8 +21,7 @@ appTest('search finds Liked Songs, mixes and your own playlists, in the app’s 
   const peer = await machineWith(t, [WINDOW, SALT, HUMS]);
   for (let i = 0; i < 7; i++) await asMachine(peer, '/api/playlists', { profile: 'Anna', name: `Road ${i}` });
   await asMachine(peer, '/api/playlists', { profile: 'Zoe', name: 'Winding road' });
-  const page = await watch.open({ locale: 'es' });
-  await visit(page, peer.httpUrl, 'Zoe');
+  const page = await watch.visit(peer.httpUrl, { name: 'Zoe', device: { locale: 'es' } });
   const mix = await page.locator('.mixes h3').first().innerText();
   const search = (words: string) => page.locator('.side input[type=search]').first().fill(words);
   const found = page.locator('.found-playlists b');
@@ -48,14 +47,13 @@ appTest('a station plays from Search, and then from Recently played until it is 
   });
   await asMachine(peer, '/api/stations', { name: 'Attic FM', url: `${url}/other` });
   const { id } = (await asMachine(peer, '/api/stations', { name: 'Harbour FM', url: `${url}/live` })).json;
-  const page = await watch.open();
+  const page = await watch.visit(`${peer.httpUrl}/search?q=harbour`, { name: 'Anna' });
   const recent = async (): Promise<string[]> =>
     (await asMachine(peer, '/api/history/recent?profile=Anna')).json.sources.map(({ name }: { name: string }) => name);
   const play = async (name: string): Promise<void> => {
     await page.getByRole('button', { name: `Play ${name}` }).click();
     await until(`${name} was started last`, SOON_MS, recent, ([latest]) => latest === name);
   };
-  await visit(page, `${peer.httpUrl}/search?q=harbour`, 'Anna');
   await play('Harbour FM');
   await shows(page, 'Harbour FM');
 
@@ -92,7 +90,7 @@ appTest('a long press and the menu key open the menu of a tile’s page', async 
     await phone.getByRole('menu').waitFor();
     await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   };
-  await visit(phone, `${peer.httpUrl}/albums`, 'Anna');
+  await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', page: phone });
   // The menus come with the second page.
   await phone.locator('.tile').first().waitFor();
   await itemsAfter(() => phone.getByRole('button', { name: 'Anna: settings and more' }).tap());

@@ -7,7 +7,7 @@ import { eventually, Listener } from '../../fixtures/clients/listener.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
-import { chooseInPersonMenu, heardTo, secondOf, shows, UNREACHABLE, visit } from './visitor.ts';
+import { chooseInPersonMenu, heardTo, secondOf, shows, UNREACHABLE } from './visitor.ts';
 
 const ANDROID = 'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/140.0.0.0 Mobile Safari/537.36';
 
@@ -37,7 +37,7 @@ appTest('volume levelling is a setting, and the audio element keeps the lock scr
     t.same(found, wanted, claim);
   };
 
-  await visit(page, `${peer.httpUrl}/albums/${song?.albumId}`, 'Anna');
+  await watch.visit(`${peer.httpUrl}/albums/${song?.albumId}`, { name: 'Anna', page });
   await page.locator('.actions').getByRole('button', { name: labels.common.play, exact: true }).click();
   await heardTo(page, 2);
   await becomes('level.value.toFixed(1)', '0.5', 'volume levelling is on by default');
@@ -77,7 +77,7 @@ appTest('a new gain reaches queued and downloaded songs, but not the song that i
   const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
   const levelIs = async (wanted: string, claim: string): Promise<void> =>
     void t.equal(...(await eventually(() => page.evaluate('level.value.toFixed(2)'), wanted)), claim);
-  await visit(page, `${peer.httpUrl}/albums/${song?.albumId}`, 'Anna');
+  await watch.visit(`${peer.httpUrl}/albums/${song?.albumId}`, { name: 'Anna', page });
   await press('Download to this device');
   await page.locator('.actions a[href="/downloads"]').click();
   await page.getByText('Downloaded · 2 songs').waitFor();
@@ -123,8 +123,7 @@ appTest('an album fades into the song that autoplay chose, and each counts as on
   const peer = await startPeerOf(t, where);
   const api = new Listener(peer.httpUrl, where);
   const [[song]] = await Promise.all([api.album('Heron', 1), api.album('Otter', 1)]);
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/`, { name: 'Anna' });
   await chooseInPersonMenu(page, 'Settings');
   await page.getByRole('slider', { name: labels.settings.crossfade(0) }).fill('5');
   await page.goto(`${peer.httpUrl}/albums/${song?.albumId}`);
@@ -156,10 +155,8 @@ appTest('settings show how many songs are left to measure, until none is', async
   let isOnBattery = true;
   const loudness = { delayMs: 20, lookMs: 20, load: () => 0, isOnBattery: async () => isOnBattery };
   const peer = await startPeerOf(t, where, { loudness });
-  const page = await watch.open();
   await new Listener(peer.httpUrl, where).act('playlists', { name: 'Mornings' });
-  await visit(page, peer.loginLink());
-  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
+  const page = await watch.visit(`${peer.httpUrl}/house/this-computer#folders`, { loginLink: peer.loginLink() });
   const line = page.getByText(labels.folders.unmeasured('1'));
   await t.resolves(line.waitFor());
   isOnBattery = false;

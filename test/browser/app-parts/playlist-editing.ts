@@ -2,12 +2,11 @@
 import type { PlaylistPageJson } from '../../../lib/api/playlists.ts';
 import { appTest } from './app-test.ts';
 import { twoComputers } from './two-computers.ts';
-import { heardTo, hold, titlesBecome, visit } from './visitor.ts';
+import { heardTo, hold, titlesBecome } from './visitor.ts';
 
 appTest('a playlist is filled, changed and undone, and is the same on the other machine', async (t, watch) => {
   const { kitchen, attic } = await twoComputers(t);
-  const page = await watch.open();
-  await visit(page, `${kitchen.httpUrl}/playlists`, 'Anna');
+  const page = await watch.visit(`${kitchen.httpUrl}/playlists`, { name: 'Anna' });
   const dialog = page.getByRole('dialog');
   const list = page.locator('.item-list .song-title');
   const has = (...titles: readonly string[]): Promise<unknown> => titlesBecome(() => list.allTextContents(), titles);
@@ -47,7 +46,7 @@ appTest('a playlist is filled, changed and undone, and is the same on the other 
   await titlesBecome(saved, ['Sunny days', 'Low Tide', 'Kettle', 'Driftwood']);
   await page.reload();
   await has('Low Tide', 'Kettle', 'Driftwood');
-  await visit(page, attic.httpUrl + new URL(page.url()).pathname, 'Ben');
+  await watch.visit(attic.httpUrl + new URL(page.url()).pathname, { name: 'Ben', page });
   await page.getByRole('heading', { name: 'Sunny days' }).waitFor();
   await has('Low Tide', 'Kettle', 'Driftwood');
   await page.getByRole('button', { name: 'Play Kettle' }).click();

@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
-import { PHONE, visit } from './visitor.ts';
+import { PHONE } from './visitor.ts';
 
 async function exportedLines(page: Page): Promise<string[]> {
   const download = page.waitForEvent('download');
@@ -25,7 +25,7 @@ appTest('an exported playlist has only real paths, and the page counts the songs
   });
   const path = `/playlists/${(await created.json()).id}`;
 
-  await visit(page, peer.httpUrl + path, 'Anna');
+  await watch.visit(peer.httpUrl + path, { name: 'Anna', page });
   const lines = await exportedLines(page);
   t.strictSame(pathsIn(lines), []);
   t.equal(lines.filter((line) => line.startsWith('#EXTINF')).length, 3);

@@ -2,7 +2,6 @@
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { appTest } from './app-test.ts';
-import { visit } from './visitor.ts';
 
 appTest('an owner makes a playlist and her listening private, and is warned about the limits', async (t, watch) => {
   const page = await watch.open();
@@ -16,7 +15,7 @@ appTest('an owner makes a playlist and her listening private, and is warned abou
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
   const dialog = page.getByRole('dialog');
   await page.clock.install();
-  await visit(page, `${peer.httpUrl}/playlists`);
+  await watch.visit(`${peer.httpUrl}/playlists`, { page });
   // People take their time to log in. A request that the page makes meanwhile is refused, which fails the whole test.
   await page.locator('[name=name]').fill('Ida');
   await page.clock.runFor(5_000);

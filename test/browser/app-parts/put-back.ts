@@ -9,7 +9,7 @@ import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
-import { PHONE, REFUSED, visit } from './visitor.ts';
+import { PHONE } from './visitor.ts';
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 740 } };
 const TAPS_MAX = 5;
@@ -37,7 +37,6 @@ async function uploadWrongAlbum(page: Page): Promise<void> {
 }
 
 appTest("an owner's phone puts an album back and undoes an upload on another computer", async (t, watch) => {
-  watch.expect(REFUSED);
   const folders = await home(t);
   const album = await writeAlbum(folders.music, DELUXE);
   await writeAlbum(folders.music, { ...DELUXE, album: 'Lessons', titles: ['Scales'] });
@@ -49,13 +48,8 @@ appTest("an owner's phone puts an album back and undoes an upload on another com
   await rm(album, { recursive: true });
   await eventually(async () => (await songsOf(hall)).length, 1);
 
-  const page = await watch.open(SMALL_PHONE);
-  await visit(page, hall.httpUrl);
-  await page.getByLabel('Name').fill('Nora');
-  await page.getByLabel('Password', { exact: true }).fill(PASSWORD);
-  await button(page, 'Log in').tap();
+  const page = await watch.visit(hall.httpUrl, { name: 'Nora', password: PASSWORD, device: SMALL_PHONE });
   const house = link(page, 'House');
-  await house.waitFor();
 
   const putBackTaps = await tapFromHome(page, [house, link(page, 'Trash'), button(page, `Put back ${DELUXE.album}`)]);
   await page.getByText('Put back 5 songs').waitFor();
@@ -84,11 +78,9 @@ appTest("an owner's phone puts an album back and undoes an upload on another com
 appTest('in an open house, only the browser that uploaded an album can undo that', async (t, watch) => {
   const { peer, api, music } = await computer(t, 'attic');
   await api.post('inbox', { path: music });
-  const uploader = await watch.open(SMALL_PHONE);
-  const namesake = await watch.open(SMALL_PHONE);
-  await visit(uploader, peer.httpUrl, 'Anna');
+  const uploader = await watch.visit(peer.httpUrl, { name: 'Anna', device: SMALL_PHONE });
   await uploadWrongAlbum(uploader);
-  await visit(namesake, `${peer.httpUrl}/upload`, 'Anna');
+  const namesake = await watch.visit(`${peer.httpUrl}/upload`, { name: 'Anna', device: SMALL_PHONE });
   await namesake.getByText('Anna added 1 song').waitFor();
   t.equal(await button(namesake, /^Undo/).count(), 0);
 

@@ -5,7 +5,7 @@ import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
-import { heardTo, secondOf, visit } from './visitor.ts';
+import { heardTo, secondOf } from './visitor.ts';
 
 /** Longer than two polls of House. */
 const QUIET_MS = 2_500;
@@ -30,7 +30,7 @@ appTest('a playing page has no animations and does not poll, and a hidden page i
     return until(claim, SOON_MS, silentMs, (ms) => ms > QUIET_MS);
   };
 
-  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
+  await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', page });
   await page.locator('.tile').getByRole('link', { name: WINDOW.name }).click();
   await page.getByRole('button', { name: 'Play Kettle' }).click();
   // The pointer would replace the row's bars with a button.

@@ -5,8 +5,8 @@ import { eventually } from '../../fixtures/clients/listener.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, knowsSongs, machineWith, WINDOW } from './house.ts';
-import { logIn, makePrivate } from './login.ts';
-import { PHONE, REFUSED, UNREACHABLE, visit } from './visitor.ts';
+import { logInWithForm, makePrivate } from './login.ts';
+import { PHONE, REFUSED, UNREACHABLE } from './visitor.ts';
 
 const QUESTION = 'Is this your house, rebuilt from a backup?';
 const UNSENT = "Object.keys(localStorage).filter((key) => key.startsWith('unsent/')).length";
@@ -26,7 +26,7 @@ appTest('a phone brings its downloads and unsent likes to the rebuilt house when
     await sees(text);
   };
   await page.request.post(`${url}/api/stars`, { data: { profile: 'Nora', starred: true, songs: songs.slice(1) } });
-  await visit(page, `${url}/liked`, 'Nora');
+  await watch.visit(`${url}/liked`, { name: 'Nora', page });
   await download('Downloaded · 2 songs');
   await page.goto(`${url}/albums/${tracks[0]!.albumId}`);
   await download('Downloaded · 3 songs');
@@ -59,7 +59,7 @@ appTest('a phone brings its downloads and unsent likes to the rebuilt house when
   await page.goto('about:blank');
   await makePrivate(empty);
   await page.goto(`${url}/downloads?online`);
-  await logIn(page, 'Nora');
+  await logInWithForm(page, 'Nora');
   const fetched: string[] = [];
   page.on('request', (request) => request.url().includes('/audio') && fetched.push(request.url()));
   await Promise.all([page.waitForResponse('**/api/stars'), press('Yes, use them here')]);

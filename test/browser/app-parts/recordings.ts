@@ -4,7 +4,6 @@ import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/music/album-files.
 import { Listener } from '../../fixtures/clients/listener.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { visit } from './visitor.ts';
 
 appTest('a like shows on every album, and a deleted song keeps its name in a playlist', async (t, watch) => {
   const page = await watch.open();
@@ -17,7 +16,7 @@ appTest('a like shows on every album, and a deleted song keeps its name in a pla
   const [, newOne] = await anna.album(BEST_OF.album, 3);
   const row = (title: string) => page.locator('.song', { hasText: title });
 
-  await visit(page, `${httpUrl}/albums/${newOne?.albumId}`, 'Anna');
+  await watch.visit(`${httpUrl}/albums/${newOne?.albumId}`, { name: 'Anna', page });
   await row('Tail').click({ button: 'right' });
   // The heart appears before the like is saved, and leaving the page could cancel the request.
   const saved = page.waitForResponse('**/api/stars');

@@ -1,20 +1,12 @@
 // Undoing accidents, and finding space for copies, without a terminal.
 import { readFile, rename, rm, truncate } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import type { Page } from 'playwright-core';
 import { DELUXE, writeAlbum } from '../../fixtures/music/album-files.ts';
-import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
+import { computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { writeSong } from '../../fixtures/faults/damage.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { visit } from './visitor.ts';
 import { labels } from './labels.ts';
-
-async function logIn(page: Page, { peer }: Computer, path: string): Promise<void> {
-  await visit(page, peer.httpUrl, 'Ben');
-  await page.goto(peer.loginLink());
-  await page.goto(peer.httpUrl + path);
-}
 
 appTest('a shortfall is fixed in Settings, and a deleted album and playlist are restored', async (t, watch) => {
   const page = await watch.open();
@@ -26,11 +18,15 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   const songs = await hall.api.album(DELUXE.album, 5);
   const button = (name: string) => page.getByRole('button', { name, exact: true });
 
-  await visit(page, `${attic.peer.httpUrl}/house`, 'Ben');
+  await watch.visit(`${attic.peer.httpUrl}/house`, { name: 'Ben', page });
   await page.locator('.attention').getByText('5 songs can’t be copied').waitFor();
   await page.getByText('Make space on hall').waitFor();
 
-  await logIn(page, hall, '/house/this-computer#copies');
+  await watch.visit(`${hall.peer.httpUrl}/house/this-computer#copies`, {
+    name: 'Ben',
+    loginLink: hall.peer.loginLink(),
+    page,
+  });
   await page.getByText('5 songs can’t be copied').waitFor();
   await page.getByRole('switch', { name: 'Keep a copy of every song' }).click();
   await page.getByText('Every song has been copied').waitFor();
@@ -41,7 +37,7 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await protectedSongs(attic, 5);
 
   const { id } = await attic.api.act('playlists', { name: 'Kites', songs: songs.map((song) => song.id) });
-  await logIn(page, attic, `/playlists/${id}`);
+  await watch.visit(`${attic.peer.httpUrl}/playlists/${id}`, { name: 'Ben', loginLink: attic.peer.loginLink(), page });
   await page
     .getByRole('button', { name: /More.*Kites/ })
     .first()
@@ -80,14 +76,13 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
 });
 
 appTest('a damaged file is announced, and repaired with a button', async (t, watch) => {
-  const page = await watch.open();
   const folders = await home(t);
   const rain = await writeSong(folders, 'Rain');
   const good = await readFile(rain);
   const attic = await computer(t, 'attic', folders);
   await computer(t, 'hall');
   await protectedSongs(attic, 1);
-  await logIn(page, attic, '/');
+  const page = await watch.visit(attic.peer.httpUrl, { name: 'Ben', loginLink: attic.peer.loginLink() });
   await truncate(rain, 300_000);
   await page.getByText('attic has damaged or unreadable music files').waitFor();
   await page.getByRole('link', { name: 'Repair files' }).click();
@@ -102,13 +97,12 @@ appTest('a damaged file is announced, and repaired with a button', async (t, wat
 });
 
 appTest("the house page names a folder that another computer can't read", async (t, watch) => {
-  const page = await watch.open();
   const folders = await home(t);
   await writeSong(folders, 'Rain');
   const attic = await computer(t, 'attic', folders, { cacheBytes: 0 });
   const hall = await computer(t, 'hall');
   await protectedSongs(hall, 1);
-  await logIn(page, hall, '/house');
+  const page = await watch.visit(`${hall.peer.httpUrl}/house`, { name: 'Ben', loginLink: hall.peer.loginLink() });
   await rename(attic.music, `${attic.music}-away`);
   await attic.peer.core.folders.rescan();
   const warning = `attic can’t read a music folder (${basename(attic.music)}).`;
@@ -120,12 +114,14 @@ appTest("the house page names a folder that another computer can't read", async 
 });
 
 appTest('the monthly check is turned back on with a button', async (t, watch) => {
-  const page = await watch.open();
   const folders = await home(t);
   await writeSong(folders, 'Rain');
   const attic = await computer(t, 'attic', folders);
   await attic.api.post('storage', { verify: false });
-  await logIn(page, attic, '/house/this-computer#damaged');
+  const page = await watch.visit(`${attic.peer.httpUrl}/house/this-computer#damaged`, {
+    name: 'Ben',
+    loginLink: attic.peer.loginLink(),
+  });
   const button = page.getByRole('button', { name: 'Turn on monthly check' });
   await button.click();
   await button.waitFor({ state: 'detached' });

@@ -6,7 +6,7 @@ import { until } from '../../lab/until.ts';
 import { go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { drawn, following, heardTo, hold, PHONE, shows, visit } from './visitor.ts';
+import { drawn, following, heardTo, hold, PHONE, shows } from './visitor.ts';
 
 const SPEAKER = contentId<DeviceId>('device', 'speaker');
 
@@ -31,7 +31,7 @@ appTest('a phone as a remote control', async (t, watch) => {
 
   await t.test('a phone with nothing playing can pause a speaker', async () => {
     await playOnSpeaker('Ben', [idOf('Kettle')]);
-    await visit(phone, albumOf('Low Tide'), 'Anna');
+    await watch.visit(albumOf('Low Tide'), { name: 'Anna', page: phone });
     await player.getByRole('button', { name: 'Connect to a device' }).click();
     await press('Control playback on kitchen');
     const listedAsPaused = phone.waitForResponse(
@@ -57,7 +57,10 @@ appTest('a phone as a remote control', async (t, watch) => {
   });
 
   await t.test('a reloaded page and a new one control that speaker, without any warning', async (t) => {
-    for (const open of [() => phone.reload(), () => visit(phone, `${peer.httpUrl}/playing`, 'Anna')]) {
+    for (const open of [
+      () => phone.reload(),
+      () => watch.visit(`${peer.httpUrl}/playing`, { name: 'Anna', page: phone }),
+    ]) {
       await open();
       await phone.locator('.new-source', { hasText: 'on kitchen' }).waitFor({ state: 'attached' });
       await phone.locator('.lamp[aria-label=Pause]').first().waitFor({ state: 'attached' });
@@ -135,7 +138,7 @@ appTest('a phone as a remote control', async (t, watch) => {
   });
 
   await t.test('a pause holds while unplayable songs are being skipped', async (t) => {
-    await visit(phone, albumOf('Low Tide'), 'Clara');
+    await watch.visit(albumOf('Low Tide'), { name: 'Clara', page: phone });
     let fail = (): void => undefined;
     const isPaused = new Promise<void>((resolve) => (fail = resolve));
     await phone.route(`**/api/songs/${idOf('Low Tide')}/**`, async (route) => {

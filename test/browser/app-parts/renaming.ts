@@ -6,7 +6,7 @@ import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.
 import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
-import { chooseInPersonMenu, heardTo, PHONE, secondOf, visit } from './visitor.ts';
+import { chooseInPersonMenu, heardTo, PHONE, secondOf } from './visitor.ts';
 
 appTest('a corrected name keeps its likes and its music, on all devices', async (t, watch) => {
   const where = await home(t);
@@ -20,9 +20,8 @@ appTest('a corrected name keeps its likes and its music, on all devices', async 
   );
   const like = (starred: boolean) => asMachine(peer, '/api/stars', { profile: 'Ana', songs: [songs[0]!.id], starred });
   await like(true);
-  const page = await watch.open();
-  const phone = await watch.open(PHONE);
-  for (const each of [page, phone]) await visit(each, `${peer.httpUrl}/liked`, 'Ana');
+  const page = await watch.visit(`${peer.httpUrl}/liked`, { name: 'Ana' });
+  const phone = await watch.visit(`${peer.httpUrl}/liked`, { name: 'Ana', device: PHONE });
   await page.locator('.song-title', { hasText: 'Lantern' }).dblclick();
   await heardTo(page, 1);
 
@@ -48,9 +47,8 @@ appTest('a corrected name keeps its likes and its music, on all devices', async 
 
 appTest('a member renames their account on a phone and stays logged in', async (t, watch) => {
   const peer = await privateHouse(t, { Ida: 'owner', Bo: 'member' });
-  const page = await watch.open(PHONE);
   watch.expect(/status of 409/);
-  await visit(page, `${peer.httpUrl}/settings`);
+  const page = await watch.visit(`${peer.httpUrl}/settings`, { device: PHONE });
   await page.locator('[name=name]').fill('Bo');
   await page.locator('[type=password]').fill(PASSWORD);
   await page.keyboard.press('Enter');

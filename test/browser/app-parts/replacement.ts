@@ -17,8 +17,7 @@ const button = (within: Page | Locator, name: string): Locator => within.getByRo
 appTest('the setup asks about an offline computer, and No is the default', async (t, watch) => {
   await lostLaptop(t);
   const fresh = await computer(t, 'fresh');
-  const page = await watch.open(PHONE);
-  await page.goto(fresh.peer.loginLink());
+  const page = await watch.visit(fresh.peer.loginLink(), { device: PHONE });
   await page.getByText(words.question(OLD)).waitFor();
   await page.getByText(/Last seen: (today|yesterday)/).waitFor();
   t.strictSame(await faultsOf(page), []);
@@ -37,7 +36,7 @@ appTest('after "Add laptop", an owner replaces the old laptop', async (t, watch)
   const page = await watch.open();
   const dialog = page.getByRole('dialog');
   watch.expect(REFUSED);
-  await page.goto(fresh.peer.loginLink());
+  await watch.visit(fresh.peer.loginLink(), { page });
   await button(page, access.add('laptop')).click();
   await dialog.locator('[name=name]').fill('Anna');
   await dialog.locator('[type=password]').fill(PASSWORD);

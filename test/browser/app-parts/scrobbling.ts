@@ -7,15 +7,14 @@ import { longSong, scrobbleServer, SECRETS } from '../../fixtures/internet/scrob
 import { TEST_INTERNET } from '../../fixtures/internet/station-server.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { PHONE, visit } from './visitor.ts';
+import { PHONE } from './visitor.ts';
 
 appTest('a person connects to both services, sees waiting and refused plays, and disconnects', async (t, watch) => {
   const server = await scrobbleServer(t);
-  const page = await watch.open(PHONE);
   const where = await home(t);
   await writeFile(join(where.music, 'Bad.wav'), longSong('Bad', 0));
   const peer = await startPeerOf(t, where, { internet: TEST_INTERNET });
-  await visit(page, `${peer.httpUrl}/settings#scrobbling`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/settings#scrobbling`, { name: 'Anna', device: PHONE });
   await page.getByRole('link', { name: 'Change on' }).waitFor();
   await page.goto(peer.loginLink());
   await page.goto(`${peer.httpUrl}/settings#scrobbling`);

@@ -2,7 +2,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import type { Peer } from '../../../peer/peer.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
@@ -10,19 +9,13 @@ import { faultsOf, go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
 import { expand, expandAll } from './sections.ts';
-import { becomesTrue, PHONE, trackRequests, visit } from './visitor.ts';
+import { becomesTrue, PHONE } from './visitor.ts';
 
 const PAGES = ['/settings', '/house', '/house/this-computer'] as const;
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 740 } };
 
 const sectionsOf = (page: Page): Promise<string[]> =>
   page.locator('.settings > section[id]').evaluateAll((all) => all.map(({ id }) => id));
-
-/** Replaces all logins of the browser. */
-async function logInAs(page: Page, peer: Peer, name: string): Promise<void> {
-  await visit(page, `${peer.httpUrl}/icon.svg`);
-  await page.request.post(`${peer.httpUrl}/api/login`, { data: { name, password: PASSWORD }, failOnStatusCode: true });
-}
 
 appTest('no page of Settings is longer than three phone screens, whichever section is expanded', async (t, watch) => {
   const where = await home(t);
@@ -33,20 +26,21 @@ appTest('no page of Settings is longer than three phone screens, whichever secti
   }
   const people = { Nora: 'owner', Ben: 'member', Clara: 'member', David: 'member', Eva: 'guest' } as const;
   const peer = await privateHouse(t, people, where, { folders, name: 'kitchen' });
-  const page = await watch.open({ ...SMALL_PHONE, locale: 'es' });
-  const settled = trackRequests(page);
-  await logInAs(page, peer, 'Nora');
-  await page.goto(peer.loginLink());
-  await page.goto(`${peer.httpUrl}/house/this-computer`);
+  const page = await watch.visit(`${peer.httpUrl}/house/this-computer`, {
+    name: 'Nora',
+    password: PASSWORD,
+    loginLink: peer.loginLink(),
+    device: { ...SMALL_PHONE, locale: 'es' },
+  });
   await page.locator('#logins', { hasText: 'Nora' }).waitFor();
 
   const tooLong: string[] = [];
   for (const path of PAGES) {
     await go(page, path);
-    await settled();
+    await watch.settled(page);
     for (const opener of await page.locator('.setting-opener[aria-expanded]').all()) {
       await opener.click();
-      await settled();
+      await watch.settled(page);
       // The house's picture comes on top of its sections.
       const height = await page.evaluate<number>(
         "document.documentElement.scrollHeight - (document.querySelector('.house-page')?.offsetHeight ?? 0)",
@@ -55,7 +49,7 @@ appTest('no page of Settings is longer than three phone screens, whichever secti
       await opener.click();
     }
     await expandAll(page);
-    await settled();
+    await watch.settled(page);
     t.equal(await page.evaluate('document.documentElement.scrollWidth'), 360, `${path} doesn't scroll sideways`);
     t.strictSame(await faultsOf(page), [], `axe finds nothing in the sections of ${path}`);
   }
@@ -65,46 +59,40 @@ appTest('no page of Settings is longer than three phone screens, whichever secti
 appTest('Settings shows people only what they can use and the house has', async (t, watch) => {
   const peer = await privateHouse(t, { Nora: 'owner', Ben: 'member', Eva: 'guest' }, undefined, { name: 'kitchen' });
   const page = await watch.open(PHONE);
-  const settled = trackRequests(page);
   /** The test fails if one of the sections makes a request that is refused. */
-  const seenOn = async (path: string): Promise<string[]> => {
-    await page.goto(peer.httpUrl + path);
+  const seenBy = async (name: string): Promise<string[]> => {
+    await watch.visit(`${peer.httpUrl}/settings`, { name, password: PASSWORD, page });
     await page.locator('.settings > section').first().waitFor();
-    await settled();
+    await watch.settled(page);
     await expandAll(page);
-    await settled();
+    await watch.settled(page);
     return sectionsOf(page);
   };
   const forEveryone = ['name', 'playback', 'look', 'notices', 'history'];
 
-  await logInAs(page, peer, 'Eva');
-  t.strictSame(await seenOn('/settings'), forEveryone);
+  t.strictSame(await seenBy('Eva'), forEveryone);
 
-  await logInAs(page, peer, 'Ben');
-  t.strictSame(await seenOn('/settings'), [...forEveryone, 'scrobbling', 'apps', 'export', 'import']);
+  t.strictSame(await seenBy('Ben'), [...forEveryone, 'scrobbling', 'apps', 'export', 'import']);
 
-  await logInAs(page, peer, 'Nora');
-  await seenOn('/settings');
+  await seenBy('Nora');
   await page.getByRole('link', { name: 'Music folders and other settings of kitchen' }).click();
   await page.locator('#copies').waitFor();
   await expandAll(page);
-  await settled();
+  await watch.settled(page);
   t.equal(await page.getByRole('button', { name: 'Change', exact: true }).count(), 0);
   t.notMatch(await page.locator('main').innerText(), /another location/i);
 });
 
 appTest('the computer’s login is explained once, and with the app menu only if there is an entry', async (t, watch) => {
   const peer = await startPeerOf(t, await home(t), { name: 'kitchen' });
-  const page = await watch.open();
-  const settled = trackRequests(page);
-  await visit(page, `${peer.httpUrl}/settings`, 'Ben');
+  const page = await watch.visit(`${peer.httpUrl}/settings`, { name: 'Ben' });
   await page.locator('#keys').waitFor();
   const explainedOn: string[] = [];
   for (const path of [...PAGES, '/recovery', '/upload', '/import']) {
     await go(page, path);
-    await settled();
+    await watch.settled(page);
     await expandAll(page);
-    await settled();
+    await watch.settled(page);
     const text = await page.locator('main').innerText();
     for (const [words] of text.matchAll(/’s login|computer login|spotify-peer login|app menu/g))
       explainedOn.push(`${path}: ${words}`);
@@ -116,14 +104,13 @@ appTest('the computer’s login is explained once, and with the app menu only if
   await page.getByRole('heading', { name: 'kitchen’s login' }).waitFor();
 
   const installed = await startPeerOf(t, await home(t), { name: 'study', isInAppMenu: true });
-  await visit(page, `${installed.httpUrl}/house/this-computer`, 'Ben');
+  await watch.visit(`${installed.httpUrl}/house/this-computer`, { name: 'Ben', page });
   await page.getByText('Open spotify-peer from the app menu on study').waitFor();
 });
 
 appTest('links to the old places of sections open the right page, with the section in view', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
-  const page = await watch.open(SMALL_PHONE);
-  await visit(page, peer.loginLink(), 'Ben');
+  const page = await watch.visit(peer.loginLink(), { name: 'Ben', device: SMALL_PHONE });
   for (const from of ['/recovery#computers', '/settings/advanced#backups']) {
     await page.goto(peer.httpUrl + from);
     await page.locator(`.restore-page ${new URL(page.url()).hash}`).waitFor();

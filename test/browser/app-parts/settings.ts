@@ -1,8 +1,8 @@
 // The settings: finishing a house that was left without an owner, music apps, and the language.
-import { asMachine, privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
+import { privateHouse, PASSWORD } from '../../fixtures/private-house.ts';
 import { appTest } from './app-test.ts';
 import { modulesOf, modulesOn } from './qr-codes.ts';
-import { REFUSED, visit } from './visitor.ts';
+import { REFUSED } from './visitor.ts';
 
 appTest('someone becomes the owner of a private house that has none, and lets a music app in', async (t, watch) => {
   const page = await watch.open();
@@ -16,9 +16,7 @@ appTest('someone becomes the owner of a private house that has none, and lets a 
   const dialog = page.getByRole('dialog');
   const agree = (name: string): Promise<void> => dialog.getByRole('button', { name, exact: true }).click();
 
-  const { url } = (await asMachine(peer, '/api/login-link', {})).json;
-  await visit(page, peer.httpUrl + url);
-  await page.goto(`${peer.httpUrl}/house`);
+  await watch.visit(`${peer.httpUrl}/house`, { loginLink: peer.loginLink(), page });
   await press('Become the owner');
   await dialog.getByLabel('Name').fill('Ida');
   await dialog.getByLabel('Password').fill(PASSWORD);
@@ -53,10 +51,7 @@ appTest('someone becomes the owner of a private house that has none, and lets a 
   await page.goto(peer.httpUrl + link);
   await page.getByText(password).waitFor();
   t.notMatch(page.url(), password, 'a phone sees the login without one of its own, and not in the address');
-  await visit(page, `${peer.httpUrl}/house`);
-  await page.locator('[name=name]').fill('Bo');
-  await page.locator('[type=password]').fill(PASSWORD);
-  await page.keyboard.press('Enter');
+  await watch.visit(`${peer.httpUrl}/house`, { name: 'Bo', password: PASSWORD, page });
   await page.getByText('Only an owner can invite people.').waitFor();
   t.notOk(await afterwards, 'the app is out when its password was taken back');
   t.equal(

@@ -2,13 +2,15 @@
 import { join } from 'node:path';
 import { startLonePeer } from '../../fixtures/houses/lone-peer.ts';
 import { appTest } from './app-test.ts';
-import { PHONE, visit } from './visitor.ts';
+import { PHONE } from './visitor.ts';
 
 appTest('a refused folder and the firewall of Windows are explained in Spanish', async (t, watch) => {
   const { peer, music } = await startLonePeer(t);
-  const page = await watch.open({ ...PHONE, locale: 'es' });
-  await visit(page, peer.loginLink(), 'Anna');
-  await page.goto(`${peer.httpUrl}/house/this-computer#folders`);
+  const page = await watch.visit(`${peer.httpUrl}/house/this-computer#folders`, {
+    name: 'Anna',
+    loginLink: peer.loginLink(),
+    device: { ...PHONE, locale: 'es' },
+  });
   await page.getByRole('button', { name: 'Añadir carpeta' }).click();
   await page.getByRole('list', { name: 'Carpetas', exact: true }).waitFor();
   watch.expect(/status of 400.*\/api\/folders/);

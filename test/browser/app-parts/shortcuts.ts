@@ -5,14 +5,13 @@ import { SOON_MS, until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
 import { machineWith, WINDOW } from './house.ts';
-import { drawn, shows, visit } from './visitor.ts';
+import { drawn, shows } from './visitor.ts';
 
 appTest('keys change shuffle, repeat and the volume, and a new search replaces the old one', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
-  const page = await watch.open();
+  const page = await watch.visit(`${peer.httpUrl}/search?q=kitchen`, { name: 'Anna' });
   const { keyboard } = page;
   const field = page.getByRole('searchbox', { name: 'Search your library' });
-  await visit(page, `${peer.httpUrl}/search?q=kitchen`, 'Anna');
   await page.locator('.best').waitFor();
   await drawn(page);
   await page.locator('.best button').click();
@@ -28,8 +27,7 @@ appTest('keys change shuffle, repeat and the volume, and a new search replaces t
 
 appTest('menus and dialogs take the focus as soon as they appear, so that they miss no key', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/songs`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/songs`, { name: 'Anna' });
   const openers = {
     '.menu': () => page.getByRole('button', { name: 'More options for Kettle' }).click(),
     '.sheet': () => page.keyboard.press('?'),
@@ -51,7 +49,7 @@ appTest('menus and dialogs take the focus as soon as they appear, so that they m
 appTest("an album's tile and a playlist in the sidebar have the menus of their pages", async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
   await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Chill' });
-  const page = await watch.open();
+  const page = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna' });
   const itemsOf = async (opener: Locator, button: 'left' | 'right'): Promise<string[]> => {
     await opener.click({ button });
     await page.locator('.menu button:focus').waitFor();
@@ -62,7 +60,6 @@ appTest("an album's tile and a playlist in the sidebar have the menus of their p
   };
   const tile = page.locator('.tile h3');
   const playlist = page.locator('.side-playlist');
-  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
   // The menus load shortly after the first page.
   const isTaken = `!document.querySelector('.tile a')
     .dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true }))`;

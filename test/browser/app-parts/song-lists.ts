@@ -7,7 +7,7 @@ import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
 import { machineWith } from './house.ts';
-import { following, heardTo, PHONE, shows, visit } from './visitor.ts';
+import { following, heardTo, PHONE, shows } from './visitor.ts';
 
 const TITLES = ['Tide A', 'Tide B', 'Tide C', 'Tide D', 'Tide E'];
 const ALBUM = { name: 'Shore', artist: 'Marta Quill', songs: Object.fromEntries(TITLES.map((title) => [title, 60])) };
@@ -30,11 +30,10 @@ appTest('song lists', async (t, watch) => {
   const full = await create('Full', songs);
   const empty = await create('Empty', []);
   const album = `${peer.httpUrl}/albums/${songs[0]?.albumId}`;
-  const page = await watch.open({ viewport: { width: 1440, height: 900 } });
+  const page = await watch.visit(album, { name: 'Anna', device: { viewport: { width: 1440, height: 900 } } });
   const lamp = (label: string): Promise<void> => page.locator(`.player .lamp[aria-label=${label}]`).waitFor();
   const becomes = (read: () => Promise<string[]>, titles: string): Promise<unknown> =>
     until(`the songs are ${titles}`, SOON_MS, read, (now) => now.map((title) => title.at(-1)).join('') === titles);
-  await visit(page, album, 'Anna');
 
   const places = {
     album,
@@ -127,8 +126,7 @@ appTest('song lists', async (t, watch) => {
   await page.context().close();
 
   await t.test('on a phone a tap plays, the menu selects, and ratings and playlists are close at hand', async () => {
-    const phone = await watch.open(PHONE);
-    await visit(phone, album, 'Ben');
+    const phone = await watch.visit(album, { name: 'Ben', device: PHONE });
     const title = (text: string): Locator => phone.locator('.song-title', { hasText: text });
     await title('Tide B').tap();
     await shows(phone, 'Tide B');

@@ -5,7 +5,7 @@ import { head, stationDirectory, stationServer, TEST_INTERNET } from '../../fixt
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
-import { becomesTrue, PHONE, visit } from './visitor.ts';
+import { becomesTrue, PHONE } from './visitor.ts';
 import { labels } from './labels.ts';
 
 appTest('stations are added, found, imported, edited and removed, on all devices', async (t, watch) => {
@@ -15,7 +15,7 @@ appTest('stations are added, found, imported, edited and removed, on all devices
   const page = await watch.open();
   const phone = await watch.open(PHONE);
   for (const each of [page, phone]) {
-    await visit(each, `${peer.httpUrl}/albums`, 'Anna');
+    await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', page: each });
     await each.getByRole('link', { name: labels.frame.stations }).click();
   }
   const button = (name: string, on = page) => on.getByRole('button', { name, exact: true });
@@ -45,8 +45,7 @@ appTest('stations are added, found, imported, edited and removed, on all devices
 
 appTest('a local station that no owner has allowed says how to allow it', async (t, watch) => {
   const peer = await startPeerOf(t, await home(t));
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/stations`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/stations`, { name: 'Anna' });
   watch.expect(/status of 400.*stations/);
   const buffer = Buffer.from(`#EXTINF:-1,Attic\n${peer.httpUrl}/attic`);
   await page.locator('main [type=file]').setInputFiles({ name: 'a.m3u', mimeType: 'text/plain', buffer });
@@ -61,8 +60,7 @@ appTest(
     const sound = Buffer.concat([Buffer.from(head('audio/mpeg')), ...Array<Buffer>(60).fill(await mp3())]);
     const { url, paths, sockets } = await stationServer(t, { '/': (socket) => socket.write(sound) });
     await asMachine(peer, '/api/stations', { name: 'Harbour FM', url });
-    const page = await watch.open();
-    await visit(page, `${peer.httpUrl}/stations`, 'Anna');
+    const page = await watch.visit(`${peer.httpUrl}/stations`, { name: 'Anna' });
     await page.evaluate(`{
     const { play } = HTMLMediaElement.prototype;
     HTMLMediaElement.prototype.play = function () { return play.call((window.element = this)); };

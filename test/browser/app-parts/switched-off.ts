@@ -4,7 +4,6 @@ import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
-import { visit } from './visitor.ts';
 import { carryOut } from '../../fixtures/command.ts';
 
 appTest(
@@ -33,8 +32,7 @@ appTest(
 
     const desk = await startPeerOf(t, where, { name: 'desk' });
     t.match((await carryOut({ args: ['status', '--data', where.data], input: '' })).stdout, /^laptop +offline .*seen/m);
-    const page = await watch.open();
-    await visit(page, `${desk.httpUrl}/house`, 'Anna');
+    const page = await watch.visit(`${desk.httpUrl}/house`, { name: 'Anna' });
     await page.locator('.window', { hasText: 'laptop' }).getByText('Offline since').waitFor();
     t.notMatch(await page.locator('main').innerText(), /coordinator|gateway/i);
     await page.getByText('Technical details').click();

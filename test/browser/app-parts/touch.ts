@@ -2,13 +2,12 @@
 import { appTest } from './app-test.ts';
 import { swipe } from './finger.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { chooseInPersonMenu, following, PHONE, shows, titlesBecome, visit } from './visitor.ts';
+import { chooseInPersonMenu, following, PHONE, shows, titlesBecome } from './visitor.ts';
 
 appTest('swipes queue a song, skip and close Now playing, and scrolling does none of that', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, SALT]);
-  const phone = await watch.open(PHONE);
+  const phone = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', device: PHONE });
   const row = (title: string) => phone.locator('.song', { hasText: title });
-  await visit(phone, `${peer.httpUrl}/albums`, 'Anna');
   await phone.getByRole('link', { name: WINDOW.name }).first().tap();
   await row('Kettle').tap();
   await shows(phone, 'Kettle');
@@ -32,9 +31,8 @@ appTest('swipes queue a song, skip and close Now playing, and scrolling does non
 
 appTest('a phone has a back arrow, tabs that keep their place, and Settings in its menu', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
-  const phone = await watch.open(PHONE);
+  const phone = await watch.visit(`${peer.httpUrl}/artists`, { name: 'Anna', device: PHONE });
   const tab = (name: string) => phone.locator('.tabs').getByRole('link', { name }).tap();
-  await visit(phone, `${peer.httpUrl}/artists`, 'Anna');
   await phone.getByRole('link', { name: WINDOW.artist }).first().tap();
   await phone.getByRole('button', { name: 'More options for Kettle' }).tap();
   await phone.getByRole('menu').getByText('Kettle').tap();

@@ -6,7 +6,6 @@ import { computer } from '../../fixtures/computer.ts';
 import { refusedFolders } from '../../fixtures/faults/refused-folders.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
-import { visit } from './visitor.ts';
 
 appTest(
   'an unreadable folder is reported on the first page and in the folder list, until it can be read',
@@ -18,7 +17,7 @@ appTest(
     const refused = refusedFolders(t).set(locked, { code: 'EACCES' });
     const { peer } = await computer(t, 'hall', folders);
     const report = page.getByRole('status').filter({ hasText: /hall can’t read 1 folder.*Locked.*permission denied/ });
-    await visit(page, peer.loginLink());
+    await watch.visit(peer.loginLink(), { page });
     await report.waitFor();
     t.equal(await page.getByText('No songs have been found').count(), 0);
 

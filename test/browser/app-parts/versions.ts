@@ -5,17 +5,16 @@ import { BOOKS } from '../../fixtures/music/named-parts.ts';
 import { appTest } from './app-test.ts';
 import { labels } from './labels.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { PHONE, visit } from './visitor.ts';
+import { PHONE } from './visitor.ts';
 
 appTest('albums are merged and split by hand, and an album offers its other versions', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, { ...SALT, name: WINDOW.name, artist: WINDOW.artist }]);
-  const page = await watch.open(PHONE);
+  const page = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna', device: PHONE });
   const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
   const openSheet = async () => {
     await press(`More options for ${WINDOW.name}`);
     await page.getByRole('menuitem', { name: 'Split or merge' }).click();
   };
-  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
   await page.getByRole('link', { name: WINDOW.name }).first().click();
   await page.getByRole('heading', { name: 'Other versions' }).waitFor();
   await openSheet();
@@ -36,7 +35,10 @@ appTest('albums are merged and split by hand, and an album offers its other vers
 
 appTest('the parts of a book in one folder are told apart, merged and split', async (t, watch) => {
   const { peer, api } = await withMusic(t, 'attic', BOOKS.Shore);
-  const page = await watch.open(PHONE);
+  const page = await watch.visit(`${peer.httpUrl}/albums/${(await api.get('albums')).albums[0].id}`, {
+    name: 'Anna',
+    device: PHONE,
+  });
   const rows = page.locator('.versions .line');
   const part = (number: number) => rows.filter({ hasText: `File no. ${number}` });
   const openSheet = async (songs: number) => {
@@ -45,7 +47,6 @@ appTest('the parts of a book in one folder are told apart, merged and split', as
     await page.getByRole('menuitem', { name: labels.songMenu.details }).click();
     await page.getByRole('button', { name: 'Split or merge' }).click();
   };
-  await visit(page, `${peer.httpUrl}/albums/${(await api.get('albums')).albums[0].id}`, 'Anna');
 
   await openSheet(3);
   await part(3).waitFor();
@@ -62,8 +63,10 @@ appTest('two rips of an album are told apart without their paths', async (t, wat
   const rip = (frequency: number) => flac({ frequency, tags: { title: 'Allegro', artist: 'Ona', album: 'Fifth' } });
   const files = { 'secret/a.flac': rip(300), 'hidden/a.flac': rip(310) };
   const { peer, api } = await withMusic(t, 'attic', files);
-  const page = await watch.open(PHONE);
-  await visit(page, `${peer.httpUrl}/albums/${(await api.get('albums')).albums[0].id}`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/albums/${(await api.get('albums')).albums[0].id}`, {
+    name: 'Anna',
+    device: PHONE,
+  });
   await page.getByRole('button', { name: 'More options for Fifth', exact: true }).first().click();
   await page.getByRole('menuitem', { name: 'Split or merge' }).click();
 

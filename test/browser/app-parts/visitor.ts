@@ -22,6 +22,19 @@ export const PHONE = {
 export const REFUSED = /Failed to load resource.* status of 40[13]/;
 export const UNREACHABLE = /Failed to load resource: net::ERR_/;
 
+/** The person who comes to a page, and the window that they use. */
+interface Visit {
+  /** A profile in an open house or, with a password, an account. Without a name, it's the person's first visit. */
+  readonly name?: string | undefined;
+  readonly password?: string;
+  /** A link that adds the computer's login. */
+  readonly loginLink?: string | undefined;
+  /** The screen and language of a new window. */
+  readonly device?: BrowserContextOptions;
+  /** A window to use instead of a new one. Its cookies, local storage and session storage are cleared. */
+  readonly page?: Page;
+}
+
 /** Opens the windows of one test, and records what their pages do. */
 export class Watch {
   /** Unexpected errors in the consoles. */
@@ -30,13 +43,37 @@ export class Watch {
   readonly asked = new Set<string>();
   readonly #browser: Browser;
   readonly #contexts: BrowserContext[] = [];
+  readonly #unanswered = new Map<Page, Set<Request>>();
   readonly #expected = [ORDINARY, FAILED_PROBE];
 
   constructor(browser: Browser) {
     this.#browser = browser;
   }
 
-  /** Opens a window with its own cookies and storage. */
+  /** Opens the app as a person, and waits for its first page. A page that loads before its login would race with it. */
+  async visit(url: string, { name, password, loginLink, device, page }: Visit = {}): Promise<Page> {
+    page ??= await this.open(device);
+    const { origin } = new URL(url);
+
+    // A picture gives access to the computer's storage in the browser, and runs no script of the app.
+    await page.goto(`${origin}/icon.svg`);
+    await page.context().clearCookies();
+    await page.evaluate('localStorage.clear(); sessionStorage.clear()');
+    this.#unanswered.get(page)?.clear();
+
+    if (password !== undefined) {
+      await page.request.post(`${origin}/api/login`, { data: { name, password }, failOnStatusCode: true });
+    } else if (name !== undefined) {
+      await page.evaluate(`localStorage.setItem('profile', ${JSON.stringify(name)})`);
+    }
+    if (loginLink !== undefined) await page.request.get(loginLink, { failOnStatusCode: true });
+
+    await page.goto(url);
+    await page.locator('main h1').first().waitFor({ state: 'attached' });
+    return page;
+  }
+
+  /** Opens a blank window with its own cookies and storage, for a test that prepares it before the first load. */
   async open(options: BrowserContextOptions = {}): Promise<Page> {
     const context = await this.#browser.newContext({ ...LAPTOP, ...options });
     this.#contexts.push(context);
@@ -49,7 +86,26 @@ export class Watch {
       if (message.type() === 'error') this.#record(`${message.text()} ${message.location().url}`);
     });
     context.on('weberror', (error) => this.#record(`${error.error().message} ${error.error().stack}`));
-    return context.newPage();
+
+    const page = await context.newPage();
+    const unanswered = new Set<Request>();
+    this.#unanswered.set(page, unanswered);
+    page.on('request', (request) => unanswered.add(request));
+    page.on('response', (response) => unanswered.delete(response.request()));
+    page.on('requestfailed', (request) => unanswered.delete(request));
+    return page;
+  }
+
+  /** Waits until the page has drawn the answers to all its requests. */
+  async settled(page: Page): Promise<void> {
+    const unanswered = this.#unanswered.get(page) as Set<Request>;
+    do {
+      for (const request of unanswered) {
+        await request.response().catch(() => null);
+        unanswered.delete(request);
+      }
+      await drawn(page);
+    } while (unanswered.size > 0);
   }
 
   /** From now on, errors that match this pattern don't fail the test. */
@@ -83,32 +139,6 @@ export async function hold(page: Page, url: string, isHeld = (_: Request) => tru
 /** Waits until the page has drawn its current state and run the effects of that, which follow a frame later. */
 export const drawn = (page: Page): Promise<unknown> =>
   page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done))))');
-
-/** @returns a function that waits until the page has drawn the answers to all its requests */
-export function trackRequests(page: Page): () => Promise<void> {
-  const pending = new Set<Promise<unknown>>();
-  page.on('request', (request) => {
-    const answered = request.response().catch(() => null);
-    pending.add(answered);
-    void answered.then(() => pending.delete(answered));
-  });
-  return async () => {
-    do {
-      await Promise.all(pending);
-      await drawn(page);
-    } while (pending.size > 0);
-  };
-}
-
-/** Somebody comes to a page, in a browser that knows nothing but perhaps a name. */
-export async function visit(page: Page, url: string, name?: string): Promise<void> {
-  // A picture of the same machine runs no script of the app.
-  await page.goto(new URL('/icon.svg', url).href);
-  await page.context().clearCookies();
-  await page.evaluate('localStorage.clear(); sessionStorage.clear()');
-  if (name !== undefined) await page.evaluate(`localStorage.setItem('profile', ${JSON.stringify(name)})`);
-  await page.goto(url);
-}
 
 /** Second of the song that the player shows. */
 export const secondOf = async (page: Page): Promise<number> =>

@@ -5,7 +5,7 @@ import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { go } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { expandAll } from './sections.ts';
-import { trackRequests, visit } from './visitor.ts';
+import { type Watch } from './visitor.ts';
 
 const PLACES = ['/house', '/house/this-computer'];
 
@@ -16,14 +16,13 @@ const RUNNING = ['Check network', 'Stop'];
 const ALL = ['#logins', ...HOUSE, ...OWNER, ...COMPUTER_LOGIN, ...RUNNING];
 
 /** Returns the sections and buttons of ALL that a visitor finds. A request that is refused fails the test. */
-async function seenBy(page: Page, settled: () => Promise<void>): Promise<string[]> {
+async function seenBy(watch: Watch, page: Page): Promise<string[]> {
   const seen = new Set<string>();
-  await page.locator('main').waitFor();
   for (const place of PLACES) {
     await go(page, place);
-    await settled();
+    await watch.settled(page);
     await expandAll(page);
-    await settled();
+    await watch.settled(page);
     const sections = await page.locator('main section[id]').evaluateAll((all) => all.map(({ id }) => `#${id}`));
     const buttons = await page.locator('main button').allInnerTexts();
     for (const name of [...sections, ...buttons]) seen.add(name);
@@ -34,7 +33,6 @@ async function seenBy(page: Page, settled: () => Promise<void>): Promise<string[
 appTest('in a private house, each rank sees only what it may use', async (t, watch) => {
   const peer = await privateHouse(t, { Nora: 'owner', Ben: 'member', Eva: 'guest' });
   const page = await watch.open();
-  const settled = trackRequests(page);
   const visitors = [
     { who: 'a guest', name: 'Eva', sees: [] },
     { who: 'a member', name: 'Ben', sees: ['#logins', ...HOUSE] },
@@ -48,25 +46,22 @@ appTest('in a private house, each rank sees only what it may use', async (t, wat
     },
   ];
   for (const { who, name, hasLogin, sees } of visitors) {
-    await visit(page, `${peer.httpUrl}/icon.svg`);
-    await page.request.post(`${peer.httpUrl}/api/login`, { data: { name, password: PASSWORD } });
-    if (hasLogin) await page.request.get(peer.loginLink());
-    await page.goto(`${peer.httpUrl}/settings`);
-    t.strictSame(await seenBy(page, settled), sees, who);
+    const loginLink = hasLogin ? peer.loginLink() : undefined;
+    await watch.visit(`${peer.httpUrl}/settings`, { name, password: PASSWORD, loginLink, page });
+    t.strictSame(await seenBy(watch, page), sees, who);
   }
 });
 
 appTest('in an open house, only the computer’s login changes the computer', async (t, watch) => {
   const peer = await startPeerOf(t, await home(t));
   const page = await watch.open();
-  const settled = trackRequests(page);
   const visitors = [
     { who: 'a phone without a name', url: peer.httpUrl, sees: ['#logins', ...HOUSE] },
     { who: 'a phone with a name', url: peer.httpUrl, name: 'Ben', sees: ['#logins', ...HOUSE] },
     { who: 'the computer’s login', url: peer.loginLink(), name: 'Ben', sees: ALL },
   ];
   for (const { who, url, name, sees } of visitors) {
-    await visit(page, url, name);
-    t.strictSame(await seenBy(page, settled), sees, who);
+    await watch.visit(url, { name, page });
+    t.strictSame(await seenBy(watch, page), sees, who);
   }
 });

@@ -2,7 +2,7 @@
 import { asMachine } from '../../fixtures/private-house.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, WINDOW } from './house.ts';
-import { drawn, shows, visit } from './visitor.ts';
+import { drawn, shows } from './visitor.ts';
 
 const LONG = 'Donaudampfschifffahrtsgesellschaftskapelle and the Long Way Home';
 
@@ -18,8 +18,7 @@ for (const locale of ['en', 'es'])
     await ask('/api/stars', { ...mine, starred: true });
     for (let i = 0; i < 9; i++) await ask('/api/playlists', { ...mine, name: `${LONG} ${i}` });
     const [playlist] = await ask('/api/playlists');
-    const page = await watch.open({ locale });
-    await visit(page, `${peer.httpUrl}/albums/${song.albumId}`, 'Anna');
+    const page = await watch.visit(`${peer.httpUrl}/albums/${song.albumId}`, { name: 'Anna', device: { locale } });
     await page.locator('.song-play').click();
     await shows(page, LONG);
 
@@ -47,8 +46,7 @@ for (const locale of ['en', 'es'])
 
 appTest('the rows of Songs grow when the window becomes narrow', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW]);
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/songs`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/songs`, { name: 'Anna' });
   const row = page.locator('.song', { hasText: 'Kettle' });
   const wide = (await row.boundingBox())!.height;
   await page.setViewportSize({ width: 360, height: 640 });

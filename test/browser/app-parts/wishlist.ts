@@ -6,7 +6,7 @@ import { appTest } from './app-test.ts';
 import { addAlbums, MARKUP, SALT } from './house.ts';
 import { labels } from './labels.ts';
 import { activeFilter, chooseInLibraryMenu } from './library-menu.ts';
-import { drawn, PHONE, titlesBecome, visit } from './visitor.ts';
+import { drawn, PHONE, titlesBecome } from './visitor.ts';
 
 const { imports, wishlist: words, common } = labels;
 const ODD_ALBUM = `R&B #1 ${MARKUP} ${'long'.repeat(20)}`;
@@ -28,13 +28,12 @@ const file = { name: 'History.json', mimeType: 'application/json', buffer: Buffe
 appTest('an import without its music makes a wishlist, which shrinks as the music arrives', async (t, watch) => {
   const where = await home(t);
   const peer = await startPeerOf(t, where);
-  const page = await watch.open(PHONE);
+  const page = await watch.visit(`${peer.httpUrl}/import`, { name: 'Anna', device: PHONE });
   const rows = page.locator('.wishlist-row');
   const startsWith = (name: string) => titlesBecome(() => rows.first().locator('b').allTextContents(), [name]);
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
   const follow = (name: string) => page.getByRole('link', { name }).click();
 
-  await visit(page, `${peer.httpUrl}/import`, 'Anna');
   await page.locator('input[type=file]').setInputFiles(file);
   await page.getByText(`${words.owned('0%')} ${words.withTop(10, '58%')}`).waitFor();
   t.equal(await rows.count(), 10);
@@ -82,7 +81,7 @@ appTest('an import without its music makes a wishlist, which shrinks as the musi
   await press(words.putBack);
   await page.getByText(words.owned('30%')).waitFor();
 
-  await visit(page, `${peer.httpUrl}/wishlist`, 'Ben');
+  await watch.visit(`${peer.httpUrl}/wishlist`, { name: 'Ben', page });
   await page.getByRole('heading', { name: words.none }).waitFor();
   await go(page, '/playlists');
   await page.getByRole('heading', { name: common.likedPage }).waitFor();

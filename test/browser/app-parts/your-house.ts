@@ -7,17 +7,19 @@ import { home } from '../../fixtures/whole-peer.ts';
 import { faultsOf } from './accessibility.ts';
 import { appTest } from './app-test.ts';
 import { addAlbums, WINDOW } from './house.ts';
-import { PHONE, visit } from './visitor.ts';
+import { PHONE } from './visitor.ts';
 
 appTest('two taps from Home tell a phone whether the laptop may be switched off', async (t, watch) => {
   const folders = await home(t);
   await addAlbums(folders, [WINDOW]);
   const desk = await computer(t, 'desk', undefined, { cacheBytes: 0 });
   const laptop = await computer(t, 'laptop', folders);
-  const page = await watch.open({ ...PHONE, viewport: { width: 360, height: 740 } });
+  const page = await watch.visit(desk.peer.httpUrl, {
+    name: 'Anna',
+    device: { ...PHONE, viewport: { width: 360, height: 740 } },
+  });
   const verdict = (text: string): Promise<void> => page.locator('.verdict').getByText(text).waitFor();
 
-  await visit(page, desk.peer.httpUrl, 'Anna');
   await page.getByRole('link', { name: 'House', exact: true }).tap();
   await page.getByRole('heading', { name: 'Your music isn’t safe yet.' }).waitFor();
   const button = page.getByRole('link', { name: 'Make space on desk' });
@@ -51,8 +53,7 @@ appTest('a computer that is off with the only files is named, with its songs and
   await addAlbums(folders, [WINDOW]);
   const desk = await computer(t, 'desk', undefined, { cacheBytes: 0, version: '0.5.0' });
   const laptop = await computer(t, 'laptop', folders, { version: '0.5.1' });
-  const page = await watch.open();
-  await visit(page, `${desk.peer.httpUrl}/house`, 'Anna');
+  const page = await watch.visit(`${desk.peer.httpUrl}/house`, { name: 'Anna' });
   await page.locator('.window', { hasText: 'Version 0.5.1' }).getByText('3 only here').waitFor();
   await laptop.peer.stop();
   const item = page.locator('.attention > li', { hasText: '3 songs are unavailable until you switch laptop on.' });
@@ -73,7 +74,7 @@ appTest('a dismissed banner stays on House, and a new router is trusted from its
   });
   // A peer on loopback has no local network to trust.
   await page.route('**/api/network/trust', (route) => route.fulfill({ json: {} }));
-  await visit(page, peer.loginLink(), 'Anna');
+  await watch.visit(peer.loginLink(), { name: 'Anna', page });
   const loss = page.locator('.network-banner', { hasText: 'laptop has lost recent changes' });
   await loss.getByRole('button', { name: 'Dismiss' }).tap();
   await loss.waitFor({ state: 'detached' });
@@ -98,8 +99,7 @@ appTest('a backup disk is not called unplugged when its computer is switched off
   const desk = await computer(t, 'desk');
   await caughtUp(desk, laptop);
   await laptop.peer.stop();
-  const page = await watch.open({ ...PHONE, locale: 'en-GB' });
-  await visit(page, `${desk.peer.httpUrl}/house`, 'Anna');
+  const page = await watch.visit(`${desk.peer.httpUrl}/house`, { name: 'Anna', device: { ...PHONE, locale: 'en-GB' } });
   await page.locator('.facade li', { hasText: 'RED' }).getByText('laptop is offline').waitFor();
   await page.getByText(/^This includes laptop, which has been offline since \d+:\d\d\.$/).waitFor();
   t.notMatch(await page.locator('main').innerText(), /unplugged/i);

@@ -5,7 +5,7 @@ import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';
 import { chooseInLibraryMenu } from './library-menu.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { following, PHONE, shows, titlesBecome, visit } from './visitor.ts';
+import { following, PHONE, shows, titlesBecome } from './visitor.ts';
 
 async function choose(page: Page, subject: string, item: string): Promise<void> {
   await page
@@ -25,12 +25,11 @@ appTest("pins, folders and hidden playlists reach a person's other devices, and 
     ['Ben', 'Swing'],
   ])
     await asMachine(peer, '/api/playlists', { profile, name });
-  const phone = await watch.open(PHONE);
   const laptop = await watch.open();
   const sidebar = (...names: string[]) =>
     titlesBecome(() => laptop.locator('.side-lists .cut').allTextContents(), names);
-  await visit(phone, `${peer.httpUrl}/playlists`, 'Anna');
-  await visit(laptop, peer.httpUrl, 'Anna');
+  const phone = await watch.visit(`${peer.httpUrl}/playlists`, { name: 'Anna', device: PHONE });
+  await watch.visit(peer.httpUrl, { name: 'Anna', page: laptop });
   await choose(phone, 'Swing', 'Pin playlist');
   await choose(phone, 'Metal', 'Hide from your library');
   await choose(phone, 'Car', 'Move to folder');
@@ -49,7 +48,7 @@ appTest("pins, folders and hidden playlists reach a person's other devices, and 
   await phone.getByRole('button', { name: 'Hidden playlists 1' }).click();
   await choose(phone, 'Metal', 'Show in your library');
   await sidebar('Swing', 'Gym', 'Car', 'Metal', 'Polka');
-  await visit(laptop, peer.httpUrl, 'Cleo');
+  await watch.visit(peer.httpUrl, { name: 'Cleo', page: laptop });
   await sidebar('Car', 'Gym', 'Metal', 'Polka', 'Swing');
 });
 
@@ -65,9 +64,7 @@ appTest(
     });
     await asMachine(peer, '/api/playlists', { profile: 'Anna', name: 'Car' });
     await asMachine(peer, '/api/playlists', { profile: 'Ben', name: 'Friday' });
-    const laptop = await watch.open();
-    const phone = await watch.open(PHONE);
-    await visit(laptop, `${peer.httpUrl}/playlists/${id}`, 'Anna');
+    const laptop = await watch.visit(`${peer.httpUrl}/playlists/${id}`, { name: 'Anna' });
     await laptop.getByText('1 of 2 songs in your library').waitFor();
     await laptop.getByRole('button', { name: 'Hide missing songs' }).click();
     await laptop.getByRole('button', { name: 'Add Blue Plates to this playlist' }).click();
@@ -77,7 +74,7 @@ appTest(
     await titlesBecome(() => laptop.locator('.side-lists .cut').allTextContents(), ['Car', 'Sunday', 'Friday']);
 
     await asMachine(peer, `/api/playlists/${id}/rename`, { name: 'Monday' });
-    await visit(phone, peer.httpUrl, 'Anna');
+    const phone = await watch.visit(peer.httpUrl, { name: 'Anna', device: PHONE });
     await phone.locator('.go-on h1', { hasText: 'Monday' }).waitFor();
     await phone.locator('section', { hasText: 'Recently played' }).getByRole('link', { name: 'Monday' }).waitFor();
     await titlesBecome(() => phone.locator('.shortcuts a').allTextContents(), ['Liked Songs', 'Monday', 'Car']);
@@ -99,8 +96,7 @@ appTest(
 
 appTest('added songs stay next through a jump, and Clear leaves the album', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, SALT]);
-  const page = await watch.open();
-  await visit(page, `${peer.httpUrl}/albums`, 'Anna');
+  const page = await watch.visit(`${peer.httpUrl}/albums`, { name: 'Anna' });
   await page.getByRole('button', { name: 'Play Kitchen Window' }).click();
   await shows(page, 'Kettle');
   await page.getByRole('link', { name: SALT.name }).click();

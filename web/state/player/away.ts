@@ -66,7 +66,7 @@ function record({ devices: _devices, ...update }: Update): void {
   }
 
   unsent.value = missed?.every(isPlace) ? 'place' : 'list';
-  now.remember();
+  now.saveInBrowser();
 }
 
 function leave(): void {
@@ -86,7 +86,7 @@ function leave(): void {
   now.quietly(() => {
     if (wasRemote && now.state.peek() !== 'idle') {
       const pressedAtMs = updates.findLast(({ positionMs }) => positionMs !== undefined)?.positionMs;
-      now.standAt(pressedAtMs === undefined ? engine.position : pressedAtMs / 1000);
+      now.showPosition(pressedAtMs === undefined ? engine.position : pressedAtMs / 1000);
       engine.stop();
     }
     activeDevices.value = [device];
@@ -115,7 +115,7 @@ function sendHome(all: readonly QueueJson[], home: QueueJson | undefined, timer:
 
   queueSync.attach(owner);
   for (const update of replay ?? snapshot?.updates ?? []) void queueSync.update(update);
-  now.keep({ devices: [device] }, snapshot && { index: snapshot.index, song: current.peek()?.id });
+  now.reportPosition({ devices: [device] }, snapshot && { index: snapshot.index, song: current.peek()?.id });
   return queueSync.update({ repeat: repeat.peek(), sleep: timer });
 }
 
@@ -138,7 +138,7 @@ function moveToLatestPlace(): boolean {
 
   now.quietly(() => {
     queue.value = { ...list, index };
-    now.heard.begin(current.peek(), false);
+    now.playTracker.begin(current.peek(), false);
     now.begin(seconds, { paused: true });
   });
   return true;
@@ -175,7 +175,7 @@ const comeHome = oneAtATime(async () => {
 
   if (queueSync.isDetached || unsent.peek() === undefined) return;
   unsent.value = undefined;
-  now.remember();
+  now.saveInBrowser();
 });
 
 /** Gets ready to resume where this browser stopped. */
@@ -192,10 +192,10 @@ export function restorePlace(): void {
   repeat.value = kept.repeat ?? 'off';
   sleep.value = kept.sleep && (kept.sleep.atMs ?? Infinity) > networkNow() ? kept.sleep : null;
 
-  now.heard.begin(current.value, false);
+  now.playTracker.begin(current.value, false);
   // The stored audio may not have been read yet, so it is loaded when someone presses Play.
   if (isConnected.peek()) now.begin(kept.seconds, { paused: true });
-  else now.standAt(kept.seconds);
+  else now.showPosition(kept.seconds);
   if (isConnected.peek()) comeHome();
 }
 
@@ -214,7 +214,7 @@ effect(() => {
   const isAway = !isConnected.value;
   // The command that made this change has to finish first.
   queueMicrotask(() => {
-    now.remember();
+    now.saveInBrowser();
     if (!isAway && !queueSync.isDetached) return followShown();
     const whole = (queue.value = withWholeList(queue.peek()));
     rememberList(whole.entries, whole.index);

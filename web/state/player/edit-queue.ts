@@ -6,7 +6,7 @@ import { isConnected } from '../../api/connection.ts';
 import { showToast, showError } from '../../components/toast.tsx';
 import { withAllowed } from './explicit.ts';
 import { addToParty, changeParty, isAtParty, isInParty } from './party.ts';
-import { begin, current, heard, isPlaying, queue, queueSync } from './now.ts';
+import { begin, current, playTracker, isPlaying, queue, queueSync } from './now.ts';
 import { isSkipped, sayNotDownloaded } from './playable.ts';
 import { next, playSongs } from './player.ts';
 import { autoplayed, currentOf, type Entry, withUpdate } from './queue.ts';
@@ -32,7 +32,7 @@ function edit(update: Update, added?: readonly SongJson[]): boolean {
   queue.value = list;
   void queueSync.update(update);
   if (isOtherSong) {
-    heard.begin(current.peek(), false);
+    playTracker.begin(current.peek(), false);
     begin(0, { paused: !isPlaying.peek() });
   }
   return true;

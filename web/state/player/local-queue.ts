@@ -13,17 +13,17 @@ import { autoplayDownloads, isRunningOut } from './local-autoplay.ts';
 import {
   current,
   engine,
-  heard,
+  playTracker,
   isPlaying,
   jumps,
-  keep,
+  reportPosition,
   position,
   queue,
   queueSync,
-  remember,
+  saveInBrowser,
   repeat,
   sleep,
-  standAt,
+  showPosition,
   state,
 } from './now.ts';
 import { unsent } from './place.ts';
@@ -73,9 +73,9 @@ function stopAfterSong(): void {
   const index = indexAfter(list, repeat.peek(), { isSkipped }) ?? indexAfter(list, 'all', { isSkipped }) ?? list.index;
   queue.value = { ...list, index };
   if (sleep.peek()?.atMs === null) sleep.value = null;
-  heard.begin(current.peek(), false);
-  standAt(current.value ? resumeSeconds(current.value) : 0);
-  keep();
+  playTracker.begin(current.peek(), false);
+  showPosition(current.value ? resumeSeconds(current.value) : 0);
+  reportPosition();
 }
 
 const hasNext = computed(() => indexAfter(queue.value, repeat.value, { isSkipped, isAsked: true }) !== undefined);
@@ -108,7 +108,7 @@ function savePosition(): void {
   if (song === undefined || isConnected.peek()) return;
   const positionMs = Math.max(0, Math.round(engine.position * 1000));
   unsent.value ??= 'place';
-  remember();
+  saveInBrowser();
   if (!isPlaying.peek()) return;
 
   lastHeard = { song, positionMs };

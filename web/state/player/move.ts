@@ -4,7 +4,7 @@ import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { api } from '../../api/client.ts';
 import { setProfile, waitForAccess, hasName, profile, session } from '../../api/session.ts';
 import { device, playerTabChosen } from '../../api/this-device.ts';
-import { current, keep, queueSync } from './now.ts';
+import { current, reportPosition, queueSync } from './now.ts';
 import { transferPlayback } from './player.ts';
 import { playsHere, shown } from './shared-queue.ts';
 import { currentAddress, replaceAddress } from '../../storage/address.ts';
@@ -23,7 +23,7 @@ export async function moveTo(url: string): Promise<void> {
   const passed = new URLSearchParams();
   if (!isLoggedIn && hasName.peek()) passed.set('listener', profile.peek());
   if (current.peek() && playsHere.peek()) {
-    keep();
+    reportPosition();
     passed.set('queue', shown.peek().id);
     passed.set('of', shown.peek().person);
   }

@@ -16,7 +16,7 @@ import { showToast } from '../../components/toast.tsx';
 import { errorText } from '../../locales/error-text.ts';
 import { openEngine } from '../engine/engine.ts';
 import { QUALITIES, type Quality } from '../engine/quality.ts';
-import type { Conversion, Playable, PlayOptions, State } from '../engine/types.ts';
+import type { Conversion, EngineEvent, Playable, PlayOptions, State } from '../engine/types.ts';
 import { isAudiobook, isResumable } from './bookmarks.ts';
 import { crossfadeInto } from './crossfade.ts';
 import { followMeasurements, gainAt, isLevelled, learnLoudness } from './levelling.ts';
@@ -25,7 +25,8 @@ import { keepPlace } from './place.ts';
 import { isSkipped } from './playable.ts';
 import * as queues from './queue.ts';
 import type { Update } from './queue-updates.ts';
-import { type PlayerPosition, QueueSync, type RemoteQueue, type ReportOptions } from './queue-sync.ts';
+import type { PlayerPosition, ReportOptions } from './position-reports.ts';
+import { QueueSync, type RemoteQueue } from './queue-sync.ts';
 import { activeDevices, playsHere, playsInGroup, shown } from './shared-queue.ts';
 import { reportSyncError } from './report-sync-error.ts';
 import { bookSpeed, followSpeed } from './speed.ts';
@@ -56,7 +57,7 @@ export const speed = computed(() => (isBook.value ? bookSpeed.value : NORMAL_SPE
 const stations = lazyModule(() => import('./tune-in.ts'));
 export const engine = openEngine(async (tuning) => (await stations()).tuneIn(tuning));
 engine.quality = quality.peek();
-export const heard = new PlayTracker();
+export const playTracker = new PlayTracker();
 const standstill = new StandstillWatch();
 export const queueSync = new QueueSync({
   position: placeNow,
@@ -69,12 +70,12 @@ export const queueSync = new QueueSync({
     }),
 });
 
-const LOOK_MS = 250;
+const POLL_MS = 250;
 /** A paused song keeps loading for a moment, which the seek bar shows. */
-const LOOK_WHILE_PAUSED_MS = 10_000;
+const POLL_WHILE_PAUSED_MS = 10_000;
 /** Songs in a row that cannot be played, after which the music stops. A queue on repeat would never end. */
-const TROUBLES_MAX = 5;
-let troubles = 0;
+const FAILURES_IN_ROW_MAX = 5;
+let failuresInRow = 0;
 /** The gain that the current song began with. It keeps it, whatever is measured or queued meanwhile. */
 let currentGainDb = 0;
 /** The last known position, also in a hidden page. The engine forgets its own when a song fails. */
@@ -104,7 +105,7 @@ const upcomingFade = computed(() => crossfadeInto(upcoming.value, queue.value));
 const upcomingPlayable = (): Playable | undefined =>
   upcoming.value && { ...playable(upcoming.value, upcomingGainDb.value), crossfadeSeconds: upcomingFade.value };
 
-export const standAt = (seconds: number): void =>
+export const showPosition = (seconds: number): void =>
   batch(() => {
     // A song that follows another one is a little before its start.
     position.value = lastSeconds = Math.max(0, seconds);
@@ -119,11 +120,11 @@ interface BeginOptions extends Pick<PlayOptions, 'isRunning' | 'paused'> {
 /** Plays the current song of the queue. */
 export function begin(atSeconds = 0, { keepsGain, ...how }: BeginOptions = {}): void {
   const song = current.value;
-  troubles = 0;
+  failuresInRow = 0;
   if (song === undefined) return engine.stop();
   if (!keepsGain) currentGainDb = gainAt(queue.value, queue.value.index);
   engine.play(playable(song, currentGainDb), { ...how, atSeconds, next: upcomingPlayable() });
-  standAt(atSeconds);
+  showPosition(atSeconds);
 }
 
 let isQuiet = false;
@@ -165,77 +166,92 @@ export function placeNow(): PlayerPosition | undefined {
   return entry && { entry, seconds: secondsNow(), isPlaying: isPlaying.peek() };
 }
 
-export function remember(): void {
+export function saveInBrowser(): void {
   const seconds = placeNow()?.seconds ?? 0;
   keepPlace({ owner: shown.peek(), queue: queue.peek(), seconds, repeat: repeat.peek(), sleep: sleep.peek() });
 }
 
 /** Saves the place after something that a listener would want to find again, on any device.
  *  @param start a new list, which the current entry belongs to */
-export function keep(how: ReportOptions = {}, start?: Update): void {
+export function reportPosition(how: ReportOptions = {}, start?: Update): void {
   const place = placeNow();
   if (isQuiet || place === undefined) return;
-  remember();
+  saveInBrowser();
   queueSync.report(place, how, start);
 }
 
 /** Saves the position after a change that nobody asked for, unless another device of the queue does so first. */
-function keepInTurn(how: ReportOptions = {}): void {
+function reportPositionInTurn(how: ReportOptions = {}): void {
   const delayMs = reportDelayMs(activeDevices.peek(), device);
   if (!playsHere.peek() || delayMs === undefined) return;
-  if (delayMs === 0) return keep(how);
+  if (delayMs === 0) return reportPosition(how);
   const song = current.peek();
   setTimeout(() => {
-    if (current.peek() === song && playsHere.peek() && engine.wanted() === undefined) keep(how);
+    if (current.peek() === song && playsHere.peek() && engine.wanted() === undefined) reportPosition(how);
   }, delayMs);
 }
 
-engine.on((event) => {
-  if (event.kind === 'state') {
-    const wasPlaying = isPlaying.value;
-    state.value = event.state;
-    if (event.state === 'playing') {
-      troubles = 0;
-      heard.goOn(engine.position);
-    }
-    // A browser that lets nothing sound before a press does not stop the other rooms.
-    if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !playsInGroup.peek()) keepInTurn();
-  } else if (event.kind === 'song') {
-    currentGainDb = event.song.gainDb;
-    if (playsHere.peek()) heard.end(event.overlapSeconds);
-    // The connection may have changed since the engine was given this song.
-    const index = queues.indexAfter(queue.value, repeat.value, {
-      isSkipped: (song) => song.id !== event.song.id && isSkipped(song),
-    });
-    if (index !== undefined) queue.value = { ...queue.value, index };
-    heard.begin(current.value, false);
-    standAt(0);
-    keepInTurn({ isNext: true });
-  } else if (event.kind === 'ended') {
-    if (playsHere.peek()) heard.end();
-    standAt(0);
-    // The peer decides what follows: a song that was added at the last moment, or a pause.
-    const ended = queues.currentOf(queue.peek())?.id;
-    if (playsHere.peek() && isPrimary(activeDevices.peek(), device) && ended !== undefined)
-      void queueSync.update({ ended });
-  } else {
-    troubles += 1;
-    // Nobody hears what is left of this song.
-    heard.goOn(Infinity);
-    // Other devices may be able to play it. This one waits for the song that they play next.
-    const waits = playsHere.peek() && activeDevices.peek().indexOf(device) > 0;
-    const keepsPlace = current.value && pausesOnFailure(current.value, { hasNext: upcoming.value !== undefined });
-    if (waits || keepsPlace || event.code === 'FORBIDDEN' || troubles === TROUBLES_MAX) {
-      engine.stop();
-      if (keepsPlace) standAt(lastSeconds);
-      if (!playsInGroup.peek()) keepInTurn();
-    }
-    showToast(errorText(event));
+type EventOf<Kind> = Extract<EngineEvent, { readonly kind: Kind }>;
+
+function onStateChange(event: EventOf<'state'>): void {
+  const wasPlaying = isPlaying.value;
+  state.value = event.state;
+  if (event.state === 'playing') {
+    failuresInRow = 0;
+    playTracker.goOn(engine.position);
   }
+  // A browser that lets nothing sound before a press does not stop the other rooms.
+  if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !playsInGroup.peek()) reportPositionInTurn();
+}
+
+/** Moves the queue on when the engine has started the next song by itself. */
+function onNextSong(event: EventOf<'song'>): void {
+  currentGainDb = event.song.gainDb;
+  if (playsHere.peek()) playTracker.end(event.overlapSeconds);
+  // The connection may have changed since the engine was given this song.
+  const index = queues.indexAfter(queue.value, repeat.value, {
+    isSkipped: (song) => song.id !== event.song.id && isSkipped(song),
+  });
+  if (index !== undefined) queue.value = { ...queue.value, index };
+  playTracker.begin(current.value, false);
+  showPosition(0);
+  reportPositionInTurn({ isNext: true });
+}
+
+function onQueueEnd(): void {
+  if (playsHere.peek()) playTracker.end();
+  showPosition(0);
+  // The peer decides what follows: a song that was added at the last moment, or a pause.
+  const ended = queues.currentOf(queue.peek())?.id;
+  if (playsHere.peek() && isPrimary(activeDevices.peek(), device) && ended !== undefined)
+    void queueSync.update({ ended });
+}
+
+/** Reports a song that can't be played. The engine skips to the next one unless it is stopped here. */
+function onSongFailure(event: EventOf<'trouble'>): void {
+  failuresInRow += 1;
+  // Nobody hears what is left of this song.
+  playTracker.goOn(Infinity);
+  // Other devices may be able to play it. This one waits for the song that they play next.
+  const isSecondaryDevice = playsHere.peek() && activeDevices.peek().indexOf(device) > 0;
+  const keepsPlace = current.value && pausesOnFailure(current.value, { hasNext: upcoming.value !== undefined });
+  if (isSecondaryDevice || keepsPlace || event.code === 'FORBIDDEN' || failuresInRow === FAILURES_IN_ROW_MAX) {
+    engine.stop();
+    if (keepsPlace) showPosition(lastSeconds);
+    if (!playsInGroup.peek()) reportPositionInTurn();
+  }
+  showToast(errorText(event));
+}
+
+engine.on((event) => {
+  if (event.kind === 'state') onStateChange(event);
+  else if (event.kind === 'song') onNextSong(event);
+  else if (event.kind === 'ended') onQueueEnd();
+  else onSongFailure(event);
 });
 
 // The page that asks for a login has no button to stop the music.
-needsLogin.subscribe((isOut) => isOut && engine.pause());
+needsLogin.subscribe((isLoggedOut) => isLoggedOut && engine.pause());
 
 effect(() => {
   // The engine forgets the next song when a new one begins, even if the same song follows both.
@@ -257,7 +273,7 @@ effect(() => {
   const wanted = bookSpeed.value;
   untracked(() => (engine.speed = wanted));
 });
-speed.subscribe((now) => heard.changeSpeed(now, secondsNow()));
+speed.subscribe((now) => playTracker.changeSpeed(now, secondsNow()));
 
 effect(() => {
   void [isPlaying.value, playsHere.value, jumps.value];
@@ -272,7 +288,7 @@ function pauseAfterSleep(): void {
 
   // The pause isn't reported yet, because someone may have listened further on another device.
   quietly(() => engine.pause());
-  remember();
+  saveInBrowser();
   queueSync.checkAfterSleep();
 }
 
@@ -286,11 +302,11 @@ function showProgress(): void {
 }
 
 /** Runs in a hidden page too, where plays are still counted and rooms stay in sync. */
-function followEngine(): void {
+function pollEngine(): void {
   pauseAfterSleep();
   if (state.peek() === 'playing' && playsHere.peek() && !current.peek()?.isStation) {
     lastSeconds = engine.position;
-    heard.look(engine.position);
+    playTracker.look(engine.position);
     queueSync.correct(engine.position);
   }
   reportSyncError(engine.keepStep());
@@ -302,9 +318,9 @@ const isIdle = computed(() => state.value === 'idle');
 const pausedAtJump = computed(() => (state.value === 'paused' ? jumps.value : undefined));
 effect(() => {
   if (isIdle.value) return void (conversion.value = undefined);
-  const timer = setInterval(followEngine, LOOK_MS);
+  const timer = setInterval(pollEngine, POLL_MS);
   const stop = (): void => clearInterval(timer);
-  const end = pausedAtJump.value === undefined ? undefined : setTimeout(stop, LOOK_WHILE_PAUSED_MS);
+  const end = pausedAtJump.value === undefined ? undefined : setTimeout(stop, POLL_WHILE_PAUSED_MS);
   return () => {
     clearTimeout(end);
     stop();
@@ -313,9 +329,9 @@ effect(() => {
 isVisible.subscribe(showProgress);
 
 // Somebody may open the page anew, from the machine that has taken over. It may not know the place yet.
-handover.subscribe((isNew) => isNew && !queueSync.isDetached && keep());
+handover.subscribe((isNew) => isNew && !queueSync.isDetached && reportPosition());
 
-addEventListener('pagehide', remember);
+addEventListener('pagehide', saveInBrowser);
 
 // --- what other devices ask for
 
@@ -341,9 +357,9 @@ function applyQueue({ page, seconds, expectedSeconds }: RemoteQueue): void {
   followSpeed(page);
 
   const hasSong = current.value?.id === previous && state.peek() !== 'idle';
-  if (!hasSong) heard.begin(current.value, true);
+  if (!hasSong) playTracker.begin(current.value, true);
   // Nothing has to be loaded until someone presses Play.
-  if (!page.playing && state.peek() === 'idle') return standAt(seconds);
+  if (!page.playing && state.peek() === 'idle') return showPosition(seconds);
   // A pause takes time to arrive, so every device returns to the position at which it was pressed.
   if (!page.playing || engine.isSilent)
     return begin(seconds, { isRunning: true, paused: !page.playing, keepsGain: hasSong });

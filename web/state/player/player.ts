@@ -16,9 +16,9 @@ import {
   begin,
   current,
   engine,
-  heard,
+  playTracker,
   isPlaying,
-  keep,
+  reportPosition,
   placeNow,
   position,
   queue,
@@ -27,7 +27,7 @@ import {
   repeat,
   secondsNow,
   sleep,
-  standAt,
+  showPosition,
   state,
 } from './now.ts';
 import * as queues from './queue.ts';
@@ -46,18 +46,18 @@ function jumpTo(index: number | undefined): void {
   if (index === undefined || target === undefined) return;
   if (isRefused(target.song)) return sayNotDownloaded();
 
-  const left = placeNow();
+  const origin = placeNow();
   const seconds = resumeSeconds(target.song);
   const opensBook = isAudiobook(target.song) && !isAudiobook(current.peek());
   const keepAdded =
     nextInQueue(queue.value).length > 0 && index !== queues.indexAfter(queue.value, 'off', { isSkipped });
 
   queue.value = queues.withUpdate(queue.value, { index, keepAdded });
-  heard.begin(current.value, true);
+  playTracker.begin(current.value, true);
   begin(seconds);
-  keep({ isJump: true }, keepAdded ? { entry: target.id, song: target.song.id, keepAdded } : undefined);
+  reportPosition({ isJump: true }, keepAdded ? { entry: target.id, song: target.song.id, keepAdded } : undefined);
   if (opensBook && repeat.peek() === 'one') setRepeat('off');
-  noteJump(left, { entry: target, seconds }, goTo);
+  noteJump(origin, { entry: target, seconds }, goTo);
 }
 
 /** Goes to a place without starting or pausing playback. */
@@ -72,24 +72,24 @@ function goTo({ entry, seconds }: PlaceInQueue): void {
 
   if (isSameSong) {
     engine.seek(seconds);
-    standAt(seconds);
+    showPosition(seconds);
   } else {
     queue.value = { ...queue.peek(), index };
-    heard.begin(current.peek(), false);
+    playTracker.begin(current.peek(), false);
     quietly(() => begin(seconds, { paused: !isPlaying.peek() }));
   }
-  keep({ isJump: true });
+  reportPosition({ isJump: true });
 }
 
 /** Goes to a place that the listener chose, and offers Undo if it is far away. */
 export function jumpToPlace(place: PlaceInQueue): void {
-  const left = placeNow();
+  const origin = placeNow();
   goTo(place);
-  noteJump(left, place, goTo);
+  noteJump(origin, place, goTo);
 }
 
 /** Music that somebody begins sounds where the player says so. If nothing is on there, that is here. */
-function soundWhereShown(): void {
+function chooseDevices(): void {
   if (activeDevices.peek().every(isAbandoned)) activeDevices.value = [device];
   if (activeDevices.peek().includes(device)) becomePlayerTab();
 }
@@ -112,7 +112,7 @@ export interface Start {
 
 export type SourceUpdate = NonNullable<Update['source']>;
 
-export const fitted = (source: SourceUpdate): SourceUpdate => ({
+export const withShortHref = (source: SourceUpdate): SourceUpdate => ({
   ...source,
   href: source.href.length > QUEUE_SOURCE_HREF_CHARACTERS_MAX ? source.href.replace(/\?.*/, '') : source.href,
 });
@@ -149,10 +149,10 @@ function playAllowed(songs: readonly SongJson[], start: Start, choice: number): 
   const requested = start.at === undefined ? songs : songs.slice(start.at, start.at + 1);
   if (!requested.some(canPlay)) return sayNotDownloaded();
   unlessInUse({ devices: queueSync.ownDevices(), requested }, () => {
-    const left = placeNow();
+    const origin = placeNow();
     const firstEntry = startList(songs, start);
     const entry = queues.currentOf(queue.peek());
-    if (entry) noteJump(left, { entry, seconds: position.peek() }, goTo);
+    if (entry) noteJump(origin, { entry, seconds: position.peek() }, goTo);
 
     start.rest?.().then((rest) => {
       if (choice !== choices || rest.length === 0) return;
@@ -186,7 +186,7 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
   const firstOnly = { songs: ids.slice(index, index + 1), firstEntry: firstEntry + index, keepAdded: true };
   const list = queues.withUpdate(before, isShuffled && !shufflesHere ? firstOnly : update, songs);
 
-  const { name = '', href = '', isLibrary = false } = source ? fitted(source) : {};
+  const { name = '', href = '', isLibrary = false } = source ? withShortHref(source) : {};
   queue.value = {
     ...queues.EMPTY,
     entries: list.entries,
@@ -194,10 +194,10 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
     source: { ...queues.EMPTY.source, name, href, isShuffled, isLibrary },
   };
 
-  heard.begin(current.value, true);
+  playTracker.begin(current.value, true);
   quietly(() => {
     queueSync.showOwn();
-    soundWhereShown();
+    chooseDevices();
     restoreSpeed();
     begin(start.seconds ?? (current.value && resumeSeconds(current.value)));
   });
@@ -205,10 +205,10 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
   const how = { devices: activeDevices.value, isJump: true };
   if (shufflesHere) {
     for (const update of snapshotOf(queue.peek()).updates) void queueSync.update(update);
-    keep(how, { index: 0, repeat: repeat.peek() });
+    reportPosition(how, { index: 0, repeat: repeat.peek() });
     return firstEntry;
   }
-  keep(how, { ...update, ...(source && { source: fitted(source) }) });
+  reportPosition(how, { ...update, ...(source && { source: withShortHref(source) }) });
   return firstEntry;
 }
 
@@ -219,11 +219,11 @@ export function playEndless(source: SourceUpdate, onStarted?: () => void): void 
   const choice = (choices += 1);
   const start = async (): Promise<void> => {
     queueSync.showOwn();
-    soundWhereShown();
+    chooseDevices();
     await queueSync.update({
       songs: [],
       keepAdded: true,
-      source: fitted(source),
+      source: withShortHref(source),
       playing: true,
       devices: activeDevices.peek(),
     });
@@ -238,9 +238,9 @@ export interface PlayRequest extends Start {
 }
 
 /** Plays a list once it has loaded, unless the listener has chosen something else by then. */
-export async function playWhenLoaded(coming: Promise<PlayRequest>): Promise<void> {
+export async function playWhenLoaded(request: Promise<PlayRequest>): Promise<void> {
   const choice = (choices += 1);
-  const { songs, ...start } = await coming;
+  const { songs, ...start } = await request;
   if (choice === choices) playSongs(songs, start);
 }
 
@@ -248,16 +248,16 @@ export function toggle(): void {
   if (current.value === undefined) return;
   if (isPlaying.value) {
     engine.pause();
-    return keep({ isToggle: true });
+    return reportPosition({ isToggle: true });
   }
 
   if (state.value === 'idle' && !canPlay(current.value))
     return jumpTo(queues.indexAfter(queue.value, repeat.value, { isSkipped }) ?? queue.value.index);
 
-  soundWhereShown();
+  chooseDevices();
   if (state.value === 'idle') begin(position.value);
   else engine.resume();
-  keep({ devices: activeDevices.value, isJump: true, isToggle: true });
+  reportPosition({ devices: activeDevices.value, isJump: true, isToggle: true });
   // All devices begin together.
   if (engine.wanted() !== undefined) engine.seek(engine.position);
 }
@@ -305,7 +305,7 @@ export function setSpeed(speed: number): void {
 
   void queueSync.update({ speed });
   // A remote control leaves the position to the device that is playing.
-  if (playsHere.peek()) keep();
+  if (playsHere.peek()) reportPosition();
 }
 
 /** @param timer an empty one turns it off */
@@ -320,5 +320,5 @@ export function transferPlayback(devices: readonly string[]): void {
   if (devices.includes(device)) becomePlayerTab();
   // With nothing playing yet, this chooses where the next music will play.
   if (current.peek() === undefined) activeDevices.value = devices;
-  keep({ devices });
+  reportPosition({ devices });
 }

@@ -2,25 +2,24 @@
 // player what others did. The rules that speakers follow too are in lib/playback.
 import { batch, computed, effect } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
-import { ALARM_QUEUE_PREFIX } from '../../../lib/playback/alarm-queue.ts';
-import {
-  anchorAt,
-  correctionOf,
-  isRenewalDue,
-  RENEWAL_MS,
-  secondsAt,
-  targetSeconds,
-  type Timeline,
-} from '../../../lib/playback/follower.ts';
+import { secondsAt, targetSeconds } from '../../../lib/playback/follower.ts';
 import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { api, isNotFound } from '../../api/client.ts';
 import { changes, reconnections } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
-import { hasAccess, hasName, profile } from '../../api/session.ts';
+import { hasAccess, profile } from '../../api/session.ts';
 import { device, isPlayerTab, latencyMs, playerTabChosen } from '../../api/this-device.ts';
 import { applyTimeSample, isTimed, learnTime, networkNow } from '../../api/time.ts';
-import { isAudiobook, isResumable } from './bookmarks.ts';
-import type { Entry, QueuePage } from './queue.ts';
+import { Handoff } from './handoff.ts';
+import {
+  correctionFor,
+  type PlayerPosition,
+  type QueueTimeline,
+  reportOf,
+  type ReportOptions,
+} from './position-reports.ts';
+import type { QueuePage } from './queue.ts';
+import { queueToShow, stateOf } from './queue-to-show.ts';
 import { post, QueueUpdates, type Update } from './queue-updates.ts';
 import {
   activeDevices,
@@ -35,39 +34,12 @@ import {
   selectedQueue,
   shown,
 } from './shared-queue.ts';
-import { bookSpeed, queueSpeed } from './speed.ts';
-
-/** The time that a group of devices gets to prepare for a new position. */
-const PREPARE_MS = 100;
-/** A larger drift is reported, so that music that moves to another device continues at the right position. */
-const DRIFT_SECONDS_MAX = 0.05;
-/** At another speed the audio element tells its position less evenly. */
-const STRETCHED_DRIFT_SECONDS_MAX = 0.25;
-/** The music continues here for this long while the device that takes it over is starting. */
-const HANDOFF_MS = 250;
-
-export interface PlayerPosition {
-  readonly entry: Entry;
-  readonly seconds: number;
-  readonly isPlaying: boolean;
-}
 
 export interface RemoteQueue {
   readonly page: QueuePage;
   readonly seconds: number;
   /** The position that this page was heading for, if it goes on playing the same song. */
   readonly expectedSeconds: number | undefined;
-}
-
-export interface ReportOptions {
-  /** The devices that play from now on. Default: the same as before. */
-  readonly devices?: readonly string[];
-  /** True if all devices have to seek. */
-  readonly isJump?: boolean;
-  /** True if someone only paused or resumed. A remote control then leaves the position to the devices. */
-  readonly isToggle?: boolean;
-  /** True if the next song started by itself. A pause that someone has pressed meanwhile stays. */
-  readonly isNext?: boolean;
 }
 
 interface Player {
@@ -78,20 +50,18 @@ interface Player {
   readonly follow: (remote?: RemoteQueue) => void;
 }
 
-const stateOf = ({ person, id, savedAtMs, entry, playing, devices }: QueueJson): string =>
-  JSON.stringify([person, id, savedAtMs, entry, playing, devices]);
 const isShown = (queue: Owner): boolean => isSame(queue, shown.peek());
 
 export class QueueSync {
   readonly #player: Player;
-  #timeline: (Timeline & Pick<QueueJson, 'renewedAtMs'>) | undefined;
+  #timeline: QueueTimeline | undefined;
   /** The queue as the player last followed it. */
   #applied: QueueJson | undefined;
   /** True from a pause after the device slept until the queue has been fetched or changed. */
   #hasSlept = false;
   /** The last response, and the state in it that the player was given. A local change clears the state. */
   #fetched: { readonly page: QueuePage; readonly state?: string } | undefined;
-  #handoff: { readonly devices: readonly string[]; readonly timer: ReturnType<typeof setTimeout> } | undefined;
+  readonly #handoff = new Handoff(() => this.#player.position()?.isPlaying);
   /** True if someone else sent the shown queue to this device. */
   #wasSentHere = false;
   /** The state of a queue that was left playing on this device. The page may not be allowed to pause it. */
@@ -136,7 +106,7 @@ export class QueueSync {
   /** Stops following the peers. @returns the updates of the shown queue that may not have reached them */
   detach(local: (update: Update) => void): readonly Update[] {
     this.#local = local;
-    this.#setDevices(activeDevices.peek());
+    this.#handoff.switchNow(activeDevices.peek());
     return this.#updates.takeBack(shown.peek());
   }
 
@@ -160,75 +130,36 @@ export class QueueSync {
     selectedQueue.value = owner;
     this.#hasSlept = false;
     this.#invalidate();
-    if (update.devices) this.#handOff(update.devices);
+    if (update.devices) this.#handoff.switchTo(update.devices);
     return this.#local ? Promise.resolve(this.#local(update)) : this.#updates.add(owner, update);
   }
 
   /** @param start a new list, which the current entry belongs to */
-  report({ entry, seconds, isPlaying: playing }: PlayerPosition, options: ReportOptions = {}, start?: Update): void {
-    const { devices, isJump, isToggle, isNext } = options;
-    const delayMs = isJump && activeDevices.peek().length > 1 ? PREPARE_MS : 0;
-    const { positionMs, placeAtMs } = anchorAt(seconds, networkNow() + delayMs);
-    const renews = isResumable(entry.song) && isPlayerTab.peek() && (devices ?? activeDevices.peek()).includes(device);
-    // After a missed renewal the queue may count as paused, which nobody asked for.
-    const mayBeLost = placeAtMs - (this.#timeline?.renewedAtMs ?? Infinity) > RENEWAL_MS;
-
-    const isBook = isAudiobook(entry.song);
-    const speed = isBook ? bookSpeed.peek() : NORMAL_SPEED;
-    this.#timeline = {
-      entry: entry.id,
-      positionMs,
-      placeAtMs,
-      playing,
-      speed,
-      ...(renews && { renewedAtMs: placeAtMs }),
-    };
-
-    // A peer that is given no time uses its own.
-    const where = {
-      ...(start ?? { entry: entry.id, song: entry.song.id }),
-      positionMs,
-      ...(isTimed() && { placeAtMs }),
-    };
-    const update =
-      isToggle && !playsHere.peek() ? { playing } : { ...where, ...((!isNext || mayBeLost) && { playing }) };
-    void this.update({
-      ...update,
-      ...(devices && { devices }),
-      ...(renews && { renewedBy: device }),
-      ...(isBook && this.#speedUpdate()),
+  report(position: PlayerPosition, options: ReportOptions = {}, start?: Update): void {
+    const { timeline, update } = reportOf(position, options, {
+      start,
+      timeline: this.#timeline,
+      applied: this.#applied,
     });
-  }
-
-  /** A queue at normal speed may be set to another one that doesn't apply for now, so that isn't overwritten. */
-  #speedUpdate(): Pick<Update, 'speed'> {
-    const speed = queueSpeed.peek();
-    const isNormal = speed === NORMAL_SPEED && (this.#applied?.speed ?? NORMAL_SPEED) === NORMAL_SPEED;
-    return isNormal ? {} : { speed };
+    this.#timeline = timeline;
+    void this.update(update);
   }
 
   /** Moves the queue to this page's position if it is playing alone and has drifted, as it does after buffering.
    *  It also renews the position in a long recording when that is due. */
   correct(seconds: number): void {
-    const timeline = this.#timeline;
-    if (!timeline?.playing || !isTimed() || !this.#updates.isEmpty || this.#handoff || this.#local) return;
+    const isSettled = this.#updates.isEmpty && !this.#handoff.isPending && !this.#local;
+    if (!this.#timeline?.playing || !isTimed() || !isSettled) return;
+    const correction = correctionFor(this.#timeline, seconds);
+    if (!correction) return;
 
-    const now = networkNow();
-    const expected = secondsAt(timeline, now);
-    const driftMax =
-      (timeline.speed ?? NORMAL_SPEED) === NORMAL_SPEED ? DRIFT_SECONDS_MAX : STRETCHED_DRIFT_SECONDS_MAX;
-    const hasDrifted = !playsInGroup.peek() && Math.abs(expected - seconds) >= driftMax;
-    const renews = isRenewalDue({ ...timeline, devices: activeDevices.peek() }, device, now);
-    if (!hasDrifted && !renews) return;
-
-    const actual = anchorAt(hasDrifted ? seconds : expected, now);
-    this.#timeline = { ...timeline, ...actual, ...(renews && { renewedAtMs: now }) };
+    const { timeline, update } = correction;
+    this.#timeline = timeline;
     // A response that is on its way still has the previous position.
     this.#updates.count += 1;
     // A renewal may fail, and the next one must then start from the queue's own timeline.
-    if (renews) this.#invalidate();
+    if (correction.renews) this.#invalidate();
 
-    const update = { ...correctionOf(timeline, actual), ...(renews && { renewedBy: device }) };
     post(shown.peek(), update).then(this.#refresh, console.warn);
   }
 
@@ -242,7 +173,7 @@ export class QueueSync {
   show({ person, id }: Owner): void {
     batch(() => {
       selectedQueue.value = { person, id };
-      this.#setDevices(queues.peek().find((queue) => isSame(queue, { person, id }))?.devices ?? [device]);
+      this.#handoff.switchNow(queues.peek().find((queue) => isSame(queue, { person, id }))?.devices ?? [device]);
     });
     this.#invalidate();
   }
@@ -258,7 +189,7 @@ export class QueueSync {
   showOwn(): void {
     if (isMine(shown.peek())) return;
     batch(() => {
-      this.#setDevices(this.ownDevices());
+      this.#handoff.switchNow(this.ownDevices());
       selectedQueue.value = null;
     });
     this.#invalidate();
@@ -308,23 +239,24 @@ export class QueueSync {
     if (this.#hasChangedSince(count)) return;
 
     queues.value = all;
-    const present = all.find(isShown);
-    const other = this.#queueToShow(all, present);
-    const queue = other ?? present;
+    const shownQueue = all.find(isShown);
+    const replacement = queueToShow(all, shownQueue, this.#abandoned);
+    const queue = replacement ?? shownQueue;
 
     // A press that came before this response has started the music already.
     const isUntouched = !this.#hasListed && this.#updates.count === 0;
     this.#hasListed = true;
-    if (isUntouched && isPlayerTab.peek() && queue?.playing && queue.devices.includes(device))
-      return this.#stayPaused(queue);
+    const wasLeftPlaying = isUntouched && isPlayerTab.peek() && queue?.playing && queue.devices.includes(device);
+    if (wasLeftPlaying) return this.#stayPaused(queue);
 
-    if (other) {
-      this.show(other);
-      this.#wasSentHere = other.devices.includes(device);
+    if (replacement) {
+      this.show(replacement);
+      this.#wasSentHere = replacement.devices.includes(device);
     }
 
-    const isNeeded = queue === undefined ? this.#player.position() !== undefined : other !== undefined || !hasFetched;
-    if (isNeeded) await this.fetchShown(queue !== undefined);
+    const needsEntries =
+      queue === undefined ? this.#player.position() !== undefined : replacement !== undefined || !hasFetched;
+    if (needsEntries) await this.fetchShown(queue !== undefined);
   }
 
   /** Local changes take precedence over a response that was requested before them. */
@@ -342,9 +274,11 @@ export class QueueSync {
     if (!playsHere.peek() || !page.devices.includes(device) || own?.entry.id !== page.entry) return undefined;
 
     const before = this.#applied;
-    // The queue has missed its renewal, and nobody has paused it.
-    if (!page.playing)
-      return before?.playing && page.renewedAtMs && page.renewedAtMs === before.renewedAtMs ? own : undefined;
+    if (!page.playing) {
+      // A queue that has missed its renewal counts as paused, although nobody has paused it.
+      const hasMissedRenewal = before?.playing && page.renewedAtMs && page.renewedAtMs === before.renewedAtMs;
+      return hasMissedRenewal ? own : undefined;
+    }
     if (page.devices.length > 1) return undefined;
 
     // An older computer that has taken over counts at normal speed.
@@ -371,25 +305,11 @@ export class QueueSync {
 
     this.#timeline = page;
     // The devices change first, so that a page that only controls the music never tries to play it.
-    if (!page.devices.includes(device)) this.#handOff(page.devices);
+    if (!page.devices.includes(device)) this.#handoff.switchTo(page.devices);
     batch(() => {
       this.#player.follow({ page, seconds: own?.seconds ?? secondsAt(page, now), expectedSeconds });
-      this.#handOff(page.devices);
+      this.#handoff.switchTo(page.devices);
     });
-  }
-
-  #setDevices(devices: readonly string[]): void {
-    clearTimeout(this.#handoff?.timer);
-    this.#handoff = undefined;
-    activeDevices.value = devices;
-  }
-
-  /** Sets the devices, after a short overlap if the music is leaving this page. */
-  #handOff(devices: readonly string[]): void {
-    const isLeaving = playsHere.peek() && devices.length > 0 && !devices.includes(device);
-    if (!isLeaving || !this.#player.position()?.isPlaying) return this.#setDevices(devices);
-    const finish = (): void => this.#setDevices(this.#handoff?.devices ?? devices);
-    this.#handoff = { devices, timer: this.#handoff?.timer ?? setTimeout(finish, HANDOFF_MS) };
   }
 
   /** Stops following a queue that no longer exists, or is hidden from this listener since it left this device. */
@@ -398,24 +318,8 @@ export class QueueSync {
     batch(() => {
       this.#player.follow();
       selectedQueue.value = null;
-      if (!isSame(owner, ownQueue.peek())) this.#setDevices([device]);
+      if (!isSame(owner, ownQueue.peek())) this.#handoff.switchNow([device]);
     });
-  }
-
-  /** The queue that this page should switch to: music that someone has sent to this device, or else the listener's own
-   *  music on another device while nothing is playing here. */
-  #queueToShow(all: readonly QueueJson[], present: QueueJson | undefined): QueueJson | undefined {
-    const others = all.filter((queue) => queue !== present && queue.playing && stateOf(queue) !== this.#abandoned);
-    const sent = others.find(({ devices }) => devices.includes(device));
-    if (sent && sent.chosen > (present?.chosen ?? 0)) return sent;
-    // People who have not entered a name share one profile.
-    const isIdle = hasName.peek() && isMine(shown.peek()) && !present?.playing;
-    const isOnline = (id: string): boolean => onlineDevices.peek()?.includes(id) === true;
-    return isIdle
-      ? others.find(
-          (queue) => isMine(queue) && !queue.id.startsWith(ALARM_QUEUE_PREFIX) && queue.devices.some(isOnline),
-        )
-      : undefined;
   }
 
   /** A page that was closed while playing could not report it, and must not start again by itself. */
@@ -423,8 +327,8 @@ export class QueueSync {
     this.#abandoned = stateOf(queue);
     const others = queue.devices.filter((id) => id !== device);
     const position = this.#player.position();
-    const isExact = others.length === 0 && position?.entry.id === queue.entry && isShown(queue);
-    if (isExact) this.report({ ...position, isPlaying: false });
+    const knowsPosition = others.length === 0 && position?.entry.id === queue.entry && isShown(queue);
+    if (knowsPosition) this.report({ ...position, isPlaying: false });
     else void this.#updates.add(queue, others.length > 0 ? { devices: others } : { playing: false });
   }
 }

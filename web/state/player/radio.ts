@@ -6,7 +6,7 @@ import { showToast } from '../../components/toast.tsx';
 import { common, radio as words } from '../../locales/texts.ts';
 import { removeEntries } from './edit-queue.ts';
 import { current, isPlaying, queue, queueSync } from './now.ts';
-import { fitted, next, playEndless, type SourceUpdate, toggle } from './player.ts';
+import { withShortHref, next, playEndless, type SourceUpdate, toggle } from './player.ts';
 import { currentOf, type Entry } from './queue.ts';
 import { isMine, shown } from './shared-queue.ts';
 
@@ -34,7 +34,7 @@ export async function startSongRadio(song: SongJson): Promise<void> {
   const beginning = { from: [song.id], name: song.title || common.unknownTitle };
   if (current.peek()?.id !== song.id || !isMine(shown.peek())) return startRadio(beginning);
   if (!isPlaying.peek()) toggle();
-  await queueSync.update({ clear: true, source: fitted(sourceOf(beginning)) });
+  await queueSync.update({ clear: true, source: withShortHref(sourceOf(beginning)) });
   await queueSync.fetchShown();
   navigate(hrefOf(beginning));
 }

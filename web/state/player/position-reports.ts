@@ -1,0 +1,129 @@
+// Builds the updates that tell the peers this page's position. queue-sync.ts sends them.
+// The position in a long recording must be renewed regularly, or the peers treat its queue as paused.
+import type { QueueJson } from '../../../lib/api/playback.ts';
+import {
+  anchorAt,
+  correctionOf,
+  isRenewalDue,
+  RENEWAL_MS,
+  secondsAt,
+  type Timeline,
+} from '../../../lib/playback/follower.ts';
+import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
+import { device, isPlayerTab } from '../../api/this-device.ts';
+import { isTimed, networkNow } from '../../api/time.ts';
+import { isAudiobook, isResumable } from './bookmarks.ts';
+import type { Entry } from './queue.ts';
+import type { Update } from './queue-updates.ts';
+import { activeDevices, playsHere, playsInGroup } from './shared-queue.ts';
+import { bookSpeed, queueSpeed } from './speed.ts';
+
+/** The time that a group of devices gets to prepare for a new position. */
+const PREPARE_MS = 100;
+/** A larger drift is reported, so that music that moves to another device continues at the right position. */
+const DRIFT_SECONDS_MAX = 0.05;
+/** At another speed the audio element tells its position less evenly. */
+const STRETCHED_DRIFT_SECONDS_MAX = 0.25;
+
+export interface PlayerPosition {
+  readonly entry: Entry;
+  readonly seconds: number;
+  readonly isPlaying: boolean;
+}
+
+export interface ReportOptions {
+  /** The devices that play from now on. Default: the same as before. */
+  readonly devices?: readonly string[];
+  /** True if all devices have to seek. */
+  readonly isJump?: boolean;
+  /** True if someone only paused or resumed. A remote control then leaves the position to the devices. */
+  readonly isToggle?: boolean;
+  /** True if the next song started by itself. A pause that someone has pressed meanwhile stays. */
+  readonly isNext?: boolean;
+}
+
+export type QueueTimeline = Timeline & Pick<QueueJson, 'renewedAtMs'>;
+
+/** An update, and the timeline that the queue has once it is applied. */
+interface Report {
+  readonly timeline: QueueTimeline;
+  readonly update: Update;
+}
+
+interface ReportContext {
+  /** A new list, which the current entry belongs to. */
+  readonly start: Update | undefined;
+  /** The timeline before this report. */
+  readonly timeline: QueueTimeline | undefined;
+  /** The queue as the player last followed it. */
+  readonly applied: QueueJson | undefined;
+}
+
+/** A queue at normal speed may be set to another one that doesn't apply for now, so that isn't overwritten. */
+function speedUpdate(applied: QueueJson | undefined): Pick<Update, 'speed'> {
+  const speed = queueSpeed.peek();
+  const isNormal = speed === NORMAL_SPEED && (applied?.speed ?? NORMAL_SPEED) === NORMAL_SPEED;
+  return isNormal ? {} : { speed };
+}
+
+/** Describes the player after a pause, a seek, or a change of song or device. */
+export function reportOf(
+  { entry, seconds, isPlaying: playing }: PlayerPosition,
+  options: ReportOptions,
+  { start, timeline: before, applied }: ReportContext,
+): Report {
+  const { devices, isJump, isToggle, isNext } = options;
+  const delayMs = isJump && activeDevices.peek().length > 1 ? PREPARE_MS : 0;
+  const { positionMs, placeAtMs } = anchorAt(seconds, networkNow() + delayMs);
+  const renews = isResumable(entry.song) && isPlayerTab.peek() && (devices ?? activeDevices.peek()).includes(device);
+  // After a missed renewal the queue may count as paused, which nobody asked for.
+  const mayBeLost = placeAtMs - (before?.renewedAtMs ?? Infinity) > RENEWAL_MS;
+
+  const isBook = isAudiobook(entry.song);
+  const speed = isBook ? bookSpeed.peek() : NORMAL_SPEED;
+  const timeline = {
+    entry: entry.id,
+    positionMs,
+    placeAtMs,
+    playing,
+    speed,
+    ...(renews && { renewedAtMs: placeAtMs }),
+  };
+
+  // A peer that is given no time uses its own.
+  const where = {
+    ...(start ?? { entry: entry.id, song: entry.song.id }),
+    positionMs,
+    ...(isTimed() && { placeAtMs }),
+  };
+
+  const change = isToggle && !playsHere.peek() ? { playing } : { ...where, ...((!isNext || mayBeLost) && { playing }) };
+  const update = {
+    ...change,
+    ...(devices && { devices }),
+    ...(renews && { renewedBy: device }),
+    ...(isBook && speedUpdate(applied)),
+  };
+  return { timeline, update };
+}
+
+/** Compares a playing queue with the position that is heard. A device in a group follows the queue instead of moving it.
+ *  @returns undefined unless the position has drifted or is due for renewal */
+export function correctionFor(
+  timeline: QueueTimeline,
+  seconds: number,
+): (Report & { readonly renews: boolean }) | undefined {
+  const now = networkNow();
+  const expected = secondsAt(timeline, now);
+  const driftMax = (timeline.speed ?? NORMAL_SPEED) === NORMAL_SPEED ? DRIFT_SECONDS_MAX : STRETCHED_DRIFT_SECONDS_MAX;
+  const hasDrifted = !playsInGroup.peek() && Math.abs(expected - seconds) >= driftMax;
+  const renews = isRenewalDue({ ...timeline, devices: activeDevices.peek() }, device, now);
+  if (!hasDrifted && !renews) return undefined;
+
+  const actual = anchorAt(hasDrifted ? seconds : expected, now);
+  return {
+    timeline: { ...timeline, ...actual, ...(renews && { renewedAtMs: now }) },
+    update: { ...correctionOf(timeline, actual), ...(renews && { renewedBy: device }) },
+    renews,
+  };
+}

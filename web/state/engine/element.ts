@@ -16,19 +16,19 @@ import { isWebKit } from '../../components/platform.ts';
 import { prepareForIos } from './ios-audio.ts';
 
 /** Time without progress after which another machine is asked. An element does not say that its server died. */
-const SILENCE_MS = 2_500;
+const STALL_MS = 2_500;
 const WATCH_MS = 500;
 /** Addresses without any sound after which the song is given up. */
 const ATTEMPTS_MAX = 4;
 /** Addresses that stopped delivering, after which the connection is blamed. Each one gets more time than the last. */
 const STALLS_MAX = 4;
 /** Questions that no machine answered, after which the song is given up, half a minute or more. */
-const SILENCES_MAX = 12;
+const FAILED_REQUESTS_MAX = 12;
 /** Errors after which a stored song counts as lost. WebKit sometimes fails to open one that is intact. */
 const STORED_ERRORS_MAX = 3;
 
 /** Distance to other devices that takes a jump, and the greatest change of speed for all others. */
-const FAR_SECONDS = 0.3;
+const SYNC_SEEK_SECONDS = 0.3;
 const SPEED_CHANGE = 0.02;
 
 /** A transcoded stream that ends this much before the song does has broken off. */
@@ -47,7 +47,7 @@ interface Stream {
 }
 
 /** Address of the song for an element, which cannot send a login to another machine. */
-async function addressElsewhere(song: string, isConverted: boolean, stream?: Stream): Promise<string> {
+async function requestAudioUrl(song: string, isConverted: boolean, stream?: Stream): Promise<string> {
   const { method, path, body } = prepare('POST /api/play', {
     body: stream ? { song, transcode: 'mp3', ...stream } : { song, format: isConverted ? 'wav' : undefined },
   });
@@ -65,14 +65,14 @@ export class ElementBackend implements Backend {
   readonly #emit: Emit;
   /** Plays a converted version of the song, from this second on. */
   readonly #convert: (song: Playable, atSeconds: number) => void;
-  readonly #wanted: Wanted;
+  readonly #syncTarget: Wanted;
   readonly #bitrates: Bitrates;
   readonly #audio = new Audio();
   readonly #amplifier = new Amplifier(this.#audio);
   #song: Playable | undefined;
   /** The version of the song that is being tried, and those left to try. */
   #ids: readonly [string, ...string[]] = [''];
-  #isWanted = false;
+  #shouldPlay = false;
   /** Whether the system has paused the element. Pausing or loading it now would keep it from resuming. */
   #isInterrupted = false;
   #next: Playable | undefined;
@@ -81,23 +81,23 @@ export class ElementBackend implements Backend {
   /** Second at which the song has to begin, until the element is there. */
   #startAt = 0;
   /** The element is ready a moment before it says so, and is still at the start of the file then. */
-  #isAtPlace = false;
+  #hasSeekedToStart = false;
   /** Set while the element plays a transcoded stream, whose time 0 is somewhere in the song. */
   #stream: Stream | undefined;
   /** Counts requests for an address, of which only the latest is used. */
   #requests = 0;
   #attempts = 0;
   #stalls = 0;
-  #silences = 0;
+  #failedRequests = 0;
   #storedErrors = 0;
-  #moved = { at: 0, time: 0 };
-  #watch: ReturnType<typeof setInterval> | undefined;
+  #lastProgress = { seconds: 0, atMs: 0 };
+  #progressTimer: ReturnType<typeof setInterval> | undefined;
 
   constructor(emit: Emit, convert: (song: Playable, atSeconds: number) => void, wanted: Wanted, bitrates: Bitrates) {
     this.#bitrates = bitrates;
     this.#convert = convert;
     this.#emit = emit;
-    this.#wanted = wanted;
+    this.#syncTarget = wanted;
 
     const audio = this.#audio;
     audio.preload = 'auto';
@@ -106,36 +106,40 @@ export class ElementBackend implements Backend {
 
     const on = (name: string, react: () => void): void => audio.addEventListener(name, () => this.#song && react());
     on('loadedmetadata', () => {
-      const at = this.#wanted() ?? this.#startAt;
+      const at = this.#syncTarget() ?? this.#startAt;
       if (at > 0 && (!this.#stream || isWebKit())) audio.currentTime = at;
-      this.#isAtPlace = true;
+      this.#hasSeekedToStart = true;
     });
     on('playing', () => {
       if (audio.paused) return;
-      [this.#isWanted, this.#isInterrupted] = [true, false];
-      this.#become('playing');
+      this.#shouldPlay = true;
+      this.#isInterrupted = false;
+      this.#setState('playing');
     });
     on('waiting', () => {
-      if (this.#shouldSwitch()) void this.#goOn({ isStalled: true });
-      else if (this.#isWanted) this.#become('waiting');
+      if (this.#shouldSwitch()) void this.#recover({ isStalled: true });
+      else if (this.#shouldPlay) this.#setState('waiting');
     });
     // The headphones were pulled, a call came in, or a key of the keyboard paused the element.
     on('pause', () => {
-      if (!audio.paused || audio.ended || audio.error || !this.#isWanted) return;
-      [this.#isWanted, this.#isInterrupted] = [false, true];
-      this.#become('paused');
+      if (!audio.paused || audio.ended || audio.error || !this.#shouldPlay) return;
+      this.#shouldPlay = false;
+      this.#isInterrupted = true;
+      this.#setState('paused');
     });
 
     prepareForIos(audio, () => this.#next && this.#end());
     on('ended', () => this.#end());
-    on('error', () => void this.#goOn({ isStalled: audio.error?.code === MediaError.MEDIA_ERR_NETWORK }));
+    on('error', () => void this.#recover({ isStalled: audio.error?.code === MediaError.MEDIA_ERR_NETWORK }));
     // On a slow link, a large cover at the start of a file can take many seconds before the first sound.
-    on('progress', () => (this.#moved.time = Math.max(this.#moved.time, performance.now())));
+    on('progress', () => (this.#lastProgress.atMs = Math.max(this.#lastProgress.atMs, performance.now())));
   }
 
   play(song: Playable, { atSeconds = 0, paused = false, next }: PlayOptions = {}): void {
     this.next(next);
-    if (this.#isInterrupted && paused && song.id === this.#song?.id && Math.abs(atSeconds - this.position) < 1) return;
+    const staysInterrupted =
+      this.#isInterrupted && paused && song.id === this.#song?.id && Math.abs(atSeconds - this.position) < 1;
+    if (staysInterrupted) return;
 
     this.#isInterrupted = false;
     URL.revokeObjectURL(this.#audio.src);
@@ -143,14 +147,14 @@ export class ElementBackend implements Backend {
     if (song !== this.#song) this.#storedErrors = 0;
     this.#song = song;
     this.#ids = idsToTry(song);
-    this.#isWanted = !paused;
+    this.#shouldPlay = !paused;
     this.#startAt = atSeconds;
     this.#stream = this.#streamOf(song);
     this.#requests += 1;
-    this.#attempts = this.#stalls = this.#silences = 0;
+    this.#attempts = this.#stalls = this.#failedRequests = 0;
 
     this.volume = this.#volume;
-    this.#become(paused ? 'paused' : 'loading');
+    this.#setState(paused ? 'paused' : 'loading');
 
     const stored = storedAudioOf(song);
     if (stored) this.#open(URL.createObjectURL(stored.blob));
@@ -160,30 +164,30 @@ export class ElementBackend implements Backend {
       // Until the new address is known, the element would keep the sound and position of the previous song.
       this.#audio.removeAttribute('src');
       this.#audio.load();
-      void this.#goOn();
+      void this.#recover();
     }
 
-    clearInterval(this.#watch);
-    this.#watch = setInterval(() => this.#look(), WATCH_MS);
+    clearInterval(this.#progressTimer);
+    this.#progressTimer = setInterval(() => this.#checkProgress(), WATCH_MS);
   }
 
   pause(): void {
-    this.#isWanted = false;
+    this.#shouldPlay = false;
     this.#audio.pause();
-    if (this.#song) this.#become('paused');
+    if (this.#song) this.#setState('paused');
   }
 
   resume(): void {
     if (this.#song === undefined) return;
-    this.#isWanted = true;
-    this.#moved.time = performance.now();
+    this.#shouldPlay = true;
+    this.#lastProgress.atMs = performance.now();
     this.#start();
   }
 
   seek(seconds: number): void {
     if (this.#song && !isWebKit() && (this.#stream || this.#bitrateOf(this.#song))) return this.#restart(seconds);
     this.#startAt = seconds;
-    this.#moved = { at: seconds, time: performance.now() };
+    this.#lastProgress = { seconds: seconds, atMs: performance.now() };
     if (this.#audio.readyState > 0) this.#audio.currentTime = seconds;
   }
 
@@ -200,7 +204,7 @@ export class ElementBackend implements Backend {
   /** Keeping step with other devices takes exact jumps, which an element can only make in a file. */
   #bitrateOf(song: Playable): number | undefined {
     if (isWebKit() && song.durationMs > TRANSCODED_WHOLE_MS_MAX) return undefined;
-    return this.#wanted() === undefined ? this.#bitrates.of(song) : undefined;
+    return this.#syncTarget() === undefined ? this.#bitrates.of(song) : undefined;
   }
 
   #streamOf(song: Playable): Stream | undefined {
@@ -211,12 +215,12 @@ export class ElementBackend implements Backend {
   }
 
   #restart(atSeconds: number): void {
-    if (this.#song) this.play(this.#song, { atSeconds, paused: !this.#isWanted, next: this.#next });
+    if (this.#song) this.play(this.#song, { atSeconds, paused: !this.#shouldPlay, next: this.#next });
   }
 
   /** An element can only be synchronised by changing its speed or seeking. */
   keepStep(): number | undefined {
-    const wanted = this.#wanted();
+    const wanted = this.#syncTarget();
     const audio = this.#audio;
     if (wanted === undefined || this.#state !== 'playing') {
       audio.playbackRate = audio.defaultPlaybackRate;
@@ -225,7 +229,7 @@ export class ElementBackend implements Backend {
 
     const late = wanted - this.position;
     if (this.#stream) this.#restart(wanted);
-    else if (Math.abs(late) > FAR_SECONDS) audio.currentTime = wanted;
+    else if (Math.abs(late) > SYNC_SEEK_SECONDS) audio.currentTime = wanted;
     else audio.playbackRate = 1 + Math.max(-SPEED_CHANGE, Math.min(SPEED_CHANGE, late / 2));
     return late;
   }
@@ -236,9 +240,9 @@ export class ElementBackend implements Backend {
   }
 
   stop(): void {
-    clearInterval(this.#watch);
+    clearInterval(this.#progressTimer);
     this.#song = this.#next = undefined;
-    this.#isWanted = false;
+    this.#shouldPlay = false;
     this.#audio.pause();
     this.volume = this.#volume;
     URL.revokeObjectURL(this.#audio.src);
@@ -268,7 +272,9 @@ export class ElementBackend implements Backend {
   }
 
   get position(): number {
-    return this.#isAtPlace && this.#audio.readyState > 0 ? this.#offset + this.#audio.currentTime : this.#startAt;
+    return this.#hasSeekedToStart && this.#audio.readyState > 0
+      ? this.#offset + this.#audio.currentTime
+      : this.#startAt;
   }
 
   get #offset(): number {
@@ -288,7 +294,7 @@ export class ElementBackend implements Backend {
     return Number.isFinite(duration) && !this.#stream ? duration : (this.#song?.durationMs ?? 0) / 1000;
   }
 
-  #become(state: State): void {
+  #setState(state: State): void {
     if (state === this.#state) return;
     this.#state = state;
     this.#emit({ kind: 'state', state });
@@ -296,10 +302,13 @@ export class ElementBackend implements Backend {
 
   #open(address: string): void {
     const ffmpegMs = isWebKit() ? FFMPEG_WHOLE_MS : FFMPEG_START_MS;
-    this.#moved = { at: this.#startAt - this.#offset, time: performance.now() + (this.#stream ? ffmpegMs : 0) };
-    this.#isAtPlace = false;
+    this.#lastProgress = {
+      seconds: this.#startAt - this.#offset,
+      atMs: performance.now() + (this.#stream ? ffmpegMs : 0),
+    };
+    this.#hasSeekedToStart = false;
     this.#audio.src = address;
-    if (this.#isWanted) this.#start();
+    if (this.#shouldPlay) this.#start();
   }
 
   #start(): void {
@@ -322,27 +331,27 @@ export class ElementBackend implements Backend {
     const { readyState, HAVE_FUTURE_DATA } = this.#audio;
     const sender = this.#sender;
     if (!this.#song || sender === undefined || readyState === 0 || readyState >= HAVE_FUTURE_DATA) return false;
-    const hasAsked = this.#moved.time === Infinity || this.#silences > 0;
+    const hasAsked = this.#lastProgress.atMs === Infinity || this.#failedRequests > 0;
     return storedAudioOf(this.#song) !== undefined || (isUnresponsive(sender) && !hasAsked);
   }
 
   /** Notices that nothing more is heard. When a connection breaks, WebKit may send neither `error` nor `waiting`. */
-  #look(): void {
+  #checkProgress(): void {
     const { currentTime } = this.#audio;
-    if (!this.#isWanted || currentTime !== this.#moved.at) {
-      if (this.#isWanted && this.#audio.readyState > 2) this.#attempts = this.#stalls = this.#silences = 0;
-      this.#moved = { at: currentTime, time: performance.now() };
+    if (!this.#shouldPlay || currentTime !== this.#lastProgress.seconds) {
+      if (this.#shouldPlay && this.#audio.readyState > 2) this.#attempts = this.#stalls = this.#failedRequests = 0;
+      this.#lastProgress = { seconds: currentTime, atMs: performance.now() };
     } else if (this.#shouldSwitch()) {
-      void this.#goOn({ isStalled: true });
-    } else if (performance.now() - this.#moved.time > SILENCE_MS * (1 + this.#stalls)) {
+      void this.#recover({ isStalled: true });
+    } else if (performance.now() - this.#lastProgress.atMs > STALL_MS * (1 + this.#stalls)) {
       if (this.#sender !== undefined) markUnresponsive(this.#sender);
-      void this.#goOn({ isStalled: true });
+      void this.#recover({ isStalled: true });
     }
   }
 
   /** Plays on at the same second, from whatever machine answers.
    *  @param options.isStalled the bytes stopped coming, which says nothing about whether the browser can decode them */
-  async #goOn({ isStalled = false } = {}): Promise<void> {
+  async #recover({ isStalled = false } = {}): Promise<void> {
     const song = this.#song;
     if (song === undefined) return;
 
@@ -351,9 +360,9 @@ export class ElementBackend implements Backend {
       offline.audio.delete(song.id);
     if (storedAudioOf(song)) return this.#restart(this.#startAt);
 
-    if (this.#isWanted) this.#become('waiting');
+    if (this.#shouldPlay) this.#setState('waiting');
     // No second question is asked before this one is answered.
-    this.#moved = { at: this.#audio.currentTime, time: Infinity };
+    this.#lastProgress = { seconds: this.#audio.currentTime, atMs: Infinity };
 
     const [, other, ...rest] = this.#ids;
     if (this.#attempts >= ATTEMPTS_MAX && other !== undefined) {
@@ -364,26 +373,27 @@ export class ElementBackend implements Backend {
     const request = (this.#requests += 1);
     const stream = this.#streamOf(song);
     try {
-      const address = await addressElsewhere(stream ? song.id : this.#ids[0], needsConversion(song), stream);
+      const address = await requestAudioUrl(stream ? song.id : this.#ids[0], needsConversion(song), stream);
       if (song !== this.#song || request !== this.#requests) return;
 
       this.#stream = stream;
       if (isStalled) this.#stalls += 1;
       else this.#attempts += 1;
 
-      if (this.#stalls > STALLS_MAX) this.#give(song, 'SLOW_CONNECTION', 'The connection is too slow.');
+      if (this.#stalls > STALLS_MAX) this.#giveUp(song, 'SLOW_CONNECTION', 'The connection is too slow.');
       else if (this.#attempts <= ATTEMPTS_MAX) this.#open(address);
       else if (stream) this.#playOriginal(song);
-      else if (needsConversion(song)) this.#give(song, 'FORMAT', 'This browser cannot play this song.');
+      else if (needsConversion(song)) this.#giveUp(song, 'FORMAT', 'This browser cannot play this song.');
       else this.#convert(song, this.#startAt);
     } catch (error) {
       if (song !== this.#song || request !== this.#requests) return;
       if (stream && error instanceof ApiError) return this.#playOriginal(song, error);
 
-      this.#silences += 1;
-      this.#moved.time = performance.now();
-      if (error instanceof ApiError) this.#give(song, error.code, error.message);
-      else if (this.#silences > SILENCES_MAX) this.#give(song, 'UNREACHABLE', 'No machine of the house answers.');
+      this.#failedRequests += 1;
+      this.#lastProgress.atMs = performance.now();
+      if (error instanceof ApiError) this.#giveUp(song, error.code, error.message);
+      else if (this.#failedRequests > FAILED_REQUESTS_MAX)
+        this.#giveUp(song, 'UNREACHABLE', 'No machine of the house answers.');
     }
   }
 
@@ -392,13 +402,13 @@ export class ElementBackend implements Backend {
     this.#restart(this.#startAt);
   }
 
-  #give(song: Playable, code: string, message: string): void {
+  #giveUp(song: Playable, code: string, message: string): void {
     this.stop();
     this.#emit({ kind: 'trouble', song, code, message });
   }
 
   #end(): void {
-    if (this.#stream && this.position < this.duration - MISSING_SECONDS) return void this.#goOn();
+    if (this.#stream && this.position < this.duration - MISSING_SECONDS) return void this.#recover();
     if (!this.#next) this.stop();
     this.#emit({ kind: 'ended' });
   }

@@ -13,35 +13,35 @@ import type { Conversion, Emit, Engine, EngineEvent, Playable, PlayOptions, Stat
 import { idsToTry } from './versions.ts';
 import { isIos } from '../../components/platform.ts';
 
-const SLICED = ['mp3', 'aac', 'flac', 'vorbis', 'opus', 'wav'];
+const SLICED_CODECS = ['mp3', 'aac', 'flac', 'vorbis', 'opus', 'wav'];
 /** Containers that have no cutter, whatever their codec. */
-const NOT_SLICED = ['oga', 'mka', 'webm'];
+const UNSLICED_CONTAINERS = ['oga', 'mka', 'webm'];
 
 class AudioEngine implements Engine {
   readonly #listeners = new Set<Emit>();
   wanted: Wanted = () => undefined;
   /** Time of the music that comes here from another device, until it sounds. */
-  #comes: Wanted = () => undefined;
-  readonly #reference: Wanted = () => this.wanted() ?? this.#comes();
+  #incomingPosition: Wanted = () => undefined;
+  readonly #syncTarget: Wanted = () => this.wanted() ?? this.#incomingPosition();
   readonly #bitrates = new Bitrates();
-  #watch: ReturnType<typeof setInterval> | undefined;
+  #bitrateTimer: ReturnType<typeof setInterval> | undefined;
   readonly #element = new ElementBackend(
-    (event) => this.#hear(event),
+    (event) => this.#onBackendEvent(event),
     (song, atSeconds) => this.#convert(song, atSeconds),
-    this.#reference,
+    this.#syncTarget,
     this.#bitrates,
   );
-  readonly #slices: Backend = new WebAudioBackend(
-    (event) => this.#hear(event),
-    (song, atSeconds) => this.#takeOver(song, atSeconds),
-    this.#reference,
+  readonly #webAudio: Backend = new WebAudioBackend(
+    (event) => this.#onBackendEvent(event),
+    (song, atSeconds) => this.#switchToElement(song, atSeconds),
+    this.#syncTarget,
     this.#bitrates,
   );
-  readonly #silent = new SilentBackend((event) => this.#hear(event));
+  readonly #silent = new SilentBackend((event) => this.#onBackendEvent(event));
   /** iPhones and iPads stop Web Audio when they are locked. */
-  readonly #always = isIos() ? this.#element : undefined;
+  readonly #forcedBackend = isIos() ? this.#element : undefined;
   readonly #live: Backend;
-  #way: Backend = this.#element;
+  #backend: Backend = this.#element;
   #isSilent = false;
   #song: Playable | undefined;
   #next: Playable | undefined;
@@ -50,41 +50,41 @@ class AudioEngine implements Engine {
   #isPaused = false;
   #state: State = 'idle';
   /** Counts what the player has started and stopped. */
-  #orders = 0;
+  #commandCount = 0;
 
   constructor(tuner?: Tuner) {
-    this.#live = liveBackend((event) => this.#hear(event), this.#element.audio, tuner);
+    this.#live = liveBackend((event) => this.#onBackendEvent(event), this.#element.audio, tuner);
   }
 
   play(song: Playable, options: PlayOptions = {}): void {
-    this.#start(this.#wayOf(song), song, options);
+    this.#start(this.#backendFor(song), song, options);
   }
 
   pause(): void {
     this.#isPaused = true;
-    this.#way.pause();
+    this.#backend.pause();
   }
 
   resume(): void {
     this.#isPaused = false;
-    this.#way.resume();
+    this.#backend.resume();
   }
 
   seek(seconds: number): void {
     this.#bitrates.reset();
-    this.#way.seek(seconds);
+    this.#backend.seek(seconds);
   }
 
   next(song: Playable | undefined): void {
     this.#next = song;
-    this.#way.next(this.#playedToo(song));
+    this.#backend.next(this.#ifSameBackend(song));
   }
 
   stop(): void {
-    this.#orders += 1;
+    this.#commandCount += 1;
     this.#next = this.#song = undefined;
-    this.#way.stop();
-    this.#tell({ kind: 'state', state: 'idle' });
+    this.#backend.stop();
+    this.#emit({ kind: 'state', state: 'idle' });
   }
 
   get volume(): number {
@@ -93,7 +93,7 @@ class AudioEngine implements Engine {
 
   set volume(volume: number) {
     this.#volume = Math.min(1, Math.max(0, volume));
-    this.#slices.volume = this.#element.volume = this.#volume;
+    this.#webAudio.volume = this.#element.volume = this.#volume;
   }
 
   get speed(): number {
@@ -107,8 +107,8 @@ class AudioEngine implements Engine {
     const song = this.#song;
     if (song === undefined) return;
 
-    if (song.isBook && this.#wayOf(song) !== this.#way) {
-      this.#start(this.#wayOf(song), song, { atSeconds: this.position, paused: this.#isPaused, next: this.#next });
+    if (song.isBook && this.#backendFor(song) !== this.#backend) {
+      this.#start(this.#backendFor(song), song, { atSeconds: this.position, paused: this.#isPaused, next: this.#next });
     } else {
       this.#applySpeed();
       // The next song may need another backend now.
@@ -126,7 +126,7 @@ class AudioEngine implements Engine {
 
   get conversion(): Conversion | undefined {
     const kbps = this.#song && !this.#isSilent && storedAudioOf(this.#song)?.kbps;
-    return this.#way.conversion ?? (kbps ? { codec: 'mp3', kbps } : undefined);
+    return this.#backend.conversion ?? (kbps ? { codec: 'mp3', kbps } : undefined);
   }
 
   get linkKbpsMax(): number | undefined {
@@ -141,23 +141,23 @@ class AudioEngine implements Engine {
     if (isSilent === this.#isSilent) return;
     const options = { atSeconds: this.position, paused: this.#isPaused, next: this.#next };
     this.#isSilent = isSilent;
-    if (this.#song) this.#start(this.#wayOf(this.#song), this.#song, { ...options, isRunning: true });
+    if (this.#song) this.#start(this.#backendFor(this.#song), this.#song, { ...options, isRunning: true });
   }
 
   keepStep(): number | undefined {
-    return this.#way.keepStep();
+    return this.#backend.keepStep();
   }
 
   get position(): number {
-    return this.#way.position;
+    return this.#backend.position;
   }
 
   get buffered(): number {
-    return this.#way.buffered;
+    return this.#backend.buffered;
   }
 
   get duration(): number {
-    return this.#way.duration;
+    return this.#backend.duration;
   }
 
   on(listener: Emit): () => void {
@@ -173,102 +173,105 @@ class AudioEngine implements Engine {
     this.#element.speed = this.#silent.speed = this.#speedOf(this.#song);
   }
 
-  #wayOf(song: Playable): Backend {
+  #backendFor(song: Playable): Backend {
     if (this.#isSilent) return this.#silent;
     if (song.isStation) return this.#live;
     // Web Audio would change the pitch along with the speed.
     if (this.#speedOf(song) !== NORMAL_SPEED) return this.#element;
-    if (this.#bitrates.of(song)) return this.#always ?? (canPlayOpus() ? this.#slices : this.#element);
+    if (this.#bitrates.of(song)) return this.#forcedBackend ?? (canPlayOpus() ? this.#webAudio : this.#element);
     // The format of another version is unknown until its bytes arrive. If they cannot be cut, the element takes over.
     const isSliced =
       needsConversion(song) ||
       idsToTry(song)[0] !== song.id ||
-      (SLICED.includes(song.codec) && !NOT_SLICED.includes(song.suffix ?? ''));
-    return this.#always ?? (isSliced ? this.#slices : this.#element);
+      (SLICED_CODECS.includes(song.codec) && !UNSLICED_CONTAINERS.includes(song.suffix ?? ''));
+    return this.#forcedBackend ?? (isSliced ? this.#webAudio : this.#element);
   }
 
   /** The song, if the current backend can play it too. Otherwise that backend reports the end of its queue. */
-  #playedToo(song: Playable | undefined): Playable | undefined {
-    return song && this.#wayOf(song) === this.#way ? song : undefined;
+  #ifSameBackend(song: Playable | undefined): Playable | undefined {
+    return song && this.#backendFor(song) === this.#backend ? song : undefined;
   }
 
-  #start(way: Backend, song: Playable, { next, isRunning, ...options }: PlayOptions): void {
-    this.#orders += 1;
+  #start(backend: Backend, song: Playable, { next, isRunning, ...options }: PlayOptions): void {
+    this.#commandCount += 1;
     const atSeconds = options.atSeconds ?? 0;
     const since = performance.now();
-    const isComing = isRunning === true && options.paused !== true;
-    this.#comes = () => (isComing ? atSeconds + (this.#speedOf(song) * (performance.now() - since)) / 1000 : undefined);
+    const isIncoming = isRunning === true && options.paused !== true;
+    this.#incomingPosition = () =>
+      isIncoming ? atSeconds + (this.#speedOf(song) * (performance.now() - since)) / 1000 : undefined;
 
     this.#bitrates.reset();
-    if (way !== this.#way) this.#way.stop();
-    this.#way = way;
+    if (backend !== this.#backend) this.#backend.stop();
+    this.#backend = backend;
     this.#song = song;
     this.#isPaused = options.paused ?? false;
     this.#next = next;
 
     this.#applySpeed();
-    way.play(song, { ...options, next: this.#playedToo(next) });
+    backend.play(song, { ...options, next: this.#ifSameBackend(next) });
   }
 
   /** The element plays what turned out not to be cut. */
-  #takeOver(song: Playable, atSeconds: number): void {
+  #switchToElement(song: Playable, atSeconds: number): void {
     this.#start(this.#element, song, { atSeconds, paused: this.#isPaused, next: this.#next });
   }
 
   /** Has a computer convert what the element could not decode either. */
   #convert(song: Playable, atSeconds: number): void {
     const converted = { ...song, isConverted: true };
-    this.#start(this.#wayOf(converted), converted, { atSeconds, paused: this.#isPaused, next: this.#next });
+    this.#start(this.#backendFor(converted), converted, { atSeconds, paused: this.#isPaused, next: this.#next });
   }
 
   /** Lowers the bitrate in mid-song if the connection turns out to be too slow. */
-  async #adapt(): Promise<void> {
+  async #adaptBitrate(): Promise<void> {
     if (this.#song === undefined || this.#song.isStation || this.#isSilent || this.#isPaused)
       return this.#bitrates.reset();
     if (!(await this.#bitrates.watch(this.#song, this))) return;
     const song = this.#song;
-    if (this.#way === this.#slices && song && this.#wayOf(song) === this.#element) this.#takeOver(song, this.position);
-    else this.#way.lower?.();
+    if (this.#backend === this.#webAudio && song && this.#backendFor(song) === this.#element)
+      this.#switchToElement(song, this.position);
+    else this.#backend.lower?.();
   }
 
-  #tell(event: EngineEvent): void {
+  #emit(event: EngineEvent): void {
     if (event.kind === 'state') {
       if (event.state === this.#state) return;
       this.#state = event.state;
       if (event.state === 'idle' || event.state === 'paused') {
-        clearInterval(this.#watch);
-        this.#watch = undefined;
+        clearInterval(this.#bitrateTimer);
+        this.#bitrateTimer = undefined;
         this.#bitrates.reset();
-      } else this.#watch ??= setInterval(() => void this.#adapt(), 1_000);
+      } else this.#bitrateTimer ??= setInterval(() => void this.#adaptBitrate(), 1_000);
     }
     for (const listener of this.#listeners) listener(event);
   }
 
   /** Forwards a backend's events, and starts the next song when one ends. */
-  #hear(event: EngineEvent): void {
+  #onBackendEvent(event: EngineEvent): void {
     const next = this.#next;
-    const orders = this.#orders;
+    const commandCount = this.#commandCount;
 
     if (event.kind === 'song') {
-      [this.#song, this.#next] = [event.song, undefined];
+      this.#song = event.song;
+      this.#next = undefined;
       this.#bitrates.reset();
       this.#applySpeed();
     }
-    if (event.kind === 'state' && event.state === 'playing') this.#comes = () => undefined;
+    if (event.kind === 'state' && event.state === 'playing') this.#incomingPosition = () => undefined;
     // After a phone call, the system resumes the element by itself.
-    if (event.kind === 'state' && event.state === 'playing' && this.#way === this.#element) this.#isPaused = false;
-    if (event.kind === 'state' && event.state === 'loading' && this.#way === this.#live) this.#isPaused = false;
+    if (event.kind === 'state' && event.state === 'playing' && this.#backend === this.#element) this.#isPaused = false;
+    if (event.kind === 'state' && event.state === 'loading' && this.#backend === this.#live) this.#isPaused = false;
 
-    if (event.kind !== 'ended') this.#tell(event);
+    if (event.kind !== 'ended') this.#emit(event);
     // The player may have chosen something else when it heard of the trouble.
-    if (event.kind === 'state' || event.kind === 'song' || orders !== this.#orders) return;
+    if (event.kind === 'state' || event.kind === 'song' || commandCount !== this.#commandCount) return;
 
     if (next === undefined) {
       this.stop();
-      this.#tell({ kind: 'ended' });
+      this.#emit({ kind: 'ended' });
     } else {
-      this.#start(this.#wayOf(next), next, { paused: this.#isPaused });
-      this.#tell({ kind: 'song', song: next });
+      this.#start(this.#backendFor(next), next, { paused: this.#isPaused });
+      this.#emit({ kind: 'song', song: next });
     }
   }
 }

@@ -9,7 +9,7 @@ import type { Wanted } from './in-step.ts';
 import { cutSong, decode } from './sound.ts';
 import { Speaker } from './speaker.ts';
 import { Tape } from './tape.ts';
-import { Track } from './track.ts';
+import { type Sound, Track } from './track.ts';
 import { canPlayOpus, shifted, startOf } from './transcoded.ts';
 import { idsToTry } from './versions.ts';
 
@@ -29,11 +29,26 @@ const USUAL_RATE = 44_100;
 /** Changes of file in a row without any new audio, after which the song is given up. */
 const RESTARTS_MAX = 5;
 
+function conversionOf(kbps: number | undefined, isConverted: boolean): Conversion | undefined {
+  if (kbps) return { codec: 'opus', kbps };
+  return isConverted ? { codec: 'wav' } : undefined;
+}
+
+/** A download for a track that ended with an error. */
+interface FailedDownload {
+  readonly error: unknown;
+  readonly bytes: SongBytes;
+  readonly isTranscoded: boolean;
+  /** The second up to which the track was scheduled when the download began. */
+  readonly readyBefore: number;
+  readonly restarts: number;
+}
+
 export class WebAudioBackend implements Backend {
   readonly #emit: Emit;
   /** Hands a song over to the other backend at this position. */
   readonly #handOver: (song: Playable, atSeconds: number) => void;
-  readonly #wanted: Wanted;
+  readonly #syncTarget: Wanted;
   readonly #bitrates: Bitrates;
   readonly #speakers = new Map<number, Speaker>();
   readonly #tape: Tape;
@@ -42,61 +57,61 @@ export class WebAudioBackend implements Backend {
   /** Earlier songs that are still audible because of a crossfade. */
   #fading: Track[] = [];
   #next: Playable | undefined;
-  #isWanted = false;
+  #shouldPlay = false;
   #state: State = 'idle';
   #volume = 1;
   #wake: () => void = () => undefined;
-  #check: ReturnType<typeof setTimeout> | undefined;
-  #turned = new Promise<void>((resolve) => (this.#wake = resolve));
+  #blockedTimer: ReturnType<typeof setTimeout> | undefined;
+  #woken = new Promise<void>((resolve) => (this.#wake = resolve));
 
   constructor(emit: Emit, handOver: (song: Playable, atSeconds: number) => void, wanted: Wanted, bitrates: Bitrates) {
     this.#bitrates = bitrates;
     this.#emit = emit;
     this.#handOver = handOver;
-    this.#wanted = wanted;
+    this.#syncTarget = wanted;
     this.#tape = new Tape(wanted, () => {
-      this.#turn();
+      this.#wakeFillers();
       this.#update();
     });
-    document.addEventListener('visibilitychange', () => this.#turn());
+    document.addEventListener('visibilitychange', () => this.#wakeFillers());
   }
 
   play(song: Playable, { atSeconds = 0, next, paused = false }: PlayOptions = {}): void {
     const before = this.#track?.song;
     const known = before?.id === song.id && before.isConverted === song.isConverted ? this.#track : undefined;
 
-    this.#clear({ keepsFade: this.#isWanted && !paused });
+    this.#clear({ keepsFade: this.#shouldPlay && !paused });
     this.#next = next;
-    this.#isWanted = !paused;
+    this.#shouldPlay = !paused;
 
     // Within the press that called: later, a browser may refuse to start sound.
     this.#speaker(song.codec === 'opus' || this.#bitrates.of(song) ? 48_000 : USUAL_RATE).turn(
-      this.#isWanted,
+      this.#shouldPlay,
       this.#volume,
     );
 
-    this.#track = this.#begin(song, { from: atSeconds, known });
+    this.#track = this.#startTrack(song, { from: atSeconds, known });
     this.#update();
     this.#checkBlocked();
   }
 
   pause(): void {
-    this.#isWanted = false;
+    this.#shouldPlay = false;
     this.#update();
   }
 
   resume(): void {
     if (this.#track === undefined) return;
-    const wanted = this.#wanted();
+    const wanted = this.#syncTarget();
     if (wanted !== undefined) this.seek(wanted);
-    this.#isWanted = true;
+    this.#shouldPlay = true;
     this.#update();
     this.#checkBlocked();
   }
 
   seek(seconds: number): void {
     const track = this.#track;
-    if (track) this.play(track.song, { atSeconds: seconds, next: this.#next, paused: !this.#isWanted });
+    if (track) this.play(track.song, { atSeconds: seconds, next: this.#next, paused: !this.#shouldPlay });
   }
 
   next(song: Playable | undefined): void {
@@ -108,12 +123,12 @@ export class WebAudioBackend implements Backend {
     this.#following?.drop();
     this.#following = undefined;
     this.#tape.endWith(this.#track);
-    this.#prepare();
+    this.#prepareNext();
   }
 
   stop(): void {
     this.#clear();
-    this.#isWanted = false;
+    this.#shouldPlay = false;
     this.#update();
   }
 
@@ -158,11 +173,11 @@ export class WebAudioBackend implements Backend {
 
   /** Pauses if the browser starts no sound, because nothing on the page was pressed yet. */
   #checkBlocked(): void {
-    clearTimeout(this.#check);
-    if (!this.#isWanted || navigator.userActivation?.hasBeenActive !== false) return;
-    this.#check = setTimeout(() => {
+    clearTimeout(this.#blockedTimer);
+    if (!this.#shouldPlay || navigator.userActivation?.hasBeenActive !== false) return;
+    this.#blockedTimer = setTimeout(() => {
       const isRunning = [...this.#speakers.values()].some(({ context }) => context.state === 'running');
-      if (this.#track && this.#isWanted && !isRunning) this.pause();
+      if (this.#track && this.#shouldPlay && !isRunning) this.pause();
     }, BLOCKED_MS);
   }
 
@@ -172,7 +187,7 @@ export class WebAudioBackend implements Backend {
     return speaker;
   }
 
-  #begin(song: Playable, { from, known }: { readonly from: number; readonly known?: Track | undefined }): Track {
+  #startTrack(song: Playable, { from, known }: { readonly from: number; readonly known?: Track | undefined }): Track {
     const track = new Track(song, from);
     void this.#fill(track, known).catch((error: unknown) => {
       track.error = error;
@@ -188,11 +203,7 @@ export class WebAudioBackend implements Backend {
     const seconds = song.durationMs / 1000;
     const kbps = canPlayOpus() ? this.#bitrates.of(song) : undefined;
     const isConverted = needsConversion(song);
-    const conversion: Conversion | undefined = kbps
-      ? { codec: 'opus', kbps }
-      : isConverted
-        ? { codec: 'wav' }
-        : undefined;
+    const conversion = conversionOf(kbps, isConverted);
     track.conversion = conversion;
 
     const start = startOf(ready);
@@ -216,15 +227,13 @@ export class WebAudioBackend implements Backend {
         const speaker = this.#speaker(rate);
         const skip = Math.max(0, from - slice.at);
         const buffer = await decode(speaker.context, slice, skip);
-        if (this.#wanted() !== undefined && track.gain === undefined) await speaker.settled();
+        if (this.#syncTarget() !== undefined && track.gain === undefined) await speaker.settled();
         if (track.isDropped) return;
 
-        const isStart = track === this.#track && track.fader === undefined;
-        if (buffer) this.#tape.add(track, { speaker, buffer, at: slice.at + skip, conversion }, track === this.#track);
-        if (isStart && buffer) for (const earlier of this.#fading) earlier.drop(track.pieces[0]);
+        if (buffer) this.#addSound(track, { speaker, buffer, at: slice.at + skip, conversion });
 
         while (this.#tape.ahead > (document.hidden ? AHEAD_HIDDEN_SECONDS : AHEAD_SECONDS)) {
-          await this.#turned;
+          await this.#woken;
           if (track.isDropped) return;
         }
       }
@@ -232,35 +241,49 @@ export class WebAudioBackend implements Backend {
       if (track.ready < seconds - Math.max(MISSING_SECONDS, seconds * MISSING_SHARE))
         throw new ApiError(0, 'CUT_OFF', 'The file ends before the song does.');
       track.isOver = true;
-      this.#prepare();
+      this.#prepareNext();
       this.#update();
     } catch (error) {
-      if (track.isDropped) throw error;
-      // lower() has ended the download.
-      if (bytes.isClosed) return await this.#fill(track);
-
-      if (kbps) {
-        const isResumable = track.ready > ready || (error instanceof OtherFile && restarts < RESTARTS_MAX);
-        // The original may still play. If it doesn't, its error is the one to report.
-        if (!isResumable) this.#bitrates.failed(song, error);
-        bytes.close();
-        return await this.#fill(track, undefined, isResumable && track.ready === ready ? restarts + 1 : 0);
-      }
-
-      if (!(error instanceof OtherFile)) throw error;
-      if (restarts >= RESTARTS_MAX) throw new ApiError(0, 'SONG_UNAVAILABLE', error.message);
-      // The same second of the other file goes on where this one ended.
-      await this.#fill(track, undefined, track.ready > ready ? 0 : restarts + 1);
+      await this.#refill(track, { error, bytes, isTranscoded: Boolean(kbps), readyBefore: ready, restarts });
     } finally {
       bytes.close();
     }
   }
 
+  /** Puts decoded audio on the tape. The first audio of the current song ends a crossfade that was left playing. */
+  #addSound(track: Track, sound: Sound): void {
+    const isCurrent = track === this.#track;
+    const isStart = isCurrent && track.fader === undefined;
+    this.#tape.add(track, sound, isCurrent);
+    if (isStart) for (const earlier of this.#fading) earlier.drop(track.pieces[0]);
+  }
+
+  /** Continues a track with a new download, from the second at which the last one ended. Throws if it can't. */
+  #refill(track: Track, { error, bytes, isTranscoded, readyBefore, restarts }: FailedDownload): Promise<void> {
+    if (track.isDropped) throw error;
+    // lower() has ended the download.
+    if (bytes.isClosed) return this.#fill(track);
+
+    const hasProgressed = track.ready > readyBefore;
+    if (isTranscoded) {
+      const isResumable = hasProgressed || (error instanceof OtherFile && restarts < RESTARTS_MAX);
+      // The original may still play. If it doesn't, its error is the one to report.
+      if (!isResumable) this.#bitrates.failed(track.song, error);
+      bytes.close();
+      return this.#fill(track, undefined, isResumable && track.ready === readyBefore ? restarts + 1 : 0);
+    }
+
+    if (!(error instanceof OtherFile)) throw error;
+    if (restarts >= RESTARTS_MAX) throw new ApiError(0, 'SONG_UNAVAILABLE', error.message);
+    // A computer has answered with another file of the same song.
+    return this.#fill(track, undefined, hasProgressed ? 0 : restarts + 1);
+  }
+
   /** Begins with the next song once the one before it is scheduled. */
-  #prepare(): void {
+  #prepareNext(): void {
     const track = this.#track;
     if (track?.isOver && track.error === undefined && this.#next && !this.#following)
-      this.#following = this.#begin(this.#next, { from: 0 });
+      this.#following = this.#startTrack(this.#next, { from: 0 });
   }
 
   /** @param keepsFade lets a crossfade play on until the new audio is ready, so that a skip or a seek leaves no gap */
@@ -276,13 +299,13 @@ export class WebAudioBackend implements Backend {
     this.#following?.drop();
     this.#track = this.#following = this.#next = undefined;
     this.#tape.endWith();
-    this.#turn();
+    this.#wakeFillers();
   }
 
   /** Lets those go on who wait until more has to be scheduled. */
-  #turn(): void {
+  #wakeFillers(): void {
     this.#wake();
-    this.#turned = new Promise((resolve) => (this.#wake = resolve));
+    this.#woken = new Promise((resolve) => (this.#wake = resolve));
   }
 
   /** Finds out what is heard now, and tells what has changed. */
@@ -291,7 +314,7 @@ export class WebAudioBackend implements Backend {
     const tracks = [...this.#fading, this.#track, this.#following];
     const used = tracks.flatMap((one) => one?.pieces ?? []).map(({ sound }) => sound.speaker);
     for (const speaker of this.#speakers.values())
-      speaker.turn(this.#isWanted && (used.length === 0 || used.includes(speaker)), this.#volume);
+      speaker.turn(this.#shouldPlay && (used.length === 0 || used.includes(speaker)), this.#volume);
 
     const track = this.#track;
     if (track === undefined) {
@@ -304,11 +327,12 @@ export class WebAudioBackend implements Backend {
       return this.#advance();
     }
 
-    if (track.pieces.length > 0) return this.#become(this.#isWanted ? 'playing' : 'paused');
-    if (!track.isOver)
-      return this.#become(
-        !this.#isWanted ? 'paused' : this.#state === 'playing' || this.#state === 'waiting' ? 'waiting' : 'loading',
-      );
+    if (track.pieces.length > 0) return this.#setState(this.#shouldPlay ? 'playing' : 'paused');
+    if (!track.isOver) {
+      const hasStarted = this.#state === 'playing' || this.#state === 'waiting';
+      const stateWithoutAudio = hasStarted ? 'waiting' : 'loading';
+      return this.#setState(this.#shouldPlay ? stateWithoutAudio : 'paused');
+    }
     if (track.error !== undefined) return this.#fail(track);
     this.#advance();
   }
@@ -318,7 +342,7 @@ export class WebAudioBackend implements Backend {
     this.#following = this.#next = undefined;
     if (this.#track === undefined) return this.#emit({ kind: 'ended' });
     this.#emit({ kind: 'song', song: this.#track.song, overlapSeconds: this.#track.fader?.overlapSeconds });
-    this.#prepare();
+    this.#prepareNext();
     this.#update();
   }
 
@@ -329,7 +353,7 @@ export class WebAudioBackend implements Backend {
     else this.#handOver(song, ready);
   }
 
-  #become(state: State): void {
+  #setState(state: State): void {
     if (state === this.#state) return;
     this.#state = state;
     this.#emit({ kind: 'state', state });

@@ -15,6 +15,21 @@ const CHANGED_MS = 200;
 /** With less time left than this, the next song follows without a crossfade. */
 const CROSSFADE_SECONDS_MIN = 0.2;
 
+interface Crossfade {
+  readonly startSeconds: number;
+  readonly overlapSeconds: number;
+}
+
+/** Fades in a song that begins in the middle, so that nothing clicks. */
+function fadeInMidSong(
+  { gain }: GainNode,
+  { level, startSeconds }: { readonly level: number; readonly startSeconds: number },
+): void {
+  // Rounding can start the fade one sample after the sound, and that sample would be played at full volume.
+  gain.value = 0;
+  gain.setValueAtTime(0, startSeconds).linearRampToValueAtTime(level, startSeconds + FADE_SECONDS);
+}
+
 export class Tape {
   readonly #wanted: Wanted;
   readonly #onChange: () => void;
@@ -95,30 +110,32 @@ export class Tape {
       }
 
       this.#late -= gained;
-      if (overlap > 0 && this.#last) {
-        this.#lastFader?.fadeOut(this.#last.end / this.#last.sound.buffer.sampleRate, overlap / rate);
-        fader.fadeIn(begin.start / rate, overlap / rate, this.#onChange);
-      }
-
-      // A beginning in mid-song is faded in, so that nothing clicks.
-      if (isFirst && at + begin.skip > 0) {
-        // Rounding can start the fade one sample after the sound, and that sample would be played at full volume.
-        gain.gain.value = 0;
-        gain.gain
-          .setValueAtTime(0, begin.start / rate)
-          .linearRampToValueAtTime(level, begin.start / rate + FADE_SECONDS);
-      } else if (isFirst) gain.gain.value = level;
+      if (overlap > 0) this.#crossfade(fader, { startSeconds: begin.start / rate, overlapSeconds: overlap / rate });
+      if (isFirst && at + begin.skip > 0) fadeInMidSong(gain, { level, startSeconds: begin.start / rate });
+      else if (isFirst) gain.gain.value = level;
 
       const piece: Piece = { sound, source, ...begin, end: begin.start + length, speed: samples / length };
-      source.onended = () => {
-        track.pieces.splice(track.pieces.indexOf(piece), 1);
-        this.#onChange();
-      };
-      track.pieces.push(piece);
-      this.#last = piece;
-      this.#lastFader = fader;
-      return this.#onChange();
+      return this.#append(track, piece);
     }
+  }
+
+  /** Fades the last song out while the next one fades in. */
+  #crossfade(next: Fader, { startSeconds, overlapSeconds }: Crossfade): void {
+    if (!this.#last) return;
+    this.#lastFader?.fadeOut(this.#last.end / this.#last.sound.buffer.sampleRate, overlapSeconds);
+    next.fadeIn(startSeconds, overlapSeconds, this.#onChange);
+  }
+
+  /** Records a scheduled piece as the end of the tape, and as a part of its track until it has played. */
+  #append(track: Track, piece: Piece): void {
+    piece.source.onended = () => {
+      track.pieces.splice(track.pieces.indexOf(piece), 1);
+      this.#onChange();
+    };
+    track.pieces.push(piece);
+    this.#last = piece;
+    this.#lastFader = track.fader;
+    this.#onChange();
   }
 
   /** Brings the sound to where it should be: by a speed that nobody notices, or by a jump.

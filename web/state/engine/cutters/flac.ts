@@ -43,6 +43,28 @@ function sampleAt(bytes: Uint8Array, at: number, blockSize: number): number | un
   return strategy === 0xf9 ? number : number * blockSize;
 }
 
+/** The offset behind the last metadata block, where the frames begin. */
+async function metadataEnd(bytes: Bytes): Promise<number> {
+  let offset = 4;
+  for (let blocks = 0, isLast = false; !isLast; blocks += 1) {
+    const block = await bytes.read(offset, offset + 4);
+    if (block.length < 4 || blocks > BLOCKS_MAX) throw new NotCut('the header has no end');
+    isLast = (block[0] as number) >= 0x80;
+    offset += 4 + (viewOf(block).getUint32(0) & 0xff_ffff);
+  }
+  return offset;
+}
+
+/** The header of every slice: the file's stream info without its length, frame sizes and checksum. */
+function sliceHeaderOf(head: Uint8Array): Uint8Array {
+  const header = new Uint8Array(8 + INFO_BYTES);
+  header.set(head.subarray(0, 8 + 4));
+  header.set(head.subarray(18, 22), 18);
+  header[4] = 0x80;
+  header[21] = (header[21] as number) & 0xf0;
+  return header;
+}
+
 export const cutFlac: Cutter = async (bytes, seconds) => {
   const head = await bytes.read(0, 8 + INFO_BYTES);
   if (textAt(head, 0) !== 'fLaC' || head.length < 8 + INFO_BYTES) throw new NotCut('no FLAC header');
@@ -53,20 +75,8 @@ export const cutFlac: Cutter = async (bytes, seconds) => {
   if (samplesPerSecond === 0) throw new NotCut('no sample rate');
   const total = (info.getUint8(13) & 15) * 2 ** 32 + info.getUint32(14) || Math.round(seconds * samplesPerSecond);
 
-  let offset = 4;
-  for (let blocks = 0, isLast = false; !isLast; blocks += 1) {
-    const block = await bytes.read(offset, offset + 4);
-    if (block.length < 4 || blocks > BLOCKS_MAX) throw new NotCut('the header has no end');
-    isLast = (block[0] as number) >= 0x80;
-    offset += 4 + (viewOf(block).getUint32(0) & 0xff_ffff);
-  }
-
-  // The header of all slices says nothing about length, frames and checksum.
-  const header = new Uint8Array(8 + INFO_BYTES);
-  header.set(head.subarray(0, 8 + 4));
-  header.set(head.subarray(18, 22), 18);
-  header[4] = 0x80;
-  header[21] = (header[21] as number) & 0xf0;
+  const offset = await metadataEnd(bytes);
+  const header = sliceHeaderOf(head);
 
   /** The next frame from `from` on that begins with one of these samples. */
   async function frameAfter(

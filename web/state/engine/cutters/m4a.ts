@@ -1,6 +1,6 @@
 // AAC in M4A: tables tell where each frame lies (ISO/IEC 14496-12). A slice is a row of frames, each with a small
 // header (ADTS).
-import { type Cutter, NotCut, textAt, trimmed, viewOf, joined } from './cutter.ts';
+import { type Bytes, type Cutter, NotCut, textAt, trimmed, viewOf, joined } from './cutter.ts';
 
 const FRAME_SAMPLES = 1024;
 /** Frames before a slice that are decoded and thrown away. One was enough in tests. */
@@ -122,7 +122,8 @@ function songIn(
 
 const textOf = (bytes: Uint8Array): string => new TextDecoder('latin1').decode(bytes);
 
-export const cutM4a: Cutter = async (bytes) => {
+/** Finds and reads the `moov` box, which holds the tables. It may come before or after the audio. */
+async function readMoov(bytes: Bytes): Promise<Box> {
   let moov: Box | undefined;
   let offset = 0;
   for (let boxes = 0; moov === undefined; boxes += 1) {
@@ -135,27 +136,31 @@ export const cutM4a: Cutter = async (bytes) => {
       moov = (await bytes.read(offset, offset + size)).slice(8);
     offset += size;
   }
+  return moov;
+}
 
+/** Header for a frame of so many bytes (ISO/IEC 13818-7, 6.2). */
+function adtsHeader({ rateIndex, channels }: Coding, frameBytes: number): Uint8Array {
+  const size = frameBytes + 7;
+  return Uint8Array.of(
+    0xff,
+    0xf1,
+    0x40 | (rateIndex << 2) | (channels >> 2),
+    ((channels & 3) << 6) | (size >> 11),
+    (size >> 3) & 0xff,
+    ((size & 7) << 5) | 0x1f,
+    0xfc,
+  );
+}
+
+export const cutM4a: Cutter = async (bytes) => {
+  const moov = await readMoov(bytes);
   const track = boxAt(moov, 'trak');
   const table = boxAt(track, 'mdia minf stbl');
-  const { rateIndex, channels } = codingOf(boxAt(table, 'stsd'));
+  const coding = codingOf(boxAt(table, 'stsd'));
   const { starts, ends } = framesOf(table, bytes.size);
-  const samplesPerSecond = RATES[rateIndex] as number;
+  const samplesPerSecond = RATES[coding.rateIndex] as number;
   const { front, total } = songIn(moov, track, { frames: starts.length, samplesPerSecond });
-
-  /** Header for a frame of so many bytes (ISO/IEC 13818-7, 6.2). */
-  const header = (frameBytes: number): Uint8Array => {
-    const size = frameBytes + 7;
-    return Uint8Array.of(
-      0xff,
-      0xf1,
-      0x40 | (rateIndex << 2) | (channels >> 2),
-      ((channels & 3) << 6) | (size >> 11),
-      (size >> 3) & 0xff,
-      ((size & 7) << 5) | 0x1f,
-      0xfc,
-    );
-  };
 
   return {
     samplesPerSecond,
@@ -177,7 +182,7 @@ export const cutM4a: Cutter = async (bytes) => {
           const until = ends[frame] as number;
           const body = await bytes.read(at, until);
           if (body.length < until - at || body.length > 8_184) return;
-          frames.push(joined([header(body.length), body]));
+          frames.push(joined([adtsHeader(coding, body.length), body]));
         }
 
         if (!isLead) {

@@ -96,7 +96,20 @@ function tagOf(frame: Uint8Array, at: number): Tag | undefined {
   };
 }
 
-export const cutMp3: Cutter = async (bytes, seconds) => {
+/** The facts about a file that seeking and trimming need. */
+interface Layout extends Pick<Frame, 'samples' | 'samplesPerSecond'> {
+  /** The offset of the first frame with audio. */
+  readonly first: number;
+  /** The samples to drop at the start and at the end. */
+  readonly front: number;
+  readonly behind: number;
+  /** The average length of a frame, unless the bit rate is variable. */
+  readonly frameBytes: number;
+  readonly isVariable: boolean;
+  readonly guess: (index: number) => number;
+}
+
+async function readLayout(bytes: Bytes, seconds: number): Promise<Layout> {
   const start = await findFrame(bytes, await tagBytes(bytes));
   if (start === undefined) throw new NotCut('no MP3 frames');
 
@@ -126,6 +139,15 @@ export const cutMp3: Cutter = async (bytes, seconds) => {
     const high = place(Math.floor(percent) + 1);
     return start + Math.floor(((low + (high - low) * (percent % 1)) / 256) * (bytes.size - start));
   };
+
+  return { samples, samplesPerSecond, first, front, behind, frameBytes, isVariable, guess };
+}
+
+export const cutMp3: Cutter = async (bytes, seconds) => {
+  const { samples, samplesPerSecond, first, front, behind, frameBytes, isVariable, guess } = await readLayout(
+    bytes,
+    seconds,
+  );
 
   return {
     samplesPerSecond,

@@ -56,7 +56,18 @@ async function findPage(bytes: Bytes, from: number): Promise<number | undefined>
   return undefined;
 }
 
-export const cutOgg: Cutter = async (bytes, seconds) => {
+interface Header {
+  /** The serial number of the audio stream. Pages of other streams are ignored. */
+  readonly serial: number | undefined;
+  readonly samplesPerSecond: number;
+  /** The samples that Opus drops at the start. */
+  readonly skipped: number;
+  readonly pages: readonly Uint8Array[];
+  /** The offset of the first page with audio. */
+  readonly offset: number;
+}
+
+async function readHeader(bytes: Bytes): Promise<Header> {
   const first = await pageAt(bytes, 0);
   const packet = first?.bytes.subarray(PAGE_HEADER_BYTES + (first.bytes[26] as number));
   const isOpus = packet !== undefined && textAt(packet, 0, 8) === 'OpusHead';
@@ -67,27 +78,33 @@ export const cutOgg: Cutter = async (bytes, seconds) => {
   const samplesPerSecond = isOpus ? 48_000 : view.getUint32(12, true);
   const skipped = isOpus ? view.getUint16(10, true) : 0;
 
-  const header: Uint8Array[] = [];
+  const pages: Uint8Array[] = [];
   let offset = 0;
   for (let left = isOpus ? 2 : 3; left > 0;) {
     const page = await pageAt(bytes, offset);
     if (page === undefined || page.serial !== first?.serial || offset > HEADER_BYTES_MAX)
       throw new NotCut('the header cannot be used');
-    header.push(page.bytes);
+    pages.push(page.bytes);
     offset += page.bytes.length;
     left -= page.packetsEnded;
   }
 
-  /** End of the first page behind `from` that tells its place. */
-  async function pageEnd(bytes: Bytes, from: number): Promise<Point | undefined> {
-    for (let at = await findPage(bytes, from); at !== undefined;) {
-      const page = await pageAt(bytes, at);
-      if (page === undefined) at = await findPage(bytes, at + 1);
-      else if (page.end === undefined || page.serial !== first?.serial) at += page.bytes.length;
-      else return { offset: at + page.bytes.length, sample: page.end };
-    }
-    return undefined;
+  return { serial: first?.serial, samplesPerSecond, skipped, pages, offset };
+}
+
+/** End of the first page behind `from` that tells its place. */
+async function pageEnd(bytes: Bytes, from: number, serial: Header['serial']): Promise<Point | undefined> {
+  for (let at = await findPage(bytes, from); at !== undefined;) {
+    const page = await pageAt(bytes, at);
+    if (page === undefined) at = await findPage(bytes, at + 1);
+    else if (page.end === undefined || page.serial !== serial) at += page.bytes.length;
+    else return { offset: at + page.bytes.length, sample: page.end };
   }
+  return undefined;
+}
+
+export const cutOgg: Cutter = async (bytes, seconds) => {
+  const { serial, samplesPerSecond, skipped, pages: header, offset } = await readHeader(bytes);
 
   return {
     samplesPerSecond,
@@ -99,7 +116,7 @@ export const cutOgg: Cutter = async (bytes, seconds) => {
         first: begin,
         last,
         near: samplesPerSecond,
-        after: (guess) => pageEnd(bytes, guess),
+        after: (guess) => pageEnd(bytes, guess, serial),
       });
 
       /** Pages before the slice, with the sample at which each ends. */
@@ -112,7 +129,7 @@ export const cutOgg: Cutter = async (bytes, seconds) => {
         while (sample - start < seconds * samplesPerSecond) {
           const page = await pageAt(bytes, at);
           const next = page === undefined ? await findPage(bytes, at + 1) : at + page.bytes.length;
-          if (page !== undefined && page.serial === first?.serial) {
+          if (page !== undefined && page.serial === serial) {
             sample = Math.max(sample, page.end ?? 0);
             pages.push({ bytes: page.bytes, end: sample });
           }

@@ -9,7 +9,7 @@ import { Icon } from '../../components/icon.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { showError } from '../../components/toast.tsx';
 import { setLastUsed } from '../../state/playlists/last-used.ts';
-import { addSong, isDownloaded, removeItems } from '../../state/playlists/edit-playlists.ts';
+import { addSong, isDownloaded, removeItems } from '../../state/playlists/playlist-songs.ts';
 import '../../widgets/playlists/sheets.css';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { songMenu } from '../../locales/texts.ts';

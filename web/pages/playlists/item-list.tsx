@@ -9,7 +9,7 @@ import { showToast, showError } from '../../components/toast.tsx';
 import { playlists as words, wishlist } from '../../locales/later-texts.ts';
 import { common } from '../../locales/texts.ts';
 import { titleOf } from '../../components/names.ts';
-import { isDownloaded } from '../../state/playlists/edit-playlists.ts';
+import { isDownloaded } from '../../state/playlists/playlist-songs.ts';
 import { AlbumCell } from '../../widgets/song-list/links.tsx';
 import type { List, LongItems, Move } from '../../widgets/song-list/list.ts';
 import { SongGrid } from '../../widgets/song-list/song-grid.tsx';

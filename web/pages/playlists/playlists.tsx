@@ -13,7 +13,7 @@ import { imports, playlists as words } from '../../locales/later-texts.ts';
 import { common, frame, home } from '../../locales/texts.ts';
 import { ArchedTile } from '../../widgets/playlists/arched-tile.tsx';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
-import { isOwn, peopleOf } from '../../state/playlists/edit-playlists.ts';
+import { isOwn, peopleOf } from '../../state/playlists/ownership.ts';
 import { newSheet } from '../../widgets/playlists/new-sheet.tsx';
 import './playlists.css';
 import '../../widgets/playlists/states.css';

@@ -36,7 +36,7 @@ import './smart-editor.css';
 import { NoPlaylist, Waiting } from '../../widgets/playlists/states.tsx';
 
 /** Rules to begin with. */
-const FIRST: Rules = {
+const DEFAULT_RULES: Rules = {
   all: [conditionFor('starred'), conditionFor('heard')],
   order: [ORDERS.heardLongAgo],
   limit: { songs: 50 },
@@ -46,21 +46,21 @@ const FIRST: Rules = {
 export function SmartEditor({ id }: { readonly id?: string }) {
   const input: Input<'GET /api/playlists/:id'> | null =
     id === undefined ? null : { params: { id }, query: { limit: 1 } };
-  const { value: known, error } = useQuery('GET /api/playlists/:id', input, ['playlists']).value;
+  const { value: existing, error } = useQuery('GET /api/playlists/:id', input, ['playlists']).value;
 
   if (id === undefined) return <Editor />;
-  if (known?.rules !== undefined) return <Editor known={known} />;
-  if (known === undefined && error === undefined) return <Waiting />;
+  if (existing?.rules !== undefined) return <Editor existing={existing} />;
+  if (existing === undefined && error === undefined) return <Waiting />;
   return <NoPlaylist error={error ?? new ApiError(400, 'NO_RULES', 'not a smart playlist')} />;
 }
 
-function Editor({ known }: { readonly known?: PlaylistPageJson }) {
-  const rules = useSignal<Rules>((known?.rules as Rules | undefined) ?? FIRST);
+function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
+  const rules = useSignal<Rules>((existing?.rules as Rules | undefined) ?? DEFAULT_RULES);
   const { query, route } = useLocation();
-  const name = useSignal(known?.name ?? (query['name'] || words.newName));
-  const owner = known?.owner ?? profile.value;
+  const name = useSignal(existing?.name ?? (query['name'] || words.newName));
+  const owner = existing?.owner ?? profile.value;
   const draft = rules.value;
-  const found = usePreview(draft, owner);
+  const result = usePreview(draft, owner);
 
   const change = (part: Partial<Rules>): void => void (rules.value = { ...rules.value, ...part });
   const regroup = (group: Group): void => {
@@ -68,26 +68,26 @@ function Editor({ known }: { readonly known?: PlaylistPageJson }) {
     rules.value = { ...group, ...(order && { order }), ...(limit && { limit }) };
   };
   const joint = jointOf(draft);
-  const put = (some: Group['all'] = []): void => regroup({ [joint]: some });
-  const home = known === undefined ? '/playlists' : `/playlists/${known.id}`;
+  const setRules = (some: Group['all'] = []): void => regroup({ [joint]: some });
+  const backHref = existing === undefined ? '/playlists' : `/playlists/${existing.id}`;
 
   useEffect(() => {
-    if (known === undefined) selectName();
+    if (existing === undefined) selectName();
   }, []);
 
   const save = async (): Promise<void> => {
     // The way back leads past the editor.
-    if (known === undefined)
+    if (existing === undefined)
       return route(`/playlists/${await createPlaylist({ name: name.value, rules: draft })}`, true);
 
     const write = (wanted: object): Promise<unknown> =>
-      api('POST /api/playlists/:id/rules', { params: { id: known.id }, body: { rules: wanted } });
+      api('POST /api/playlists/:id/rules', { params: { id: existing.id }, body: { rules: wanted } });
     await write(draft);
-    navigate(home);
-    showToast(words.saved(name.value), () => write(known.rules ?? FIRST));
+    navigate(backHref);
+    showToast(words.saved(name.value), () => write(existing.rules ?? DEFAULT_RULES));
   };
 
-  const sentence = whole(draft);
+  const completeRules = whole(draft);
   return (
     <form
       class="smart-editor"
@@ -104,21 +104,21 @@ function Editor({ known }: { readonly known?: PlaylistPageJson }) {
             canEdit
             onRename={(typed) => {
               name.value = typed;
-              if (known) void rename(known, typed);
+              if (existing) void rename(existing, typed);
             }}
           />
         </h1>
-        {sentence && <p class="in-words">{inWords(sentence, owner === profile.value ? null : owner)}</p>}
+        {completeRules && <p class="in-words">{inWords(completeRules, owner === profile.value ? null : owner)}</p>}
         <JointChoice joint={joint} label={words.fit} onChange={(wanted) => regroup({ [wanted]: rulesIn(draft) })} />
-        <RuleList group={draft} counts={found.value?.counts} onChange={put} />
+        <RuleList group={draft} counts={result.value?.counts} onChange={setRules} />
         <div class="line wrap">
-          <Button icon="plus" onClick={() => put([...rulesIn(draft), conditionFor('genre')])}>
+          <Button icon="plus" onClick={() => setRules([...rulesIn(draft), conditionFor('genre')])}>
             {words.anotherRule}
           </Button>
           <Button
             icon="plus"
             onClick={() =>
-              put([
+              setRules([
                 ...rulesIn(draft),
                 { [joint === 'all' ? 'any' : 'all']: [conditionFor('year'), conditionFor('artist')] },
               ])
@@ -127,27 +127,27 @@ function Editor({ known }: { readonly known?: PlaylistPageJson }) {
             {words.group}
           </Button>
         </div>
-        <Most rules={draft} onChange={change} />
+        <LimitAndOrder rules={draft} onChange={change} />
         <div class="line editor-foot">
           <Button type="submit" class="main">
             {words.save}
           </Button>
-          <a class="button" href={home}>
+          <a class="button" href={backHref}>
             {words.cancel}
           </a>
           <span class="soft" role="status">
-            {found.value && words.fitting(number(found.value.preview.fitting), number(found.value.preview.library))}
+            {result.value && words.fitting(number(result.value.preview.fitting), number(result.value.preview.library))}
           </span>
         </div>
       </div>
-      <Found preview={found.value?.preview} rules={sentence} name={name.value} href={home} owner={owner} />
+      <Preview preview={result.value?.preview} rules={completeRules} name={name.value} href={backHref} owner={owner} />
       <GenreNames />
     </form>
   );
 }
 
 /** How many songs at most, and which come first. */
-function Most({
+function LimitAndOrder({
   rules: { order, limit },
   onChange,
 }: {
@@ -155,7 +155,7 @@ function Most({
   readonly onChange: (part: Partial<Rules>) => void;
 }) {
   const unit = limit != null && 'percent' in limit ? 'percent' : 'songs';
-  const most = limit == null ? '' : 'percent' in limit ? limit.percent : limit.songs;
+  const amount = limit == null ? '' : 'percent' in limit ? limit.percent : limit.songs;
   const name = orderName(order);
   return (
     <div class="line wrap">
@@ -169,7 +169,7 @@ function Most({
           min={1}
           max={unit === 'percent' ? 100 : undefined}
           placeholder={words.everything}
-          value={most}
+          value={amount}
           onInput={({ currentTarget: { valueAsNumber: typed } }) => {
             const count = Math.floor(typed);
             onChange({ limit: count >= 1 ? (unit === 'percent' ? { percent: count } : { songs: count }) : null });
@@ -194,7 +194,7 @@ function Most({
   );
 }
 
-interface FoundProps {
+interface PreviewProps {
   readonly preview: PreviewJson | undefined;
   readonly rules: Rules | undefined;
   readonly name: string;
@@ -202,21 +202,21 @@ interface FoundProps {
   readonly owner: string;
 }
 
-const SHOWN = 6;
+const PREVIEW_SONGS = 6;
 /** Songs of one answer. */
-const TRIED = 1_000;
+const PLAYED_SONGS_MAX = 1_000;
 
-function Found({ preview, rules, name, href, owner }: FoundProps) {
+function Preview({ preview, rules, name, href, owner }: PreviewProps) {
   if (preview === undefined) return <div class="preview" aria-busy="true" />;
   const songs = preview.songs.filter((song) => song !== null);
 
   const play = (at: number): Promise<void> => {
     // The last preview stays on screen while the rules are incomplete. The server then rejects this request.
-    const coming = api('POST /api/playlists/preview', {
-      body: { profile: owner, rules: rules as Rules, limit: TRIED },
+    const response = api('POST /api/playlists/preview', {
+      body: { profile: owner, rules: rules as Rules, limit: PLAYED_SONGS_MAX },
     });
     const source = { name, href };
-    return playWhenLoaded(coming.then((all) => ({ songs: all.songs.filter((song) => song !== null), at, source })));
+    return playWhenLoaded(response.then((all) => ({ songs: all.songs.filter((song) => song !== null), at, source })));
   };
 
   return (
@@ -244,7 +244,7 @@ function Found({ preview, rules, name, href, owner }: FoundProps) {
   );
 }
 
-interface Finding {
+interface PreviewResult {
   readonly preview: PreviewJson;
   readonly counts: Counts;
 }
@@ -254,36 +254,36 @@ const PAUSE_MS = 250;
 
 /** Songs that the rules would find now. There is one question at a time, since each goes through the whole library. */
 function usePreview(rules: Rules, owner: string) {
-  const found = useSignal<Finding | undefined>(undefined);
+  const result = useSignal<PreviewResult | undefined>(undefined);
   const latest = useRef(rules);
-  const asking = useRef(false);
+  const isLoading = useRef(false);
   latest.current = rules;
 
-  const ask = async (): Promise<void> => {
-    const asked = latest.current;
-    const wanted = whole(asked);
-    if (asking.current || wanted === undefined) return;
+  const load = async (): Promise<void> => {
+    const requested = latest.current;
+    const wanted = whole(requested);
+    if (isLoading.current || wanted === undefined) return;
 
-    asking.current = true;
+    isLoading.current = true;
     try {
       const preview = await api('POST /api/playlists/preview', {
-        body: { profile: owner, rules: wanted, limit: SHOWN },
+        body: { profile: owner, rules: wanted, limit: PREVIEW_SONGS },
       });
-      const left = new Map(conditionsOf(asked).map((condition, i) => [condition, preview.left[i] ?? 0]));
-      found.value = { preview, counts: { left, library: preview.library } };
+      const left = new Map(conditionsOf(requested).map((condition, i) => [condition, preview.left[i] ?? 0]));
+      result.value = { preview, counts: { left, library: preview.library } };
     } catch (error) {
       showError(error);
     } finally {
-      asking.current = false;
+      isLoading.current = false;
     }
 
-    if (latest.current !== asked) await ask();
+    if (latest.current !== requested) await load();
   };
 
   useEffect(() => {
-    const timer = setTimeout(() => void ask(), PAUSE_MS);
+    const timer = setTimeout(() => void load(), PAUSE_MS);
     return () => clearTimeout(timer);
   }, [rules]);
 
-  return found;
+  return result;
 }

@@ -8,21 +8,27 @@ import { changes, changesOfPlaylist } from '../../api/live.ts';
 import { ownerChanges } from '../../api/offline.ts';
 import { profile } from '../../api/session.ts';
 import { showToast } from '../../components/toast.tsx';
-import { addable, addSongs, removeItems } from '../../state/playlists/edit-playlists.ts';
+import { addable, addSongs, removeItems } from '../../state/playlists/playlist-songs.ts';
 import { isDefault, savedView, saveView, type View, type ViewedPlaylist } from './view.ts';
 import { playlists as words } from '../../locales/later-texts.ts';
 import { currentAddress } from '../../storage/address.ts';
 
 /** Items that are asked for together, and kept beyond both edges of the screen. */
-const BLOCK = 100;
+const BLOCK_ITEMS = 100;
 
 /** How long somebody else's song stands out. */
 const FRESH_MS = 2_000;
 
 /** The scroll position. */
-interface Place {
+interface RowRange {
   readonly first: number;
   readonly last: number;
+}
+
+interface RemovedItem {
+  readonly item: ItemJson;
+  /** The index that the item had in the playlist's own order. */
+  readonly place: number;
 }
 
 export class OpenPlaylist {
@@ -41,13 +47,13 @@ export class OpenPlaylist {
   /** Items that somebody else has just put in. */
   readonly fresh = signal<ReadonlySet<string>>(new Set());
   /** Rows that are drawn. */
-  readonly seen = signal<Place>({ first: 0, last: 0 });
+  readonly visibleRows = signal<RowRange>({ first: 0, last: 0 });
   /** Holes stand for items that have not come yet. */
   #items: (ItemJson | undefined)[] = [];
-  #asked = new Map<number, Promise<void>>();
+  #blockRequests = new Map<number, Promise<void>>();
   /** Grows when answers to older questions no longer count. */
-  #turn = 0;
-  #saving = 0;
+  #generation = 0;
+  #pendingSaves = 0;
   /** Changes are saved one at a time, so that the peer receives them in order. */
   readonly #saves = new SerialQueue();
 
@@ -72,15 +78,17 @@ export class OpenPlaylist {
 
   /** Asks for the items that are missing between two places. */
   want(first: number, last: number): void {
-    const { seen } = this;
-    if (seen.peek().first !== first || seen.peek().last !== last) seen.value = { first, last };
+    const { visibleRows } = this;
+    if (visibleRows.peek().first !== first || visibleRows.peek().last !== last) visibleRows.value = { first, last };
     if (this.about.peek() === undefined) return;
-    for (let block = Math.floor(first / BLOCK); block * BLOCK <= last; block += 1) void this.#ask(block);
+    for (let block = Math.floor(first / BLOCK_ITEMS); block * BLOCK_ITEMS <= last; block += 1)
+      void this.#loadBlock(block);
   }
 
   /** Items between two places, also those that nobody has looked at yet. */
   async slice(first: number, last: number): Promise<readonly ItemJson[]> {
-    for (let block = Math.floor(first / BLOCK); block * BLOCK <= last; block += 1) await this.#ask(block);
+    for (let block = Math.floor(first / BLOCK_ITEMS); block * BLOCK_ITEMS <= last; block += 1)
+      await this.#loadBlock(block);
     return this.#items.slice(first, last + 1).filter((item) => item !== undefined);
   }
 
@@ -88,15 +96,15 @@ export class OpenPlaylist {
    *  @param top index of the row at the upper edge of the screen
    *  @returns how many rows further down its item stands now */
   async refresh(top: number): Promise<number> {
-    if (this.#saving > 0) return 0;
+    if (this.#pendingSaves > 0) return 0;
 
-    const turn = ++this.#turn;
-    const offset = Math.max(0, this.seen.peek().first - BLOCK);
+    const generation = ++this.#generation;
+    const offset = Math.max(0, this.visibleRows.peek().first - BLOCK_ITEMS);
     const view = this.view.peek();
 
     try {
-      const page = await this.#read(view, offset, this.seen.peek().last + BLOCK - offset);
-      if (turn !== this.#turn) return 0;
+      const page = await this.#read(view, offset, this.visibleRows.peek().last + BLOCK_ITEMS - offset);
+      if (generation !== this.#generation) return 0;
 
       const isSameView = view === this.about.peek()?.view;
       const isSame =
@@ -106,13 +114,13 @@ export class OpenPlaylist {
       const before = isSameView ? this.#items : [];
 
       if (!isSame) this.#items = [];
-      this.#asked = new Map();
-      this.#put(page, offset, view);
-      if (!isSame) this.#welcome(before);
+      this.#blockRequests = new Map();
+      this.#storePage(page, offset, view);
+      if (!isSame) this.#highlightArrivals(before);
 
-      return isSame || top === 0 ? 0 : this.#shiftOf(before.slice(top, this.seen.peek().last), top);
+      return isSame || top === 0 ? 0 : this.#shiftOf(before.slice(top, this.visibleRows.peek().last), top);
     } catch (error) {
-      if (turn !== this.#turn) return 0;
+      if (generation !== this.#generation) return 0;
 
       const isUnsupported = !isDefault(view) && error instanceof ApiError && error.code === 'BAD_USAGE';
       if (isUnsupported) {
@@ -126,7 +134,7 @@ export class OpenPlaylist {
   /** Moves an item to another index. */
   move(item: string, to: number): Promise<void> {
     return this.#change(
-      (items) => items.splice(to, 0, ...this.#cut(item)),
+      (items) => items.splice(to, 0, ...this.#removeRow(item)),
       () => api('POST /api/playlists/:id/move', { params: { id: this.id }, body: { item, to } }),
     );
   }
@@ -142,7 +150,7 @@ export class OpenPlaylist {
     let cancel: () => boolean;
     const saved = this.#change(
       () => {
-        for (const { id } of items) this.#cut(id);
+        for (const { id } of items) this.#removeRow(id);
         this.#closeGaps(removed.map(({ place }) => place));
       },
       async () => {
@@ -153,21 +161,26 @@ export class OpenPlaylist {
 
     const putBack = async (): Promise<void> => {
       await saved;
-      if (cancel()) return;
-
-      // Neighbours go back together, if one person added them.
-      for (let i = 0, end = 0; i < removed.length; i = end) {
-        const { item: first, place: at } = removed[i] as (typeof removed)[number];
-        do end += 1;
-        while (removed[end]?.place === at + end - i && removed[end]?.item.addedBy === first.addedBy);
-        const some = removed.slice(i, end).flatMap(({ item }) => (addable([item]).length > 0 ? item : []));
-        // Computers with an older version send no index, and refuse the times.
-        const times = first.index === undefined ? undefined : some.map(({ addedAtMs }) => addedAtMs);
-        await addSongs(this.id, addable(some), { at, by: first.addedBy, times });
-      }
+      if (!cancel()) await this.#reinsert(removed);
     };
 
     return { saved, undo: addable(items).length === 0 ? undefined : () => this.#change(() => undefined, putBack) };
+  }
+
+  /** Undoes a removal. Neighbouring items go back in one request, if the same person added them. */
+  async #reinsert(removed: readonly RemovedItem[]): Promise<void> {
+    for (let start = 0, end = 0; start < removed.length; start = end) {
+      const { item: first, place: at } = removed[start] as RemovedItem;
+      const continuesRun = (i: number): boolean =>
+        removed[i]?.place === at + i - start && removed[i]?.item.addedBy === first.addedBy;
+      end = start + 1;
+      while (continuesRun(end)) end += 1;
+
+      const run = removed.slice(start, end).flatMap(({ item }) => (addable([item]).length > 0 ? item : []));
+      // Computers with an older version send no index, and refuse the times.
+      const times = first.index === undefined ? undefined : run.map(({ addedAtMs }) => addedAtMs);
+      await addSongs(this.id, addable(run), { at, by: first.addedBy, times });
+    }
   }
 
   /** An item's index in the playlist's own order. */
@@ -186,15 +199,15 @@ export class OpenPlaylist {
     }
   }
 
-  #cut(item: string): (ItemJson | undefined)[] {
+  #removeRow(item: string): (ItemJson | undefined)[] {
     const at = this.indexOf(item);
     return at < 0 ? [] : this.#items.splice(at, 1);
   }
 
   /** Shows a change at once, and saves it. */
   async #change(show: (items: (ItemJson | undefined)[]) => unknown, save: () => Promise<unknown>): Promise<void> {
-    this.#turn += 1;
-    this.#saving += 1;
+    this.#generation += 1;
+    this.#pendingSaves += 1;
 
     show(this.#items);
     this.total.value = this.#items.length;
@@ -203,26 +216,27 @@ export class OpenPlaylist {
     try {
       await this.#saves.run(save);
     } finally {
-      this.#saving -= 1;
+      this.#pendingSaves -= 1;
       this.saved.value += 1;
     }
   }
 
-  #ask(block: number): Promise<void> {
-    const asked = this.#asked.get(block) ?? this.#fetch(block);
-    this.#asked.set(block, asked);
-    return asked;
+  #loadBlock(block: number): Promise<void> {
+    const request = this.#blockRequests.get(block) ?? this.#fetchBlock(block);
+    this.#blockRequests.set(block, request);
+    return request;
   }
 
-  async #fetch(block: number): Promise<void> {
-    const turn = this.#turn;
+  async #fetchBlock(block: number): Promise<void> {
+    const generation = this.#generation;
     const view = this.about.peek()?.view ?? this.view.peek();
     try {
-      const page = await this.#read(view, block * BLOCK, BLOCK);
-      if (turn === this.#turn && view === this.about.peek()?.view) this.#put(page, block * BLOCK, view);
+      const page = await this.#read(view, block * BLOCK_ITEMS, BLOCK_ITEMS);
+      if (generation === this.#generation && view === this.about.peek()?.view)
+        this.#storePage(page, block * BLOCK_ITEMS, view);
     } catch {
       // Asked again when somebody scrolls there.
-      this.#asked.delete(block);
+      this.#blockRequests.delete(block);
     }
   }
 
@@ -230,15 +244,16 @@ export class OpenPlaylist {
     return api('GET /api/playlists/:id', { params: { id: this.id }, query: { ...view, offset, limit } });
   }
 
-  #put({ items, ...about }: PlaylistPageJson, offset: number, view: View): void {
+  #storePage({ items, ...about }: PlaylistPageJson, offset: number, view: View): void {
     const total = about.matching ?? about.songs;
     for (const [i, item] of items.entries()) this.#items[offset + i] = item;
     this.#items.length = total;
 
     const end = offset + items.length;
     // A block that came in part is asked for again.
-    const whole = end === total ? Math.ceil(end / BLOCK) : Math.floor(end / BLOCK);
-    for (let block = Math.ceil(offset / BLOCK); block < whole; block += 1) this.#asked.set(block, Promise.resolve());
+    const endBlock = end === total ? Math.ceil(end / BLOCK_ITEMS) : Math.floor(end / BLOCK_ITEMS);
+    for (let block = Math.ceil(offset / BLOCK_ITEMS); block < endBlock; block += 1)
+      this.#blockRequests.set(block, Promise.resolve());
 
     this.about.value = { ...about, view };
     this.error.value = undefined;
@@ -247,13 +262,15 @@ export class OpenPlaylist {
   }
 
   /** Marks what came between rows that were on the screen before. */
-  #welcome(before: readonly (ItemJson | undefined)[]): void {
-    const { first, last } = this.seen.peek();
+  #highlightArrivals(before: readonly (ItemJson | undefined)[]): void {
+    const { first, last } = this.visibleRows.peek();
     const known = new Set(before.map((item) => item?.id));
     const arrived = this.#items
       .slice(first, last + 1)
       .filter((item) => item && !known.has(item.id) && item.addedBy !== profile.peek());
-    if (arrived.length === 0 || before.length === 0 || arrived.length > last - first) return;
+    const isWholeScreenNew = before.length === 0 || arrived.length > last - first;
+    if (arrived.length === 0 || isWholeScreenNew) return;
+
     this.fresh.value = new Set(arrived.map((item) => item?.id as string));
     setTimeout(() => (this.fresh.value = new Set()), FRESH_MS);
   }
@@ -269,22 +286,22 @@ export class OpenPlaylist {
 }
 
 /** Playlists that were looked at last, to show at once when somebody goes back. */
-const kept = new Map<string, OpenPlaylist>();
-const KEPT_MAX = 5;
-ownerChanges.subscribe(() => kept.clear());
+const recentPlaylists = new Map<string, OpenPlaylist>();
+const RECENT_PLAYLISTS_MAX = 5;
+ownerChanges.subscribe(() => recentPlaylists.clear());
 
 function openPlaylist(id: string): OpenPlaylist {
-  const playlist = kept.get(id) ?? new OpenPlaylist(id);
-  kept.delete(id);
-  kept.set(id, playlist);
-  const [oldest] = kept.keys();
-  if (kept.size > KEPT_MAX && oldest !== undefined) kept.delete(oldest);
+  const playlist = recentPlaylists.get(id) ?? new OpenPlaylist(id);
+  recentPlaylists.delete(id);
+  recentPlaylists.set(id, playlist);
+  const [oldest] = recentPlaylists.keys();
+  if (recentPlaylists.size > RECENT_PLAYLISTS_MAX && oldest !== undefined) recentPlaylists.delete(oldest);
   return playlist;
 }
 
 /** The rows of an open playlist, with undefined for those that haven't been loaded. */
 export const loadedItems = (id: string): (ItemJson | undefined)[] =>
-  Array.from({ length: kept.get(id)?.total.peek() ?? 0 }, (_, i) => kept.get(id)?.at(i));
+  Array.from({ length: recentPlaylists.get(id)?.total.peek() ?? 0 }, (_, i) => recentPlaylists.get(id)?.at(i));
 
 /** Height of a row in the list of songs. */
 export const ROW_PIXELS = 56;

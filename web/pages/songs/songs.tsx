@@ -72,7 +72,7 @@ const COLUMNS: readonly (readonly [by: Order, name: string])[] = [
 
 const SOURCE = { name: words.fromList, href: '/songs' };
 
-async function queuedFrom(offset: number): Promise<readonly string[]> {
+async function fetchIdsToQueue(offset: number): Promise<readonly string[]> {
   const { songs, total } = await idsFrom(offset);
   if (offset + songs.length < total) showToast(words.queuedSome(number(songs.length)));
   return songs;
@@ -81,7 +81,7 @@ async function queuedFrom(offset: number): Promise<readonly string[]> {
 /** Starts the song at once, and adds the rest of the list when it has arrived. */
 function playFrom(index: number): void {
   const song = pages.value.at(index);
-  if (song) playSongs([song], { at: 0, source: SOURCE, rest: () => queuedFrom(index + 1) });
+  if (song) playSongs([song], { at: 0, source: SOURCE, rest: () => fetchIdsToQueue(index + 1) });
 }
 
 const isHiddenComputerChosen = (): boolean => hasHidden(computer.value ?? '');
@@ -95,9 +95,11 @@ async function firstOfShuffle(): Promise<readonly SongJson[]> {
 }
 
 async function shuffleAll(): Promise<void> {
-  if (!only.value && !computer.value && !isDownloadedOnly.value && filter.value.trim() === '') return shuffleLibrary();
+  const isWholeLibrary = !only.value && !computer.value && !isDownloadedOnly.value && filter.value.trim() === '';
+  if (isWholeLibrary) return shuffleLibrary();
+
   const start = async (songs: readonly SongJson[]): Promise<PlayRequest> => {
-    const rest = async (): Promise<readonly string[]> => (await queuedFrom(0)).filter((id) => id !== songs[0]?.id);
+    const rest = async (): Promise<readonly string[]> => (await fetchIdsToQueue(0)).filter((id) => id !== songs[0]?.id);
     const source = isHiddenComputerChosen() ? { ...SOURCE, href: CHOSEN_COMPUTER_HREF } : SOURCE;
     return { songs, source, isShuffled: true, rest };
   };
@@ -134,13 +136,13 @@ const Head = ({ orderBy }: SortingProps) => (
       <span class="unseen">{words.state}</span>
     </span>
     {COLUMNS.map(([by, name]) => {
-      const isOrder = by === order.value.by;
+      const isSortedBy = by === order.value.by;
       const direction = order.value.isDescending ? 'descending' : 'ascending';
       return (
-        <span key={name} role="columnheader" aria-sort={isOrder ? direction : undefined}>
+        <span key={name} role="columnheader" aria-sort={isSortedBy ? direction : undefined}>
           <button type="button" onClick={() => orderBy(by)}>
             {name}
-            {isOrder && <Icon name="down" />}
+            {isSortedBy && <Icon name="down" />}
           </button>
         </span>
       );
@@ -152,10 +154,10 @@ const Head = ({ orderBy }: SortingProps) => (
 );
 
 function Bar({ total, orderBy }: SortingProps & { readonly total: number }): VNode {
-  const typing = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const typingTimer = useRef<ReturnType<typeof setTimeout>>(undefined);
   const onInput = (text: string): void => {
-    clearTimeout(typing.current);
-    typing.current = setTimeout(() => (filter.value = text), TYPING_PAUSE_MS);
+    clearTimeout(typingTimer.current);
+    typingTimer.current = setTimeout(() => (filter.value = text), TYPING_PAUSE_MS);
   };
 
   const toggle = (wanted: Only) => (): void => void (only.value = only.value === wanted ? null : wanted);

@@ -77,19 +77,19 @@ export class Downloader {
   readonly #tabs: BroadcastChannel;
   /** Without downloads, only a playing queue has songs to fetch. */
   readonly #mayFetch = computed(() => Boolean(this.lists.value?.length) || isPlaying.value);
-  readonly #stopTicking = effect(() => (this.#mayFetch.value ? this.#tick() : this.#tidyAfterChange()));
+  readonly #stopTicking = effect(() => (this.#mayFetch.value ? this.#startTicking() : this.#tidyAfterChange()));
   #restUntil = 0;
   #lyricsDueAt = 0;
-  #isStale = true;
-  #isConfirmed = false;
+  #areListsStale = true;
+  #isOwnerConfirmed = false;
   #isClosed = false;
 
   constructor(owner: Owner) {
     this.owner = owner;
     this.#tabs = new BroadcastChannel(`downloads/${owner.store.name}`);
     this.#tabs.onmessage = this.#reload;
-    this.listed = this.#list().catch(console.warn);
-    this.ready = this.listed.then(() => this.#open()).catch(this.#reload);
+    this.listed = this.#readContents().catch(console.warn);
+    this.ready = this.listed.then(() => this.#readAudio()).catch(this.#reload);
   }
 
   close(): void {
@@ -107,12 +107,12 @@ export class Downloader {
 
   async add({ href, name }: Omit<Download, 'songs'>): Promise<void> {
     const list = await currentList({ href, name, songs: [] }, await rememberListener(this.owner));
-    await this.keep(list);
+    await this.save(list);
     // Following the lists tries again.
     await storeChosenCovers([list], this.owner.store).catch(() => this.invalidate());
   }
 
-  async keep(list: Download): Promise<void> {
+  async save(list: Download): Promise<void> {
     await this.owner.store.set('list', list.href, list);
     await this.#listsChanged();
     this.retry();
@@ -136,18 +136,18 @@ export class Downloader {
 
   /** Call it when the songs of a list may have changed. */
   invalidate(): void {
-    this.#isStale = true;
+    this.#areListsStale = true;
   }
 
   reconnected(): void {
-    this.#isConfirmed = false;
+    this.#isOwnerConfirmed = false;
     this.failed.clear();
   }
 
   readonly #reload = oneAtATime(async () => {
     const { store } = this.owner;
     const ids = new Set(await store.ids('audio'));
-    this.#keepAudio(ids);
+    this.#forgetAudioExcept(ids);
     for (const id of ids) {
       const audio = !this.has(id) && (await store.audio(id));
       if (audio) this.audio.set(id, audio);
@@ -157,14 +157,14 @@ export class Downloader {
     this.version.value += 1;
   });
 
-  async #list(): Promise<void> {
+  async #readContents(): Promise<void> {
     const { store } = this.owner;
     const [lists, ids] = await Promise.all([store.lists(), store.ids('audio')]);
     this.contents.value = { lists, audioIds: new Set(ids) };
   }
 
   /** Reads all records at once. Checking each song's bytes takes too long to hold up the first screen. */
-  async #open(): Promise<void> {
+  async #readAudio(): Promise<void> {
     const { store } = this.owner;
     const lists = this.contents.peek()?.lists ?? (await store.lists());
     const audio = await store.all('audio');
@@ -182,7 +182,7 @@ export class Downloader {
     }
   }
 
-  #keepAudio(ids: ReadonlySet<unknown>): void {
+  #forgetAudioExcept(ids: ReadonlySet<unknown>): void {
     batch(() => {
       for (const id of this.audio.keys()) if (!ids.has(id)) this.audio.delete(id);
     });
@@ -194,26 +194,26 @@ export class Downloader {
   }
 
   /** A list that can't be fetched keeps its songs, even if it was deleted: they are only removed by hand. */
-  readonly #follow = oneAtATime(async () => {
+  readonly #refreshLists = oneAtATime(async () => {
     const { store } = this.owner;
-    if (!this.#isStale) return;
-    this.#isStale = false;
+    if (!this.#areListsStale) return;
+    this.#areListsStale = false;
     if (!this.lists.peek()?.length) return;
 
     const hidden = await rememberListener(this.owner);
     const remembered = await store.get('remembered', '');
     for (const list of this.lists.peek() ?? []) {
       if (list.playlist && this.owner.outbox.isUnsaved(list.playlist.id)) continue;
-      const now = await currentList(followRestore(list, remembered?.playlists), hidden).catch((error: Error) =>
+      const latest = await currentList(followRestore(list, remembered?.playlists), hidden).catch((error: Error) =>
         error instanceof ApiError && error.route?.startsWith('GET') && isNotFound(error)
           ? { ...list, isGone: true }
           : list,
       );
-      if (JSON.stringify(now) === JSON.stringify(list)) continue;
+      if (JSON.stringify(latest) === JSON.stringify(list)) continue;
 
       if (!(await isAtHome(this.owner))) return;
-      if (await store.get('list', list.href)) await store.set('list', now.href, now);
-      if (now.href !== list.href) await store.delete('list', [list.href]);
+      if (await store.get('list', list.href)) await store.set('list', latest.href, latest);
+      if (latest.href !== list.href) await store.delete('list', [list.href]);
     }
 
     await this.#listsChanged();
@@ -221,9 +221,9 @@ export class Downloader {
     await storeMissingChapters(this.lists.peek()?.flatMap(({ songs }) => songs) ?? [], store);
   });
 
-  readonly #confirm = oneAtATime(async () => {
-    this.#isConfirmed ||= await isAtHome(this.owner);
-    if (this.#isConfirmed) this.#advance();
+  readonly #confirmOwner = oneAtATime(async () => {
+    this.#isOwnerConfirmed ||= await isAtHome(this.owner);
+    if (this.#isOwnerConfirmed) this.#advance();
   });
 
   readonly #fetchLyrics = oneAtATime(async () => {
@@ -234,7 +234,7 @@ export class Downloader {
   });
 
   /** @returns a function that stops it */
-  #tick(): () => void {
+  #startTicking(): () => void {
     const timer = setInterval(() => this.#advance(), TICK_MS);
     return () => clearInterval(timer);
   }
@@ -261,25 +261,32 @@ export class Downloader {
     if (this.#isClosed || !lists || !isPlayerTab.peek() || !isConnected.peek()) return;
 
     const wanted = this.#wanted();
-    const isHungry = isStreamHungry() && !this.audio.has(current.peek()?.id ?? '');
-    if (isHungry && this.#transfers.size > 0) this.#restUntil = Date.now() + REST_MS;
-    for (const [id, transfer] of this.#transfers) if (isHungry || !wanted.has(id)) transfer.abort('unwanted');
+    const mustYield = isStreamHungry() && !this.audio.has(current.peek()?.id ?? '');
+    if (mustYield && this.#transfers.size > 0) this.#restUntil = Date.now() + REST_MS;
+    for (const [id, transfer] of this.#transfers) if (mustYield || !wanted.has(id)) transfer.abort('unwanted');
 
     const missing = [...wanted.values()].filter(({ song: { id }, isAhead }) =>
       isAhead ? isPlaying.peek() && !this.audio.has(id) : !this.has(id),
     );
-    if (this.#transfers.size === 0 && [...this.audio.keys()].some((id) => !wanted.has(id) && id !== current.peek()?.id))
+    const isUnwanted = (id: string): boolean => !wanted.has(id) && id !== current.peek()?.id;
+    if (this.#transfers.size === 0 && [...this.audio.keys()].some(isUnwanted))
       this.#deleteUnwanted().catch(console.warn);
 
     if (lists.length + missing.length === 0) return;
-    if (!this.#isConfirmed) return this.#confirm();
-    if (this.#isStale) this.#follow();
+    if (!this.#isOwnerConfirmed) return this.#confirmOwner();
+    if (this.#areListsStale) this.#refreshLists();
     if (status.peek()?.lookup && this.#transfers.size === 0 && Date.now() >= this.#lyricsDueAt) this.#fetchLyrics();
 
-    for (const one of isHungry || Date.now() < this.#restUntil || this.isFull.peek() ? [] : missing) {
-      if (this.#transfers.size >= (one.isAhead ? 1 : TRANSFERS)) break;
-      if (!this.#transfers.has(one.song.id) && Date.now() - (this.failed.get(one.song.id) ?? 0) > RETRY_MS)
-        void this.#transfer(one);
+    const isOnHold = mustYield || Date.now() < this.#restUntil || this.isFull.peek();
+    if (!isOnHold) this.#startTransfers(missing);
+  }
+
+  #startTransfers(missing: readonly Wanted[]): void {
+    for (const wanted of missing) {
+      if (this.#transfers.size >= (wanted.isAhead ? 1 : TRANSFERS)) break;
+      const { id } = wanted.song;
+      const isRetryDue = Date.now() - (this.failed.get(id) ?? 0) > RETRY_MS;
+      if (!this.#transfers.has(id) && isRetryDue) void this.#transfer(wanted);
     }
   }
 
@@ -312,7 +319,7 @@ export class Downloader {
       const songs = [current.peek(), ...Array.from(this.#wanted().values(), ({ song }) => song)];
       const kept = new Set(songs.flatMap((song) => (song ? [song.id, ...picturesOf(song)] : [])));
       for (const id of chosenCovers(this.lists.peek())) kept.add(id);
-      if (kind === 'audio') this.#keepAudio(kept);
+      if (kind === 'audio') this.#forgetAudioExcept(kept);
       await store.delete(
         kind,
         ids.filter((id) => !kept.has(id)),

@@ -84,7 +84,7 @@ export async function createLater(downloader: Downloader, typed: string, visibil
   const name = checkName(typed, await knownPlaylists(downloader.owner));
   const playlist = { id, name, visibility, owner: profile.peek(), createdAtMs: Date.now(), songs: 0, editable: true };
   const changes = editLater(downloader.owner, playlist, [{ kind: 'creation', visibility }]);
-  await downloader.keep({ href: `/playlists/${id}`, name, playlist, songs: [] }).catch((error: unknown) => {
+  await downloader.save({ href: `/playlists/${id}`, name, playlist, songs: [] }).catch((error: unknown) => {
     withdraw(downloader.owner, changes);
     throw error;
   });

@@ -5,7 +5,7 @@ import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { showError } from '../../components/toast.tsx';
 import { playlists as words } from '../../locales/later-texts.ts';
-import { prepareAddition, type PreparedAddition } from '../../state/playlists/edit-playlists.ts';
+import { prepareAddition, type PreparedAddition } from '../../state/playlists/prepare-addition.ts';
 
 function DuplicatesSheet({ name, songs, others, add }: PreparedAddition) {
   const choose = (chosen: readonly SongJson[]): void => {

@@ -7,7 +7,7 @@ import { fetchWithFailover } from '../../api/machines.ts';
 import { type GuestAction, guestActivity, movingTo, NOBODY, saveGuestActivity } from '../../api/guest-activity.ts';
 import { session } from '../../api/session.ts';
 import { showToast } from '../../components/toast.tsx';
-import { addable, addSongs } from '../../state/playlists/edit-playlists.ts';
+import { addable, addSongs } from '../../state/playlists/playlist-songs.ts';
 import { profiles as words } from '../../locales/texts.ts';
 
 const PAGE = 500;

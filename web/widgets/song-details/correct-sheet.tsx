@@ -30,16 +30,16 @@ type Field = Exclude<keyof Tags, 'cover'>;
 /** Texts that somebody typed, by field. */
 type Typed = Readonly<Partial<Record<Field, string>>>;
 
-const NUMBERS: readonly Field[] = ['track', 'year'];
-const FOR_ONE: readonly Field[] = ['title', 'artist', 'album', 'track', 'year', 'genre'];
-const FOR_SEVERAL: readonly Field[] = ['album', 'artist', 'year', 'genre'];
+const NUMERIC_FIELDS: readonly Field[] = ['track', 'year'];
+const FIELDS_OF_ONE_SONG: readonly Field[] = ['title', 'artist', 'album', 'track', 'year', 'genre'];
+const FIELDS_OF_SEVERAL_SONGS: readonly Field[] = ['album', 'artist', 'year', 'genre'];
 
-const shown = (song: SongJson, field: Field): string =>
+const textOf = (song: SongJson, field: Field): string =>
   field === 'genre' ? song.genre.join(', ') : String(song[field] || '');
 
 /** The value that all songs share; undefined if they differ. */
 function sharedBy(songs: readonly SongJson[], field: Field): string | undefined {
-  const values = new Set(songs.map((song) => shown(song, field)));
+  const values = new Set(songs.map((song) => textOf(song, field)));
   return values.size === 1 ? [...values][0] : undefined;
 }
 
@@ -52,8 +52,11 @@ const changesOf = (typed: Typed, before: (field: Field) => string | undefined): 
   Object.fromEntries(
     Object.entries(typed)
       .filter(([field, text]) => text.trim() !== (before(field as Field) ?? ''))
-      .map(([field, text]) => [field, NUMBERS.includes(field as Field) ? Number(text) : text.trim()]),
+      .map(([field, text]) => [field, NUMERIC_FIELDS.includes(field as Field) ? Number(text) : text.trim()]),
   );
+
+const isEdited = (typed: string | undefined, before: string | undefined): boolean =>
+  typed !== undefined && typed.trim() !== (before ?? '');
 
 interface TagFieldProps {
   readonly field: Field;
@@ -65,9 +68,8 @@ interface TagFieldProps {
 }
 
 function TagField({ field, label, before, typed, onType }: TagFieldProps) {
-  const isChanged = typed !== undefined && typed.trim() !== (before ?? '');
   return (
-    <span class={`field ${isChanged ? 'changed' : ''}`}>
+    <span class={`field ${isEdited(typed, before) ? 'changed' : ''}`}>
       <input
         aria-label={label}
         dir="auto"
@@ -76,14 +78,18 @@ function TagField({ field, label, before, typed, onType }: TagFieldProps) {
         placeholder={before === undefined ? words.different : ''}
         required={field === 'title' && before !== ''}
         maxLength={512}
-        {...(NUMBERS.includes(field) && { inputMode: 'numeric', pattern: '[0-9]{0,4}', title: words.numberOnly })}
+        {...(NUMERIC_FIELDS.includes(field) && {
+          inputMode: 'numeric',
+          pattern: '[0-9]{0,4}',
+          title: words.numberOnly,
+        })}
         onInput={({ currentTarget }) => onType(currentTarget.value)}
       />
     </span>
   );
 }
 
-function troubleOf(error: unknown): string {
+function saveErrorOf(error: unknown): string {
   return error instanceof ApiError && error.code === 'BAD_FILE' ? words.noPicture : errorMessage(error);
 }
 
@@ -96,9 +102,9 @@ interface FormProps {
 function CorrectForm({ songs, earlier }: FormProps) {
   const [first] = songs;
   const typed = useSignal<Typed>({});
-  const typedOf = useSignal<Readonly<Record<string, Typed>>>({});
+  const typedBySong = useSignal<Readonly<Record<string, Typed>>>({});
   const picture = useSignal<File | undefined>(undefined);
-  const trouble = useSignal<string | undefined>(undefined);
+  const errorText = useSignal<string | undefined>(undefined);
   const isSaving = useSignal(false);
   const form = useRef<HTMLFormElement>(null);
 
@@ -113,24 +119,24 @@ function CorrectForm({ songs, earlier }: FormProps) {
     typed.value = checked === wasBook ? others : { ...others, genre: checked ? 'Audiobook' : musicGenreOf(songs) };
   };
 
-  const shared = {
+  const sharedChanges = {
     ...changesOf(typed.value, (field) => sharedBy(songs, field)),
     // An empty field for songs with different genres otherwise means that they keep them.
     ...(isBook !== wasBook && { genre: genre?.trim() ?? '' }),
   };
-  const own = songs
-    .map((song) => ({ song, tags: changesOf(typedOf.value[song.id] ?? {}, (field) => shown(song, field)) }))
+  const changesBySong = songs
+    .map((song) => ({ song, tags: changesOf(typedBySong.value[song.id] ?? {}, (field) => textOf(song, field)) }))
     .filter(({ tags }) => Object.keys(tags).length > 0);
-  const isChanged = Object.keys(shared).length > 0 || own.length > 0 || picture.value !== undefined;
+  const isChanged = Object.keys(sharedChanges).length > 0 || changesBySong.length > 0 || picture.value !== undefined;
   const close = (): void => form.current?.closest('dialog')?.close();
 
   const attempt = async (change: () => Promise<void>): Promise<void> => {
     isSaving.value = true;
-    trouble.value = undefined;
+    errorText.value = undefined;
     try {
       await change();
     } catch (error) {
-      trouble.value = troubleOf(error);
+      errorText.value = saveErrorOf(error);
     }
     isSaving.value = false;
   };
@@ -138,18 +144,18 @@ function CorrectForm({ songs, earlier }: FormProps) {
   const save = (): Promise<void> =>
     attempt(async () => {
       const cover = picture.value && (await base64Of(picture.value));
-      if (Object.keys(shared).length > 0 || cover !== undefined)
-        await correctTags(ids, { ...shared, ...(cover !== undefined && { cover }) });
-      for (const { song, tags } of own) await correctTags(idsOf([song]), tags);
+      if (Object.keys(sharedChanges).length > 0 || cover !== undefined)
+        await correctTags(ids, { ...sharedChanges, ...(cover !== undefined && { cover }) });
+      for (const { song, tags } of changesBySong) await correctTags(idsOf([song]), tags);
       close();
       showToast(words.saved(songs.length), () => restore(ids, earlier));
     });
 
-  const undo = (of: readonly string[]): Promise<void> =>
+  const undo = (songIds: readonly string[]): Promise<void> =>
     attempt(async () => {
-      await revertCorrections(of);
+      await revertCorrections(songIds);
       close();
-      showToast(words.takenBack, () => correctAgain(earlier.filter(({ songId }) => of.includes(songId))));
+      showToast(words.takenBack, () => correctAgain(earlier.filter(({ songId }) => songIds.includes(songId))));
     });
 
   return (
@@ -163,7 +169,7 @@ function CorrectForm({ songs, earlier }: FormProps) {
     >
       <CoverField song={first} picture={picture.value} onChoose={(file) => (picture.value = file)} />
       <div>
-        {(songs.length === 1 ? FOR_ONE : FOR_SEVERAL).map((field) => {
+        {(songs.length === 1 ? FIELDS_OF_ONE_SONG : FIELDS_OF_SEVERAL_SONGS).map((field) => {
           const before = sharedBy(songs, field);
           const text = typed.value[field];
           return (
@@ -178,7 +184,7 @@ function CorrectForm({ songs, earlier }: FormProps) {
                 typed={text}
                 onType={(now) => (typed.value = { ...typed.value, [field]: now })}
               />
-              {text !== undefined && text.trim() !== (before ?? '') && before && (
+              {isEdited(text, before) && before && (
                 <span class="soft small was">
                   {words.was} <s dir="auto">{before}</s>
                 </span>
@@ -195,8 +201,11 @@ function CorrectForm({ songs, earlier }: FormProps) {
             <summary>{words.titles(songs.length)}</summary>
             <ol>
               {songs.map((song) => {
-                const put = (field: Field) => (text: string) =>
-                  (typedOf.value = { ...typedOf.value, [song.id]: { ...typedOf.value[song.id], [field]: text } });
+                const onTypeIn = (field: Field) => (text: string) =>
+                  (typedBySong.value = {
+                    ...typedBySong.value,
+                    [song.id]: { ...typedBySong.value[song.id], [field]: text },
+                  });
                 return (
                   <li key={song.id} class="correct-title">
                     {(['track', 'title'] as const).map((field) => (
@@ -204,9 +213,9 @@ function CorrectForm({ songs, earlier }: FormProps) {
                         key={field}
                         field={field}
                         label={words.fieldOf(field, song.title)}
-                        before={shown(song, field)}
-                        typed={typedOf.value[song.id]?.[field]}
-                        onType={put(field)}
+                        before={textOf(song, field)}
+                        typed={typedBySong.value[song.id]?.[field]}
+                        onType={onTypeIn(field)}
                       />
                     ))}
                   </li>
@@ -217,9 +226,9 @@ function CorrectForm({ songs, earlier }: FormProps) {
         )}
       </div>
       <div class="correct-end">
-        {trouble.value !== undefined && (
+        {errorText.value !== undefined && (
           <p class="correct-trouble" role="alert">
-            {trouble.value}
+            {errorText.value}
           </p>
         )}
         <div class="line wrap">
@@ -228,7 +237,7 @@ function CorrectForm({ songs, earlier }: FormProps) {
           </Button>
           <Button onClick={close}>{words.cancel}</Button>
         </div>
-        {earlier.length > 0 && <CorrectedBefore corrections={earlier} onUndo={(of) => void undo(of)} />}
+        {earlier.length > 0 && <CorrectedBefore corrections={earlier} onUndo={(songIds) => void undo(songIds)} />}
       </div>
     </form>
   );
@@ -236,15 +245,16 @@ function CorrectForm({ songs, earlier }: FormProps) {
 
 function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJson)[] }) {
   const single = songs.length === 1 ? songs[0] : undefined;
-  const isWhole = useSignal(false);
+  const isWholeAlbum = useSignal(false);
   const album = useQuery('GET /api/albums/:id', single?.albumId == null ? null : { params: { id: single.albumId } })
     .value.value;
   const corrections = useQuery('GET /api/corrections', {}, ['corrections', 'catalog']).value.value?.corrections ?? [];
 
   // A track knows the other encodings of its song.
   const track = album?.tracks.find(({ id, versions }) => id === single?.id || versions.includes(single?.id ?? ''));
-  const wanted = isWhole.value && album !== undefined ? album.tracks : track !== undefined ? [track] : songs;
-  const ids = new Set(idsOf(wanted));
+  const songsToCorrect =
+    isWholeAlbum.value && album !== undefined ? album.tracks : track !== undefined ? [track] : songs;
+  const ids = new Set(idsOf(songsToCorrect));
 
   return (
     <Sheet title={words.title} isWide onClose={closeSheet}>
@@ -256,8 +266,8 @@ function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJso
               <input
                 type="radio"
                 name="correct-what"
-                checked={isWhole.value === whole}
-                onChange={() => (isWhole.value = whole)}
+                checked={isWholeAlbum.value === whole}
+                onChange={() => (isWholeAlbum.value = whole)}
               />
               <span dir="auto">
                 {whole ? words.wholeAlbum(album.tracks.length) : words.onlySong(single.title || common.unknownTitle)}
@@ -267,8 +277,8 @@ function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJso
         </div>
       )}
       <CorrectForm
-        key={String(isWhole.value)}
-        songs={wanted}
+        key={String(isWholeAlbum.value)}
+        songs={songsToCorrect}
         earlier={corrections.filter(({ songId }) => ids.has(songId))}
       />
     </Sheet>

@@ -35,14 +35,14 @@ import {
 import './smart-editor.css';
 import { NoPlaylist, Waiting } from '../../widgets/playlists/states.tsx';
 
-/** Rules to begin with. */
+/** The rules that a new smart playlist starts with. */
 const DEFAULT_RULES: Rules = {
   all: [conditionFor('starred'), conditionFor('heard')],
   order: [ORDERS.heardLongAgo],
   limit: { songs: 50 },
 };
 
-/** @param id playlist to change; missing: a new one */
+/** @param id the playlist to edit. Without it, the editor creates one. */
 export function SmartEditor({ id }: { readonly id?: string }) {
   const input: Input<'GET /api/playlists/:id'> | null =
     id === undefined ? null : { params: { id }, query: { limit: 1 } };
@@ -76,7 +76,7 @@ function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
   }, []);
 
   const save = async (): Promise<void> => {
-    // The way back leads past the editor.
+    // The new playlist replaces the editor in the history, so that Back skips the editor.
     if (existing === undefined)
       return route(`/playlists/${await createPlaylist({ name: name.value, rules: draft })}`, true);
 
@@ -146,7 +146,7 @@ function Editor({ existing }: { readonly existing?: PlaylistPageJson }) {
   );
 }
 
-/** How many songs at most, and which come first. */
+/** The fields for the maximum number of songs and for their order. */
 function LimitAndOrder({
   rules: { order, limit },
   onChange,
@@ -203,7 +203,7 @@ interface PreviewProps {
 }
 
 const PREVIEW_SONGS = 6;
-/** Songs of one answer. */
+/** The most songs that the preview's Play button requests. */
 const PLAYED_SONGS_MAX = 1_000;
 
 function Preview({ preview, rules, name, href, owner }: PreviewProps) {
@@ -252,7 +252,7 @@ interface PreviewResult {
 /** Debounces the preview while the user is typing. */
 const PAUSE_MS = 250;
 
-/** Songs that the rules would find now. There is one question at a time, since each goes through the whole library. */
+/** Loads the songs that match the rules. Only one request runs at a time, since each searches the whole library. */
 function usePreview(rules: Rules, owner: string) {
   const result = useSignal<PreviewResult | undefined>(undefined);
   const latest = useRef(rules);
@@ -277,6 +277,7 @@ function usePreview(rules: Rules, owner: string) {
       isLoading.current = false;
     }
 
+    // The rules may have been edited during the request.
     if (latest.current !== requested) await load();
   };
 

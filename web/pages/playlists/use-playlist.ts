@@ -13,13 +13,12 @@ import { isDefault, savedView, saveView, type View, type ViewedPlaylist } from '
 import { playlists as words } from '../../locales/later-texts.ts';
 import { currentAddress } from '../../storage/address.ts';
 
-/** Items that are asked for together, and kept beyond both edges of the screen. */
+/** The number of items in one request. As many are kept beyond both edges of the screen. */
 const BLOCK_ITEMS = 100;
 
-/** How long somebody else's song stands out. */
+/** How long a song that someone else has added is highlighted. */
 const FRESH_MS = 2_000;
 
-/** The scroll position. */
 interface RowRange {
   readonly first: number;
   readonly last: number;
@@ -33,6 +32,7 @@ interface RemovedItem {
 
 export class OpenPlaylist {
   readonly id: string;
+  /** The playlist's details, without its items. */
   readonly about = signal<ViewedPlaylist | undefined>(undefined);
   /** The sort order and filter that were chosen. `about.view` is the one that the loaded items are in. */
   readonly view = signal<View>({});
@@ -44,14 +44,13 @@ export class OpenPlaylist {
   readonly version = signal(0);
   /** Incremented when local changes are saved, to trigger a refetch. */
   readonly saved = signal(0);
-  /** Items that somebody else has just put in. */
+  /** The ids of the items that someone else has just added. */
   readonly fresh = signal<ReadonlySet<string>>(new Set());
-  /** Rows that are drawn. */
   readonly visibleRows = signal<RowRange>({ first: 0, last: 0 });
-  /** Holes stand for items that have not come yet. */
+  /** A sparse array, with holes for the items that haven't been loaded. */
   #items: (ItemJson | undefined)[] = [];
   #blockRequests = new Map<number, Promise<void>>();
-  /** Grows when answers to older questions no longer count. */
+  /** Incremented by each refresh and edit, so that the responses to earlier requests are ignored. */
   #generation = 0;
   #pendingSaves = 0;
   /** Changes are saved one at a time, so that the peer receives them in order. */
@@ -76,7 +75,7 @@ export class OpenPlaylist {
     return this.#items.findIndex((one) => one?.id === item);
   }
 
-  /** Asks for the items that are missing between two places. */
+  /** Notes which rows are visible, and loads those that are missing. */
   want(first: number, last: number): void {
     const { visibleRows } = this;
     if (visibleRows.peek().first !== first || visibleRows.peek().last !== last) visibleRows.value = { first, last };
@@ -85,17 +84,18 @@ export class OpenPlaylist {
       void this.#loadBlock(block);
   }
 
-  /** Items between two places, also those that nobody has looked at yet. */
+  /** The items in a range of rows. Missing ones are loaded first. */
   async slice(first: number, last: number): Promise<readonly ItemJson[]> {
     for (let block = Math.floor(first / BLOCK_ITEMS); block * BLOCK_ITEMS <= last; block += 1)
       await this.#loadBlock(block);
     return this.#items.slice(first, last + 1).filter((item) => item !== undefined);
   }
 
-  /** Looks at the playlist again.
+  /** Reloads the visible rows and their surroundings.
    *  @param top index of the row at the upper edge of the screen
-   *  @returns how many rows further down its item stands now */
+   *  @returns how many rows that row's item has moved down */
   async refresh(top: number): Promise<number> {
+    // The response would lack the unsaved edits. Saving them triggers another refresh.
     if (this.#pendingSaves > 0) return 0;
 
     const generation = ++this.#generation;
@@ -139,7 +139,7 @@ export class OpenPlaylist {
     );
   }
 
-  /** Takes items out.
+  /** Removes items.
    *  @returns `undo` puts them back where they were; undefined if nobody could find their songs again */
   takeOut(items: readonly ItemJson[]): {
     readonly saved: Promise<void>;
@@ -147,6 +147,7 @@ export class OpenPlaylist {
   } {
     const removed = items.map((item) => ({ item, place: this.#placeOf(item) })).sort((a, b) => a.place - b.place);
 
+    // `cancel` withdraws a removal that is still waiting in the outbox, and returns false if it has been sent.
     let cancel: () => boolean;
     const saved = this.#change(
       () => {
@@ -235,7 +236,7 @@ export class OpenPlaylist {
       if (generation === this.#generation && view === this.about.peek()?.view)
         this.#storePage(page, block * BLOCK_ITEMS, view);
     } catch {
-      // Asked again when somebody scrolls there.
+      // The block is requested again when someone scrolls there.
       this.#blockRequests.delete(block);
     }
   }
@@ -250,7 +251,7 @@ export class OpenPlaylist {
     this.#items.length = total;
 
     const end = offset + items.length;
-    // A block that came in part is asked for again.
+    // Only complete blocks count as loaded.
     const endBlock = end === total ? Math.ceil(end / BLOCK_ITEMS) : Math.floor(end / BLOCK_ITEMS);
     for (let block = Math.ceil(offset / BLOCK_ITEMS); block < endBlock; block += 1)
       this.#blockRequests.set(block, Promise.resolve());
@@ -261,7 +262,7 @@ export class OpenPlaylist {
     this.version.value += 1;
   }
 
-  /** Marks what came between rows that were on the screen before. */
+  /** Highlights the visible items that other people have added since the last refresh. */
   #highlightArrivals(before: readonly (ItemJson | undefined)[]): void {
     const { first, last } = this.visibleRows.peek();
     const known = new Set(before.map((item) => item?.id));
@@ -275,7 +276,7 @@ export class OpenPlaylist {
     setTimeout(() => (this.fresh.value = new Set()), FRESH_MS);
   }
 
-  /** The first item that is still there tells how far all moved. */
+  /** The number of rows by which these items have moved, judged by the first one that still exists. */
   #shiftOf(items: readonly (ItemJson | undefined)[], top: number): number {
     for (const [i, item] of items.entries()) {
       const now = item === undefined ? -1 : this.indexOf(item.id);
@@ -285,7 +286,7 @@ export class OpenPlaylist {
   }
 }
 
-/** Playlists that were looked at last, to show at once when somebody goes back. */
+/** The playlists that were opened last, which appear at once when someone goes back. */
 const recentPlaylists = new Map<string, OpenPlaylist>();
 const RECENT_PLAYLISTS_MAX = 5;
 ownerChanges.subscribe(() => recentPlaylists.clear());
@@ -310,7 +311,7 @@ export const ROW_PIXELS = 56;
 const topRow = (): number =>
   Math.max(0, Math.ceil(-(document.querySelector('.item-list')?.getBoundingClientRect().top ?? 0) / ROW_PIXELS));
 
-/** A playlist that is asked for again whenever somebody may have changed it. The reader keeps the place. */
+/** Opens a playlist and reloads it whenever it may have changed, scrolling so that the same rows stay in view. */
 export function usePlaylist(id: string): OpenPlaylist {
   const playlist = useMemo(() => openPlaylist(id), [id, ownerChanges.value]);
   const version = changesOfPlaylist(id).value + changes.catalog.value + playlist.saved.value;

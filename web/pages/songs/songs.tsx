@@ -72,6 +72,7 @@ const COLUMNS: readonly (readonly [by: Order, name: string])[] = [
 
 const SOURCE = { name: words.fromList, href: '/songs' };
 
+/** Fetches the ids of the songs from this row on, and tells the listener if they are only a part of the list. */
 async function fetchIdsToQueue(offset: number): Promise<readonly string[]> {
   const { songs, total } = await idsFrom(offset);
   if (offset + songs.length < total) showToast(words.queuedSome(number(songs.length)));
@@ -84,6 +85,7 @@ function playFrom(index: number): void {
   if (song) playSongs([song], { at: 0, source: SOURCE, rest: () => fetchIdsToQueue(index + 1) });
 }
 
+/** A listener who filters by a hidden computer wants its songs, so shuffle doesn't leave them out. */
 const isHiddenComputerChosen = (): boolean => hasHidden(computer.value ?? '');
 
 /** Draws the song that starts a shuffle, and draws again if it is left out of shuffle. */
@@ -106,6 +108,7 @@ async function shuffleAll(): Promise<void> {
   await playWhenLoaded(firstOfShuffle().then(start));
 }
 
+/** The content and behaviour of the table's rows. */
 const ROWS: Omit<List<ListedSong>, 'items'> = {
   label: common.songsPage,
   keyOf: ({ id }) => id,
@@ -153,6 +156,7 @@ const Head = ({ orderBy }: SortingProps) => (
   </div>
 );
 
+/** The title bar, with the search field, the filters, the sort orders and Shuffle. */
 function Bar({ total, orderBy }: SortingProps & { readonly total: number }): VNode {
   const typingTimer = useRef<ReturnType<typeof setTimeout>>(undefined);
   const onInput = (text: string): void => {
@@ -209,6 +213,7 @@ export function Songs() {
   const listsDownloads = useListsDownloads();
 
   useLayoutEffect(() => {
+    // A list of downloads doesn't offer the filter for unplayed songs, so it couldn't be turned off there.
     if (listsDownloads && only.value === 'unplayed') only.value = null;
     isDownloadedOnly.value = isFiltered;
   }, [isFiltered, listsDownloads]);
@@ -217,6 +222,7 @@ export function Songs() {
     if (query['q'] !== undefined) filter.value = query['q'];
   }, [query['q']]);
   useSignalEffect(() => {
+    // Reading these signals makes the list reload when one of them changes.
     void [changes.catalog.value, hiddenCount.value, isDownloadedOnly.value && downloaded.value];
     refreshSongs();
   });
@@ -232,6 +238,7 @@ export function Songs() {
     [list],
   );
 
+  // Rows with a `numberOf` have no cover, and only phones show covers here.
   return (
     <>
       <Bar total={total} orderBy={orderBy} />

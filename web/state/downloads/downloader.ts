@@ -1,4 +1,5 @@
 // Makes the browser's storage match what one person wants in it: fetches what is missing, and deletes the rest.
+// Every tab reads the store, but only the player's tab downloads. #advance decides what to do next.
 import { batch, computed, effect, signal } from '@preact/signals';
 import { ApiError, isNotFound } from '../../api/client.ts';
 import { isConnected } from '../../api/connection.ts';
@@ -23,7 +24,7 @@ import { followRestore } from './restored-playlists.ts';
 /** One song arrives while another is being written. */
 const TRANSFERS = 2;
 const RETRY_MS = 60_000;
-/** After giving way to the music, so that a slow connection doesn't carry the same bytes again and again. */
+/** The pause after giving way to the music, so that a slow connection doesn't carry the same bytes again and again. */
 const REST_MS = 15_000;
 const TICK_MS = 1_000;
 /** Checking stored songs without a pause would slow down the app's start and the first searches. */
@@ -33,7 +34,7 @@ export const DOWNLOAD_QUALITIES = ['original', 'high', 'normal', 'low'] as const
 export const downloadQuality = signal(DOWNLOAD_QUALITIES.find((each) => each === stored('download-quality')) ?? 'high');
 downloadQuality.subscribe((chosen) => remember('download-quality', chosen));
 
-/** The player deletes a song from this map when its bytes turn out to be gone, and the marks have to follow. */
+/** The player deletes a song from this map when its bytes turn out to be gone, and the icons have to follow. */
 class AudioMap extends Map<string, StoredAudio> {
   readonly version = signal(0);
 
@@ -55,7 +56,7 @@ export class Downloader {
   readonly contents = signal<Contents | undefined>(undefined);
   /** Undefined until the store has been read. */
   readonly lists = signal<readonly Download[] | undefined>(undefined);
-  /** Undefined until that is known. */
+  /** Undefined until the lists have been read. */
   readonly hasLists = computed(() => {
     const lists = this.lists.value ?? this.contents.value?.lists;
     return lists && lists.length > 0;
@@ -63,7 +64,7 @@ export class Downloader {
   readonly audio = new AudioMap();
   /** When each song last failed. */
   readonly failed = new Map<string, number>();
-  /** Increases when one of those two maps changes. */
+  /** Incremented when `audio` or `failed` changes. */
   readonly version = this.audio.version;
   readonly isFull = signal(false);
   /** Whether the browser's storage fails even after it was reopened. */
@@ -74,6 +75,7 @@ export class Downloader {
   readonly ready: Promise<void>;
   readonly owner: Owner;
   readonly #transfers = new Map<string, AbortController>();
+  /** Tells the other tabs that the store has changed. */
   readonly #tabs: BroadcastChannel;
   /** Without downloads, only a playing queue has songs to fetch. */
   readonly #mayFetch = computed(() => Boolean(this.lists.value?.length) || isPlaying.value);
@@ -81,6 +83,7 @@ export class Downloader {
   #restUntil = 0;
   #lyricsDueAt = 0;
   #areListsStale = true;
+  /** Whether the computer that answers is known to belong to this store's network and person. */
   #isOwnerConfirmed = false;
   #isClosed = false;
 
@@ -108,7 +111,7 @@ export class Downloader {
   async add({ href, name }: Omit<Download, 'songs'>): Promise<void> {
     const list = await currentList({ href, name, songs: [] }, await rememberListener(this.owner));
     await this.save(list);
-    // Following the lists tries again.
+    // The next refresh of the lists tries again.
     await storeChosenCovers([list], this.owner.store).catch(() => this.invalidate());
   }
 
@@ -144,6 +147,7 @@ export class Downloader {
     this.failed.clear();
   }
 
+  /** Reads the store again, after another tab has changed it or the first read has failed. */
   readonly #reload = oneAtATime(async () => {
     const { store } = this.owner;
     const ids = new Set(await store.ids('audio'));
@@ -193,7 +197,8 @@ export class Downloader {
     this.#tabs.postMessage('');
   }
 
-  /** A list that can't be fetched keeps its songs, even if it was deleted: they are only removed by hand. */
+  /** Fetches the current songs of each downloaded list, and then their covers and chapters.
+   *  A list that can't be fetched keeps its songs, even if it was deleted: they are only removed by hand. */
   readonly #refreshLists = oneAtATime(async () => {
     const { store } = this.owner;
     if (!this.#areListsStale) return;
@@ -211,6 +216,7 @@ export class Downloader {
       );
       if (JSON.stringify(latest) === JSON.stringify(list)) continue;
 
+      // The list must not be replaced with another network's, nor brought back if it was removed meanwhile.
       if (!(await isAtHome(this.owner))) return;
       if (await store.get('list', list.href)) await store.set('list', latest.href, latest);
       if (latest.href !== list.href) await store.delete('list', [list.href]);
@@ -247,6 +253,7 @@ export class Downloader {
     return () => clearTimeout(timer);
   }
 
+  /** The songs to store: those of the downloaded lists, and those coming up in the queue. */
   #wanted(): Map<string, Wanted> {
     const chosen = downloadQuality.peek();
     const kbpsMax = chosen === 'original' ? undefined : BITRATES[chosen];
@@ -256,15 +263,18 @@ export class Downloader {
     return wanted;
   }
 
+  /** Cancels unwanted transfers, deletes unwanted songs, refreshes lists and lyrics, and starts new transfers. */
   #advance(): void {
     const lists = this.lists.peek();
     if (this.#isClosed || !lists || !isPlayerTab.peek() || !isConnected.peek()) return;
 
     const wanted = this.#wanted();
+    // Downloads give way to a streamed song whose buffer is running low.
     const mustYield = isStreamHungry() && !this.audio.has(current.peek()?.id ?? '');
     if (mustYield && this.#transfers.size > 0) this.#restUntil = Date.now() + REST_MS;
     for (const [id, transfer] of this.#transfers) if (mustYield || !wanted.has(id)) transfer.abort('unwanted');
 
+    // Upcoming songs are fetched only during playback, and any stored bitrate will do for them.
     const missing = [...wanted.values()].filter(({ song: { id }, isAhead }) =>
       isAhead ? isPlaying.peek() && !this.audio.has(id) : !this.has(id),
     );

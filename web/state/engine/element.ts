@@ -15,19 +15,19 @@ import { offline } from '../../api/offline.ts';
 import { isWebKit } from '../../components/platform.ts';
 import { prepareForIos } from './ios-audio.ts';
 
-/** Time without progress after which another machine is asked. An element does not say that its server died. */
+/** Time without progress after which another computer is asked. An element doesn't report that its server died. */
 const STALL_MS = 2_500;
 const WATCH_MS = 500;
 /** Addresses without any sound after which the song is given up. */
 const ATTEMPTS_MAX = 4;
 /** Addresses that stopped delivering, after which the connection is blamed. Each one gets more time than the last. */
 const STALLS_MAX = 4;
-/** Questions that no machine answered, after which the song is given up, half a minute or more. */
+/** Unanswered requests for an address after which the song is given up. They take half a minute or more. */
 const FAILED_REQUESTS_MAX = 12;
 /** Errors after which a stored song counts as lost. WebKit sometimes fails to open one that is intact. */
 const STORED_ERRORS_MAX = 3;
 
-/** Distance to other devices that takes a jump, and the greatest change of speed for all others. */
+/** A larger distance to the other devices is closed by seeking, and a smaller one by changing the speed. */
 const SYNC_SEEK_SECONDS = 0.3;
 const SPEED_CHANGE = 0.02;
 
@@ -46,7 +46,7 @@ interface Stream {
   readonly fromMs: number;
 }
 
-/** Address of the song for an element, which cannot send a login to another machine. */
+/** Requests an address that plays the song without a login, which an element can't send to another computer. */
 async function requestAudioUrl(song: string, isConverted: boolean, stream?: Stream): Promise<string> {
   const { method, path, body } = prepare('POST /api/play', {
     body: stream ? { song, transcode: 'mp3', ...stream } : { song, format: isConverted ? 'wav' : undefined },
@@ -90,6 +90,7 @@ export class ElementBackend implements Backend {
   #stalls = 0;
   #failedRequests = 0;
   #storedErrors = 0;
+  /** The element's time when it last moved, and when that was. A later `atMs` postpones the check for a stall. */
   #lastProgress = { seconds: 0, atMs: 0 };
   #progressTimer: ReturnType<typeof setInterval> | undefined;
 
@@ -101,7 +102,7 @@ export class ElementBackend implements Backend {
 
     const audio = this.#audio;
     audio.preload = 'auto';
-    // Without it the browser does not say whose page asks, and other machines refuse.
+    // Without this, the browser sends no Origin header, and other computers refuse the request.
     audio.crossOrigin = 'anonymous';
 
     const on = (name: string, react: () => void): void => audio.addEventListener(name, () => this.#song && react());
@@ -137,6 +138,7 @@ export class ElementBackend implements Backend {
 
   play(song: Playable, { atSeconds = 0, paused = false, next }: PlayOptions = {}): void {
     this.next(next);
+    // Loading the same paused song again would keep the system from resuming it after the interruption.
     const staysInterrupted =
       this.#isInterrupted && paused && song.id === this.#song?.id && Math.abs(atSeconds - this.position) < 1;
     if (staysInterrupted) return;
@@ -185,6 +187,7 @@ export class ElementBackend implements Backend {
   }
 
   seek(seconds: number): void {
+    // A transcoded stream can't seek, so a new one starts at that second. WebKit gets the whole file instead.
     if (this.#song && !isWebKit() && (this.#stream || this.#bitrateOf(this.#song))) return this.#restart(seconds);
     this.#startAt = seconds;
     this.#lastProgress = { seconds: seconds, atMs: performance.now() };
@@ -196,6 +199,7 @@ export class ElementBackend implements Backend {
     return this.#song && needsConversion(this.#song) ? { codec: 'wav' } : undefined;
   }
 
+  /** Restarts the song if a lower bitrate has been chosen for it. */
   lower(): void {
     const kbps = this.#song && this.#bitrateOf(this.#song);
     if (kbps && kbps < (this.#stream?.kbps ?? Infinity)) this.#restart(this.position);
@@ -313,7 +317,7 @@ export class ElementBackend implements Backend {
 
   #start(): void {
     this.#audio.play().catch((error: unknown) => {
-      // Without a press before it, the browser starts no sound. Other failures arrive as an event.
+      // The browser refuses to play before the first tap or click. Other failures arrive as an event.
       if (!(error instanceof DOMException && error.name === 'NotAllowedError')) return;
       this.pause();
       refusals.value += 1;
@@ -335,7 +339,7 @@ export class ElementBackend implements Backend {
     return storedAudioOf(this.#song) !== undefined || (isUnresponsive(sender) && !hasAsked);
   }
 
-  /** Notices that nothing more is heard. When a connection breaks, WebKit may send neither `error` nor `waiting`. */
+  /** Detects stalled playback. When a connection breaks, WebKit may send neither `error` nor `waiting`. */
   #checkProgress(): void {
     const { currentTime } = this.#audio;
     if (!this.#shouldPlay || currentTime !== this.#lastProgress.seconds) {
@@ -349,7 +353,8 @@ export class ElementBackend implements Backend {
     }
   }
 
-  /** Plays on at the same second, from whatever machine answers.
+  /** Continues at the same second, from whichever computer answers. If addresses keep failing, it tries the song's
+   *  other versions, then the original instead of a transcoded stream, then a conversion, and finally gives up.
    *  @param options.isStalled the bytes stopped coming, which says nothing about whether the browser can decode them */
   async #recover({ isStalled = false } = {}): Promise<void> {
     const song = this.#song;
@@ -361,7 +366,7 @@ export class ElementBackend implements Backend {
     if (storedAudioOf(song)) return this.#restart(this.#startAt);
 
     if (this.#shouldPlay) this.#setState('waiting');
-    // No second question is asked before this one is answered.
+    // This keeps #checkProgress from sending a second request before the first is answered.
     this.#lastProgress = { seconds: this.#audio.currentTime, atMs: Infinity };
 
     const [, other, ...rest] = this.#ids;
@@ -408,6 +413,7 @@ export class ElementBackend implements Backend {
   }
 
   #end(): void {
+    // A transcoded stream that breaks off looks to the element like the end of the song.
     if (this.#stream && this.position < this.duration - MISSING_SECONDS) return void this.#recover();
     if (!this.#next) this.stop();
     this.#emit({ kind: 'ended' });

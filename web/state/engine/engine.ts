@@ -1,4 +1,6 @@
 // The audio engine: plays songs one after the other. The player tells it what to play and listens to its events.
+// Each song goes to one of four backends: Web Audio (gapless), an <audio> element, a live station, or a silent clock
+// while the music plays on another device.
 import { NORMAL_SPEED } from '../../../lib/playback/speed.ts';
 import { Bitrates } from './bitrates.ts';
 import { needsConversion, storedAudioOf } from './conversion.ts';
@@ -13,6 +15,7 @@ import type { Conversion, Emit, Engine, EngineEvent, Playable, PlayOptions, Stat
 import { idsToTry } from './versions.ts';
 import { isIos } from '../../components/platform.ts';
 
+/** The codecs that a cutter can divide into slices for Web Audio. */
 const SLICED_CODECS = ['mp3', 'aac', 'flac', 'vorbis', 'opus', 'wav'];
 /** Containers that have no cutter, whatever their codec. */
 const UNSLICED_CONTAINERS = ['oga', 'mka', 'webm'];
@@ -20,7 +23,7 @@ const UNSLICED_CONTAINERS = ['oga', 'mka', 'webm'];
 class AudioEngine implements Engine {
   readonly #listeners = new Set<Emit>();
   wanted: Wanted = () => undefined;
-  /** Time of the music that comes here from another device, until it sounds. */
+  /** The position of music that keeps running while it loads here, as after a move from another device. */
   #incomingPosition: Wanted = () => undefined;
   readonly #syncTarget: Wanted = () => this.wanted() ?? this.#incomingPosition();
   readonly #bitrates = new Bitrates();
@@ -49,7 +52,7 @@ class AudioEngine implements Engine {
   #speed = NORMAL_SPEED;
   #isPaused = false;
   #state: State = 'idle';
-  /** Counts what the player has started and stopped. */
+  /** Counts starts and stops, to detect that a listener of an event has caused one. */
   #commandCount = 0;
 
   constructor(tuner?: Tuner) {
@@ -211,7 +214,7 @@ class AudioEngine implements Engine {
     backend.play(song, { ...options, next: this.#ifSameBackend(next) });
   }
 
-  /** The element plays what turned out not to be cut. */
+  /** Continues in the element with a song that Web Audio can't play after all. */
   #switchToElement(song: Playable, atSeconds: number): void {
     this.#start(this.#element, song, { atSeconds, paused: this.#isPaused, next: this.#next });
   }
@@ -263,7 +266,7 @@ class AudioEngine implements Engine {
     if (event.kind === 'state' && event.state === 'loading' && this.#backend === this.#live) this.#isPaused = false;
 
     if (event.kind !== 'ended') this.#emit(event);
-    // The player may have chosen something else when it heard of the trouble.
+    // Only an ended or failed song leads to the next, unless the player has reacted by starting or stopping one.
     if (event.kind === 'state' || event.kind === 'song' || commandCount !== this.#commandCount) return;
 
     if (next === undefined) {

@@ -1,5 +1,5 @@
-// Plays songs as slices through Web Audio. Enough of them is scheduled ahead that a machine may die without being
-// missed.
+// Plays songs as slices through Web Audio. Enough audio is scheduled ahead that a computer can fail without a gap.
+// Each song is a Track. #fill downloads, cuts and decodes it onto the Tape, and #update reports what is being heard.
 import { ApiError } from '../../api/client.ts';
 import type { Bitrates } from './bitrates.ts';
 import { OtherFile, SongBytes } from './bytes.ts';
@@ -19,10 +19,9 @@ const AHEAD_HIDDEN_SECONDS = 75;
 /** A file that ends this much too early was cut off. Lengths of some formats are estimates. */
 const MISSING_SECONDS = 3;
 const MISSING_SHARE = 0.03;
-/** Time after which a speaker that does not run was refused by the browser. */
+/** An audio context that isn't running after this long has been blocked by the browser. */
 const BLOCKED_MS = 1_000;
-/** Lengths of slices. A new one has to be there before the sound ends, also on a network that is hardly quick
- *  enough. */
+/** Slices are short while little is scheduled, so that the next one arrives in time even on a slow network. */
 const SLICE_SECONDS_MIN = 1;
 const SLICE_SECONDS_MAX = 4;
 const USUAL_RATE = 44_100;
@@ -53,6 +52,7 @@ export class WebAudioBackend implements Backend {
   readonly #speakers = new Map<number, Speaker>();
   readonly #tape: Tape;
   #track: Track | undefined;
+  /** The track of `#next`, once it has begun to load. */
   #following: Track | undefined;
   /** Earlier songs that are still audible because of a crossfade. */
   #fading: Track[] = [];
@@ -77,6 +77,7 @@ export class WebAudioBackend implements Backend {
   }
 
   play(song: Playable, { atSeconds = 0, next, paused = false }: PlayOptions = {}): void {
+    // A seek within the same song reuses what is known about its file.
     const before = this.#track?.song;
     const known = before?.id === song.id && before.isConverted === song.isConverted ? this.#track : undefined;
 
@@ -84,7 +85,7 @@ export class WebAudioBackend implements Backend {
     this.#next = next;
     this.#shouldPlay = !paused;
 
-    // Within the press that called: later, a browser may refuse to start sound.
+    // The speaker must start during the tap or click, because a browser may refuse to start it later.
     this.#speaker(song.codec === 'opus' || this.#bitrates.of(song) ? 48_000 : USUAL_RATE).turn(
       this.#shouldPlay,
       this.#volume,
@@ -143,7 +144,7 @@ export class WebAudioBackend implements Backend {
 
   get position(): number {
     const place = this.#track?.place ?? 0;
-    // Until a new place is heard, it is not counted. A song that follows another one is a little before its start.
+    // After a seek, the position waits for the audio. A song that follows another is a little before its start.
     return this.#track?.from ? Math.max(this.#track.from, place) : place;
   }
 
@@ -279,7 +280,7 @@ export class WebAudioBackend implements Backend {
     return this.#fill(track, undefined, hasProgressed ? 0 : restarts + 1);
   }
 
-  /** Begins with the next song once the one before it is scheduled. */
+  /** Starts loading the next song once the current one is completely scheduled. */
   #prepareNext(): void {
     const track = this.#track;
     if (track?.isOver && track.error === undefined && this.#next && !this.#following)
@@ -302,13 +303,13 @@ export class WebAudioBackend implements Backend {
     this.#wakeFillers();
   }
 
-  /** Lets those go on who wait until more has to be scheduled. */
+  /** Wakes each #fill that is waiting, to check whether more audio is needed. */
   #wakeFillers(): void {
     this.#wake();
     this.#woken = new Promise((resolve) => (this.#wake = resolve));
   }
 
-  /** Finds out what is heard now, and tells what has changed. */
+  /** Runs the speakers that are in use, and emits any change of state or song. */
   #update(): void {
     this.#fading = this.#fading.filter(({ pieces }) => pieces.length > 0);
     const tracks = [...this.#fading, this.#track, this.#following];
@@ -346,6 +347,7 @@ export class WebAudioBackend implements Backend {
     this.#update();
   }
 
+  /** Reports an error of the API. Any other means that slicing or decoding failed, which the element may manage. */
   #fail({ song, error, ready }: Track): void {
     this.#clear();
     this.#state = 'idle';

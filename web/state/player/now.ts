@@ -1,4 +1,5 @@
-// Music of this page now: the queue, its song, and the engine that makes the sound. player.ts has what people press.
+// The player's state, and the wiring that keeps the audio engine and the shared queue in step with it.
+// The commands behind the buttons are in player.ts.
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -36,7 +37,7 @@ export const queue = signal<queues.Queue>(queues.EMPTY);
 export const repeat = signal<queues.Repeat>('off');
 export const sleep = signal<QueueJson['sleep']>(null);
 export const state = signal<State>('idle');
-/** Seconds of the song that were heard, looked at four times a second. */
+/** The position in the song, in seconds. It is updated four times a second. */
 export const position = signal(0);
 /** Incremented with each jump, and with each song that begins. */
 export const jumps = signal(0);
@@ -47,7 +48,7 @@ export const quality = signal<Quality>(QUALITIES.find((each) => each === stored(
 export const conversion = signal<Conversion | undefined>(undefined);
 
 export const current = computed(() => queues.currentOf(queue.value)?.song);
-/** True if sound is wanted, also while it is on its way. */
+/** True while a song is playing, loading or buffering. */
 export const isPlaying = computed(
   () => state.value === 'playing' || state.value === 'loading' || state.value === 'waiting',
 );
@@ -105,6 +106,7 @@ const upcomingFade = computed(() => crossfadeInto(upcoming.value, queue.value));
 const upcomingPlayable = (): Playable | undefined =>
   upcoming.value && { ...playable(upcoming.value, upcomingGainDb.value), crossfadeSeconds: upcomingFade.value };
 
+/** Shows a position that the player has jumped to. It doesn't move the engine. */
 export const showPosition = (seconds: number): void =>
   batch(() => {
     // A song that follows another one is a little before its start.
@@ -171,7 +173,7 @@ export function saveInBrowser(): void {
   keepPlace({ owner: shown.peek(), queue: queue.peek(), seconds, repeat: repeat.peek(), sleep: sleep.peek() });
 }
 
-/** Saves the place after something that a listener would want to find again, on any device.
+/** Saves the position in this browser and reports it to the peers, so that any device can continue from it.
  *  @param start a new list, which the current entry belongs to */
 export function reportPosition(how: ReportOptions = {}, start?: Update): void {
   const place = placeNow();
@@ -200,7 +202,7 @@ function onStateChange(event: EventOf<'state'>): void {
     failuresInRow = 0;
     playTracker.goOn(engine.position);
   }
-  // A browser that lets nothing sound before a press does not stop the other rooms.
+  // A group isn't told, because a browser that blocks autoplay must not pause the other rooms.
   if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !playsInGroup.peek()) reportPositionInTurn();
 }
 
@@ -230,7 +232,7 @@ function onQueueEnd(): void {
 /** Reports a song that can't be played. The engine skips to the next one unless it is stopped here. */
 function onSongFailure(event: EventOf<'trouble'>): void {
   failuresInRow += 1;
-  // Nobody hears what is left of this song.
+  // The rest of this song must not count as listened to.
   playTracker.goOn(Infinity);
   // Other devices may be able to play it. This one waits for the song that they play next.
   const isSecondaryDevice = playsHere.peek() && activeDevices.peek().indexOf(device) > 0;
@@ -328,26 +330,27 @@ effect(() => {
 });
 isVisible.subscribe(showProgress);
 
-// Somebody may open the page anew, from the machine that has taken over. It may not know the place yet.
+// After a failover, someone may reopen the page from the new computer, which may not know the position yet.
 handover.subscribe((isNew) => isNew && !queueSync.isDetached && reportPosition());
 
 addEventListener('pagehide', saveInBrowser);
 
-// --- what other devices ask for
+// --- following the shared queue
 
 effect(() => {
   engine.isSilent = !playsHere.value;
 });
 
-// A device that plays alone needs no exact time. Other answers of the house tell it well enough.
+// A device that plays alone needs no exact time. The times in other responses are good enough.
 effect(() => keepTime(playsInGroup.value && isPlaying.value));
 
 engine.wanted = () => queueSync.target(queues.currentOf(queue.peek())?.id);
 
-/** A song that is no further than this plays from its start, which nobody wants to miss. */
+/** A song that has run for less than this plays from its start, which nobody wants to miss. */
 const BEGINNING_SECONDS = 1;
 const TOLERANCE_SECONDS = 0.3;
 
+/** Makes the player match a queue that has changed on the peers. */
 function applyQueue({ page, seconds, expectedSeconds }: RemoteQueue): void {
   const previous = current.peek()?.id;
   queue.value = queues.queueOf(page, queue.peek());
@@ -363,6 +366,7 @@ function applyQueue({ page, seconds, expectedSeconds }: RemoteQueue): void {
   // A pause takes time to arrive, so every device returns to the position at which it was pressed.
   if (!page.playing || engine.isSilent)
     return begin(seconds, { isRunning: true, paused: !page.playing, keepsGain: hasSong });
+
   const player = { hasSong, isPaused: !isPlaying.peek(), seconds: engine.position, expectedSeconds };
   const action = actionFor({ ...player, toleranceSeconds: TOLERANCE_SECONDS }, seconds);
   const isRunning = seconds >= BEGINNING_SECONDS;

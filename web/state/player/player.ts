@@ -49,6 +49,7 @@ function jumpTo(index: number | undefined): void {
   const origin = placeNow();
   const seconds = resumeSeconds(target.song);
   const opensBook = isAudiobook(target.song) && !isAudiobook(current.peek());
+  // The songs that were added by hand stay next in line, unless the jump goes to the next song anyway.
   const keepAdded =
     nextInQueue(queue.value).length > 0 && index !== queues.indexAfter(queue.value, 'off', { isSkipped });
 
@@ -88,13 +89,13 @@ export function jumpToPlace(place: PlaceInQueue): void {
   noteJump(origin, place, goTo);
 }
 
-/** Music that somebody begins sounds where the player says so. If nothing is on there, that is here. */
+/** New music plays on the devices that the player shows, or on this one if all of those are abandoned. */
 function chooseDevices(): void {
   if (activeDevices.peek().every(isAbandoned)) activeDevices.value = [device];
   if (activeDevices.peek().includes(device)) becomePlayerTab();
 }
 
-/** Counts what people chose to play. */
+/** Counts the requests to play something, so that a slow one can tell that a later one has replaced it. */
 let choices = 0;
 export const latestChoice = (): number => choices;
 
@@ -112,6 +113,7 @@ export interface Start {
 
 export type SourceUpdate = NonNullable<Update['source']>;
 
+/** Drops the query from a source's address if that is too long for a queue. */
 export const withShortHref = (source: SourceUpdate): SourceUpdate => ({
   ...source,
   href: source.href.length > QUEUE_SOURCE_HREF_CHARACTERS_MAX ? source.href.replace(/\?.*/, '') : source.href,
@@ -170,7 +172,8 @@ function firstIndex(songs: readonly SongJson[], isShuffled = false): number {
   return playable[Math.floor(Math.random() * playable.length)] ?? 0;
 }
 
-/** @returns the id of the first song's entry */
+/** Replaces the queue with a list, starts playing it, and sends it to the peers.
+ *  @returns the id of the first song's entry */
 function startList(songs: readonly SongJson[], start: Start): EntryId {
   const before = isMine(shown.peek()) ? queue.peek() : queues.EMPTY;
   const { isShuffled = before.source.isShuffled, source } = start;
@@ -251,6 +254,7 @@ export function toggle(): void {
     return reportPosition({ isToggle: true });
   }
 
+  // If the song can't start, as when it isn't downloaded, Play goes to the next one that can.
   if (state.value === 'idle' && !canPlay(current.value))
     return jumpTo(queues.indexAfter(queue.value, repeat.value, { isSkipped }) ?? queue.value.index);
 
@@ -264,7 +268,7 @@ export function toggle(): void {
 
 export const next = (): void => jumpTo(queues.indexAfter(queue.value, repeat.value, { isAsked: true, isSkipped }));
 
-/** Seconds after which "back" means the start of this song. */
+/** After this many seconds, Previous restarts the current song. */
 export const RESTART_SECONDS = 3;
 
 export function previous(): void {

@@ -107,7 +107,7 @@ export function reportOf(
   return { timeline, update };
 }
 
-/** Compares a playing queue with the position that is heard. A device in a group follows the queue instead of moving it.
+/** Compares a playing queue with the position that is heard. In a group, drift is corrected in the player.
  *  @returns undefined unless the position has drifted or is due for renewal */
 export function correctionFor(
   timeline: QueueTimeline,

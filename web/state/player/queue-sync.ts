@@ -1,5 +1,8 @@
 // Keeps this page's player in sync with a queue on the peers: sends what the listener does here, and passes on to the
 // player what others did. The rules that speakers follow too are in lib/playback.
+//
+// Outgoing changes start at `report`, `correct` and `update`. Incoming ones go through #fetchAll, `fetchShown` and
+// #apply. A response is ignored if the listener has changed the queue since it was requested.
 import { batch, computed, effect } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import { secondsAt, targetSeconds } from '../../../lib/playback/follower.ts';
@@ -54,6 +57,7 @@ const isShown = (queue: Owner): boolean => isSame(queue, shown.peek());
 
 export class QueueSync {
   readonly #player: Player;
+  /** The shown queue's position over time, including this page's latest changes. */
   #timeline: QueueTimeline | undefined;
   /** The queue as the player last followed it. */
   #applied: QueueJson | undefined;
@@ -66,6 +70,7 @@ export class QueueSync {
   #wasSentHere = false;
   /** The state of a queue that was left playing on this device. The page may not be allowed to pause it. */
   #abandoned = '';
+  /** True once the list of all queues has been loaded. */
   #hasListed = false;
   /** Receives the updates instead of a peer, while the page is running the queue by itself. */
   #local: ((update: Update) => void) | undefined;
@@ -134,7 +139,7 @@ export class QueueSync {
     return this.#local ? Promise.resolve(this.#local(update)) : this.#updates.add(owner, update);
   }
 
-  /** @param start a new list, which the current entry belongs to */
+  /** Sends the player's position to the peers. @param start a new list, which the current entry belongs to */
   report(position: PlayerPosition, options: ReportOptions = {}, start?: Update): void {
     const { timeline, update } = reportOf(position, options, {
       start,
@@ -223,6 +228,7 @@ export class QueueSync {
     if (isNew) this.#apply(page);
   }
 
+  /** Fetches the list of queues, switches to another queue if one calls for it, and brings the player up to date. */
   async #fetchAll(): Promise<void> {
     await playerTabChosen;
     if (this.#local) return;
@@ -254,6 +260,7 @@ export class QueueSync {
       this.#wasSentHere = replacement.devices.includes(device);
     }
 
+    // A queue that isn't listed is fetched only if the player holds a song of it, to find out whether it is gone.
     const needsEntries =
       queue === undefined ? this.#player.position() !== undefined : replacement !== undefined || !hasFetched;
     if (needsEntries) await this.fetchShown(queue !== undefined);
@@ -264,6 +271,7 @@ export class QueueSync {
     return this.isDetached || !this.#updates.isEmpty || this.#updates.count !== count;
   }
 
+  /** Makes the next response reach the player even if it equals the last one. */
   #invalidate(): void {
     this.#fetched &&= { page: this.#fetched.page };
   }
@@ -287,6 +295,7 @@ export class QueueSync {
     return this.#hasSlept || hasLostSpeed ? own : undefined;
   }
 
+  /** Passes a fetched queue on to the player, or corrects the queue if this page knows better. */
   #apply(page: QueuePage): void {
     this.#player.pauseAfterSleep();
     const own = this.#positionOverruling(page);

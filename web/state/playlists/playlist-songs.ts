@@ -19,10 +19,10 @@ export type Addable = string | NonNullable<ItemJson['called']>;
 export const addable = (items: readonly ItemJson[]): Addable[] =>
   items.flatMap(({ songId, song, called, missing }) => called ?? (song === null ? (missing ?? []) : songId));
 
-/** Songs of one request that are known by their names only. */
+/** The most songs in one request that are known only by their names. */
 const NAMES_MAX = 25;
 
-/** Requests of which each holds either ids or names. */
+/** Divides songs into requests, in order. A request holds either ids or names. */
 function* requestsOf(songs: readonly Addable[]): Generator<BodyOf<'POST /api/playlists/:id/add'>> {
   for (let i = 0; i < songs.length;) {
     const kind = typeof songs[i];
@@ -69,6 +69,7 @@ export async function addSongs(
 
 export const isDownloaded = ({ id }: Target): boolean => downloadStateOf(`/playlists/${id}`) !== undefined;
 
+/** Whether an edit has to wait in the outbox: the page is offline, or no computer has the playlist yet. */
 export const mustWait = ({ outbox }: Owner, { id }: Target): boolean => !isConnected.peek() || outbox.isUnsaved(id);
 
 /** Adds a song now, or once a computer can take it. @returns ids of the new items */
@@ -90,9 +91,12 @@ export async function removeItems(playlist: Target, items: readonly string[]): P
         await api('POST /api/playlists/:id/remove', { params: { id: savedId(playlist.id) }, body: { items: some } });
       return () => false;
     } catch (error) {
+      // If no computer responded, a downloaded playlist falls back on the outbox.
       if (!owner || !(error instanceof NoResponseError)) throw error;
     }
   }
+
+  // The playlist is downloaded, and no computer can take the removal yet.
   const edits = inGroups(items).map((some) => ({ kind: 'removal', items: some }) as const);
   const removals = editLater(owner, playlist, edits);
   return () => {

@@ -64,6 +64,7 @@ async function prepareOfflineAddition(
     const additions = editLater(owner, playlist, chosen.map(additionOf));
     setLastUsed(playlist);
     showToast(words.added(chosen.length, playlist.name), () => {
+      // Undo withdraws the additions that are still waiting, and removes those that have been sent.
       const sent = additions.flatMap((one) => ('item' in one && !owner.outbox.has(one) ? one.item : []));
       withdraw(owner, additions);
       return removeItems(playlist, sent);

@@ -27,7 +27,7 @@ import {
 import { CoverField } from './cover-field.tsx';
 
 type Field = Exclude<keyof Tags, 'cover'>;
-/** Texts that somebody typed, by field. */
+/** The text that was typed into each field. Untouched fields are missing. */
 type Typed = Readonly<Partial<Record<Field, string>>>;
 
 const NUMERIC_FIELDS: readonly Field[] = ['track', 'year'];
@@ -47,7 +47,7 @@ function sharedBy(songs: readonly SongJson[], field: Field): string | undefined 
 const musicGenreOf = (songs: readonly SongJson[]): string =>
   songs.flatMap(({ genre }) => genre).find((name) => !isAudiobookGenre(name)) ?? '';
 
-/** Typed texts as tags, without those that are as before. */
+/** Converts typed texts to tags, leaving out the unchanged ones. */
 const changesOf = (typed: Typed, before: (field: Field) => string | undefined): Tags =>
   Object.fromEntries(
     Object.entries(typed)
@@ -61,7 +61,7 @@ const isEdited = (typed: string | undefined, before: string | undefined): boolea
 interface TagFieldProps {
   readonly field: Field;
   readonly label: string;
-  /** Undefined: the songs differ. */
+  /** The current value; undefined if the songs have different ones. */
   readonly before: string | undefined;
   readonly typed: string | undefined;
   readonly onType: (text: string) => void;
@@ -95,10 +95,11 @@ function saveErrorOf(error: unknown): string {
 
 interface FormProps {
   readonly songs: readonly (SongJson | TrackJson)[];
+  /** The corrections that these songs already have. */
   readonly earlier: readonly Correction[];
 }
 
-/** Fields for these songs. Nothing is saved but what somebody changed. */
+/** The form for these songs. It saves only the fields that were changed. */
 function CorrectForm({ songs, earlier }: FormProps) {
   const [first] = songs;
   const typed = useSignal<Typed>({});
@@ -111,6 +112,7 @@ function CorrectForm({ songs, earlier }: FormProps) {
   if (first === undefined) return null;
   const ids = idsOf(songs);
 
+  // A song is an audiobook because of its genre, so the checkbox edits that field.
   const { genre } = typed.value;
   const wasBook = songs.every((song) => song.genre.some(isAudiobookGenre));
   const isBook = genre === undefined ? wasBook : isAudiobookGenre(genre);
@@ -130,6 +132,7 @@ function CorrectForm({ songs, earlier }: FormProps) {
   const isChanged = Object.keys(sharedChanges).length > 0 || changesBySong.length > 0 || picture.value !== undefined;
   const close = (): void => form.current?.closest('dialog')?.close();
 
+  /** Runs a change with Save disabled, and shows its error in the form. */
   const attempt = async (change: () => Promise<void>): Promise<void> => {
     isSaving.value = true;
     errorText.value = undefined;

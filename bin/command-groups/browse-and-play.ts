@@ -4,8 +4,14 @@ import { actionWithDevice } from './device-option.ts';
 import { allOptions, examples, filePath, PLAY_ON, PROFILE, TAKE_OVER } from './shared.ts';
 
 export function declareBrowseAndPlay(program: Command): void {
-  const all = allOptions(program);
   program.commandsGroup('Listening:');
+
+  declareBrowsing(program);
+  declarePlaying(program);
+}
+
+function declareBrowsing(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('search')
@@ -60,6 +66,10 @@ export function declareBrowseAndPlay(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('genres'))
     .action(async (words, options) => (await import('../commands/albums.ts')).genres(words, all(options)));
+}
+
+function declarePlaying(program: Command): void {
+  const all = allOptions(program);
 
   const play = program
     .command('play')

@@ -3,8 +3,19 @@ import { type Command, Option } from 'commander';
 import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 
 export function declareCopiesAndRecovery(program: Command): void {
-  const all = allOptions(program);
   program.commandsGroup('Backups:');
+
+  declarePins(program);
+  declareSafetyChecks(program);
+  declareStorage(program);
+  declareRetirement(program);
+  declareRestore(program);
+  declareBackup(program);
+  declareEmptyTrash(program);
+}
+
+function declarePins(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('pin')
@@ -30,6 +41,10 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('unpin please hold', 'unpin --playlist Road trip'))
     .action(async (words, options) => (await import('../commands/pin.ts')).unpin(words, all(options)));
+}
+
+function declareSafetyChecks(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('safe')
@@ -60,6 +75,10 @@ export function declareCopiesAndRecovery(program: Command): void {
     )
     .addHelpText('after', examples('verify', 'verify --repair', 'verify --accept blue hour'))
     .action(async (words, options) => (await import('../commands/verify.ts')).verify(words, all(options)));
+}
+
+function declareStorage(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('storage')
@@ -82,6 +101,10 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('storage --cache 50GB', 'storage --offsite --offsite-limit 5Mbit'))
     .action(async (options) => (await import('../commands/storage.ts')).storage(all(options)));
+}
+
+function declareRetirement(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('retire')
@@ -102,6 +125,10 @@ export function declareCopiesAndRecovery(program: Command): void {
     .option('--password-stdin', 'Read the --as password from stdin')
     .addHelpText('after', examples('forget old-laptop', 'forget old-laptop --as Anna'))
     .action(async (peer, options) => (await import('../commands/forget.ts')).forget(peer, all(options)));
+}
+
+function declareRestore(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('restore')
@@ -148,6 +175,10 @@ export function declareCopiesAndRecovery(program: Command): void {
       ),
     )
     .action(async (words, options) => (await import('../commands/recovery/restore.ts')).restore(words, all(options)));
+}
+
+function declareBackup(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('backup')
@@ -159,6 +190,10 @@ export function declareCopiesAndRecovery(program: Command): void {
     .addHelpText('after', '\nThe file has no music. To back up your music, use backup-disk add.')
     .addHelpText('after', examples('backup music.jsonl.gz', 'backup anna.jsonl.gz --profile Anna'))
     .action(async (file, options) => (await import('../commands/recovery/backup.ts')).backup(file, all(options)));
+}
+
+function declareEmptyTrash(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('empty-trash')

@@ -10,8 +10,14 @@ const speakersFile = () => import('../commands/playback/network-speakers.ts');
 const controlFile = () => import('../commands/playback/control.ts');
 
 export function declareDevices(program: Command): void {
-  const all = allOptions(program);
   program.commandsGroup('Listening:');
+
+  declareDeviceManagement(program);
+  declareRemoteControl(program);
+}
+
+function declareDeviceManagement(program: Command): void {
+  const all = allOptions(program);
 
   const devices = program
     .command('devices')
@@ -61,31 +67,35 @@ export function declareDevices(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('devices discovery', 'devices discovery off'))
     .action(async (state, options) => (await speakersFile()).discovery(state, all(options)));
+}
+
+function declareRemoteControl(program: Command): void {
+  const all = allOptions(program);
 
   const control = program
     .command('control')
     .description('Control playback on a device')
     .addHelpText('after', examples('control pause --on kitchen', 'control volume 40 --on kitchen'));
 
-  const simple = [
+  const buttons = [
     ['pause', 'Pause playback', 'pause'],
     ['play', 'Resume playback', 'resume'],
     ['next', 'Skip to the next song', 'next'],
     ['previous', 'Go back to the previous song', 'previous'],
   ] as const;
-  for (const [name, description, act] of simple) {
+  for (const [name, description, shortcut] of buttons) {
     control
       .command(name)
       .description(description)
       .option('--on <device...>', ON)
       .addHelpText('after', examples(`control ${name} --on kitchen`))
-      .action(async (options) => (await controlFile())[act](all(options)));
+      .action(async (options) => (await controlFile())[shortcut](all(options)));
     program
-      .command(act)
+      .command(shortcut)
       .description(`${description} (same as control ${name})`)
       .option('--on <device...>', ON)
-      .addHelpText('after', examples(`${act} --on kitchen`))
-      .action(async (options) => (await controlFile())[act](all(options)));
+      .addHelpText('after', examples(`${shortcut} --on kitchen`))
+      .action(async (options) => (await controlFile())[shortcut](all(options)));
   }
 
   const seek = control

@@ -25,6 +25,7 @@ export function declareGettingStarted(program: Command): void {
     .action(async (options) => (await import('../commands/stop.ts')).stop(all(options)));
 
   declareFolders(program);
+  declareUpload(program);
 
   program
     .command('demo')
@@ -85,6 +86,10 @@ function declareFolders(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('folders inbox ~/Music/Uploads --quota 100GB', 'folders inbox --off'))
     .action(async (dir, options) => (await import('../commands/folders.ts')).inbox(dir, all(options)));
+}
+
+function declareUpload(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('upload')

@@ -1,13 +1,12 @@
 // The command `house` and those below it.
 import type { Command } from 'commander';
-import { allOptions, examples } from './shared.ts';
+import { type AllOptions, allOptions, examples } from './shared.ts';
 
 const SELF =
   'Your name, so that your private data goes along into an open house (default: the one shown by the profile command)';
 const EXPOSE = "Do not ask, and include other people's private data in an open house";
 
 export function declareHouse(program: Command): void {
-  const all = allOptions(program);
   program.commandsGroup('Your house:');
 
   const house = program
@@ -16,6 +15,15 @@ export function declareHouse(program: Command): void {
     .description('Manage who can join your house, and which networks it trusts')
     .addHelpText('after', examples('house show'));
 
+  const all = allOptions(program);
+  declareAccess(house, all);
+  declareTrust(house, all);
+  declareBack(house, all);
+  declareSet(house, all);
+  declareJoin(house, all);
+}
+
+function declareAccess(house: Command, all: AllOptions): void {
   house
     .command('show', { isDefault: true })
     .description('Show the house, its join code and any other houses with the same name')
@@ -44,7 +52,9 @@ export function declareHouse(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('house open'))
     .action(async (options) => (await import('../commands/network.ts')).open(all(options)));
+}
 
+function declareTrust(house: Command, all: AllOptions): void {
   house
     .command('trust')
     .description('Trust the local network that this computer is on, so that other devices on it can use your library')
@@ -61,7 +71,9 @@ export function declareHouse(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('house untrust'))
     .action(async (options) => (await import('../commands/trust.ts')).untrust(all(options)));
+}
 
+function declareBack(house: Command, all: AllOptions): void {
   house
     .command('back')
     .description('Switch back to the previous house')
@@ -70,7 +82,9 @@ export function declareHouse(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('house back'))
     .action(async (options) => (await import('../commands/network.ts')).back(all(options)));
+}
 
+function declareSet(house: Command, all: AllOptions): void {
   house
     .command('set')
     .description('Change a setting for all computers')
@@ -79,7 +93,9 @@ export function declareHouse(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('house set copies 3', 'house set lookup on'))
     .action(async (what, value, options) => (await import('../commands/network.ts')).set(what, value, all(options)));
+}
 
+function declareJoin(house: Command, all: AllOptions): void {
   house
     .command('join')
     .description('Move this computer and its music to another house')

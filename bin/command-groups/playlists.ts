@@ -1,13 +1,12 @@
 // The command `playlist` and those below it.
 import { Argument, type Command } from 'commander';
 import { actionWithDevice } from './device-option.ts';
-import { allOptions, collect, examples, filePath, PLAY_ON, PROFILE, TAKE_OVER } from './shared.ts';
+import { type AllOptions, allOptions, collect, examples, filePath, PLAY_ON, PROFILE, TAKE_OVER } from './shared.ts';
 
 const commands = () => import('../commands/playlist.ts');
 const fileCommands = () => import('../commands/playlist-files.ts');
 
 export function declarePlaylists(program: Command): void {
-  const all = allOptions(program);
   program.commandsGroup('Your library:');
 
   const playlist = program
@@ -18,6 +17,16 @@ export function declarePlaylists(program: Command): void {
       examples('playlist create Road trip', 'playlist add Road trip please hold', 'playlist show Road trip'),
     );
 
+  const all = allOptions(program);
+  declareBrowsingAndPlaying(playlist, all);
+  declareCreate(playlist, all);
+  declarePlaylistFiles(playlist, all);
+  declareSongEdits(playlist, all);
+  declareDetailEdits(playlist, all);
+  declareDeleteAndRestore(playlist, all);
+}
+
+function declareBrowsingAndPlaying(playlist: Command, all: AllOptions): void {
   playlist
     .command('list', { isDefault: true })
     .description('List your playlists')
@@ -48,7 +57,9 @@ export function declarePlaylists(program: Command): void {
     .option('--profile <name>', PROFILE)
     .addHelpText('after', examples('playlist play Road trip', 'playlist play Road trip --shuffle --on kitchen'));
   actionWithDevice(play, async (name, options) => (await commands()).play(name, all(options)));
+}
 
+function declareCreate(playlist: Command, all: AllOptions): void {
   playlist
     .command('create')
     .description('Create a playlist, or a smart playlist with --rule')
@@ -72,7 +83,9 @@ export function declarePlaylists(program: Command): void {
       ),
     )
     .action(async (words, options) => (await commands()).create(words, all(options)));
+}
 
+function declarePlaylistFiles(playlist: Command, all: AllOptions): void {
   playlist
     .command('import')
     .description('Import M3U, PLS, XSPF, WPL, ZPL or NSP playlists, or the songs in a folder')
@@ -107,7 +120,9 @@ export function declarePlaylists(program: Command): void {
     .option('--profile <name>', PROFILE)
     .addHelpText('after', examples('playlist export Road trip --output road.m3u8'))
     .action(async (playlist, options) => (await fileCommands()).exportFile(playlist, all(options)));
+}
 
+function declareSongEdits(playlist: Command, all: AllOptions): void {
   playlist
     .command('add')
     .description('Add songs to the end of a playlist')
@@ -141,7 +156,9 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples("playlist move 'Road trip' 7 1"))
     .action(async (playlist, from, to, options) => (await commands()).move(playlist, from, to, all(options)));
+}
 
+function declareDetailEdits(playlist: Command, all: AllOptions): void {
   playlist
     .command('rename')
     .description('Rename a playlist')
@@ -177,7 +194,9 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples("playlist describe 'Road trip' For long drives"))
     .action(async (playlist, words, options) => (await commands()).describe(playlist, words, all(options)));
+}
 
+function declareDeleteAndRestore(playlist: Command, all: AllOptions): void {
   playlist
     .command('delete')
     .description('Delete a playlist for everyone, but keep its songs in the library')

@@ -21,3 +21,4 @@ export const examples = (...lines: readonly string[]): string =>
 export const allOptions =
   (program: Command) =>
   <Own extends OptionValues>(options: Own): OptionValues & Own => ({ ...program.opts(), ...options });
+export type AllOptions = ReturnType<typeof allOptions>;

@@ -6,8 +6,15 @@ const GROUP = 'Multicast address and port (default: same as the running spotify-
 const INTERFACE = 'Use only this network interface (repeatable; default: same as the running spotify-peer)';
 
 export function declareTroubleshooting(program: Command): void {
-  const all = allOptions(program);
   program.commandsGroup('Diagnostics:');
+
+  declareOverviews(program);
+  declareLogin(program);
+  declareNetworkTools(program);
+}
+
+function declareOverviews(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('status')
@@ -38,12 +45,20 @@ export function declareTroubleshooting(program: Command): void {
     )
     .addHelpText('after', examples('events --follow --limit 10'))
     .action(async (options) => (await import('../commands/events.ts')).events(all(options)));
+}
+
+function declareLogin(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('login')
     .description("Print a login link for this computer's web app")
     .addHelpText('after', examples('login'))
     .action(async () => (await import('../commands/login.ts')).login(all({})));
+}
+
+function declareNetworkTools(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('monitor')

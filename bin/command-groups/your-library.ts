@@ -9,8 +9,19 @@ music folder imports the playlist files and rating tags in all of this computer'
 Importing the same data again adds nothing.`;
 
 export function declareYourLibrary(program: Command): void {
-  const all = allOptions(program);
   program.commandsGroup('Your library:');
+
+  declareProfile(program);
+  declareLikesAndRatings(program);
+  declareHiding(program);
+  declareListeningSettings(program);
+  declareEdit(program);
+  declareImport(program);
+  declareWishlist(program);
+}
+
+function declareProfile(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('profile')
@@ -21,6 +32,10 @@ export function declareYourLibrary(program: Command): void {
     .addHelpText('after', '\nUntil you choose a person, commands use your username on this computer.')
     .addHelpText('after', examples('profile Anna', 'profile --rename Ana Anna'))
     .action(async (name, options) => (await import('../commands/profile.ts')).profile(name, all(options)));
+}
+
+function declareLikesAndRatings(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('star')
@@ -59,6 +74,10 @@ export function declareYourLibrary(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('rate 4 please hold'))
     .action(async (rating, words, options) => (await import('../commands/marks.ts')).rate(rating, words, all(options)));
+}
+
+function declareHiding(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('hide')
@@ -90,6 +109,10 @@ export function declareYourLibrary(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('unhide please hold', 'unhide --genre christmas'))
     .action(async (words, options) => (await import('../commands/hide.ts')).unhide(words, all(options)));
+}
+
+function declareListeningSettings(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('explicit')
@@ -112,6 +135,10 @@ export function declareYourLibrary(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('listening private --profile Anna'))
     .action(async (wanted, options) => (await import('../commands/listening.ts')).listening(wanted, all(options)));
+}
+
+function declareEdit(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('edit')
@@ -131,6 +158,10 @@ export function declareYourLibrary(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('edit paper hats --title Party Hats --year 2019', 'edit party hats --undo'))
     .action(async (words, options) => (await import('../commands/correct.ts')).correct(words, all(options)));
+}
+
+function declareImport(program: Command): void {
+  const all = allOptions(program);
 
   program
     .command('import')
@@ -160,11 +191,16 @@ export function declareYourLibrary(program: Command): void {
     .action(async (sources, options) =>
       (await import('../commands/import/import.ts')).importCommand(sources, all(options)),
     );
+}
+
+function declareWishlist(program: Command): void {
+  const all = allOptions(program);
 
   const wishlist = program
     .command('wishlist')
     .description('List the albums from your imports that are not in the library')
     .addHelpText('after', examples('wishlist', 'wishlist --csv', 'wishlist dismiss salt roads'));
+
   wishlist
     .command('list', { isDefault: true })
     .description('List the missing albums, most played first')
@@ -173,6 +209,7 @@ export function declareYourLibrary(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('wishlist list --csv'))
     .action(async (options) => (await import('../commands/wishlist.ts')).list(all(options)));
+
   wishlist
     .command('dismiss')
     .description('Mark an album or artist as not wanted')

@@ -57,7 +57,7 @@ export type SpeakerProblemCode = (typeof SPEAKER_PROBLEM_CODES)[number];
 
 export const person = { ...personName, description: 'Name of the profile that owns the queue' };
 
-const houseMs = number({
+const sharedClockMs = number({
   description: 'Time on the shared clock (see /api/time) at which the song was at positionMs',
 });
 const devices = array(deviceId, { maxItems: QUEUE_DEVICES_MAX });
@@ -69,7 +69,11 @@ const firstEntry = integer({
   description:
     'A random ID for the first new entry; the others count up from it. With it, a request can safely be repeated.',
 });
-const far = integer({ minimum: 0, maximum: 100, description: 'How far a radio strays from its seeds. Default: 35' });
+const radioDistance = integer({
+  minimum: 0,
+  maximum: 100,
+  description: 'How far a radio strays from its seeds. Default: 35',
+});
 
 /** Other people's browsers show this as a link, so it must be a path within the web app. */
 export const QUEUE_SOURCE_HREF = /^(\/(?!\/)[^\\\p{Cc}]*)?$/u;
@@ -85,7 +89,7 @@ const queueProperties = {
   entry: { ...nullable(entry), description: 'ID of the current entry; null if the queue is empty' },
   length: { ...count, description: 'Number of songs in the queue' },
   positionMs: integer({ description: 'Negative while devices are preparing to start in sync' }),
-  placeAtMs: houseMs,
+  placeAtMs: sharedClockMs,
   playing: flag,
   repeat: oneOf(REPEATS),
   sleep: {
@@ -134,7 +138,7 @@ const SourceSchema = object(
     href: { ...text, description: 'Page of the web app; empty if there is none' },
     isShuffled: flag,
     isLibrary: { ...flag, description: 'Whether it is a shuffle of the whole library' },
-    radio: nullable(object({ from: array(text), far, skipped: array(songId) })),
+    radio: nullable(object({ from: array(text), far: radioDistance, skipped: array(songId) })),
   },
   { autoplay: { ...flag, description: 'True if the queue was started with `autoplay`' } },
 );
@@ -207,7 +211,7 @@ const QueueUpdateSchema = input(
     clear: { ...flag, description: 'True to remove everything but the current song. This also ends a radio.' },
     shuffle: { ...flag, description: 'True to shuffle the queue, false to return to its original order' },
     radio: {
-      ...input({}, { far, skip: { ...songId, description: 'Play fewer songs like this one' } }),
+      ...input({}, { far: radioDistance, skip: { ...songId, description: 'Play fewer songs like this one' } }),
       description: 'Makes a radio choose its upcoming songs again',
     },
     entry: { ...entry, description: 'Jump to this entry' },
@@ -218,9 +222,9 @@ const QueueUpdateSchema = input(
     },
     ended: { ...entry, description: 'Sent by a device that has played this entry to its end and has stopped' },
     positionMs: count,
-    placeAtMs: houseMs,
+    placeAtMs: sharedClockMs,
     ifBeganAtMs: {
-      ...houseMs,
+      ...sharedClockMs,
       description: 'Apply the change only if the song started at this time on the shared clock',
     },
     renewedBy: {
@@ -262,9 +266,9 @@ const lateMs = integer({
   description: 'Output latency: the delay between the clock time and audible sound',
 });
 const hasFixedVolume = { ...flag, description: "Whether only the device's own buttons change its volume" };
-const known = { name: { ...nullable(text), description: 'Null until the device is named' }, volume, lateMs };
+const deviceSettings = { name: { ...nullable(text), description: 'Null until the device is named' }, volume, lateMs };
 
-const KnownDeviceSchema = object(known);
+const KnownDeviceSchema = object(deviceSettings);
 
 const DevicesSchema = array(
   object(
@@ -277,7 +281,7 @@ const DevicesSchema = array(
         ...nullable(number()),
         description: 'Offset from the expected playback position, while several devices are playing in sync',
       },
-      ...known,
+      ...deviceSettings,
       isNetworkSpeaker: {
         ...flag,
         description: "Whether it is a UPnP or Cast device. Its volume is the device's own, or null if it has none.",

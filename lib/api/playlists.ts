@@ -49,7 +49,7 @@ const itemId = string<ItemId>({ pattern: '^[0-9a-f]{16}$' });
 const name = string({ minLength: 1, maxLength: 4 * PLAYLIST_NAME_CHARACTERS_MAX });
 const index = integer({ minimum: 0, maximum: PLAYLIST_ITEMS_MAX });
 
-const called = {
+const importedNames = {
   ...object({ artist: text, title: text, album: text, durationMs: count }),
   description: 'Names from the imported playlist file, for a song that was not in the library at the time',
 };
@@ -63,15 +63,15 @@ const rules = {
 export const VISIBILITIES = ['private', 'visible', 'collaborative'] as const;
 export type Visibility = (typeof VISIBILITIES)[number];
 
-const VISIBILITY =
+const VISIBILITY_DESCRIPTION =
   'private: only its owner can see it. visible: everyone can see it, and only its owner can edit it. collaborative: every member can edit it. Without accounts, all playlists are collaborative.';
-const visibility = { ...choice(VISIBILITIES), description: VISIBILITY };
+const visibility = { ...choice(VISIBILITIES), description: VISIBILITY_DESCRIPTION };
 const comment = string({ maxLength: PLAYLIST_COMMENT_CHARACTERS_MAX, description: 'Description of the playlist' });
 
 export const PLAYLIST_SORTS = ['title', 'artist', 'album', 'added', 'duration'] as const;
 export type PlaylistSort = (typeof PLAYLIST_SORTS)[number];
 
-const view = {
+const sortAndFilter = {
   sort: { ...choice(PLAYLIST_SORTS), description: "Order of the items. Default: the playlist's own order." },
   descending: { ...flag, description: 'Whether to reverse `sort`' },
   q: string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to search for in the title, artist or album' }),
@@ -91,7 +91,7 @@ const PlaylistSchema = object(
   },
   {
     rules,
-    visibility: { ...oneOf(VISIBILITIES), description: VISIBILITY },
+    visibility: { ...oneOf(VISIBILITIES), description: VISIBILITY_DESCRIPTION },
     isFollowing: { ...flag, description: 'Set if it follows a playlist file, so that its songs cannot be edited' },
     followsFolder: { ...flag, description: 'Set with `isFollowing` if it follows a folder instead of a file' },
     fileProblem: { ...extensible(FILE_PROBLEMS), description: 'Why its file cannot be followed at the moment' },
@@ -117,13 +117,16 @@ export type PlaylistJson = Infer<typeof PlaylistsSchema>[number];
 
 const addedBy = { ...nullable(text), description: 'Name of the profile that added it; null if unknown' };
 
-const place = { ...count, description: "Index in the playlist's own order, regardless of `sort` and `q`" };
+const ownOrderIndex = { ...count, description: "Index in the playlist's own order, regardless of `sort` and `q`" };
 
 const PlaylistPageSchema = extend(
   PlaylistSchema,
   {
     items: array(
-      object({ id: itemId, songId: id, addedAtMs: time, song }, { addedBy, called, missing, index: place }),
+      object(
+        { id: itemId, songId: id, addedAtMs: time, song },
+        { addedBy, called: importedNames, missing, index: ownOrderIndex },
+      ),
       {
         description: 'Items in playlist order, starting at `offset`',
       },
@@ -146,7 +149,10 @@ const clientId = {
     'changes nothing, even after a deletion. A name that is taken gets a number instead of being refused.',
 };
 
-const once = { ...flag, description: 'True if the request may be late or repeated. Missing items are then no error.' };
+const mayBeRepeated = {
+  ...flag,
+  description: 'True if the request may be late or repeated. Missing items are then no error.',
+};
 
 const CreatedSchema = object({ id, items, acknowledged });
 
@@ -169,6 +175,9 @@ const PreviewSchema = object({
   library: { ...count, description: 'Total number of songs' },
 });
 export type PreviewJson = Infer<typeof PreviewSchema>;
+
+/** Room for the largest picture in Base64, and the JSON around it. */
+const COVER_BODY_BYTES_MAX = Math.ceil((HTTP_PICTURE_BYTES_MAX * 4) / 3) + 1_024;
 
 const ParamsSchema = input({ id: idOf<PlaylistId>() });
 
@@ -253,7 +262,7 @@ export const playlistRoutes = {
     summary: 'Get a playlist with its songs (paginated)',
     audience: 'listener',
     params: ParamsSchema,
-    query: input({}, { ...paging, ...view }),
+    query: input({}, { ...paging, ...sortAndFilter }),
     response: PlaylistPageSchema,
   },
   'POST /api/playlists/:id/add': {
@@ -306,7 +315,7 @@ export const playlistRoutes = {
           description: 'IDs of the items to remove. IDs stay valid while others edit the playlist; positions do not.',
         },
       },
-      { once, networkTag },
+      { once: mayBeRepeated, networkTag },
     ),
     response: RemovedSchema,
   },
@@ -338,7 +347,7 @@ export const playlistRoutes = {
     body: input({
       cover: orNull(string({ description: 'Base64-encoded image (JPEG, PNG or WebP). Null removes the cover.' })),
     }),
-    bodyBytesMax: Math.ceil((HTTP_PICTURE_BYTES_MAX * 4) / 3) + 1_024,
+    bodyBytesMax: COVER_BODY_BYTES_MAX,
     response: WrittenSchema,
   },
   'POST /api/playlists/:id/visibility': {

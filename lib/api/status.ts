@@ -172,6 +172,134 @@ const VerificationSchema = object({
 });
 export type VerificationJson = Infer<typeof VerificationSchema>;
 
+const NetworkStatusSchema = object(
+  { name: text, id: networkId, open: flag, mode: oneOf(['multicast', 'names', 'unicast']) },
+  {
+    appPassword: {
+      ...nullable(text),
+      description:
+        'App password for music apps, valid with any user name; null while the computer is looking for its network',
+    },
+    pace: {
+      ...extensible(['active', 'resting']),
+      description:
+        'Whether the computers on this local network are in use, or are resting and send heartbeats only every 4 seconds',
+    },
+    apart: ApartSchema,
+    ...exposureFields,
+    tunnels: array(text, { description: "Names of this computer's VPN interfaces, such as wg0" }),
+    version: { ...count, description: 'Version of the protocol between computers' },
+    otherVersions: array(OtherVersionSchema, {
+      description:
+        'Online computers in this network that use a different protocol version. All details are self-reported and unverified.',
+    }),
+    dropped: { ...record(count), description: 'Number of rejected messages and connections, by reason' },
+    finding: {
+      ...nullable(FindingSchema),
+      description:
+        'Why this computer cannot reach the others, as diagnosed by `spotify-peer doctor`; null while they can reach each other',
+    },
+  },
+);
+
+const CatalogSchema = object(
+  { songs: count, albums: count, artists: count, ownSongs: count, scanning: flag },
+  {
+    indexingPercent: {
+      ...nullable(count),
+      description: 'Progress of rebuilding the library index, which searches wait for; null if it is ready',
+    },
+    scan: {
+      ...nullable(object({ done: count, total: count }, { secondsLeft: count })),
+      description: 'Files read and files found by the current scan; null if no scan is running',
+    },
+    problems: {
+      ...count,
+      description: 'Files on this computer that cannot be shared. GET /api/files lists the reasons.',
+    },
+    unreadableFolders: {
+      ...count,
+      description:
+        'Music folders on this computer, and folders inside them, that cannot be read. GET /api/files lists the reasons.',
+    },
+    otherFiles: { ...count, description: "Files in this computer's music folders that backups leave out" },
+    rereading: {
+      ...count,
+      description: 'Songs whose tags are being rescanned after a program update or a change to their files',
+    },
+  },
+);
+
+const ReplicationSchema = object(
+  {
+    digest: text,
+    lamport: count,
+    behind: { ...count, description: 'Changes from other computers that have not synced to this one yet' },
+  },
+  {
+    localOnly: {
+      ...count,
+      description: 'Changes made on this computer since it started that no other computer confirmed in time',
+    },
+    transfer: {
+      ...nullable(object({ origin: peerId, stage: oneOf(['receiving', 'saving']), done: count, total: count })),
+      description:
+        'Progress of a large sync, counted in changes made by the computer `origin`. They are first received and then saved. Null if there is none.',
+    },
+    failures: array(object({ peer: peerId, why: text, attempts: count, retryInMs: count }), {
+      description: 'Online computers that this one is failing to sync from, with the cause',
+    }),
+  },
+);
+
+const SoundAnalysisSchema = object({
+  described: {
+    ...count,
+    description: 'Songs whose audio has been analysed by any computer, for finding similar songs',
+  },
+  working: { ...flag, description: 'Whether this computer is currently analysing songs' },
+  resting: {
+    ...nullable(extensible(['music', 'busy', 'battery'])),
+    description: 'Why analysis is paused: music is playing, other programs need the CPU, or the computer is on battery',
+  },
+  unsupported: { ...count, description: 'Songs that this computer could analyse if ffmpeg were installed' },
+});
+
+const LoudnessSchema = object({
+  remaining: {
+    ...count,
+    description: 'Songs whose loudness is still to be measured. New songs count after a minute',
+  },
+  waitingFor: {
+    ...nullable(extensible(['music', 'busy', 'battery', 'scan', 'ffmpeg', 'others'])),
+    description: 'Why this computer is not measuring them. `others` means another computer or an unavailable disk',
+  },
+});
+
+const TrashStatusSchema = object(
+  {
+    songs: { ...count, description: 'Songs that were deleted in the last 30 days' },
+    onlyHere: { ...count, description: 'Those of them whose only copy is on this computer' },
+    wipedTags: { ...count, description: 'Those of them that are still in the library, and only lost their tags' },
+    massDeletion: {
+      ...nullable(object({ songs: count, atMs: count }, { withoutCopy: count })),
+      description: 'The last time in the past week that many songs left the library at once',
+    },
+  },
+  {
+    leftOut: {
+      ...object({ songs: count, atMs: count }),
+      description: 'Songs that were left out of a music folder in the past week, rather than deleted',
+    },
+  },
+);
+
+const CopyOnlySchema = object({
+  songs: { ...count, description: 'Songs that exist only as copies, because their files are gone or unreadable' },
+  onlyHere: { ...count, description: 'Those of them that no other computer has a copy of' },
+  leftBehind: { ...count, description: 'Unshared copies from previous networks that may exist nowhere else' },
+});
+
 const StatusSchema = object(
   {
     peer: object(
@@ -181,35 +309,7 @@ const StatusSchema = object(
         version: { ...text, description: 'Version of spotify-peer that this computer runs; omitted before 0.4.0' },
       },
     ),
-    network: object(
-      { name: text, id: networkId, open: flag, mode: oneOf(['multicast', 'names', 'unicast']) },
-      {
-        appPassword: {
-          ...nullable(text),
-          description:
-            'App password for music apps, valid with any user name; null while the computer is looking for its network',
-        },
-        pace: {
-          ...extensible(['active', 'resting']),
-          description:
-            'Whether the computers on this local network are in use, or are resting and send heartbeats only every 4 seconds',
-        },
-        apart: ApartSchema,
-        ...exposureFields,
-        tunnels: array(text, { description: "Names of this computer's VPN interfaces, such as wg0" }),
-        version: { ...count, description: 'Version of the protocol between computers' },
-        otherVersions: array(OtherVersionSchema, {
-          description:
-            'Online computers in this network that use a different protocol version. All details are self-reported and unverified.',
-        }),
-        dropped: { ...record(count), description: 'Number of rejected messages and connections, by reason' },
-        finding: {
-          ...nullable(FindingSchema),
-          description:
-            'Why this computer cannot reach the others, as diagnosed by `spotify-peer doctor`; null while they can reach each other',
-        },
-      },
-    ),
+    network: NetworkStatusSchema,
     members: array(MemberSchema, { description: 'Other known computers, online or offline' }),
     coordinator: nullable(
       object({
@@ -237,55 +337,9 @@ const StatusSchema = object(
       description:
         "Host name of the network's web app, such as spotify-peer.local; null while no computer has claimed it",
     },
-    catalog: object(
-      { songs: count, albums: count, artists: count, ownSongs: count, scanning: flag },
-      {
-        indexingPercent: {
-          ...nullable(count),
-          description: 'Progress of rebuilding the library index, which searches wait for; null if it is ready',
-        },
-        scan: {
-          ...nullable(object({ done: count, total: count }, { secondsLeft: count })),
-          description: 'Files read and files found by the current scan; null if no scan is running',
-        },
-        problems: {
-          ...count,
-          description: 'Files on this computer that cannot be shared. GET /api/files lists the reasons.',
-        },
-        unreadableFolders: {
-          ...count,
-          description:
-            'Music folders on this computer, and folders inside them, that cannot be read. GET /api/files lists the reasons.',
-        },
-        otherFiles: { ...count, description: "Files in this computer's music folders that backups leave out" },
-        rereading: {
-          ...count,
-          description: 'Songs whose tags are being rescanned after a program update or a change to their files',
-        },
-      },
-    ),
+    catalog: CatalogSchema,
     cache: object({ bytes: count, bytesMax: count, songs: count }),
-    replication: object(
-      {
-        digest: text,
-        lamport: count,
-        behind: { ...count, description: 'Changes from other computers that have not synced to this one yet' },
-      },
-      {
-        localOnly: {
-          ...count,
-          description: 'Changes made on this computer since it started that no other computer confirmed in time',
-        },
-        transfer: {
-          ...nullable(object({ origin: peerId, stage: oneOf(['receiving', 'saving']), done: count, total: count })),
-          description:
-            'Progress of a large sync, counted in changes made by the computer `origin`. They are first received and then saved. Null if there is none.',
-        },
-        failures: array(object({ peer: peerId, why: text, attempts: count, retryInMs: count }), {
-          description: 'Online computers that this one is failing to sync from, with the cause',
-        }),
-      },
-    ),
+    replication: ReplicationSchema,
   },
   {
     mayReplace: { ...id, description: 'The computer that GET /api/replacement is about' },
@@ -305,29 +359,8 @@ const StatusSchema = object(
     unreachable: array(UnreachableSchema, {
       description: 'Computers that others are connected to while this one is not. They may be missing from `members`.',
     }),
-    sounds: object({
-      described: {
-        ...count,
-        description: 'Songs whose audio has been analysed by any computer, for finding similar songs',
-      },
-      working: { ...flag, description: 'Whether this computer is currently analysing songs' },
-      resting: {
-        ...nullable(extensible(['music', 'busy', 'battery'])),
-        description:
-          'Why analysis is paused: music is playing, other programs need the CPU, or the computer is on battery',
-      },
-      unsupported: { ...count, description: 'Songs that this computer could analyse if ffmpeg were installed' },
-    }),
-    loudness: object({
-      remaining: {
-        ...count,
-        description: 'Songs whose loudness is still to be measured. New songs count after a minute',
-      },
-      waitingFor: {
-        ...nullable(extensible(['music', 'busy', 'battery', 'scan', 'ffmpeg', 'others'])),
-        description: 'Why this computer is not measuring them. `others` means another computer or an unavailable disk',
-      },
-    }),
+    sounds: SoundAnalysisSchema,
+    loudness: LoudnessSchema,
     copies: {
       ...nullable(
         extend(
@@ -340,33 +373,13 @@ const StatusSchema = object(
       ),
       description: 'Result of the last count of copies; null until the first count is complete',
     },
-    trash: object(
-      {
-        songs: { ...count, description: 'Songs that were deleted in the last 30 days' },
-        onlyHere: { ...count, description: 'Those of them whose only copy is on this computer' },
-        wipedTags: { ...count, description: 'Those of them that are still in the library, and only lost their tags' },
-        massDeletion: {
-          ...nullable(object({ songs: count, atMs: count }, { withoutCopy: count })),
-          description: 'The last time in the past week that many songs left the library at once',
-        },
-      },
-      {
-        leftOut: {
-          ...object({ songs: count, atMs: count }),
-          description: 'Songs that were left out of a music folder in the past week, rather than deleted',
-        },
-      },
-    ),
+    trash: TrashStatusSchema,
     trashAtRisk: {
       ...count,
       description:
         'Deleted songs whose last copy is on this computer, and goes if a song in the library needs the space',
     },
-    copyOnly: object({
-      songs: { ...count, description: 'Songs that exist only as copies, because their files are gone or unreadable' },
-      onlyHere: { ...count, description: 'Those of them that no other computer has a copy of' },
-      leftBehind: { ...count, description: 'Unshared copies from previous networks that may exist nowhere else' },
-    }),
+    copyOnly: CopyOnlySchema,
     disk: {
       ...oneOf(['ok', 'full', 'failing']),
       description: 'Whether this computer can save changes. It resumes by itself once its disk is writable again.',

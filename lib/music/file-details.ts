@@ -230,36 +230,64 @@ export function decodeDetails(value: unknown): FileDetails {
   }
 }
 
+// Each of these decoders gives an omitted element its empty value, and throws a PeerError for an invalid one.
+const decodeCount = (value: unknown): number => (value === undefined ? 0 : check.count(value));
+const decodeId = (value: unknown): string => (value === undefined || value === null ? '' : check.id<string>(value));
+const decodeText = (value: unknown): string => (value === undefined ? '' : check.text(value, TAG_CHARACTERS_MAX));
+const decodeTexts = (values: unknown[]): string[] => values.slice(0, TAG_VALUES_MAX).map(decodeText);
+const decodeIds = (value: unknown): string[] =>
+  value === undefined ? [] : check.list(value).slice(0, TAG_VALUES_MAX).map(decodeId);
+
+function decodeLoudness(value: unknown): Loudness | null {
+  if (value === undefined || value === null) return null;
+  const [gain, peak] = check.list(value, 2);
+  return {
+    gainDb: Number.isSafeInteger(gain) ? (gain as number) / STEPS_PER_DB : check.fail('a gain'),
+    peak: check.count(peak) / STEPS_OF_PEAK,
+  };
+}
+
+function decodeCover(id: unknown, isSeparateFile: unknown): Cover | null {
+  if (id === undefined || id === null) return null;
+  return { id: decodeId(id), place: isSeparateFile === 1 ? 'folder' : 'tags' };
+}
+
+function decodeArtistPicture(id: unknown, placeIndex: unknown): ArtistPicture | null {
+  const place = ARTIST_PICTURE_PLACES[decodeCount(placeIndex)];
+  return decodeId(id) === '' || !place ? null : { id: decodeId(id), place };
+}
+
+function decodeMusicBrainzIds(group: unknown[]): MusicBrainzIds {
+  const [recording, track, release, releaseGroup, artists, albumArtists] = group;
+  return {
+    recording: decodeId(recording),
+    track: decodeId(track),
+    release: decodeId(release),
+    releaseGroup: decodeId(releaseGroup),
+    artists: decodeIds(artists),
+    albumArtists: decodeIds(albumArtists),
+  };
+}
+
+function decodeSortNames(group: unknown[]): FileDetails['sort'] {
+  const [title = '', artist = '', album = '', albumArtist = ''] = group.map(decodeText);
+  return { title, artist, album, albumArtist };
+}
+
+/** The numbers of the groups are those in the table at the top of this file. */
 function decodeGroups(groups: readonly unknown[]): FileDetails {
   const group = (i: number): unknown[] => (groups[i] === undefined ? [] : check.list(groups[i]));
-  const count = (value: unknown): number => (value === undefined ? 0 : check.count(value));
-  const id = (value: unknown): string => (value === undefined || value === null ? '' : check.id<string>(value));
-  const text = (value: unknown): string => (value === undefined ? '' : check.text(value, TAG_CHARACTERS_MAX));
-  const texts = (values: unknown[]): string[] => values.slice(0, TAG_VALUES_MAX).map(text);
-  const ids = (value: unknown): string[] =>
-    value === undefined ? [] : check.list(value).slice(0, TAG_VALUES_MAX).map(id);
-  const loudness = (value: unknown): Loudness | null => {
-    if (value === undefined || value === null) return null;
-    const [gain, peak] = check.list(value, 2);
-    return {
-      gainDb: Number.isSafeInteger(gain) ? (gain as number) / STEPS_PER_DB : check.fail('a gain'),
-      peak: check.count(peak) / STEPS_OF_PEAK,
-    };
-  };
 
-  const [bits, addedMs, changedMs, ...nameNumbers] = group(0).map(count);
-  const [compilation, tracks, discs] = group(1).map(count);
-  const [samplesPerSecond, channels, bitsPerSample, encoderDelay, encoderPadding] = group(2).map(count);
+  const [guessedBits, addedMs, changedMs, ...nameNumbers] = group(0).map(decodeCount);
+  const [compilation, tracks, discs] = group(1).map(decodeCount);
+  const [samplesPerSecond, channels, bitsPerSample, encoderDelay, encoderPadding] = group(2).map(decodeCount);
   const [trackLoudness, albumLoudness] = group(3);
-  const [cover, isBeside, hasLyrics, lyricsFile, artistPicture, artistPlace, guestPicture, guest, unused] = group(4);
-  const place = ARTIST_PICTURE_PLACES[count(artistPlace)];
-
-  const [recording, track, release, releaseGroup, artists, albumArtists] = group(7);
-  const [title, artist, album, albumArtist] = group(8).map(text);
-  const [folder, ...formerAlbums] = ids(groups[10]);
+  const [cover, isCoverFile, hasLyrics, lyricsFile, artistPicture, artistPlace, guestPicture, guestName, unusedCover] =
+    group(4);
+  const [folder, ...formerAlbums] = decodeIds(groups[10]);
 
   return {
-    guessed: GUESSABLE.filter((_, i) => ((bits ?? 0) & (2 ** i)) !== 0),
+    guessed: GUESSABLE.filter((_, i) => ((guessedBits ?? 0) & (2 ** i)) !== 0),
     addedMs: addedMs ?? 0,
     changedMs: changedMs ?? 0,
     ...(nameNumbers.length > 0 && { nameNumbers: nameNumbers.slice(0, NAME_NUMBERS_MAX) }),
@@ -271,29 +299,24 @@ function decodeGroups(groups: readonly unknown[]): FileDetails {
     bitsPerSample: bitsPerSample ?? 0,
     encoderDelay: encoderDelay ?? 0,
     encoderPadding: encoderPadding ?? 0,
-    trackLoudness: loudness(trackLoudness),
-    albumLoudness: loudness(albumLoudness),
-    cover: cover === undefined || cover === null ? null : { id: id(cover), place: isBeside === 1 ? 'folder' : 'tags' },
-    ...(id(unused) !== '' && { unusedCover: id(unused) }),
-    artistPicture: id(artistPicture) === '' || !place ? null : { id: id(artistPicture), place },
-    ...(id(guestPicture) !== '' && { guestPicture: { id: id(guestPicture), artist: text(guest) } }),
+    trackLoudness: decodeLoudness(trackLoudness),
+    albumLoudness: decodeLoudness(albumLoudness),
+    cover: decodeCover(cover, isCoverFile),
+    ...(decodeId(unusedCover) !== '' && { unusedCover: decodeId(unusedCover) }),
+    artistPicture: decodeArtistPicture(artistPicture, artistPlace),
+    ...(decodeId(guestPicture) !== '' && {
+      guestPicture: { id: decodeId(guestPicture), artist: decodeText(guestName) },
+    }),
     hasLyrics: hasLyrics === 1,
-    lyricsFile: id(lyricsFile),
-    artists: texts(group(5)),
-    albumArtists: texts(group(6)),
-    composers: texts(group(9)),
+    lyricsFile: decodeId(lyricsFile),
+    artists: decodeTexts(group(5)),
+    albumArtists: decodeTexts(group(6)),
+    composers: decodeTexts(group(9)),
     folder: folder ?? '',
     formerAlbums,
-    formerArtists: ids(groups[11]),
-    musicBrainz: {
-      recording: id(recording),
-      track: id(track),
-      release: id(release),
-      releaseGroup: id(releaseGroup),
-      artists: ids(artists),
-      albumArtists: ids(albumArtists),
-    },
-    sort: { title: title ?? '', artist: artist ?? '', album: album ?? '', albumArtist: albumArtist ?? '' },
+    formerArtists: decodeIds(groups[11]),
+    musicBrainz: decodeMusicBrainzIds(group(7)),
+    sort: decodeSortNames(group(8)),
     ...decodeExtendedTags(groups.slice(12)),
   };
 }

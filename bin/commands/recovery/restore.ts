@@ -1,4 +1,5 @@
-// Restores deleted songs or a lost computer's songs from their copies.
+// The `restore` command. Restores songs from their copies: deleted songs, a lost computer's songs, or songs that have no
+// original. Backup files, backup disks and the database are handed to their own modules.
 import { resolve } from 'node:path';
 import type { DeletedSongJson, RestoreJson } from '../../../lib/api/recovery.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
@@ -8,7 +9,7 @@ import { RESTORE_SONGS_MAX } from '../../../lib/limits.ts';
 import { missingFolderHint } from '../../../peer/recovery/missing-folder.ts';
 import { Client } from '../../client.ts';
 import { FAILED } from '../../exit.ts';
-import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { dataFolder } from '../../options/data-folder.ts';
 import { checkOutcome } from '../../output/obstacles.ts';
 import { print } from '../../output/print.ts';
 import {
@@ -23,30 +24,8 @@ import { plural, printable, quoted } from '../../output/text.ts';
 import { program } from '../../program.ts';
 import { findComputer } from '../../resolve/peer.ts';
 import { followRestore } from './follow-restore.ts';
+import { checkUsage, type RestoreOptions } from './restore-options.ts';
 import { deletedSongs } from './trash.ts';
-
-export interface RestoreOptions extends DataOptions {
-  readonly deleted?: boolean;
-  readonly machine?: string;
-  readonly copyOnly?: boolean;
-  readonly from?: string;
-  readonly house?: string;
-  readonly onlyMissing?: boolean;
-  readonly inPlace?: boolean;
-  readonly originalNames?: boolean;
-  readonly backup?: string;
-  readonly database?: boolean;
-  readonly passwordStdin?: boolean;
-  readonly list?: boolean;
-  readonly only?: string;
-  readonly playlist?: string;
-  readonly withData?: boolean;
-  readonly profile?: string;
-  readonly yes?: boolean;
-  readonly cancel?: boolean;
-  readonly to?: string;
-  readonly json?: boolean;
-}
 
 /** The songs to restore. Without `machine`, `songs` or `copyOnly`, it selects the whole trash. */
 interface Selection {
@@ -58,50 +37,11 @@ interface Selection {
 
 const UNDONE_IN_PLACE = 'To put back the songs of an undone upload, use --in-place instead of --to.';
 
-function asRestore(songs: readonly DeletedSongJson[]): RestoreJson {
+/** Describes songs that were put back as a finished restore, so that --json prints the same shape for both. */
+function finishedRestoreOf(songs: readonly DeletedSongJson[]): RestoreJson {
   const bytes = songs.reduce((sum, song) => sum + song.bytes, 0);
   const counts = { songs: songs.length, restored: songs.length, existing: 0, missing: 0, bytes, doneBytes: bytes };
   return { state: 'done', error: null, to: '', shared: true, ...counts, problems: [] };
-}
-
-function checkUsage(words: readonly string[], options: RestoreOptions): void {
-  const { deleted, machine, copyOnly, backup, cancel, to } = options;
-  const { database, from, house, inPlace, originalNames } = options;
-  const needsFolder = machine !== undefined || copyOnly === true;
-
-  const fail = (message: string): never => {
-    throw new PeerError('BAD_USAGE', message);
-  };
-
-  if ([from ?? deleted, machine, copyOnly, backup, database, cancel].filter((one) => one !== undefined).length !== 1)
-    fail('specify one of --deleted, --computer NAME, --copy-only, --from DISK, --backup FILE or --database');
-
-  if (from === '') fail("specify the backup disk's folder with --from DISK");
-  if (from !== undefined && words.length > 0) fail('--from takes no search terms; put quotes around names with spaces');
-  if (house !== undefined && from === undefined) fail('--house only works with --from');
-  if (options.onlyMissing && (from === undefined || deleted || !(to ?? options.withData)))
-    fail('--only-missing needs --from with --to or --with-data, and takes no --deleted');
-
-  if (inPlace && (!deleted || (from ?? to) !== undefined))
-    fail('--in-place only works with --deleted, and without --to or --from');
-  if (originalNames && !inPlace && to === undefined) fail('--original-names needs a folder; add --to DIR');
-  if (words.length > 0 && !deleted) fail('search terms only work with --deleted; put quotes around names with spaces');
-
-  if (options.list && backup === undefined) fail('--list only works with --backup');
-  if (options.withData && from === undefined) fail('--with-data only works with --from');
-  for (const name of ['only', 'playlist'] as const) {
-    if (options[name]?.trim() === '') fail(`--${name} needs a name`);
-    if (options[name] !== undefined && backup === undefined && !options.withData)
-      fail(`--${name} only works with --backup or --with-data`);
-  }
-
-  if (options.profile !== undefined && backup === undefined && !database)
-    fail('--profile only works with --backup or --database');
-  if (options.passwordStdin && !database) fail('--password-stdin only works with --database');
-
-  if (to === '' || (needsFolder && to === undefined)) fail('specify a folder for the songs with --to DIR');
-  if (to !== undefined && from === undefined && !deleted && !needsFolder)
-    fail('--to only works with --deleted, --computer, --copy-only or --from');
 }
 
 export async function restore(words: readonly string[], options: RestoreOptions): Promise<void> {
@@ -132,11 +72,13 @@ async function cancelRestore(client: Client, { json }: RestoreOptions): Promise<
 }
 
 async function restoreComputer(client: Client, name: string, options: RestoreOptions): Promise<void> {
+  // A computer that was set up again has its predecessor's name. The lost one has files, and is probably offline.
   const lost = await findComputer(client, name, [({ files }) => files > 0, ({ online }) => !online]);
 
   await runRestore(client, { machine: lost.id }, options, (result, { peer, trash }) => {
     const isUnfinished = result.missing > 0 || result.state !== 'done' || (trash?.songs ?? 0) > 0;
-    return lost.id === peer.id && result.shared && isUnfinished ? REST_IN_TRASH : undefined;
+    const refillsOwnFolder = lost.id === peer.id && result.shared;
+    return refillsOwnFolder && isUnfinished ? REST_IN_TRASH : undefined;
   });
 }
 
@@ -150,7 +92,10 @@ async function restoreDeletedInPlace(client: Client, words: readonly string[], o
     const outcome = await putBack(client, uploaded);
     checkOutcome(outcome);
     if (!options.json) print(`Put back ${plural(outcome.songs, 'song')} from undone uploads.`);
-    if (rest.length === 0) return options.json ? print(JSON.stringify(asRestore(uploaded))) : undefined;
+    if (rest.length === 0) {
+      if (options.json) print(JSON.stringify(finishedRestoreOf(uploaded)));
+      return;
+    }
   }
 
   const isWholeTrash = words.length === 0 && uploaded.length === 0;

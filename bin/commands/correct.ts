@@ -24,11 +24,27 @@ export interface CorrectOptions extends ProfileOptions {
   readonly undo?: boolean;
 }
 
-export async function correct(
-  words: readonly string[],
-  { title, artist, album, genre, track, year, cover, undo = false, ...options }: CorrectOptions,
-): Promise<void> {
-  const fields: Omit<Input<'POST /api/corrections'>['body'], 'profile' | 'songs'> = {
+/** The new tags. Those that were not given are undefined. */
+type Fields = Omit<Input<'POST /api/corrections'>['body'], 'profile' | 'songs'>;
+
+export async function correct(words: readonly string[], options: CorrectOptions): Promise<void> {
+  const { undo = false } = options;
+  const fields = await readFields(options);
+  const hasEdits = givenFields(fields).length > 0;
+  const client = await Client.any(dataFolder(options));
+
+  if (words.length === 0 && !undo && !hasEdits) return list(client, options);
+  checkUsage(words, { undo, hasEdits });
+
+  const { songs } = await selectSongs(client, { words, album: undefined, artist: undefined, all: false }, 'change');
+  checkSelection(songs, options);
+
+  if (undo) return undoEdits(client, songs, options);
+  return applyEdits(client, { words, songs, fields }, options);
+}
+
+async function readFields({ title, artist, album, genre, track, year, cover }: CorrectOptions): Promise<Fields> {
+  return {
     title: title?.join(' '),
     artist: artist?.join(' '),
     album: album?.join(' '),
@@ -37,25 +53,26 @@ export async function correct(
     year: year === undefined ? undefined : wholeNumber('--year', year, 0),
     cover: cover === undefined ? undefined : await pictureIn(cover),
   };
-  const given = Object.entries(fields).filter(([, value]) => value !== undefined);
-  const client = await Client.any(dataFolder(options));
+}
 
-  const isEmpty = given.length === 0;
-  if (words.length === 0 && (undo || !isEmpty))
+const givenFields = (fields: Fields) => Object.entries(fields).filter(([, value]) => value !== undefined);
+
+function checkUsage(words: readonly string[], { undo, hasEdits }: { undo: boolean; hasEdits: boolean }): void {
+  if (words.length === 0)
     throw new PeerError(
       'BAD_USAGE',
       `specify a song, for example: ${program} edit SONG ${undo ? '--undo' : '--title …'}`,
     );
-  if (words.length === 0) return list(client, options);
-  if (undo !== isEmpty)
+  if (undo && hasEdits)
+    throw new PeerError('BAD_USAGE', "--undo reverts all your edits and can't be combined with new ones");
+  if (!undo && !hasEdits)
     throw new PeerError(
       'BAD_USAGE',
-      undo
-        ? "--undo reverts all your edits and can't be combined with new ones"
-        : `specify what to change, for example: ${program} edit ${words.join(' ')} --title …`,
+      `specify what to change, for example: ${program} edit ${words.join(' ')} --title …`,
     );
+}
 
-  const { songs } = await selectSongs(client, { words, album: undefined, artist: undefined, all: false }, 'change');
+function checkSelection(songs: readonly SongJson[], { title, track }: CorrectOptions): void {
   if (songs.length > HTTP_SONGS_MAX)
     throw new PeerError(
       'BAD_USAGE',
@@ -66,27 +83,34 @@ export async function correct(
       'BAD_USAGE',
       `${songs.length} songs were selected, but the ${title ? 'title' : 'track number'} can only be set for one; use more search terms or a song ID`,
     );
+}
 
+async function undoEdits(client: Client, songs: readonly SongJson[], options: ProfileOptions): Promise<void> {
+  const undone = await client.api('POST /api/corrections/undo', {
+    body: { profile: profileOf(options), songs: songs.map(({ id }) => id) },
+  });
+  tellWritten(options, undone, `Undid ${plural(undone.undone, 'edit')} to ${named(songs)}`);
+}
+
+async function applyEdits(
+  client: Client,
+  { words, songs, fields }: { words: readonly string[]; songs: readonly SongJson[]; fields: Fields },
+  options: ProfileOptions,
+): Promise<void> {
   const ids = songs.map(({ id }) => id);
-  if (undo) {
-    const undone = await client.api('POST /api/corrections/undo', {
-      body: { profile: profileOf(options), songs: ids },
-    });
-    return tellWritten(options, undone, `Undid ${plural(undone.undone, 'edit')} to ${named(songs)}`);
-  }
-
   await hintAtNewProfile(client, options);
   const written = await client.api('POST /api/corrections', {
     body: { profile: profileOf(options), songs: ids, ...fields },
   });
 
-  const what = given.map(([field, value]) =>
+  const changes = givenFields(fields).map(([field, value]) =>
     field === 'cover' ? 'new cover' : printable(`${field} ${value === '' ? 'none' : String(value)}`),
   );
+  const selector = ids.length === 1 ? ids[0]?.slice(0, 8) : words.join(' ');
   tellWritten(
     options,
     { ...written, songs: ids },
-    `Updated ${named(songs)} for everyone: ${what.join(', ')}. To undo, run: ${program} edit ${ids.length === 1 ? ids[0]?.slice(0, 8) : words.join(' ')} --undo`,
+    `Updated ${named(songs)} for everyone: ${changes.join(', ')}. To undo, run: ${program} edit ${selector} --undo`,
   );
 }
 

@@ -1,12 +1,15 @@
 // Examines the network: names the cause when machines do not find each other, and what to do. Works with or without a
 // peer running on this machine, and writes nothing but the report that is asked for.
+import type { Interface } from '../../discovery/interfaces.ts';
 import { LanWatcher } from '../../discovery/lan-watcher.ts';
 import { tunnelNames } from '../../discovery/tunnels.ts';
 import type { LanJson } from '../../lib/api/network.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { DEFAULT_NETWORK_NAME, openNetwork } from '../../lib/crypto/network-key.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import { type PeerId, randomId } from '../../lib/ids.ts';
-import { examine, membersIn } from '../../peer/doctor/examine.ts';
+import type { Millis } from '../../lib/time.ts';
+import { type Examination, examine, membersIn } from '../../peer/doctor/examine.ts';
 import { EXIT_CODES } from '../../peer/doctor/finding-ids.ts';
 import { PEER_PORT_DEFAULT } from '../../peer/transport/ports.ts';
 import { type StoredLan, TrustedLans } from '../../peer/transport/trusted-lans.ts';
@@ -29,6 +32,14 @@ export interface DoctorOptions extends DataOptions, ListenOptions {
   readonly report?: string | true;
 }
 
+/** The peer that runs on this computer. Every field is undefined if there is none. */
+interface LocalPeer {
+  readonly client: Client | undefined;
+  readonly status: StatusJson | undefined;
+  /** A sentence for the user, if the peer is running but didn't answer in time. */
+  readonly busyNotice: string | undefined;
+}
+
 export async function doctor({ json, long, report, ...options }: DoctorOptions): Promise<void> {
   const reportFile = report === undefined ? undefined : await reportPath(report);
   const folder = dataFolder(options);
@@ -37,19 +48,9 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
   const network = settings?.network ?? openNetwork(DEFAULT_NETWORK_NAME);
   const self = settings?.identity.peer ?? randomId<PeerId>();
 
-  const say = (text: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`));
-  say('Checking the network...');
-
-  let busy: string | undefined;
-  const client = await Client.local(folder).catch((error: unknown) => {
-    if (codeOf(error) === 'TIMED_OUT') busy = `spotify-peer is ${messageOf(error)}.`;
-    return undefined;
-  });
-  const status = await client?.status().catch((error: unknown) => {
-    // A peer that fails is worth reporting.
-    if (reportFile === undefined) throw error;
-    return undefined;
-  });
+  showProgress('Checking the network...');
+  const localPeer = await contactLocalPeer(folder, { isForReport: reportFile !== undefined });
+  const { client, status, busyNotice } = localPeer;
 
   const usesTrust = network.open && interfaces.some(({ loopback }) => !loopback);
   const lans = usesTrust ? await currentLans(settings?.lans, names) : [];
@@ -61,35 +62,21 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
     untrusted: lans.some(({ trusted }) => trusted) ? [] : lans,
     ...(status ? membersIn(status) : { known: await rememberedMachines(folder, { network, self }) }),
     ports: [settings?.port ?? PEER_PORT_DEFAULT],
-    ...(long && {
-      long: (leftMs) =>
-        say(`Checking whether multicast keeps arriving (${plural(Math.ceil(leftMs / 60_000), 'minute')} left)...`),
-    }),
-  }).finally(() => say(''));
+    ...(long && { long: showTimeLeft }),
+  }).finally(() => showProgress(''));
+  await recheckStaleWarning(localPeer, findings);
 
-  // The peer has to check for itself before it drops a warning, because a service may lack this terminal's permissions.
-  const warning = status?.network.finding;
-  if (warning && !findings.some(({ id }) => id === warning.id)) {
-    say('Checking again from the running spotify-peer...');
-    // An older release lacks this route, which must not cost the findings above.
-    await client?.api('POST /api/diagnostics/network').catch(() => undefined);
-    say('');
+  if (reportFile) {
+    const running = client && reportRequests(client);
+    const isBusy = busyNotice !== undefined;
+    await writeReport(reportFile, { findings, mesh, interfaces, version, running, status, isBusy });
   }
-
-  const running = client && {
-    status: () => client.status(),
-    computer: () => client.api('GET /api/computer'),
-    access: () => client.api('POST /api/diagnostics/access'),
-    speakers: () => client.api('GET /api/diagnostics/speakers'),
-  };
-  if (reportFile)
-    await writeReport(reportFile, { findings, mesh, interfaces, version, running, status, isBusy: busy !== undefined });
 
   const [first] = findings;
   if (first) process.exitCode = EXIT_CODES[first.id];
 
   const hints = [
-    busy ? [busy] : [],
+    busyNotice ? [busyNotice] : [],
     ...lans.flatMap(recognitionNotices),
     privateNetworkHint({ open: network.open, tunnels: tunnelNames() }),
     status?.copies ? elsewhereLines(status.copies) : [],
@@ -100,14 +87,67 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
     return;
   }
 
+  const lines = examinationLines(network.name, interfaces, { findings, mesh });
+  for (const hint of hints) lines.push('', ...hint);
+  if (reportFile) lines.push('', ...savedReportLines(reportFile, localPeer));
+  process.stdout.write(`${lines.join('\n')}\n`);
+}
+
+/** Replaces the progress line of a terminal. An empty text clears it. */
+function showProgress(text: string): void {
+  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
+}
+
+function showTimeLeft(leftMs: Millis): void {
+  showProgress(`Checking whether multicast keeps arriving (${plural(Math.ceil(leftMs / 60_000), 'minute')} left)...`);
+}
+
+async function contactLocalPeer(folder: string, { isForReport }: { isForReport: boolean }): Promise<LocalPeer> {
+  let busyNotice: string | undefined;
+  const client = await Client.local(folder).catch((error: unknown) => {
+    if (codeOf(error) === 'TIMED_OUT') busyNotice = `spotify-peer is ${messageOf(error)}.`;
+    return undefined;
+  });
+
+  const status = await client?.status().catch((error: unknown) => {
+    // A peer that fails is worth a bug report, so its failure must not prevent one.
+    if (!isForReport) throw error;
+    return undefined;
+  });
+  return { client, status, busyNotice };
+}
+
+/** Asks the peer to check again if it warns of a problem that this examination didn't find. The peer has to check for
+ *  itself before it drops a warning, because a service may lack this terminal's permissions. */
+async function recheckStaleWarning({ client, status }: LocalPeer, findings: Examination['findings']): Promise<void> {
+  const warning = status?.network.finding;
+  if (!warning || findings.some(({ id }) => id === warning.id)) return;
+
+  showProgress('Checking again from the running spotify-peer...');
+  // An older release lacks this route, and the findings must be shown anyway.
+  await client?.api('POST /api/diagnostics/network').catch(() => undefined);
+  showProgress('');
+}
+
+/** The requests with which a report collects its details from the running peer. */
+const reportRequests = (client: Client) => ({
+  status: () => client.status(),
+  computer: () => client.api('GET /api/computer'),
+  access: () => client.api('POST /api/diagnostics/access'),
+  speakers: () => client.api('GET /api/diagnostics/speakers'),
+});
+
+function examinationLines(house: string, interfaces: readonly Interface[], { findings, mesh }: Examination): string[] {
   const look = lookOf(process.stdout);
   const where = interfaces.map(({ name, address }) => `${name} (${address})`).join(', ');
-  const verdict = first ? findingLines(findings, look) : healthLines(mesh, look);
-  const lines = [`House ${network.name}${where && ` on ${where}`}`, '', ...meshTable(mesh, look), ...verdict];
-  for (const hint of hints) lines.push('', ...hint);
-  if (reportFile) lines.push('', `Saved ${printable(reportFile)}. Look it over, then attach it to your bug report.`);
-  if (reportFile && !client && !busy) lines.push("It says nothing about speakers, because spotify-peer isn't running.");
-  process.stdout.write(`${lines.join('\n')}\n`);
+  const verdict = findings.length > 0 ? findingLines(findings, look) : healthLines(mesh, look);
+  return [`House ${house}${where && ` on ${where}`}`, '', ...meshTable(mesh, look), ...verdict];
+}
+
+function savedReportLines(reportFile: string, { client, busyNotice }: LocalPeer): string[] {
+  const lines = [`Saved ${printable(reportFile)}. Look it over, then attach it to your bug report.`];
+  if (!client && !busyNotice) lines.push("It says nothing about speakers, because spotify-peer isn't running.");
+  return lines;
 }
 
 /** The current LANs, without VPNs. Nothing is saved. */

@@ -1,4 +1,4 @@
-// Plays songs one after the other. The peer is told which one comes next, so that it is here before this one ends.
+// Plays songs one after the other. The peer is told which song comes next, so that it can fetch it in advance.
 // One mpv plays as many songs in a row as it can, without gaps. Other players are started once for each song.
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, DISK_IS_AWAY, messageOf, NO_MACHINE_HAS_IT } from '../../lib/errors.ts';
@@ -8,7 +8,7 @@ import { FAILED } from '../exit.ts';
 import { onlineMachineCounts } from '../output/availability.ts';
 import { titleOf } from '../output/user-data.ts';
 import { Leveller, mpvGainOptions } from './levelling.ts';
-import type { FindNext } from './mpv-playlist.ts';
+import type { NextSong } from './mpv-playlist.ts';
 import { choosePlayer, play } from './player.ts';
 import { type Recorder, SongInPlayer } from './song-in-player.ts';
 import { Upcoming } from './upcoming.ts';
@@ -25,107 +25,153 @@ export interface PlaySongsOptions {
 /** Failures in a row after which the next song would fail too. */
 const FAILURES_MAX = 3;
 
+/** The state of one player process, which may play several songs. */
+interface PlayerRun {
+  readonly current: SongInPlayer;
+  readonly firstGainDb: number;
+  /** Whether the current song's URL had expired by the time that the song started. */
+  hadUrlExpired: boolean;
+}
+
+type NextStep = 'continue' | 'stop';
+
 /** Plays until the last song ends, or a signal ends the player. Songs that cannot be played are left out, and named on
  *  stderr. */
 export async function playSongs(
   client: Client,
   songs: Iterable<SongJson> | AsyncIterable<SongJson>,
-  { player: asked, file, recorder }: PlaySongsOptions,
+  options: PlaySongsOptions,
 ): Promise<void> {
-  let failures = 0;
-  let hasPlayed = false;
-
-  const leaveOut = (song: SongJson, why: string): void => {
-    process.stderr.write(`spotify-peer: ${titleOf(song)}: ${why}\n`);
-    process.exitCode = FAILED;
-  };
-
-  const addressOf = async (song: SongJson, next: SongJson | undefined) => {
-    const body = { song: song.id, file: file || undefined, next: next?.id };
-    const { url, expiresMs } = await client.api('POST /api/play', { body });
-    return { url: new URL(url, client.url).href, title: titleOf(song), expiresAt: systemClock.wall() + expiresMs };
-  };
-
   const upcoming = new Upcoming(songs);
-  const leveller = new Leveller(client);
-  for await (const first of upcoming) {
-    if (!(await isHere(client, first))) {
-      leaveOut(first, NO_MACHINE_HAS_IT);
-      continue;
+  const playback = new Playback(client, upcoming, options);
+  for await (const song of upcoming) if ((await playback.playFrom(song)) === 'stop') return;
+}
+
+class Playback {
+  readonly #client: Client;
+  readonly #upcoming: Upcoming<SongJson>;
+  readonly #options: PlaySongsOptions;
+  readonly #leveller: Leveller;
+  #failuresInRow = 0;
+  #hasPlayed = false;
+
+  constructor(client: Client, upcoming: Upcoming<SongJson>, options: PlaySongsOptions) {
+    this.#client = client;
+    this.#upcoming = upcoming;
+    this.#options = options;
+    this.#leveller = new Leveller(client);
+  }
+
+  /** Starts a player with this song, and waits until it exits. An mpv goes on to take songs from the upcoming ones. */
+  async playFrom(first: SongJson): Promise<NextStep> {
+    if (!(await isAvailable(this.#client, first))) {
+      reportLeftOut(first, NO_MACHINE_HAS_IT);
+      return 'continue';
     }
 
-    const second = await upcoming.peek(0);
-    let address;
+    const second = await this.#upcoming.peek(0);
+    let stream;
     try {
-      address = await addressOf(first, second);
+      stream = await this.#requestStream(first, second);
     } catch (error) {
       if (codeOf(error) !== 'NEEDS_FFMPEG') throw error;
-      leaveOut(first, messageOf(error));
-      continue;
+      reportLeftOut(first, messageOf(error));
+      return 'continue';
     }
 
+    const { player: asked, recorder } = this.#options;
     const player = await choosePlayer({ asked, codec: first.codec });
-    const firstGainDb = await leveller.gainOf(first, second);
-    leveller.started(first);
-    const current = new SongInPlayer(first, recorder);
-    let hadExpired = false;
-
-    // A song that cannot be queued gets its own turn in this loop, which tries again and reports why it fails.
-    const findNext: FindNext = async () => {
-      try {
-        const [song, next] = await Promise.all([upcoming.peek(0), upcoming.peek(1)]);
-        if (!song || !(await isHere(client, song))) return undefined;
-        const { url, title, expiresAt } = await addressOf(song, next);
-        const onStart = (): void => {
-          upcoming.skip();
-          leveller.started(song);
-          current.moveOn(song);
-          hadExpired = systemClock.wall() >= expiresAt;
-          failures = 0;
-          hasPlayed = true;
-        };
-        const gainOptions = async () => mpvGainOptions(await leveller.gainOf(song, next), firstGainDb);
-        return { url, title, gainOptions, onStart };
-      } catch {
-        return undefined;
-      }
-    };
+    const firstGainDb = await this.#leveller.gainOf(first, second);
+    this.#leveller.started(first);
+    const run: PlayerRun = { current: new SongInPlayer(first, recorder), firstGainDb, hadUrlExpired: false };
 
     try {
-      const code = await play(player, { ...address, gainDb: firstGainDb }, current, findNext);
-      if (code !== 0) {
-        process.exitCode = code;
-        return;
-      }
-      if (await upcoming.peek(0)) current.leave();
-      failures = 0;
-      hasPlayed = true;
-    } catch (error) {
-      if (codeOf(error) !== 'SONG_UNAVAILABLE') throw error;
-      const { song } = current;
-      // After a very long pause, the URL of the queued song is to blame.
-      if (hadExpired) {
-        upcoming.putBack(song);
-        continue;
-      }
-      if (!(await isHere(client, song))) {
-        leaveOut(song, NO_MACHINE_HAS_IT);
-        continue;
+      const exitCode = await play(player, { ...stream, gainDb: firstGainDb }, run.current, () => this.#findNext(run));
+      if (exitCode !== 0) {
+        process.exitCode = exitCode;
+        return 'stop';
       }
 
-      failures += 1;
-      const isLast = failures === FAILURES_MAX || (!hasPlayed && (await upcoming.peek(0)) === undefined);
-      const reason = await whyUnreadable(client, song);
-      if (isLast && reason === undefined) throw error;
-      leaveOut(song, reason ?? messageOf(error));
-      if (isLast) return;
+      if (await this.#upcoming.peek(0)) run.current.leave();
+      this.#recordSuccess();
+      return 'continue';
+    } catch (error) {
+      if (codeOf(error) !== 'SONG_UNAVAILABLE') throw error;
+      return await this.#handleFailedSong(run, error);
     } finally {
-      recorder.tell(current.song.id, 'stopped');
+      recorder.tell(run.current.song.id, 'stopped');
     }
+  }
+
+  async #requestStream(song: SongJson, next: SongJson | undefined) {
+    const body = { song: song.id, file: this.#options.file || undefined, next: next?.id };
+    const { url, expiresMs } = await this.#client.api('POST /api/play', { body });
+    return {
+      url: new URL(url, this.#client.url).href,
+      title: titleOf(song),
+      expiresAt: systemClock.wall() + expiresMs,
+    };
+  }
+
+  /** Prepares the song that mpv queues after the current one. A song that cannot be queued is later passed to
+   *  `playFrom`, which tries again and reports why it fails. */
+  async #findNext(run: PlayerRun): Promise<NextSong | undefined> {
+    try {
+      const [song, next] = await Promise.all([this.#upcoming.peek(0), this.#upcoming.peek(1)]);
+      if (!song || !(await isAvailable(this.#client, song))) return undefined;
+
+      const { url, title, expiresAt } = await this.#requestStream(song, next);
+      const onStart = (): void => {
+        this.#upcoming.skip();
+        this.#leveller.started(song);
+        run.current.moveOn(song);
+        run.hadUrlExpired = systemClock.wall() >= expiresAt;
+        this.#recordSuccess();
+      };
+      const gainOptions = async () => mpvGainOptions(await this.#leveller.gainOf(song, next), run.firstGainDb);
+      return { url, title, gainOptions, onStart };
+    } catch {
+      return undefined;
+    }
+  }
+
+  #recordSuccess(): void {
+    this.#failuresInRow = 0;
+    this.#hasPlayed = true;
+  }
+
+  /** @throws the player's error, if playback ends here and no better reason is known */
+  async #handleFailedSong({ current: { song }, hadUrlExpired }: PlayerRun, error: unknown): Promise<NextStep> {
+    // A queued song's URL can expire during a very long pause, so the song gets another try with a new one.
+    if (hadUrlExpired) {
+      this.#upcoming.putBack(song);
+      return 'continue';
+    }
+    if (!(await isAvailable(this.#client, song))) {
+      reportLeftOut(song, NO_MACHINE_HAS_IT);
+      return 'continue';
+    }
+
+    this.#failuresInRow += 1;
+    const givesUp = this.#failuresInRow === FAILURES_MAX || (await this.#hasEverySongFailed());
+    const reason = await whyUnreadable(this.#client, song);
+    if (givesUp && reason === undefined) throw error;
+
+    reportLeftOut(song, reason ?? messageOf(error));
+    return givesUp ? 'stop' : 'continue';
+  }
+
+  async #hasEverySongFailed(): Promise<boolean> {
+    return !this.#hasPlayed && (await this.#upcoming.peek(0)) === undefined;
   }
 }
 
-async function isHere(client: Client, { id }: SongJson): Promise<boolean> {
+function reportLeftOut(song: SongJson, why: string): void {
+  process.stderr.write(`spotify-peer: ${titleOf(song)}: ${why}\n`);
+  process.exitCode = FAILED;
+}
+
+async function isAvailable(client: Client, { id }: SongJson): Promise<boolean> {
   try {
     const [machines] = await onlineMachineCounts(client, [await client.song(id)]);
     return machines !== 0;

@@ -16,9 +16,12 @@ import { Opener, PROBE_PAYLOAD_BYTES_MAX, SEAL_BYTES, Sealer } from '../../lib/c
 import type { Millis } from '../../lib/time.ts';
 import { ProbedMachine, type Size } from './probed-machine.ts';
 
+/** The time to wait after the last probe, for replies that are still on their way. */
+export const SETTLE_MS: Millis = 250;
+
 const RUN_MAX = 2 ** 32;
 /** The size of a probe without its padding. */
-const QUESTION_BYTES = SEAL_BYTES + 20;
+const PROBE_BYTES = SEAL_BYTES + 20;
 /** The number of addresses per batch when searching a whole subnet. */
 const SEARCH_BATCH = 64;
 const SEARCH_EVERY_MS: Millis = 20;
@@ -36,10 +39,11 @@ export interface ProberOptions {
   readonly now: () => Millis;
 }
 
-interface Question {
+interface SentProbe {
   readonly at: Millis;
   /** Undefined for a small probe. */
   readonly size: Size | undefined;
+  /** Undefined if the probe went to a group or to an unconfirmed address. */
   readonly machine: ProbedMachine | undefined;
 }
 
@@ -49,16 +53,20 @@ export class Prober {
   readonly elsewhere = new Set<PeerId>();
   /** The number of our multicast probes that looped back, by the address of the sending interface. */
   readonly echoes = new Map<string, number>();
+  /** The number of multicast probes sent. */
   calls = 0;
+
   readonly #options: ProberOptions;
   readonly #own: { readonly peer: PeerId; readonly bootId: BootId } = { peer: randomId(), bootId: randomId() };
+  /** Distinguishes the replies to this prober from those to another examination. */
   readonly #run = randomInt(RUN_MAX);
   readonly #sealer: Sealer;
   readonly #opener: Opener;
   readonly #groups: readonly Group[];
   readonly #unicast: Unicast;
   readonly #names: Names;
-  readonly #questions: Question[] = [];
+  /** A reply names its probe by the position in this list, counted from 1. */
+  readonly #sentProbes: SentProbe[] = [];
 
   private constructor(options: ProberOptions, unicast: Unicast, { rejoins }: { readonly rejoins: boolean }) {
     this.#options = options;
@@ -67,13 +75,14 @@ export class Prober {
     this.#opener = new Opener({ keys });
 
     this.#unicast = unicast;
-    unicast.on('message', (bytes, from) => this.#heard(bytes, from, undefined));
+    unicast.on('message', (bytes, from) => this.#onDatagram(bytes, from, undefined));
     this.#groups = (['members', 'checks'] as const).map((name) => {
       const socket = new Group({ name, base: group.host, port: group.port, interfaces, rejoins });
-      socket.on('message', (bytes, from) => this.#heard(bytes, from, name));
+      socket.on('message', (bytes, from) => this.#onDatagram(bytes, from, name));
       return socket;
     });
 
+    // DNS-SD finds peers of any network and protocol version.
     this.#names = new Names({ interfaces });
     this.#names.on('candidate', ({ peer, name, network, version, host, port, addresses }) => {
       if (network !== options.network) {
@@ -81,13 +90,13 @@ export class Prober {
         return;
       }
 
-      const machine = this.#machine(peer);
+      const machine = this.#findOrAddMachine(peer);
       if (!machine) return;
       machine.isNamed = true;
       machine.name = name;
       machine.version = version;
       machine.heardAt ??= { host, port };
-      for (const address of addresses) this.know(peer, { host: address, port });
+      for (const address of addresses) this.addAddress(peer, { host: address, port });
     });
   }
 
@@ -109,25 +118,25 @@ export class Prober {
   }
 
   /** Records a possible address of a peer. */
-  know(peer: PeerId, address: Address, name = ''): void {
-    const machine = this.#machine(peer);
+  addAddress(peer: PeerId, address: Address, name = ''): void {
+    const machine = this.#findOrAddMachine(peer);
     if (!machine) return;
     machine.name ||= name;
     machine.knownAt.set(formatAddress(address), address);
   }
 
   /** Probes all machines at once, by multicast. */
-  call(): void {
+  probeByMulticast(): void {
     this.calls += 1;
     // Each interface gets its own datagram, or the second to arrive would be dropped as a replay.
     for (const { address } of this.#options.interfaces)
-      this.#groups[0]?.send(this.#question({ answer: 'sender' }), address);
+      this.#groups[0]?.send(this.#createProbe({ answer: 'sender' }), address);
   }
 
   /** Probes an address. Also sends a ping, because older versions don't know probes. */
-  greet({ host, port }: Address): void {
-    this.#unicast.send(this.#question({ answer: 'sender' }), host, port);
-    this.#unicast.send(this.#sealer.seal(encodeMessage({ kind: 'ping', nonce: this.#run })), host, port);
+  probeAddress({ host, port }: Address): void {
+    this.#unicast.send(this.#createProbe({ answer: 'sender' }), host, port);
+    this.#unicast.send(this.#createPing(), host, port);
   }
 
   /**
@@ -136,13 +145,12 @@ export class Prober {
    * @returns a function that ends the search
    */
   async search(addresses: readonly Address[]): Promise<() => Promise<void>> {
-    const ping = (): Buffer => this.#sealer.seal(encodeMessage({ kind: 'ping', nonce: this.#run }));
     const sockets: Unicast[] = [];
     for (let i = 0; i < addresses.length; i += SEARCH_BATCH) {
       const socket = await Unicast.open({ port: 0 });
       sockets.push(socket);
-      socket.on('message', (bytes, from) => this.#heard(bytes, from, undefined));
-      for (const { host, port } of addresses.slice(i, i + SEARCH_BATCH)) socket.send(ping(), host, port);
+      socket.on('message', (bytes, from) => this.#onDatagram(bytes, from, undefined));
+      for (const { host, port } of addresses.slice(i, i + SEARCH_BATCH)) socket.send(this.#createPing(), host, port);
       await sleep(SEARCH_EVERY_MS);
     }
 
@@ -159,13 +167,19 @@ export class Prober {
     const { address } = machine;
     if (!address) return;
 
-    const share =
-      answer !== 'sender' ? machine.multicastReplies[answer] : size ? machine.sizes[size] : machine.questions;
-    share.sent += 1;
-    this.#unicast.send(this.#question({ answer, size, machine }), address.host, address.port);
+    if (answer !== 'sender') machine.multicastReplies[answer].sent += 1;
+    else if (size) machine.sizes[size].sent += 1;
+    else machine.questions.sent += 1;
+
+    this.#unicast.send(this.#createProbe({ answer, size, machine }), address.host, address.port);
   }
 
-  #question({
+  #createPing(): Buffer {
+    return this.#sealer.seal(encodeMessage({ kind: 'ping', nonce: this.#run }));
+  }
+
+  /** Also records the probe, so that its reply can be matched to it. */
+  #createProbe({
     answer,
     size,
     machine,
@@ -174,15 +188,16 @@ export class Prober {
     readonly size?: Size | undefined;
     readonly machine?: ProbedMachine;
   }): Buffer {
-    const number = this.#questions.push({ at: this.#options.now(), size, machine });
-    const padding = new Uint8Array(size ? size - QUESTION_BYTES : PROBE_PADDING_MIN);
+    const number = this.#sentProbes.push({ at: this.#options.now(), size, machine });
+    const padding = new Uint8Array(size ? size - PROBE_BYTES : PROBE_PADDING_MIN);
     return this.#sealer.seal(
       encodeMessage({ kind: 'probe', run: this.#run, number, answer, padding }),
       PROBE_PAYLOAD_BYTES_MAX,
     );
   }
 
-  #machine(peer: PeerId): ProbedMachine | undefined {
+  /** @returns undefined for this computer's own peer, and for a new one if the table is full */
+  #findOrAddMachine(peer: PeerId): ProbedMachine | undefined {
     if (peer === this.#options.self) return undefined;
     const known = this.machines.get(peer);
     if (known || this.machines.size >= MACHINES_MAX) return known;
@@ -193,7 +208,7 @@ export class Prober {
   }
 
   /** @param group undefined for unicast */
-  #heard(bytes: Buffer, { address: host, port }: RemoteInfo, group: GroupName | undefined): void {
+  #onDatagram(bytes: Buffer, { address: host, port }: RemoteInfo, group: GroupName | undefined): void {
     const opened = this.#opener.open(bytes);
     if (opened.kind === 'dropped') {
       if (opened.reason === 'foreign' && opened.elsewhere) this.elsewhere.add(opened.elsewhere.peer);
@@ -207,6 +222,7 @@ export class Prober {
       return; // damaged, or of a later version
     }
 
+    // Our own multicast probes loop back.
     if (opened.sender === this.#own.peer) {
       this.echoes.set(host, (this.echoes.get(host) ?? 0) + 1);
       return;
@@ -214,11 +230,12 @@ export class Prober {
 
     // A probe comes from another examination, not from a member.
     if (message?.kind === 'probe') return;
-    const machine = this.#machine(opened.sender);
+    const machine = this.#findOrAddMachine(opened.sender);
     if (!machine) return;
 
-    if (message?.kind === 'probed') this.#answered(machine, message, { host, port }, group);
+    if (message?.kind === 'probed') this.#onReply(machine, message, { host, port }, group);
     else if (message?.kind === 'challenge' && !group) {
+      // A challenge is the reply to our ping. The machine counts as an older version until it replies to a probe.
       machine.answersAt ??= { host, port };
       machine.answeredFrom.set(host, { host, port });
       machine.isOlder ||= machine.callsHeard === undefined;
@@ -228,7 +245,7 @@ export class Prober {
     }
   }
 
-  #answered(
+  #onReply(
     machine: ProbedMachine,
     { run, number, answer, heard }: Probed,
     from: Address,
@@ -243,8 +260,8 @@ export class Prober {
       return;
     }
 
-    const question = this.#questions[number - 1];
-    if (!question) return;
+    const probe = this.#sentProbes[number - 1];
+    if (!probe) return;
     if (group) {
       // Multicast probes are sent from the group's sockets, so their replies arrive there too.
       machine.heardAt ??= from;
@@ -253,11 +270,13 @@ export class Prober {
 
     machine.answersAt = from;
     machine.answeredFrom.set(from.host, from);
-    if (question.machine !== machine) return;
-    if (question.size) machine.sizes[question.size].arrived += 1;
+
+    // Loss and round trips are measured only with the probes that `ask` sent to this machine.
+    if (probe.machine !== machine) return;
+    if (probe.size) machine.sizes[probe.size].arrived += 1;
     else {
       machine.questions.arrived += 1;
-      machine.roundTripsMs.push(this.#options.now() - question.at);
+      machine.roundTripsMs.push(this.#options.now() - probe.at);
     }
   }
 }

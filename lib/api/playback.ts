@@ -163,6 +163,7 @@ const QueuePageSchema = object(
 );
 export type QueuePageJson = Infer<typeof QueuePageSchema>;
 
+/** A change to a queue. One request may combine several fields, such as `songs`, `devices` and `playing`. */
 const QueueUpdateSchema = input(
   {},
   {

@@ -194,6 +194,7 @@ const DeletedPlaylistSchema = object({
 /** Stands for the playlists of all other people. */
 export const OTHERS_PLAYLISTS = 'others';
 
+/** How one person has arranged a playlist in their library. */
 const PlacementSchema = object({
   playlist: text,
   isPinned: flag,

@@ -4,7 +4,7 @@ import type { OfferedFile, UploadJson } from './uploads.ts';
 
 /** Pieces shrink if a reverse proxy refuses them. */
 const PIECE_BYTES = { max: 16 * 2 ** 20, min: 2 ** 18 };
-/** They grow again after this many have passed, because a lost link looks like a refusal. */
+/** Pieces grow again after this many have been accepted, because a lost link looks like a refusal. */
 const PIECES_BEFORE_GROWING = 32;
 const RETRY_MS = { first: 250, max: 5_000 };
 const POLL_MS = 200;

@@ -53,6 +53,7 @@ export type KindDeclaration<Register extends string = string, Count extends stri
   readonly backup: BackedUp<Count> | { readonly omitted: string };
 };
 
+/** Checks a declaration, and keeps its literal types for the types that are derived from the table. */
 export const declareKind = <const Register extends string, const Count extends string, const Declaration>(
   declaration: KindDeclaration<Register, Count> & Declaration,
 ): Declaration => declaration;
@@ -310,9 +311,11 @@ const BY_REGISTER = new Map(DECLARATIONS.flatMap(([, kind]) => kind.registers.ma
 /** @returns undefined for the registers of computers, and for those that a newer version has added */
 export const declarationOf = (register: string): KindDeclaration | undefined => BY_REGISTER.get(register);
 
+/** The names of the registers that match, from all kinds. */
 export const registersWhere = (matches: (kind: KindDeclaration, register: string) => boolean): string[] =>
   [...BY_REGISTER].flatMap(([register, kind]) => (matches(kind, register) ? register : []));
 
+/** The names of the kinds that have these values. A field that is omitted matches every kind. */
 export function kindsWith<const Fields extends Partial<Pick<KindDeclaration, 'privacy' | 'event'>>>(
   fields: Fields,
 ): KindWith<Fields>[] {
@@ -331,6 +334,7 @@ export const PROFILE_TOPICS = [
   ...kindsWith({ privacy: 'personal', event: 'userData' }),
 ];
 
+/** The name of any number that a restore reports, such as `likes`. */
 export type RestoreCount = {
   [Name in KindName]: Kinds[Name]['backup'] extends { readonly counts: infer Counts } ? keyof Counts : never;
 }[KindName];
@@ -344,7 +348,8 @@ interface NamedCount<Name> {
 /** A restore reports these numbers last, because people care about them least. */
 const MINOR_COUNTS: readonly string[] = ['edits', 'settings'] satisfies RestoreCount[];
 
-/** The numbers that a restore reports, in the order in which they are shown. */
+/** The numbers that a restore reports, in the order in which they are shown: that of the table, with the minor ones
+ *  last. The others all have the index -1, so the stable sort leaves their order alone. */
 export const RESTORE_COUNTS: readonly NamedCount<RestoreCount>[] = DECLARATIONS.flatMap(([, { backup }]) =>
   Object.entries('counts' in backup ? backup.counts : {}).map(([name, [one, many = `${one}s`]]) => ({
     name: name as RestoreCount,
@@ -353,9 +358,11 @@ export const RESTORE_COUNTS: readonly NamedCount<RestoreCount>[] = DECLARATIONS.
   })),
 ).sort((a, b) => MINOR_COUNTS.indexOf(a.name) - MINOR_COUNTS.indexOf(b.name));
 
+/** The names of the kind's numbers that cause a restore offer. A kind that backups omit has none. */
 export const offeredCountsOf = ({ backup }: KindDeclaration): readonly string[] =>
   'causesOffer' in backup ? backup.causesOffer : [];
 
+/** The name of any number that causes a restore offer. */
 export type OfferedCount = {
   [Name in KindName]: Kinds[Name]['backup'] extends { readonly causesOffer: readonly (infer Count)[] } ? Count : never;
 }[KindName];

@@ -14,7 +14,7 @@ const MULTICAST_REPLIERS_MAX = 12;
 
 type ExtraProbe = { readonly size: Size } | { readonly answer: ProbeAnswer };
 
-/** Each round sends a small probe, and the next of these: a probe of each size, then a request to reply to each group. */
+/** Each round sends a small probe, and the next of these: a probe of each size, then one for each group's reply. */
 const EXTRA_PROBES: readonly ExtraProbe[] = [
   ...SIZES.map((size) => ({ size })),
   { answer: 'members' },

@@ -1,5 +1,5 @@
-// The `restore` command. Restores songs from their copies: deleted songs, a lost computer's songs, or songs that have no
-// original. Backup files, backup disks and the database are handed to their own modules.
+// The `restore` command. Restores songs from their copies: deleted songs, a lost computer's songs, or songs without
+// an original. Backup files, backup disks and the database are handed to their own modules.
 import { resolve } from 'node:path';
 import type { DeletedSongJson, RestoreJson } from '../../../lib/api/recovery.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';

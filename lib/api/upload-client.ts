@@ -68,6 +68,7 @@ export async function uploadFiles<File extends OfferedFile>(options: UploadOptio
   const { profile, files, inbox, send, signal, onProgress } = options;
   if (files.length > UPLOAD_FILES_MAX)
     throw new UploadError('TOO_LARGE', `an upload can have at most ${UPLOAD_FILES_MAX} files; send them in parts`);
+
   const totalBytes = files.reduce((sum, { bytes }) => sum + bytes, 0);
   let sentBytes = 0;
   let pieceBytes = PIECE_BYTES.max;
@@ -76,16 +77,19 @@ export async function uploadFiles<File extends OfferedFile>(options: UploadOptio
   const report = (state: UploadProgress['state'], underWay = 0): void =>
     onProgress?.({ state, sentBytes: sentBytes + underWay, totalBytes });
 
+  /** @throws UploadError if the failure is permanent. Any other error is worth a retry. */
   async function call<T = UploadJson>(request: UploadRequest<File>): Promise<T> {
     if (signal?.aborted) throw new Error('cancelled');
     const { status, text } = await send({ ...request, signal });
     if (status === 200) return JSON.parse(text) as T;
+
     const error = errorOf(status, text);
     const mayShrink = status === 413 && request.piece && pieceBytes > PIECE_BYTES.min;
     const isTemporary = mayShrink || TEMPORARY_STATUSES.includes(status) || error.code === 'INBOX_OFFLINE';
     throw isTemporary ? new Error(error.message) : error;
   }
 
+  /** Sends each file in pieces, from the first byte that the server lacks. */
   async function sendRest(upload: UploadJson): Promise<void> {
     let passed = 0;
     for (const [index, file] of files.entries()) {
@@ -101,6 +105,7 @@ export async function uploadFiles<File extends OfferedFile>(options: UploadOptio
           pieceBytes = Math.max(PIECE_BYTES.min, pieceBytes / 4);
           throw error;
         });
+
         sentBytes += receivedBytes - start;
         start = receivedBytes;
         if (++passed % PIECES_BEFORE_GROWING === 0) pieceBytes = Math.min(PIECE_BYTES.max, pieceBytes * 4);
@@ -115,12 +120,15 @@ export async function uploadFiles<File extends OfferedFile>(options: UploadOptio
     modifiedMs: modifiedMs && Math.max(0, Math.round(modifiedMs)),
   }));
   const json = JSON.stringify({ profile, inbox, files: offered });
+
+  // The first round starts the upload. Later rounds ask what has arrived, so an interrupted upload resumes there.
   for (;;) {
     try {
       const upload = await call(url ? { method: 'GET', path: url } : { method: 'POST', path: '/api/uploads', json });
       url = `/api/uploads/${upload.id}`;
       if (upload.error) throw new UploadError(upload.error.code, upload.error.message);
       if (upload.state === 'done') return upload;
+
       sentBytes = upload.files.reduce((sum, { receivedBytes }) => sum + receivedBytes, 0);
       if (upload.state === 'receiving') {
         await sendRest(upload);
@@ -133,6 +141,7 @@ export async function uploadFiles<File extends OfferedFile>(options: UploadOptio
         if (url) await send({ method: 'POST', path: `${url}/cancel`, json: '{}' }).catch(() => undefined);
         throw signal?.aborted ? new UploadError('CANCELLED', 'the upload was cancelled') : error;
       }
+
       report('waiting');
       await pause(retryMs);
       retryMs = Math.min(RETRY_MS.max, retryMs * 2);

@@ -2,7 +2,7 @@
 import type { DeletedSongJson, TrashJson } from '../../lib/api/recovery.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Library } from '../../storage/library/library.ts';
-import type { DeletedSong } from '../copies/trash/trash.ts';
+import type { DeletedSong } from '../copies/trash/deleted-song.ts';
 import { searchTrash } from './trash-search.ts';
 import type { UndoneSong } from './undone-uploads.ts';
 

@@ -8,7 +8,8 @@ import { descriptionKey, encodeHolding, type FileDescription } from '../../../li
 import { TRASH_SETTING } from '../../../lib/protocol/setting.ts';
 import { eachStep } from '../../../lib/async/shutdown.ts';
 import type { Clock } from '../../../lib/time.ts';
-import { massDeletionIn, Trash } from '../../../peer/copies/trash/trash.ts';
+import { massDeletionIn } from '../../../peer/copies/trash/mass-deletions.ts';
+import { Trash } from '../../../peer/copies/trash/trash.ts';
 import type { Change, RegisterChange } from '../../../peer/replication/transaction.ts';
 import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { openDatabase } from '../../../storage/database.ts';

@@ -1,0 +1,47 @@
+// Finds the recent losses in the trash that people are told about: mass deletions, and songs that were left out.
+import type { Millis, WallClock } from '../../../lib/time.ts';
+import type { DeletedSong } from './deleted-song.ts';
+
+/** Many songs that left the library at about the same time. */
+export interface MassDeletion {
+  readonly songs: number;
+  /** Those of them that no computer has a copy of. */
+  readonly withoutCopy: number;
+  /** When the last of them was deleted. */
+  readonly atMs: WallClock;
+}
+
+/** Fewer songs than a short album are probably deliberate. */
+const MASS_DELETION_SONGS = 5;
+/** Deletions that are less far apart count as one. */
+const MASS_DELETION_GAP_MS: Millis = 600_000;
+const MASS_DELETION_SHOWN_MS: Millis = 7 * 86_400_000;
+
+/** @param songs the latest deletion first */
+export function massDeletionIn(songs: readonly DeletedSong[], now: WallClock): MassDeletion | undefined {
+  let group: MassDeletion = { songs: 0, withoutCopy: 0, atMs: 0 };
+  let previousMs = Infinity;
+  for (const { vanished, deletedAtMs, isLeftOut, copiers, isUnplugged } of songs) {
+    if (now - deletedAtMs > MASS_DELETION_SHOWN_MS) break;
+    if (vanished === 0 || isLeftOut) continue;
+
+    const isSeparate = previousMs - deletedAtMs > MASS_DELETION_GAP_MS;
+    if (isSeparate && group.songs >= MASS_DELETION_SONGS) break;
+    if (isSeparate) group = { songs: 0, withoutCopy: 0, atMs: deletedAtMs };
+    const withoutCopy = group.withoutCopy + (copiers.length === 0 && !isUnplugged ? vanished : 0);
+    group = { ...group, songs: group.songs + vanished, withoutCopy };
+    previousMs = deletedAtMs;
+  }
+  return group.songs >= MASS_DELETION_SONGS ? group : undefined;
+}
+
+/** The songs that were recently left out of their music folders. @param songs the latest deletion first */
+export function leftOutIn(
+  songs: readonly DeletedSong[],
+  now: WallClock,
+): Omit<MassDeletion, 'withoutCopy'> | undefined {
+  const recent = songs.filter(
+    (song) => song.isLeftOut && song.vanished > 0 && now - song.deletedAtMs <= MASS_DELETION_SHOWN_MS,
+  );
+  return recent[0] && { songs: recent.reduce((sum, { vanished }) => sum + vanished, 0), atMs: recent[0].deletedAtMs };
+}

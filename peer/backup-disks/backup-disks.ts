@@ -115,8 +115,8 @@ export class BackupDisks extends EventEmitter<Events> {
   #isStarted = false;
   #hadRoom = false;
   #repairAt: Millis = 0;
-  #consents = '';
-  #sharers = '';
+  #lastConsents = '';
+  #lastSharers = '';
 
   constructor(options: BackupDisksOptions) {
     super();
@@ -125,7 +125,7 @@ export class BackupDisks extends EventEmitter<Events> {
 
     const onChange = (): void => {
       this.#looking.request();
-      this.#changed();
+      this.#invalidateReports();
     };
 
     const known = new KnownDisks(options, onChange);
@@ -159,7 +159,7 @@ export class BackupDisks extends EventEmitter<Events> {
 
     this.#listen(names);
     shutdown.add(async () => {
-      for (const disk of this.connected) this.reports.list(disk);
+      for (const disk of this.connected) this.reports.recordContents(disk);
       await Promise.all([
         ...this.connected.map((disk) => disk.close()),
         this.reports.inventories.save().catch(onError),
@@ -179,10 +179,11 @@ export class BackupDisks extends EventEmitter<Events> {
   /** Whether a disk that this computer had last is unplugged, and none has taken its place. */
   get isMissing(): boolean {
     const { shown } = this;
-    if (shown && this.#unusable.get(shown.id)?.state === 'failing') return false;
-    return (
-      shown !== undefined && this.#connected.size === 0 && this.known.get(shown.id)?.computer === this.#options.self
-    );
+    if (shown === undefined) return false;
+
+    const isPresentButFailing = this.#unusable.get(shown.id)?.state === 'failing';
+    if (isPresentButFailing) return false;
+    return this.#connected.size === 0 && this.known.get(shown.id)?.computer === this.#options.self;
   }
 
   /** The space on the disks that are taking every song. */
@@ -213,9 +214,13 @@ export class BackupDisks extends EventEmitter<Events> {
   sharersUnknownTo(peer: PeerId): PeerId[] {
     const { self, members } = this.#options;
     if (peer === self || this.shared.isEmpty) return [];
+
+    // A report without `sharedBy` is from release 0.6. An empty list is out of date if its computer is offline.
+    const isUnaware = ({ sharedBy }: DiskReport): boolean =>
+      !sharedBy || (sharedBy.length === 0 && !members.isOnline(peer));
     return this.known.all
       .filter(({ computer, report }) => computer === peer && isConnectedState(report.state))
-      .filter(({ report: { sharedBy } }) => !sharedBy || (sharedBy.length === 0 && !members.isOnline(peer)))
+      .filter(({ report }) => isUnaware(report))
       .flatMap(({ id }) => this.reports.sharersOf(id));
   }
 
@@ -233,7 +238,7 @@ export class BackupDisks extends EventEmitter<Events> {
     this.#isStarted = true;
     void this.shared.announce();
     for (const disk of this.connected) disk.review();
-    this.#changed();
+    this.#invalidateReports();
   }
 
   /** Doesn't wait for the next look, because people retry as soon as they have connected a disk. */
@@ -247,11 +252,12 @@ export class BackupDisks extends EventEmitter<Events> {
   /** @returns the id of the disk @throws PeerError EXISTS, and the errors of the disk */
   add(folder: string, options: { readonly beside?: boolean | undefined }): Promise<string> {
     return this.#looking.exclusive(async () => {
-      await this.#dropMissing();
+      await this.#recheckConnections();
       const found = await this.#finder.choose(folder, options);
 
       const before = this.#connected.get(found.id);
-      if (before && (before.root !== found.root || before.connection.claimError)) await this.#disconnect(before);
+      const needsNewConnection = before && (before.root !== found.root || before.connection.claimError);
+      if (needsNewConnection) await this.#disconnect(before);
       if (this.known.get(found.id)?.isForgotten) {
         await this.known.save(found.id, { separateFrom: '' });
         await this.known.decide(found.id, { withData: false, isForgotten: false });
@@ -271,7 +277,7 @@ export class BackupDisks extends EventEmitter<Events> {
     await this.known.decide(this.reports.find(id).id, { withData: false, isForgotten: true });
     await this.#looking.runNow();
     await this.#options.settings.saveCopies(choiceAfter('forgotten', id, this.known.settings));
-    this.#changed();
+    this.#invalidateReports();
   }
 
   /** @throws PeerError BAD_USAGE */
@@ -293,7 +299,7 @@ export class BackupDisks extends EventEmitter<Events> {
   async setWithData(id: string, withData: boolean): Promise<void> {
     await this.known.decide(id, { withData, isForgotten: false });
     this.emit('change');
-    this.#changed();
+    this.#invalidateReports();
   }
 
   async changeMode(changed: StoredMode): Promise<void> {
@@ -336,8 +342,12 @@ export class BackupDisks extends EventEmitter<Events> {
       this.#publishing.request();
     });
 
-    shutdown.addFirst(machine.guard.onChange((isPlaying) => isPlaying || retry()));
-    shutdown.addFirst(catalog.onChange(() => this.#changed()));
+    shutdown.addFirst(
+      machine.guard.onChange((isPlaying) => {
+        if (!isPlaying) retry();
+      }),
+    );
+    shutdown.addFirst(catalog.onChange(() => this.#invalidateReports()));
 
     storedNames.addKeeper({
       changed: audioChanged,
@@ -357,15 +367,15 @@ export class BackupDisks extends EventEmitter<Events> {
   #reviewAll(): void {
     for (const disk of this.connected) disk.review();
     this.emit('change');
-    this.#changed();
+    this.#invalidateReports();
   }
 
-  #changed(): void {
+  #invalidateReports(): void {
     this.reports.changed();
     if (this.#isStarted && this.known.stored.length + this.known.all.length > 0) this.#publishing.request();
   }
 
-  async #repair(): Promise<void> {
+  async #repairIfDue(): Promise<void> {
     const now = this.#options.clock.now();
     if (now < this.#repairAt) return;
     this.#repairAt = now + REPAIR_MS;
@@ -376,12 +386,12 @@ export class BackupDisks extends EventEmitter<Events> {
 
   async #look(): Promise<void> {
     // A claim that succeeds now changes the disk's writer, so the disk is dropped and connected again below.
-    await this.#repair();
-    await this.#dropMissing();
+    await this.#repairIfDue();
+    await this.#recheckConnections();
 
     const sharers = this.connected.flatMap((disk) => disk.sharers.map((peer) => `${disk.id} ${peer}`)).join();
-    if (sharers !== this.#sharers && this.#isStarted) this.#reviewAll();
-    this.#sharers = sharers;
+    if (sharers !== this.#lastSharers && this.#isStarted) this.#reviewAll();
+    this.#lastSharers = sharers;
 
     const unusable = new Map<string, Partial<DiskReport>>();
     const failure = await this.#oldFormat.connectFormerCopy(this.connected, async (found, withData) => {
@@ -392,10 +402,14 @@ export class BackupDisks extends EventEmitter<Events> {
     for (const root of await this.#finder.places(this.connected))
       await withGate(root, () => this.#lookAt(root, unusable));
 
-    if (!isDeepStrictEqual(unusable, this.#unusable)) this.#changed();
+    if (!isDeepStrictEqual(unusable, this.#unusable)) this.#invalidateReports();
     this.#unusable.clear();
     for (const [id, report] of unusable) this.#unusable.set(id, report);
 
+    this.#scheduleNextLook();
+  }
+
+  #scheduleNextLook(): void {
     const wanted = [...this.known.stored, ...this.known.all].filter(({ isForgotten }) => !isForgotten);
     const isPluggedIn = ({ id }: { readonly id: string }): boolean =>
       this.#connected.get(id)?.connection.drive.isShare === false;
@@ -423,25 +437,27 @@ export class BackupDisks extends EventEmitter<Events> {
     }
   }
 
-  async #dropMissing(): Promise<void> {
+  async #recheckConnections(): Promise<void> {
     for (const disk of this.connected) {
       const needsClaim = disk.connection.wasShared && disk.sharers.length === 0;
-      if (!this.known.get(disk.id)?.isForgotten && !needsClaim && (await disk.isThere())) await this.#identify(disk);
+      const isForgotten = this.known.get(disk.id)?.isForgotten;
+      const staysConnected = !isForgotten && !needsClaim && (await disk.isThere());
+      if (staysConnected) await this.#refreshSeparation(disk);
       else await this.#disconnect(disk);
     }
   }
 
-  async #identify(disk: ConnectedDisk): Promise<void> {
+  async #refreshSeparation(disk: ConnectedDisk): Promise<void> {
     const { machine, places } = this.#options;
     const { connection } = disk;
     const before = this.reports.inventories.get(disk.id)?.separation;
-    if (connection.drive.ids.length === 0 && !connection.drive.isShare)
-      connection.drive = await machine.diskOf(disk.root).catch(() => connection.drive);
+    const isDriveUnknown = connection.drive.ids.length === 0 && !connection.drive.isShare;
+    if (isDriveUnknown) connection.drive = await machine.diskOf(disk.root).catch(() => connection.drive);
 
-    this.reports.saw(disk);
+    this.reports.recordSighting(disk);
     if (before === this.reports.inventories.get(disk.id)?.separation) return;
     void places.publish();
-    this.#changed();
+    this.#invalidateReports();
   }
 
   async #connect(found: FoundDisk): Promise<void> {
@@ -451,14 +467,14 @@ export class BackupDisks extends EventEmitter<Events> {
     const onProgress = (): void => {
       if (this.#connected.get(found.id) !== disk || shutdown.hasBegun) return;
       this.copies.update(disk);
-      this.reports.saw(disk);
+      this.reports.recordSighting(disk);
       this.emit('progress');
-      this.#changed();
+      this.#invalidateReports();
     };
 
     const onAway = (): void => {
       this.#looking.request();
-      this.#changed();
+      this.#invalidateReports();
     };
 
     await this.#options.machine.foldersInBackups.checkAll();
@@ -480,18 +496,18 @@ export class BackupDisks extends EventEmitter<Events> {
     this.#connected.set(disk.id, disk);
     if (this.#isStarted) disk.review();
     this.emit('change');
-    this.#changed();
+    this.#invalidateReports();
 
     if (!keepsChoice) await settings.saveCopies(choiceAfter('connected', disk.id, this.known.settings));
   }
 
   async #disconnect(disk: ConnectedDisk): Promise<void> {
     if (this.#options.shutdown.hasBegun) return;
-    this.reports.list(disk);
+    this.reports.recordContents(disk);
     this.#connected.delete(disk.id);
     await Promise.all([this.copies.remove(disk), disk.close()]);
     this.emit('change');
-    this.#changed();
+    this.#invalidateReports();
   }
 
   async #publish(): Promise<void> {
@@ -503,9 +519,10 @@ export class BackupDisks extends EventEmitter<Events> {
     this.#publishing.restAfter(Math.min(performance.now() - startedAt, COUNT_MS_MAX));
 
     const consents = this.connected.map(({ withData }) => withData).join();
-    if (consents !== this.#consents) this.emit('change');
+    if (consents !== this.#lastConsents) this.emit('change');
     if (this.#hadRoom !== this.roomBytes > 0) this.emit('room');
-    [this.#consents, this.#hadRoom] = [consents, this.roomBytes > 0];
+    this.#lastConsents = consents;
+    this.#hadRoom = this.roomBytes > 0;
     this.#options.onReport();
 
     await this.reports.inventories.save();

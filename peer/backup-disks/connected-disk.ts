@@ -81,16 +81,16 @@ export class ConnectedDisk {
   readonly #options: ConnectedDiskOptions;
   readonly #task: Task;
   readonly #gate: HeldGate;
-  readonly #changed = new Set<SongId>();
-  readonly #suspects = new Set<string>();
+  readonly #changedSongs = new Set<SongId>();
+  readonly #suspectKeys = new Set<string>();
   readonly #lacking = new Map<SongId, number>();
   readonly #incomplete = new Set<SongId>();
   /** For each computer from whose music folder files keep returning, one of those songs. */
   readonly #returning = new Map<PeerId, SongId>();
-  #inspection: Promise<void> | undefined;
+  #firstInspection: Promise<void> | undefined;
   #inspectedAt: Millis = -Infinity;
   #recheckedAt: Millis = 0;
-  #isAllChanged = true;
+  #mustCompareAll = true;
   #isConverted = false;
   #isPrepared = false;
   #retryAt: Millis = 0;
@@ -104,10 +104,10 @@ export class ConnectedDisk {
     this.#gate = holdGate(this.root);
     this.backup = new Backup(this.root, () => this.check());
     this.reader = new BackupReader(this.backup, ({ key }) => {
-      this.#suspects.add(key);
+      this.#suspectKeys.add(key);
       this.#task.request();
     });
-    const onError = (error: unknown): void => this.#failed(error);
+    const onError = (error: unknown): void => this.#handleFailure(error);
     this.#task = options.tasks.add(
       'backup disk',
       { kind: 'copies', delayMs: DELAY_MS, retryMs: RETRY_MS, mayHang: true, onError },
@@ -142,7 +142,8 @@ export class ConnectedDisk {
     if (this.isPaused || this.isShared) return 'paused';
     if (this.error !== null) return 'failing';
     if (this.neededBytes > 0) return 'full';
-    if (this.#isWorking || this.#isAllChanged || this.#changed.size + this.#suspects.size > 0) return 'copying';
+    if (this.#isWorking || this.#mustCompareAll || this.#changedSongs.size + this.#suspectKeys.size > 0)
+      return 'copying';
     return this.#lacking.size > 0 ? 'waiting' : 'complete';
   }
 
@@ -199,37 +200,37 @@ export class ConnectedDisk {
   }
 
   /** Resolves when its files were first compared with its index, from when on they count. */
-  #inspected(): Promise<void> {
-    return (this.#inspection ??= this.#inspect().catch((error: unknown) => this.#failed(error)));
+  #ensureInspected(): Promise<void> {
+    return (this.#firstInspection ??= this.#inspect().catch((error: unknown) => this.#handleFailure(error)));
   }
 
   /** Makes sure that a disk that is reported as complete still has its files. */
   async recheck(): Promise<void> {
-    await this.#inspected();
+    await this.#ensureInspected();
 
     const { clock } = this.#options;
     const { entries } = this.backup.index;
-    if (
-      this.state !== 'complete' ||
-      clock.now() - this.#recheckedAt < RECHECK_MS.min + entries.size * RECHECK_MS.perFile
-    )
-      return;
+    if (this.state !== 'complete') return;
+    const intervalMs = RECHECK_MS.min + entries.size * RECHECK_MS.perFile;
+    if (clock.now() - this.#recheckedAt < intervalMs) return;
 
     this.#recheckedAt = clock.now();
     const inspecting = this.#task.exclusive(() => this.backup.inspect([...entries.values()]));
-    if (!(await inspecting.catch(() => true))) return;
+    const mayHaveChanged = await inspecting.catch(() => true);
+    if (!mayHaveChanged) return;
+
     this.review();
     this.#options.onProgress(this);
   }
 
   songsChanged(songs: Iterable<SongId>): void {
-    for (const song of songs) this.#changed.add(song);
+    for (const song of songs) this.#changedSongs.add(song);
     this.#task.request();
   }
 
   /** Compares everything again. */
   review(): void {
-    this.#isAllChanged = true;
+    this.#mustCompareAll = true;
     this.#isConverted = false;
     this.#inspectedAt = -Infinity;
     this.#task.request(0);
@@ -263,18 +264,18 @@ export class ConnectedDisk {
     this.roomBytes = await roomIn(this.root);
     await this.#options.catalog.complete();
     this.#inspectedAt = this.#recheckedAt = this.#options.clock.now();
-    this.#isAllChanged = true;
+    this.#mustCompareAll = true;
     this.#options.onProgress(this);
   }
 
   async #run(signal: AbortSignal): Promise<void> {
     const { clock, machine, onProgress } = this.#options;
-    await this.#inspected();
+    await this.#ensureInspected();
     if (clock.now() - this.#inspectedAt >= INSPECT_MS) await this.#inspect();
 
-    const suspects = [...this.#suspects].flatMap((key) => this.backup.index.entries.get(key) ?? []);
-    this.#suspects.clear();
-    if (await this.backup.inspect(suspects, { isThorough: true })) this.#isAllChanged = true;
+    const suspects = [...this.#suspectKeys].flatMap((key) => this.backup.index.entries.get(key) ?? []);
+    this.#suspectKeys.clear();
+    if (await this.backup.inspect(suspects, { isThorough: true })) this.#mustCompareAll = true;
 
     // In the middle of a scan, a moved file looks like a second one.
     if (machine.isScanBusy()) return this.#task.request();
@@ -284,7 +285,7 @@ export class ConnectedDisk {
       const { placements } = await this.#options.source.compare([...this.#returning.values()], { backup, signal });
       if (returningAmong(placements, backup).size === 0) {
         this.#returning.clear();
-        this.#isAllChanged = true;
+        this.#mustCompareAll = true;
       }
     }
 
@@ -308,11 +309,11 @@ export class ConnectedDisk {
 
     await catalog.complete();
     const library = await catalog.library();
-    const isRetry = this.#isAllChanged || clock.now() >= this.#retryAt || (await roomIn(this.root)) > this.roomBytes;
+    const isRetry = this.#mustCompareAll || clock.now() >= this.#retryAt || (await roomIn(this.root)) > this.roomBytes;
     const unconverted = this.#isConverted ? { neededBytes: 0 } : await this.#options.oldFormat.convert(bench);
     this.#isConverted = unconverted.neededBytes === 0 && !unconverted.error;
 
-    const differences = await this.#options.source.compare(this.#takeSongs(library, isRetry), bench);
+    const differences = await this.#options.source.compare(this.#takeSongsToCompare(library, isRetry), bench);
     const returning = returningAmong(differences.placements, this.backup);
     if (returning.size > 0) await this.backup.save(markedAsShared(this.backup.index.songs, returning.values()));
     for (const [song, { computer }] of returning) this.#returning.set(computer, song);
@@ -322,32 +323,38 @@ export class ConnectedDisk {
     for (const [song, bytes] of lacking) this.#lacking.set(song, bytes);
     for (const song of incomplete) this.#incomplete.add(song);
     // Once no song is waiting, no retry follows that could clear an earlier error.
-    if (error) this.#report(error);
+    if (error) this.#reportError(error);
     else if (isRetry || this.#lacking.size === 0) this.error = null;
     // The index works as it is, so a lack of space for rewriting it does no harm.
     await this.backup.compact().catch(ignoreUnlessAway);
 
     this.roomBytes = await roomIn(this.root);
-    const skippedBytes = Math.max(
-      unconverted.neededBytes,
-      [...this.#lacking.values()].reduce((sum, bytes) => sum + bytes, 0),
-    );
-    this.neededBytes = skippedBytes > 0 ? Math.max(1, skippedBytes - this.roomBytes) : 0;
+    this.neededBytes = this.#shortfallBytes(unconverted.neededBytes);
+    this.#scheduleRetry();
+  }
 
+  /** The further space that the skipped files need. It is at least 1 if there are any, so the disk counts as full. */
+  #shortfallBytes(unconvertedBytes: number): number {
+    const lackingBytes = [...this.#lacking.values()].reduce((sum, bytes) => sum + bytes, 0);
+    const skippedBytes = Math.max(unconvertedBytes, lackingBytes);
+    return skippedBytes > 0 ? Math.max(1, skippedBytes - this.roomBytes) : 0;
+  }
+
+  #scheduleRetry(): void {
     const waiting = this.#lacking.size + this.#incomplete.size;
     if (waiting === 0 && this.#isConverted) return;
     const waitMs = Math.max(RETRY_MS, waiting * RETRY_MS_PER_SONG);
-    if (this.#retryAt === Infinity) this.#retryAt = clock.now() + waitMs;
+    if (this.#retryAt === Infinity) this.#retryAt = this.#options.clock.now() + waitMs;
     this.#task.runWithin(waitMs);
   }
 
-  #takeSongs(library: Library, isRetry: boolean): SongId[] {
-    const songs = new Set(this.#changed);
-    if (this.#isAllChanged || this.backup.isIndexLost)
+  #takeSongsToCompare(library: Library, isRetry: boolean): SongId[] {
+    const songs = new Set(this.#changedSongs);
+    if (this.#mustCompareAll || this.backup.isIndexLost)
       for (const { id } of library.encodings(() => true)) songs.add(id);
 
-    this.#changed.clear();
-    this.#isAllChanged = false;
+    this.#changedSongs.clear();
+    this.#mustCompareAll = false;
     if (isRetry) this.#retryAt = Infinity;
 
     for (const waiting of [this.#lacking, this.#incomplete]) {
@@ -358,16 +365,22 @@ export class ConnectedDisk {
   }
 
   /** The next run starts from what is really on the disk. */
-  #failed(error: unknown): void {
+  #handleFailure(error: unknown): void {
     this.#inspectedAt = -Infinity;
     this.#isPrepared = false;
-    this.#isAllChanged = true;
+    this.#mustCompareAll = true;
+
     if (isDiskFull(error)) this.neededBytes ||= Math.max(1, -this.roomBytes);
-    else if (!(error instanceof DiskAway) && codeOf(error) !== 'CLOSED' && !this.isShared) this.#report(error);
+    else if (!this.#isInterruption(error)) this.#reportError(error);
     this.#options.onAway();
   }
 
-  #report(error: unknown): void {
+  /** A disk is not failing just because it was pulled, closed, or paused for a music folder inside it. */
+  #isInterruption(error: unknown): boolean {
+    return error instanceof DiskAway || codeOf(error) === 'CLOSED' || this.isShared;
+  }
+
+  #reportError(error: unknown): void {
     // The reason is shown to the whole house, so it names no path.
     const reason = reasonOf(error) ?? DISK_FAILURES.unknown;
     if (reason !== this.error) this.#options.log('trouble', { what: diskProblem('back up to', this.root, error) });

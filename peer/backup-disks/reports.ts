@@ -58,7 +58,7 @@ export class DiskReports {
   readonly #queue = new SerialQueue();
   #tallies = new Map<string, Tally>();
   /** The number of songs by their holders, and then by the ids of the disks that have them. */
-  #groups = new Map<string, Map<string, number>>();
+  #songCounts = new Map<string, Map<string, number>>();
   readonly #timesLeft = new WeakMap<ConnectedDisk, TimeLeft>();
   #isCounted = false;
   #isCountPartial = false;
@@ -70,38 +70,43 @@ export class DiskReports {
   }
 
   /** The disks that this computer had last. */
-  get #own(): string[] {
+  get #ownDiskIds(): string[] {
     const { self, known } = this.#options;
     return known.all.flatMap(({ id, computer, isForgotten }) => (computer === self && !isForgotten ? id : []));
   }
 
   get all(): DiskJson[] {
-    const { self, known, members, places, unusable, clock, userData, isOnlyComputer } = this.#options;
-    const strangers = known.stored.filter(({ id }) => unusable.has(id) && !known.get(id));
-    const disks = [...known.all, ...strangers.map((disk) => ({ ...disk, computer: self, report: NO_REPORT }))];
+    const { self, known, members, unusable, userData, isOnlyComputer } = this.#options;
+    const ofOtherHouses = known.stored.filter(({ id }) => unusable.has(id) && !known.get(id));
+    const disks = [...known.all, ...ofOtherHouses.map((disk) => ({ ...disk, computer: self, report: NO_REPORT }))];
     const described = disks
       .filter(({ isForgotten }) => !isForgotten)
       .map(({ id, name, withData, computer, report }): DiskJson & DiskReport => {
         const base = { id, name, withData, computer: { id: computer, name: members.nameOf(computer) } };
-        if (computer === self) return { ...base, ...this.of(id) };
-        const isOnline = members.isOnline(computer);
-        const seenAtMs = report.seenAtMs ?? (Math.round(isOnline ? clock.wall() : places.seenAt(computer)) || null);
-        const completeAtMs = report.state === 'complete' ? seenAtMs : report.completeAtMs;
-        const wasAway = report.state === 'unplugged' || report.state === 'overdue';
-        return {
-          ...base,
-          ...report,
-          completeAtMs,
-          ...this.#sharingElsewhere(id, report),
-          ...((report.state === 'unplugged' || !isOnline) && this.#unplugged(seenAtMs)),
-          ...(!isOnline && !wasAway && { isComputerOffline: true }),
-        };
+        return { ...base, ...(computer === self ? this.of(id) : this.#reportFrom(computer, id, report)) };
       })
       .map((disk) => userData.combine(disk))
       .sort((a, b) => a.name.localeCompare(b.name));
 
     const isNowhere = described.every((disk) => disk.userData === 'off') && !userData.isBesideCache && isOnlyComputer();
     return isNowhere ? described.map((disk) => ({ ...disk, userData: 'nowhere' })) : described;
+  }
+
+  /** Brings another computer's last report up to date. Its disk counts as unplugged while it is offline. */
+  #reportFrom(computer: PeerId, id: string, report: DiskReport): DiskReport {
+    const { members, places, clock } = this.#options;
+    const isOnline = members.isOnline(computer);
+    const seenAtMs = report.seenAtMs ?? (Math.round(isOnline ? clock.wall() : places.seenAt(computer)) || null);
+    const completeAtMs = report.state === 'complete' ? seenAtMs : report.completeAtMs;
+    const wasAway = report.state === 'unplugged' || report.state === 'overdue';
+
+    return {
+      ...report,
+      completeAtMs,
+      ...this.#sharingElsewhere(id, report),
+      ...((report.state === 'unplugged' || !isOnline) && this.#unpluggedReport(seenAtMs)),
+      ...(!isOnline && !wasAway && { isComputerOffline: true }),
+    };
   }
 
   /** @throws PeerError NOT_FOUND */
@@ -127,7 +132,7 @@ export class DiskReports {
 
     const disk = connected.get(id);
     const userData = this.#options.userData.reportOn(id, disk);
-    if (!disk) return { ...report, ...userData, ...this.#unplugged(seenAtMs), ...unusable.get(id) };
+    if (!disk) return { ...report, ...userData, ...this.#unpluggedReport(seenAtMs), ...unusable.get(id) };
 
     const { error, neededBytes, canUnplug } = disk;
     // A count that began during the catch-up doesn't mean that the rest is out of reach.
@@ -162,7 +167,7 @@ export class DiskReports {
     };
 
     let total = 0;
-    for (const [ids, songs] of this.#groups.get(holdersKey(holders)) ?? [])
+    for (const [ids, songs] of this.#songCounts.get(holdersKey(holders)) ?? [])
       if (isProtected(holders, places.recent, ids.split(' ').flatMap(placeOf))) total += songs;
     return total;
   }
@@ -173,21 +178,21 @@ export class DiskReports {
       const { separation, seenAtMs = 0 } = this.inventories.get(id) ?? {};
       return separation === 'separate' && isRecent(seenAtMs, this.#options.clock.wall()) && !this.sharersOf(id).length;
     };
-    const groups = [...(this.#groups.get(holdersKey(holders)) ?? [])];
+    const groups = [...(this.#songCounts.get(holdersKey(holders)) ?? [])];
     return groups.reduce((sum, [ids, songs]) => sum + (ids.split(' ').some(counts) ? songs : 0), 0);
   }
 
   /** Whether a disk had this audio when it was last seen. */
   has(payload: PayloadId): boolean {
-    return this.#own.some((id) => this.inventories.get(id)?.payloads.has(payload));
+    return this.#ownDiskIds.some((id) => this.inventories.get(id)?.payloads.has(payload));
   }
 
   changed(): void {
     this.#isCounted = false;
   }
 
-  /** Notes that a disk is there. */
-  saw(disk: ConnectedDisk): void {
+  /** Updates a connected disk's inventory with its drive and the present time. */
+  recordSighting(disk: ConnectedDisk): void {
     const { clock } = this.#options;
     const { drive, separation } = separationOf(disk, this.#options);
     const { payloads = new Set<string>(), completeAtMs = null, unknown } = this.inventories.get(disk.id) ?? {};
@@ -202,8 +207,8 @@ export class DiskReports {
     });
   }
 
-  /** Notes what is on a disk. */
-  list({ id, backup }: ConnectedDisk): void {
+  /** Updates a disk's inventory with the audio in its index. A file with only earlier tags has no audio. */
+  recordContents({ id, backup }: ConnectedDisk): void {
     const before = this.inventories.get(id);
     const payloads = new Set(backup.index.songs.flatMap((entry) => (isTagsOnly(entry) ? [] : entry.payload)));
     if (before) this.inventories.set(id, { ...before, payloads });
@@ -212,7 +217,7 @@ export class DiskReports {
   /** Counts again if anything has changed. */
   count(): Promise<void> {
     return this.#queue.run(async () => {
-      if (this.#own.length > 0) await this.#options.catalog.complete();
+      if (this.#ownDiskIds.length > 0) await this.#options.catalog.complete();
       const startedAt = performance.now();
       const isCopying = [...this.#options.connected.values()].some(({ state }) => state === 'copying');
       if (this.#isCounted || (isCopying && startedAt < this.#restsUntil)) return;
@@ -226,10 +231,10 @@ export class DiskReports {
 
   async #count(): Promise<void> {
     const { catalog, connected } = this.#options;
-    for (const disk of connected.values()) this.list(disk);
+    for (const disk of connected.values()) this.recordContents(disk);
 
     const tallies = new Map<string, Tally>();
-    for (const id of this.#own) tallies.set(id, this.#beginTally(id, await catalog.library()));
+    for (const id of this.#ownDiskIds) tallies.set(id, this.#beginTally(id, await catalog.library()));
 
     const groups = new Map<string, Map<string, number>>();
     for await (const songs of tallies.size > 0 ? catalog.encodings(() => true) : []) {
@@ -243,16 +248,20 @@ export class DiskReports {
           if (isThere) ids.push(id);
           else tally.bytesLeft += sizeOf(song.shown.description);
         }
-        const group = groups.get(holdersKey(song)) ?? new Map<string, number>();
-        groups.set(holdersKey(song), group.set(ids.join(' '), (group.get(ids.join(' ')) ?? 0) + 1));
+
+        const disksKey = ids.join(' ');
+        const songsByDisks = groups.get(holdersKey(song)) ?? new Map<string, number>();
+        songsByDisks.set(disksKey, (songsByDisks.get(disksKey) ?? 0) + 1);
+        groups.set(holdersKey(song), songsByDisks);
       }
     }
 
-    [this.#tallies, this.#groups] = [tallies, groups];
-    for (const [id, tally] of tallies) this.#estimate(connected.get(id), tally);
+    this.#tallies = tallies;
+    this.#songCounts = groups;
+    for (const [id, tally] of tallies) this.#updateTimeLeft(connected.get(id), tally);
   }
 
-  #estimate(disk: ConnectedDisk | undefined, tally: Tally): void {
+  #updateTimeLeft(disk: ConnectedDisk | undefined, tally: Tally): void {
     if (!disk) return;
     const timeLeft = this.#timesLeft.get(disk) ?? new TimeLeft();
     this.#timesLeft.set(disk, timeLeft);
@@ -261,31 +270,50 @@ export class DiskReports {
   }
 
   /** Counts the songs that may not be in the library: deleted and unknown ones, and those of computers that are gone. */
-  #beginTally(id: string, { holders }: Library): Tally {
+  #beginTally(id: string, library: Library): Tally {
+    const stranded = this.#countStranded(id, library);
+    const { held, unknown } = this.#songsOutsideLibrary(id, library);
+
+    // The unknown songs are remembered, so that they still count while the disk is unplugged.
+    const inventory = this.inventories.get(id);
+    if (inventory && [...unknown].join() !== (inventory.unknown ?? []).join())
+      this.inventories.set(id, { ...inventory, unknown: [...unknown] });
+
+    return { songs: 0, songsLeft: 0, bytesLeft: 0, onlyThere: stranded + unknown.size, heldSongs: held.size };
+  }
+
+  /** Counts the songs on a disk of which no remaining computer has an original or a copy. */
+  #countStranded(id: string, { holders }: Library): number {
     const { self, catalog, connected } = this.#options;
     const stays = (peer: PeerId): boolean => !catalog.leaves(peer);
+    // This computer announces the songs of a connected disk as its own copies.
+    const mayBeThisDisk = (peer: PeerId): boolean => peer === self && connected.has(id);
 
-    let onlyThere = 0;
+    let stranded = 0;
     for (const payload of (this.inventories.get(id)?.payloads ?? []) as Iterable<PayloadId>) {
       const files = holders.audiosOf(payload).flatMap((song) => holders.filesOf(song));
-      if (files.length === 0 || files.some(({ origin, forgotten }) => !forgotten && stays(origin))) continue;
-      if (!holders.copiesOf(payload).some(({ peer }) => stays(peer) && !(peer === self && connected.has(id))))
-        onlyThere += 1;
-    }
+      const isDeletedOrUnknown = files.length === 0;
+      const hasOriginal = files.some(({ origin, forgotten }) => !forgotten && stays(origin));
+      if (isDeletedOrUnknown || hasOriginal) continue;
 
+      const hasCopy = holders.copiesOf(payload).some(({ peer }) => stays(peer) && !mayBeThisDisk(peer));
+      if (!hasCopy) stranded += 1;
+    }
+    return stranded;
+  }
+
+  /** The songs in a disk's Music folder that are held after a mass deletion, or that the library has no record of. */
+  #songsOutsideLibrary(id: string, { holders }: Library): Record<'held' | 'unknown', Set<SongId>> {
+    const { connected } = this.#options;
     const held = new Set<SongId>();
     const unknown = new Set<SongId>();
-    const inventory = this.inventories.get(id);
-    const remembered = inventory?.unknown?.map((song) => ({ song: song as SongId, state: 'current' }));
+    const remembered = this.inventories.get(id)?.unknown?.map((song) => ({ song: song as SongId, state: 'current' }));
     for (const { song, state } of connected.get(id)?.backup.index.songs.filter(isInMusic) ?? remembered ?? []) {
       if (holders.filesOf(song).length > 0) continue;
       if (holders.deletedFilesOf(song).length === 0) unknown.add(song);
       else if (state === 'held') held.add(song);
     }
-    if (inventory && [...unknown].join() !== (inventory.unknown ?? []).join())
-      this.inventories.set(id, { ...inventory, unknown: [...unknown] });
-
-    return { songs: 0, songsLeft: 0, bytesLeft: 0, onlyThere: onlyThere + unknown.size, heldSongs: held.size };
+    return { held, unknown };
   }
 
   /** Release 0.6 knows nothing of music folders inside a backup, so its reports have no `sharedBy`. */
@@ -294,7 +322,7 @@ export class DiskReports {
     return sharers.length > 0 ? { sharedBy: sharers.map(this.#options.members.nameOf), cannotPause: true } : {};
   }
 
-  #unplugged(seenAtMs: WallClock | null): Pick<DiskReport, 'state' | 'seenAtMs' | 'canUnplug' | 'userData'> {
+  #unpluggedReport(seenAtMs: WallClock | null): Pick<DiskReport, 'state' | 'seenAtMs' | 'canUnplug' | 'userData'> {
     const isOverdue = seenAtMs !== null && !isRecent(seenAtMs, this.#options.clock.wall());
     return { state: isOverdue ? 'overdue' : 'unplugged', seenAtMs, canUnplug: false, userData: 'unknown' };
   }

@@ -52,6 +52,8 @@ const STOP_WAIT_MS: Millis = 3_000;
 /** Writing `holding/disk-save/<id>` asks the computer that has this disk to save now. Its value is ignored. */
 const SAVE_PREFIX = 'holding/disk-save/';
 const SAVE_REQUEST = defineValue({ atMs: codec.count });
+/** The kinds of user data that an attempt's `summary` depends on. */
+const KINDS_IN_SUMMARY = ['accounts', 'playlists', 'privacy', 'profiles'];
 const FAILURE = 'cannot save a backup on the backup disk';
 
 interface Disk {
@@ -108,7 +110,7 @@ const isWorthRenewing = ({ isSmall = false, isOutdated = false }: Attempt): bool
 const isUnsaved = ({ withData = false, isEdited = false, error }: Attempt): boolean =>
   withData && (isEdited || error !== undefined);
 const seriesName = (network: Network, id: string): string => `${storeOf(network)}-${id}`;
-const isEmpty = ({ profiles, accounts }: UserData['people']): boolean =>
+const hasNoPeople = ({ profiles, accounts }: UserData['people']): boolean =>
   profiles.all().length + accounts.all().length === 0;
 
 const accountsOf = ({ accounts }: UserData['people']): PrivateHouse['accounts'] =>
@@ -135,7 +137,7 @@ async function* withoutSecrets(data: UserData): AsyncGenerator<BackupRecord> {
 export class UserDataOnDisks {
   readonly #options: UserDataOnDisksOptions;
   readonly #task: Task;
-  readonly #afterEdits: Task;
+  readonly #delayedSave: Task;
   readonly #rows: Section;
   #writing: Readable | undefined;
   /** By a disk's id, or the folder of a moved cache. */
@@ -151,9 +153,10 @@ export class UserDataOnDisks {
     const { database, tasks, log } = options;
     const onError = (error: unknown): void => log('trouble', { what: FAILURE, why: messageOf(error) });
     this.#task = tasks.add('backup on the disk', { kind: 'backups', mayHang: true, onError }, () => this.#saveAll());
-    const renew = (): void => this.#renew((attempt) => isWorthRenewing(attempt) || attempt.error !== undefined);
+    const renew = (): void =>
+      this.#saveAgainWhere((attempt) => isWorthRenewing(attempt) || attempt.error !== undefined);
     tasks.add('hourly backup on the disk', { repeatMs: CHECK_MS, onError }, renew).runWithin(CHECK_MS);
-    this.#afterEdits = tasks.add('backup after edits', { onError }, () => this.#renew(isUnsaved));
+    this.#delayedSave = tasks.add('backup after edits', { onError }, () => this.#saveAgainWhere(isUnsaved));
     this.#rows = section(database, 'disk-backups');
   }
 
@@ -163,15 +166,14 @@ export class UserDataOnDisks {
 
   subscribeTo({ backupDisks, replica }: DiskSession): void {
     backupDisks.on('change', () => {
-      this.#renew(
-        ({ error }, key) =>
-          error !== undefined || !backupDisks.connected.some(({ id, withData }) => id === key && withData),
-      );
+      const isConnectedWithConsent = (key: string): boolean =>
+        backupDisks.connected.some(({ id, withData }) => id === key && withData);
+      this.#saveAgainWhere(({ error }, key) => error !== undefined || !isConnectedWithConsent(key));
     });
 
     backupDisks.on('progress', () => {
       // Saving a backup is reported as progress too.
-      if (!this.#isSaving && [...this.#attempts.values()].some(isWorthRenewing)) this.#renew(isWorthRenewing);
+      if (!this.#isSaving && [...this.#attempts.values()].some(isWorthRenewing)) this.#saveAgainWhere(isWorthRenewing);
     });
 
     replica.listen({
@@ -179,28 +181,31 @@ export class UserDataOnDisks {
       changed: (_, winners) => {
         const names = new Set<unknown>(winners.map(({ key }) => key.slice(SERIES_KEY.prefix({}).length)));
         const isIncludedNow = ({ outrankedBy }: Attempt): boolean => names.has(outrankedBy);
-        if ([...this.#attempts.values()].some(isIncludedNow)) this.#renew(isIncludedNow);
+        if ([...this.#attempts.values()].some(isIncludedNow)) this.#saveAgainWhere(isIncludedNow);
       },
     });
 
     replica.listen({
       prefix: SAVE_PREFIX,
       changed: (_, winners) =>
-        this.#renew((attempt, id) => isUnsaved(attempt) && winners.some(({ key }) => key === SAVE_PREFIX + id)),
+        this.#saveAgainWhere(
+          (attempt, id) => isUnsaved(attempt) && winners.some(({ key }) => key === SAVE_PREFIX + id),
+        ),
     });
 
     backupDisks.userData.on('edit', () => {
       for (const attempt of this.#attempts.values()) attempt.isEdited = attempt.isOutdated = true;
-      this.#afterEdits.runWithin(saveDelayMs(this.#lastSaveMs));
+      this.#delayedSave.runWithin(saveDelayMs(this.#lastSaveMs));
     });
 
-    this.#renew(() => true);
+    this.#saveAgainWhere(() => true);
   }
 
   userDataChanged(changes: readonly { readonly kind: string }[] | undefined): void {
     for (const attempt of this.#attempts.values()) attempt.isOutdated = true;
-    if (changes?.some(({ kind }) => ['accounts', 'playlists', 'privacy', 'profiles'].includes(kind)) ?? true)
-      this.#task.request();
+
+    const mayChangeSummary = changes?.some(({ kind }) => KINDS_IN_SUMMARY.includes(kind)) ?? true;
+    if (mayChangeSummary) this.#task.request();
   }
 
   async requestSave(id: string): Promise<void> {
@@ -212,7 +217,7 @@ export class UserDataOnDisks {
   async stop(): Promise<void> {
     const isDue = (attempt: Attempt): boolean => isWorthRenewing(attempt) || (isUnsaved(attempt) && !attempt.error);
     if ([...this.#attempts.values()].some(isDue)) {
-      this.#renew(isDue);
+      this.#saveAgainWhere(isDue);
       const saving = this.#task.exclusive(() => this.#saveAll()).catch(() => undefined);
       await Promise.race([saving, sleep(this.#options.clock, STOP_WAIT_MS, this.#stopping.signal)]);
     }
@@ -280,7 +285,7 @@ export class UserDataOnDisks {
     }
   }
 
-  #renew(isDue: (attempt: Attempt, key: string) => boolean): void {
+  #saveAgainWhere(isDue: (attempt: Attempt, key: string) => boolean): void {
     for (const [key, attempt] of this.#attempts) if (isDue(attempt, key)) this.#due.add(key);
     this.#task.request();
   }
@@ -292,7 +297,7 @@ export class UserDataOnDisks {
     return id === undefined ? undefined : { id, lossAtMs: Number(lossAtMs) };
   }
 
-  async #seriesId(): Promise<string> {
+  async #ensureSeriesId(): Promise<string> {
     const lossAtMs = this.#options.health.loss?.noticedAtMs;
     const stored = await this.#storedSeries();
     if (stored && (lossAtMs === undefined || lossAtMs === stored.lossAtMs)) return stored.id;
@@ -311,7 +316,7 @@ export class UserDataOnDisks {
 
     for (const disk of backupDisks.connected) {
       if (!userData.latestOn(disk)) this.#due.add(disk.id);
-      await this.#attempt(session, disk, (attempt) =>
+      await this.#saveIfDue(session, disk, (attempt) =>
         backupDisks.whileWriting(disk.id, () =>
           userData.track(disk, clock.wall(), () =>
             withGate(dirname(disk.root), () => this.#saveOnDisk(session, disk, attempt)),
@@ -322,16 +327,16 @@ export class UserDataOnDisks {
 
     if (!this.#savesDataInMovedCache || location.isMissing) return;
     const root = location.chosenFolder;
-    await this.#attempt(session, { id: root, root, withData: true }, async () => {
+    await this.#saveIfDue(session, { id: root, root, withData: true }, async () => {
       const data = await this.#dataToSave(session);
-      const folder = join(backupsFolder(root), seriesName(session.network, await this.#seriesId()));
+      const folder = join(backupsFolder(root), seriesName(session.network, await this.#ensureSeriesId()));
       // A disk that was just pulled must not be recreated in its mount point.
       if (data && (await exists(root)) && this.#savesDataInMovedCache) await this.#write(data, session.network, folder);
     });
   }
 
   /** Calls `save` if a backup is due. A failure is logged, shown and tried again. */
-  async #attempt(
+  async #saveIfDue(
     session: DiskSession,
     { id, root, withData }: Disk,
     save: (attempt: Attempt) => Promise<void>,
@@ -341,10 +346,11 @@ export class UserDataOnDisks {
     await people.settled();
 
     const summary = JSON.stringify(
-      withData && [backupName(clock.wall()), isEmpty(people), accountsOf(people), restrictionsOf(people)],
+      withData && [backupName(clock.wall()), hasNoPeople(people), accountsOf(people), restrictionsOf(people)],
     );
     const attempt = this.#attempts.get(id) ?? {};
-    if (!this.#due.delete(id) && summary === attempt.summary) return;
+    const wasDue = this.#due.delete(id);
+    if (!wasDue && summary === attempt.summary) return;
     this.#attempts.set(id, Object.assign(attempt, { summary, withData, isOutdated: false, isEdited: false }));
 
     this.#isSaving = true;
@@ -359,7 +365,7 @@ export class UserDataOnDisks {
     if (why && why !== attempt.error) log('trouble', { what: FAILURE, why });
     attempt.error = why;
     // Nothing announces that a disk is writable again.
-    if (why) this.#afterEdits.runWithin(saveDelayMs(performance.now() - startedAt));
+    if (why) this.#delayedSave.runWithin(saveDelayMs(performance.now() - startedAt));
     onChange();
   }
 
@@ -376,7 +382,7 @@ export class UserDataOnDisks {
     const data = await this.#dataToSave(session);
     if (!data) return 'saved';
 
-    const name = seriesName(session.network, await this.#seriesId());
+    const name = seriesName(session.network, await this.#ensureSeriesId());
     const folder = join(disk.root, USER_DATA, name);
     const { rank, outrankedBy } = await standingOn(disk.root, name, includes, async ({ path, seriesName: other }) => {
       if (!(await hasAllOf(path, withoutSecrets(data), privateHouseOf(session.network, data)))) return false;
@@ -401,7 +407,7 @@ export class UserDataOnDisks {
     const { health } = this.#options;
     const data = await userDataOf(session);
     if (health.damage !== undefined) throw new PeerError('DATA_FOLDER_UNUSABLE', "this computer's database is damaged");
-    return isEmpty(data.people) ? undefined : data;
+    return hasNoPeople(data.people) ? undefined : data;
   }
 
   /** @returns the backup's path */

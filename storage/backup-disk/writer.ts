@@ -55,12 +55,12 @@ export class BackupWriter {
     await rm(join(root, INCOMING), { recursive: true, force: true }).catch(() => undefined);
     await furnish(root);
     for (const entry of [...this.#backup.index.entries.values()])
-      if (entry.alsoAt !== undefined) await this.#separate({ ...entry, alsoAt: undefined }, entry.alsoAt);
+      if (entry.alsoAt !== undefined) await this.#replaceTwinNames({ ...entry, alsoAt: undefined }, entry.alsoAt);
   }
 
   /** @param wanted has the path and time that the file should get @throws PeerError SONG_UNAVAILABLE for wrong contents */
   async stage(wanted: IndexEntry, read: () => Pieces): Promise<Staged> {
-    const { entry, hashes } = await this.#reserve(wanted, { mayAdopt: true });
+    const { entry, hashes } = await this.#reservePath(wanted, { mayAdopt: true });
     if (hashes) return { entry, hashes, temporary: undefined };
 
     const temporary = `${INCOMING}/${randomHalfId()}`;
@@ -104,23 +104,23 @@ export class BackupWriter {
       entries.push({ ...entry, bytes: size, mtimeMs });
     });
 
-    await this.#finish(entries);
+    await this.#syncAndRecord(entries);
   }
 
   /** @param wanted entries as they should be, with new paths. Those whose files were edited meanwhile are left out. */
-  async move(wanted: readonly IndexEntry[], harmless = BAD_PATH): Promise<void> {
+  async move(wanted: readonly IndexEntry[], refusals = BAD_PATH): Promise<void> {
     const backup = this.#backup;
     const moves: { from: string; entry: IndexEntry }[] = [];
-    for (const target of await this.#stillOurs(wanted)) {
+    for (const target of await this.#inspectAndDropEdited(wanted)) {
       const { path: from, mtimeMs } = backup.index.entries.get(target.key) as IndexEntry;
-      moves.push({ from, ...(await this.#reserve({ ...target, mtimeMs }, { mayAdopt: false })) });
+      moves.push({ from, ...(await this.#reservePath({ ...target, mtimeMs }, { mayAdopt: false })) });
     }
     await backup.save(moves.map(({ from, entry }) => ({ ...entry, path: from, movingTo: entry.path })));
 
     const moved: IndexEntry[] = [];
     const refused: IndexEntry[] = [];
     for (const { from, entry } of moves) {
-      if (await this.#rename(from, entry.path, harmless)) {
+      if (await this.#rename(from, entry.path, refusals)) {
         // FAT writes the new name with a size of 0, and corrects that only when the file itself is synced.
         await syncFile(backup.pathOf(entry.path));
         // FAT also keeps the old name, which shares the data, until its folder is synced.
@@ -129,17 +129,19 @@ export class BackupWriter {
       } else refused.push({ ...entry, path: otherPathOf(entry, entry.path) });
     }
 
-    await this.#finish(moved);
+    await this.#syncAndRecord(moved);
     if (refused.length > 0) await this.move(refused, []);
     await this.#removeEmptyFolders(moves.map(({ from }) => from));
   }
 
   async remove(entries: readonly IndexEntry[]): Promise<void> {
-    const ours = (await this.#stillOurs(entries)).flatMap(({ key }) => this.#backup.index.entries.get(key) ?? []);
+    const ours = (await this.#inspectAndDropEdited(entries)).flatMap(
+      ({ key }) => this.#backup.index.entries.get(key) ?? [],
+    );
 
     for (const { path } of ours) {
       await this.#backup.check();
-      await this.#enter(posix.dirname(path));
+      await this.#ensureFolder(posix.dirname(path));
       await unlink(this.#backup.pathOf(path));
       await syncFolder(this.#backup.pathOf(posix.dirname(path)));
     }
@@ -152,11 +154,11 @@ export class BackupWriter {
    * On FAT, the two names that an interrupted move leaves share their blocks, and removing either would damage the
    * file. So a copy takes their place, and both are set aside for good.
    */
-  async #separate(entry: IndexEntry, oldPath: string): Promise<void> {
+  async #replaceTwinNames(entry: IndexEntry, oldPath: string): Promise<void> {
     const backup = this.#backup;
     const newPath = entry.path;
-    const isThere = !entry.fault && !backup.index.at(oldPath) && (await backup.isIntact({ ...entry, path: oldPath }));
-    if (!isThere) return backup.save([entry]);
+    const hasTwin = !entry.fault && !backup.index.at(oldPath) && (await backup.isIntact({ ...entry, path: oldPath }));
+    if (!hasTwin) return backup.save([entry]);
     if ((await roomIn(backup.root)) < entry.bytes) return;
 
     const temporary = `${INCOMING}/${randomHalfId()}`;
@@ -175,14 +177,14 @@ export class BackupWriter {
     await syncFolder(this.#backup.pathOf(posix.dirname(path)));
   }
 
-  async #stillOurs(entries: readonly IndexEntry[]): Promise<IndexEntry[]> {
+  async #inspectAndDropEdited(entries: readonly IndexEntry[]): Promise<IndexEntry[]> {
     const indexed = this.#backup.index.entries;
     await this.#backup.inspect(entries.flatMap(({ key }) => indexed.get(key) ?? []));
     return entries.filter(({ key }) => indexed.has(key) && indexed.get(key)?.fault !== 'edited');
   }
 
   /** Numbers a path until it is free. With `mayAdopt`, an unlisted file with the right contents is taken as it is. */
-  async #reserve(
+  async #reservePath(
     wanted: IndexEntry,
     { mayAdopt }: { mayAdopt: boolean },
   ): Promise<{ entry: IndexEntry; hashes?: Buffer }> {
@@ -191,13 +193,17 @@ export class BackupWriter {
       const path = number === 1 ? wanted.path : `${dir}/${name} (${number})${ext}`;
       const entry = { ...wanted, path, wantedPath: number === 1 ? undefined : wanted.path };
       const listed = this.#backup.index.at(path);
-      if (this.#reserved.has(foldedPath(path)) || (listed && listed.key !== entry.key)) continue;
+      const isTaken = this.#reserved.has(foldedPath(path)) || (listed && listed.key !== entry.key);
+      if (isTaken) continue;
       this.#reserved.add(foldedPath(path));
 
       const stats = await this.#backup.statOf(path);
       // An empty file is what FAT leaves of an interrupted rename.
       if (!stats || (stats.isFile() && stats.size === 0)) return { entry };
-      if (listed && stats.size === listed.bytes && stats.mtimeMs === listed.mtimeMs) return { entry };
+
+      const isOwnUntouchedFile = listed && stats.size === listed.bytes && stats.mtimeMs === listed.mtimeMs;
+      if (isOwnUntouchedFile) return { entry };
+
       const hashes = mayAdopt && (await this.#backup.hash(path, expectedOf(entry)));
       if (hashes) return { entry, hashes };
 
@@ -230,24 +236,24 @@ export class BackupWriter {
   }
 
   /** @returns false if the disk refuses the path */
-  async #rename(from: string, to: string, harmless = BAD_PATH): Promise<boolean> {
+  async #rename(from: string, to: string, refusals = BAD_PATH): Promise<boolean> {
     try {
-      for (const path of [from, to]) await this.#enter(posix.dirname(path));
+      for (const path of [from, to]) await this.#ensureFolder(posix.dirname(path));
       // FAT could save the removal of the old name before the folder that has the new one.
       if (this.#hasNewFolders && !from.startsWith(INCOMING)) await this.#syncFolders();
       await rename(this.#backup.pathOf(from), this.#backup.pathOf(to));
       this.#unsyncedFolders.add(posix.dirname(to));
       return true;
     } catch (error) {
-      if (harmless.includes(codeOf(error) ?? '')) return false;
+      if (refusals.includes(codeOf(error) ?? '')) return false;
       throw error;
     }
   }
 
   /** Creates a folder, but never the backup's root, which would fill the mount point of a pulled disk. Refuses links. */
-  async #enter(folder: string): Promise<void> {
+  async #ensureFolder(folder: string): Promise<void> {
     if (this.#knownFolders.has(folder)) return;
-    await this.#enter(posix.dirname(folder));
+    await this.#ensureFolder(posix.dirname(folder));
 
     const stats = await this.#backup.statOf(folder);
     if (stats && !stats.isDirectory()) throw Object.assign(new Error('not a folder'), { code: 'ENOTDIR' });
@@ -266,7 +272,7 @@ export class BackupWriter {
     this.#hasNewFolders = false;
   }
 
-  async #finish(entries: readonly IndexEntry[]): Promise<void> {
+  async #syncAndRecord(entries: readonly IndexEntry[]): Promise<void> {
     await this.#syncFolders();
     await this.#backup.save(entries);
     this.#reserved.clear();

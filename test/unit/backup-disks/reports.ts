@@ -75,8 +75,8 @@ async function laptop(t: Test) {
       backup: { index },
     } as unknown as ConnectedDisk;
     const reports = await start();
-    reports.saw(disk);
-    reports.list(disk);
+    reports.recordSighting(disk);
+    reports.recordContents(disk);
     await reports.inventories.save();
   }
 

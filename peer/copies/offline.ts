@@ -59,8 +59,8 @@ interface Resolved {
 export class Offline {
   readonly #options: OfflineOptions;
   #resolved: readonly Resolved[] = [];
-  #kept: ReadonlySet<SongId> = new Set();
-  readonly #requested = new Map<SongId, PayloadId>();
+  #pinnedAudios: ReadonlySet<SongId> = new Set();
+  readonly #requestedPins = new Map<SongId, PayloadId>();
   readonly #task: Task;
 
   constructor(options: OfflineOptions) {
@@ -71,7 +71,7 @@ export class Offline {
 
   /** Whether an encoding belongs to a pinned collection. Await `update` once before relying on this. */
   keeps(audio: SongId): boolean {
-    return this.#kept.has(audio);
+    return this.#pinnedAudios.has(audio);
   }
 
   /** Songs, user data or computers have changed. */
@@ -104,12 +104,12 @@ export class Offline {
         (each) => each.collection.kind === asked.kind && (each.contents?.id ?? each.collection.id) === id,
       );
 
-      if (!isPinned && pins.length === 0)
-        throw new PeerError('NOT_FOUND', "this computer wasn't asked to keep a copy of this");
-      if (!isPinned) for (const { collection } of pins) await store.setCollection(collection, false);
-      else if (pins.length === 0) {
+      if (!isPinned) {
+        if (pins.length === 0) throw new PeerError('NOT_FOUND', "this computer wasn't asked to keep a copy of this");
+        for (const { collection } of pins) await store.setCollection(collection, false);
+      } else if (pins.length === 0) {
         if (!contents) throw new PeerError('NOT_FOUND', `there is no such ${asked.kind}`);
-        await this.#checkCount();
+        await this.#ensureFreePinSlot();
         this.#checkRoom(audios, await catalog.library());
         await store.setCollection({ kind: asked.kind, id }, true);
       }
@@ -124,7 +124,7 @@ export class Offline {
     return this.#task.isStopped || (this.#resolved.length === 0 && store.collections.length === 0 && !keepsMore);
   }
 
-  async #checkCount(): Promise<void> {
+  async #ensureFreePinSlot(): Promise<void> {
     if (this.#resolved.length < PINNED_COLLECTIONS_MAX) return;
     const deleted = this.#resolved.find(({ contents }) => !contents);
     if (!deleted)
@@ -139,13 +139,16 @@ export class Offline {
     const { cache } = this.#options;
     const bytesOf = (some: Iterable<SongId>): number =>
       [...some].reduce((sum, audio) => sum + (library.entry(audio)?.sizeBytes ?? 0), 0);
-    const added = [...new Set(audios)].filter((audio) => !this.#kept.has(audio) && !library.entry(audio)?.is('own'));
+    const added = [...new Set(audios)].filter(
+      (audio) => !this.#pinnedAudios.has(audio) && !library.entry(audio)?.is('own'),
+    );
     // Songs that are cached already still count, because they can be evicted until they are pinned.
     const roomBytes =
-      cache.roomFor('wanted') - bytesOf([...this.#kept].filter((audio) => !this.#isHere(audio, library)));
+      cache.roomFor('wanted') - bytesOf([...this.#pinnedAudios].filter((audio) => !this.#isStoredHere(audio, library)));
     const neededBytes = bytesOf(added);
 
-    if (neededBytes === 0 || neededBytes <= roomBytes || added.every((audio) => this.#isHere(audio, library))) return;
+    if (neededBytes === 0 || neededBytes <= roomBytes || added.every((audio) => this.#isStoredHere(audio, library)))
+      return;
     throw new PeerError(
       'TOO_LARGE',
       `these songs need ${formatBytes(neededBytes)}, but only ${formatBytes(Math.max(0, roomBytes))} of this computer's ` +
@@ -154,7 +157,7 @@ export class Offline {
     );
   }
 
-  #isHere(audio: SongId, library: Library): boolean {
+  #isStoredHere(audio: SongId, library: Library): boolean {
     const { self, cache } = this.#options;
     const holders = library.entry(audio)?.holders;
     // A copy outside the cache may not come along with a laptop.
@@ -163,17 +166,29 @@ export class Offline {
     return holders !== undefined && (holders.owners.includes(self) || (holders.copiers.includes(self) && isCached()));
   }
 
+  #hasOnlineHolder(holders: Holders): boolean {
+    return [...machinesOf(holders)].some(this.#options.machines.lives);
+  }
+
   #describe(
     { collection, audios }: Omit<Resolved, 'contents'>,
     contents: Contents,
     library: Library,
   ): PinnedCollectionJson {
-    const { cache, machines } = this.#options;
-    const missing = audios.filter((audio) => !this.#isHere(audio, library)).flatMap((id) => library.entry(id) ?? []);
-    const online = missing.filter(({ holders }) => [...machinesOf(holders)].some(machines.lives));
+    const { cache } = this.#options;
+    const missing = audios
+      .filter((audio) => !this.#isStoredHere(audio, library))
+      .flatMap((id) => library.entry(id) ?? []);
+    const online = missing.filter(({ holders }) => this.#hasOnlineHolder(holders));
     const roomBytes = online.length > 0 ? cache.roomFor('wanted') : 0;
-    const fits = online.some(({ audio, sizeBytes }) => sizeBytes <= roomBytes || this.#requested.has(audio));
-    const waiting = online.length === 0 ? 'offline' : fits ? 'downloading' : 'no-space';
+    const fits = online.some(({ audio, sizeBytes }) => sizeBytes <= roomBytes || this.#requestedPins.has(audio));
+
+    const state = (): PinnedCollectionJson['state'] => {
+      // A song that isn't in the library has no encoding to download, and leaves the collection incomplete.
+      if (missing.length === 0) return audios.length < contents.songs.length ? 'incomplete' : 'downloaded';
+      if (online.length === 0) return 'offline';
+      return fits ? 'downloading' : 'no-space';
+    };
 
     return {
       kind: collection.kind,
@@ -181,7 +196,7 @@ export class Offline {
       name: contents.name,
       songs: contents.songs.length,
       downloaded: audios.length - missing.length,
-      state: missing.length > 0 ? waiting : audios.length < contents.songs.length ? 'incomplete' : 'downloaded',
+      state: state(),
     };
   }
 
@@ -199,7 +214,7 @@ export class Offline {
 
   async #update(): Promise<void> {
     if (this.#isIdle) return;
-    const { self, store, catalog, copying, machines, fullCopy, isPinned } = this.#options;
+    const { store, catalog } = this.#options;
     await catalog.complete();
 
     const startedAt = performance.now();
@@ -208,66 +223,81 @@ export class Offline {
     const library = await catalog.library();
 
     this.#resolved = resolved;
-    this.#kept = new Set(resolved.flatMap(({ audios }) => audios));
-    for (const [audio, payload] of this.#requested) {
-      if (!this.#kept.has(audio) && !isPinned(payload)) copying.unwant(payload);
-      if (!this.#kept.has(audio) || !copying.has(payload)) this.#requested.delete(audio);
-    }
+    this.#pinnedAudios = new Set(resolved.flatMap(({ audios }) => audios));
+    this.#dropObsoleteRequests();
 
-    const isLacking = (holders: Holders): boolean =>
-      !machinesOf(holders).has(self) && [...machinesOf(holders)].some(machines.lives);
+    const hasWorkLeft = this.#enqueueMissing(library);
+    if (hasWorkLeft) this.#task.runWithin(RETRY_MS);
+    this.#task.restAfter(performance.now() - startedAt);
+  }
+
+  /** Cancels the downloads of songs that are not pinned any more, and forgets those that have left the queue. */
+  #dropObsoleteRequests(): void {
+    const { copying, isPinned } = this.#options;
+    for (const [audio, payload] of this.#requestedPins) {
+      if (!this.#pinnedAudios.has(audio) && !isPinned(payload)) copying.unwant(payload);
+      if (!this.#pinnedAudios.has(audio) || !copying.has(payload)) this.#requestedPins.delete(audio);
+    }
+  }
+
+  /** Queues pinned songs, then the full copy, then the off-site backup. @returns whether any of them lacks songs */
+  #enqueueMissing(library: Library): boolean {
+    const { self, machines, fullCopy } = this.#options;
+    const isLacking = (holders: Holders): boolean => !machinesOf(holders).has(self) && this.#hasOnlineHolder(holders);
     const isOffsite = (holders: Holders): boolean =>
       this.#options.offsiteRate() !== undefined && isDueOffsite(holders, self, machines);
-    const isUncopied = (holders: Holders): boolean => isLacking(holders) && !isOffsite(holders);
+    const isDueForFullCopy = (holders: Holders): boolean => isLacking(holders) && !isOffsite(holders);
 
-    const pinned = [...this.#kept]
+    const pinned = [...this.#pinnedAudios]
       .flatMap((audio) => library.entry(audio) ?? [])
-      .filter(({ audio, holders }) => !this.#isHere(audio, library) && [...machinesOf(holders)].some(machines.lives));
+      .filter(({ audio, holders }) => !this.#isStoredHere(audio, library) && this.#hasOnlineHolder(holders));
     const isWaiting = this.#enqueue('pin', filesOf(pinned, library));
-    const isCopying = fullCopy() && this.#enqueue('copy', library.encodings(isUncopied));
+    const isCopying = fullCopy() && this.#enqueue('copy', library.encodings(isDueForFullCopy));
     const isBackingUp =
       this.#options.offsiteRate() !== undefined && this.#enqueue('offsite', library.encodings(isOffsite));
-
-    if (isWaiting || isCopying || isBackingUp) this.#task.runWithin(RETRY_MS);
-    this.#task.restAfter(performance.now() - startedAt);
+    return isWaiting || isCopying || isBackingUp;
   }
 
   /** Queues the first songs that fit. @returns whether there were any songs */
   #enqueue(why: 'pin' | 'copy' | 'offsite', songs: Iterable<Song<HeldFile>>): boolean {
     const { cache, copying, machines } = this.#options;
     const queued = copying.jobs.filter((job) => job.why === why && copying.comes(job.payload));
-    const unreserved = (job: Job): number => (cache.has(job.payload) ? 0 : job.bytes);
+    const unreservedBytes = (job: Job): number => (cache.has(job.payload) ? 0 : job.bytes);
 
     const evict = why === 'pin' ? 'wanted' : 'trash';
-    let promisedBytes = queued.reduce((sum, job) => sum + unreserved(job), 0);
+    let promisedBytes = queued.reduce((sum, job) => sum + unreservedBytes(job), 0);
     // Only a cache that is nearly full has to judge its songs, and then only once.
     let roomBytes: number | undefined;
     const fits = (bytes: number): boolean =>
       bytes <= cache.unusedBytes || bytes <= (roomBytes ??= cache.roomFor(evict));
 
-    let slots = QUEUED_MAX - queued.length;
-    let skips = SKIPPED_MAX;
-    let isAny = false;
+    let slotsLeft = QUEUED_MAX - queued.length;
+    let skipsLeft = SKIPPED_MAX;
+    let hasSongs = false;
     for (const { id, shown, files, owners } of songs) {
-      isAny = true;
-      if (slots <= 0 || skips <= 0) break;
+      hasSongs = true;
+      if (slotsLeft <= 0 || skipsLeft <= 0) break;
 
       const isSource = (peer: PeerId): boolean => machines.lives(peer) && (why !== 'offsite' || owners.includes(peer));
       const { description } = [shown, ...files].find(({ providers }) => providers.some(isSource)) ?? shown;
       const job = { payload: description.payload, song: id, file: description.file, why, bytes: sizeOf(description) };
       if (queued.some(({ payload }) => payload === job.payload)) continue;
-      if (!fits(promisedBytes + unreserved(job)) || (why !== 'pin' && !copying.takes(job.payload, 'copy'))) {
-        skips -= 1;
+
+      // The copier may turn down other copies, as when it is busy, but a pinned song only has to fit.
+      const canQueue =
+        fits(promisedBytes + unreservedBytes(job)) && (why === 'pin' || copying.takes(job.payload, 'copy'));
+      if (!canQueue) {
+        skipsLeft -= 1;
         continue;
       }
 
-      if (why === 'pin') this.#requested.set(id, job.payload);
-      promisedBytes += unreserved(job);
-      slots -= 1;
+      if (why === 'pin') this.#requestedPins.set(id, job.payload);
+      promisedBytes += unreservedBytes(job);
+      slotsLeft -= 1;
       copying.want(job);
     }
 
-    return isAny;
+    return hasSongs;
   }
 }
 

@@ -16,13 +16,13 @@ import type { EdgeReader } from '../../sharing/edge-reader.ts';
 /** The tags of further files are only kept while there is plenty of room, because songs matter more. */
 const SPARE_ROOM_FACTOR = 4;
 
-interface Missing {
+interface IncompleteFile {
   readonly song: Song;
   readonly file: FileDescription;
   /** Machines that have this very file, and so what lies beside it. */
   readonly owners: readonly PeerId[];
   /** Is it to be tried? Each arrival of an owner is worth one try. */
-  due: boolean;
+  isDue: boolean;
 }
 
 export interface MissingCompanionsOptions {
@@ -39,7 +39,7 @@ export interface MissingCompanionsOptions {
 export class MissingCompanions {
   readonly #options: MissingCompanionsOptions;
   /** Files whose machine is gone for good make room for others. */
-  readonly #missing = new LRUCache<FileId, Missing>({ max: HEALS_QUEUED_MAX });
+  readonly #incomplete = new LRUCache<FileId, IncompleteFile>({ max: HEALS_QUEUED_MAX });
   readonly #task: Task;
 
   constructor(options: MissingCompanionsOptions) {
@@ -51,17 +51,17 @@ export class MissingCompanions {
   /** The catalog says this now of a song that is cached here. */
   look(song: Song, payload: PayloadId): void {
     for (const { description: file, owners } of song.files) {
-      if (file.payload !== payload || !this.#lacks(file)) continue;
-      const missing = { song, file, owners, due: true };
-      this.#missing.set(file.file, missing);
+      if (file.payload !== payload || !this.#isIncomplete(file)) continue;
+      const incomplete = { song, file, owners, isDue: true };
+      this.#incomplete.set(file.file, incomplete);
       // A start looks at thousands of songs, and most of them may wait for a machine that is away.
-      if (this.#canAsk(missing)) this.#task.request();
+      if (this.#hasReachableOwner(incomplete)) this.#task.request();
     }
   }
 
   /** A machine is here that was not. */
   came(peer: PeerId): void {
-    for (const missing of this.#missing.values()) if (missing.owners.includes(peer)) missing.due = true;
+    for (const incomplete of this.#incomplete.values()) if (incomplete.owners.includes(peer)) incomplete.isDue = true;
     this.#task.request();
   }
 
@@ -70,42 +70,47 @@ export class MissingCompanions {
     this.#task.request();
   }
 
-  #canAsk({ song, file, owners }: Missing): boolean {
-    const { isHere, sources, reachOf } = this.#options;
-    return owners.some((peer) => isHere(peer) && sources.reaches(peer, reachOf(song, file.payload)));
+  #hasReachableOwner({ song, file, owners }: IncompleteFile): boolean {
+    const { isHere: isOnline, sources, reachOf } = this.#options;
+    return owners.some((peer) => isOnline(peer) && sources.reaches(peer, reachOf(song, file.payload)));
   }
 
   /** Whether the audio of this file is copied, but not everything else that belongs to it. */
-  #lacks(file: FileDescription): boolean {
+  #isIncomplete(file: FileDescription): boolean {
     const { cache, companions } = this.#options;
-    const copied = cache.filesOf(file.payload);
-    return copied.includes(file.file) ? companions.lacks(file) : copied.length > 0 && copied.length < COPY_FILES_MAX;
+    const copiedFiles = cache.filesOf(file.payload);
+    if (copiedFiles.includes(file.file)) return companions.lacks(file);
+
+    // The audio may have been copied from another file. This file's tags are then missing, if the copy can take more.
+    return copiedFiles.length > 0 && copiedFiles.length < COPY_FILES_MAX;
   }
 
   async #fetchNext(signal: AbortSignal): Promise<void> {
-    const next = this.#missing.find((missing) => missing.due && this.#canAsk(missing));
+    const next = this.#incomplete.find((one) => one.isDue && this.#hasReachableOwner(one));
     if (next === undefined) return;
-    next.due = false;
+    next.isDue = false;
     this.#task.request();
 
     const { song, file } = next;
     const { sources } = this.#options;
-    if (this.#lacks(file)) {
-      const letGo = sources.want(song, { lingers: false });
-      await this.#bring(file, this.#options.reachOf(song, file.payload), signal).finally(letGo);
+    if (this.#isIncomplete(file)) {
+      const release = sources.want(song, { lingers: false });
+      await this.#fetch(file, this.#options.reachOf(song, file.payload), signal).finally(release);
     }
 
     // The album may have got another picture meanwhile.
-    const latest = this.#missing.peek(file.file);
-    if (latest !== undefined && !this.#lacks(latest.file)) this.#missing.delete(file.file);
+    const latest = this.#incomplete.peek(file.file);
+    if (latest !== undefined && !this.#isIncomplete(latest.file)) this.#incomplete.delete(file.file);
   }
 
-  async #bring(file: FileDescription, reach: Reach, signal: AbortSignal): Promise<void> {
+  async #fetch(file: FileDescription, reach: Reach, signal: AbortSignal): Promise<void> {
     const { cache, companions, edges } = this.#options;
     await companions.bring(file, signal, reach);
 
     const hasRoom = cache.fits(SPARE_ROOM_FACTOR * (file.prefixBytes + file.suffixBytes), 'free');
-    if (!hasRoom || cache.filesOf(file.payload).includes(file.file)) return;
+    if (!hasRoom) return;
+    const hasTags = cache.filesOf(file.payload).includes(file.file);
+    if (hasTags) return;
 
     const read = Promise.all([
       edges.read(file, 'prefix', { signal, reach }),

@@ -100,7 +100,9 @@ export class Restore {
 
     const plan = await this.#plan(request);
     const target =
-      to === undefined ? await this.#inPlace() : await withTypedFolders([to], () => this.#into(to, request));
+      to === undefined
+        ? await this.#targetInPlace()
+        : await withTypedFolders([to], () => this.#targetInFolder(to, request));
     const options = { ...this.#options, ...target, plan, findOriginal: (file: FileIds) => this.#findOriginal(file) };
     return this.#begin(new LibraryRestore(options, to === undefined ? [] : [to])).progress;
   }
@@ -113,7 +115,7 @@ export class Restore {
     const files =
       from === undefined
         ? (await this.#plan(request)).files.map(counted)
-        : await this.#options.previewDisk({ ...request, from, to }, await this.#need(request));
+        : await this.#options.previewDisk({ ...request, from, to }, await this.#needFor(request));
 
     const disk = await withTypedFolders([to], async () => statfs(await nearestExisting(to))).catch((cause: unknown) => {
       throw new PeerError('BAD_USAGE', `${failureText(cause, to)}; choose another folder`, cannotWrite(to, cause));
@@ -124,13 +126,13 @@ export class Restore {
   /** With `onlyMissing`, the job waits for the scan, as a folder that was just shared may have some of the songs. */
   async #openDisk(request: FromDisk): Promise<RestoreSource> {
     const { openDisk, scanned } = this.#options;
-    const disk = await openDisk(request, await this.#need(request));
+    const disk = await openDisk(request, await this.#needFor(request));
     if (!request.onlyMissing) return disk;
     const { summary, folders, problems } = disk;
     return { summary, folders, problems, list: (signal) => scanned(signal).then(() => disk.list(signal)) };
   }
 
-  async #need({ onlyMissing }: RestoreRequest): Promise<Need | undefined> {
+  async #needFor({ onlyMissing }: RestoreRequest): Promise<Need | undefined> {
     if (!onlyMissing) return undefined;
     const { catalog, members } = await this.#options.session();
     await catalog.complete();
@@ -152,7 +154,7 @@ export class Restore {
     const deleted = songs.filter((song) => listed.has(song));
     const plan = await ownFilesIn(planForDeleted(deleted, library, trash), this.#options.self(), catalog);
 
-    const target = await this.#inPlace().catch((error: unknown) => {
+    const target = await this.#targetInPlace().catch((error: unknown) => {
       throw codeOf(error) === 'BAD_USAGE' ? new Obstacle('folder-missing') : error;
     });
     const options = { ...this.#options, ...target, plan, findOriginal: (file: FileIds) => this.#findOriginal(file) };
@@ -165,28 +167,34 @@ export class Restore {
       // The job is cleared because the caller gets its outcome. Otherwise the app would keep showing it.
       if (this.#job === job) this.#job = undefined;
 
-      const { state, restored, existing, missing, problems } = job.progress;
-      const counts = done(restored + existing, missing + unlisted);
-      const offline = problems.find(({ reason }) => reason === 'offline')?.computers[0];
-      const isWritten = state === 'done' && !problems.some(({ reason }) => reason === 'unwritable');
-      if (isWritten && offline === undefined) return counts;
-      const here = this.#options.nameOf(this.#options.self());
-      return sumOf(counts, offline === undefined ? stopped('failed', here) : stopped('offline', offline));
+      return this.#putBackOutcome(job.progress, unlisted);
     };
   }
 
-  async #into(typed: string, { originalNames, machine = this.#options.self() }: RestoreRequest): Promise<Target> {
+  /** @param unlisted the number of requested songs that are neither in the trash nor in the library */
+  #putBackOutcome({ state, restored, existing, missing, problems }: RestoreJson, unlisted: number): Outcome {
+    const counts = done(restored + existing, missing + unlisted);
+    const offline = problems.find(({ reason }) => reason === 'offline')?.computers[0];
+    const isWritten = state === 'done' && !problems.some(({ reason }) => reason === 'unwritable');
+    if (isWritten && offline === undefined) return counts;
+
+    const here = this.#options.nameOf(this.#options.self());
+    return sumOf(counts, offline === undefined ? stopped('failed', here) : stopped('offline', offline));
+  }
+
+  async #targetInFolder(
+    typed: string,
+    { originalNames, machine = this.#options.self() }: RestoreRequest,
+  ): Promise<Target> {
     const to = await writableFolder(typed);
     const destinationsOf = async (source: Source): Promise<Destination[] | undefined> => {
       const names = await this.#namesOf(source);
-      const owner = names?.some(({ computer }) => computer === machine) ? machine : names?.[0]?.computer;
-      return (
-        names &&
-        destinationsIn(
-          to,
-          names.filter(({ computer }) => computer === owner),
-        )
-      );
+      if (!names) return undefined;
+
+      // Only one computer's names are used: the chosen computer's if it has any, and otherwise the first one's.
+      const owner = names.some(({ computer }) => computer === machine) ? machine : names[0]?.computer;
+      const ownersNames = names.filter(({ computer }) => computer === owner);
+      return destinationsIn(to, ownersNames);
     };
 
     return {
@@ -206,7 +214,7 @@ export class Restore {
     );
   }
 
-  async #inPlace(): Promise<Target> {
+  async #targetInPlace(): Promise<Target> {
     const self = this.#options.self();
     const roots = await this.#presentRoots();
     const destinationsOf = async (source: Source): Promise<Destination[] | undefined> => {
@@ -260,7 +268,10 @@ export class Restore {
   /** The scanner also remembers damaged files, and those of a disk that has failed. */
   async #findOriginal(ids: FileIds): Promise<string | undefined> {
     const { session, self, files } = this.#options;
-    if ((await (await session()).catalog.library()).holders.unreadable.has(self(), ids)) return undefined;
+    const { catalog } = await session();
+    const { holders } = await catalog.library();
+    if (holders.unreadable.has(self(), ids)) return undefined;
+
     for (const { path } of await files.pathsOfFile(ids.file)) if (await isReachable(pathOnDisk(path))) return path;
     return undefined;
   }
@@ -288,7 +299,7 @@ export class Restore {
     }
 
     const chosen = songs && new Set(songs);
-    const deleted = trash.songs.flatMap(({ id }) => (chosen?.has(id) === false ? [] : id));
+    const deleted = trash.songs.map(({ id }) => id).filter((id) => !chosen || chosen.has(id));
     const plan = machine ? planForComputer(machine, library) : planForDeleted(deleted, library, trash);
     if (plan.files.length > 0) return plan;
 

@@ -214,11 +214,13 @@ function parseHeader(line: string): Header {
 /** Yields the header, then the records. Only the end shows that a file is complete, so read it once before acting on it.
  *  @throws PeerError BAD_FILE */
 export async function* decodeBackup(file: BackupFile): AsyncGenerator<Header | BackupRecord | Unknown> {
-  let count = -1;
+  let hasHeader = false;
+  let count = 0;
   let isComplete = false;
+
   for await (const { number, text: line } of linesOf(file)) {
-    if (count < 0) {
-      count = 0;
+    if (!hasHeader) {
+      hasHeader = true;
       yield parseHeader(line);
       continue;
     }
@@ -232,7 +234,9 @@ export async function* decodeBackup(file: BackupFile): AsyncGenerator<Header | B
     count += 1;
     yield parseLine(json, number) ?? { type: 'unknown' };
   }
-  if (!isComplete) throw refused(count < 0 ? 'this file is empty' : 'this backup is incomplete or damaged');
+
+  if (!hasHeader) throw refused('this file is empty');
+  if (!isComplete) throw refused('this backup is incomplete or damaged');
 }
 
 /** Reads only the first line, however large the file is. @throws PeerError BAD_FILE */

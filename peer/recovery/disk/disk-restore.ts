@@ -58,7 +58,7 @@ export interface DiskPlan {
 export const planDiskRestore = (request: DiskRequest, musicFolders: readonly string[]): Promise<DiskPlan> =>
   withTypedFolders([request.from, request.to], () => makePlan(request, musicFolders));
 
-async function checkedHouse(request: DiskRequest): Promise<DiskHouse> {
+async function findAndCheckHouse(request: DiskRequest): Promise<DiskHouse> {
   const from = expandHome(request.from);
   if (!isAbsolute(from)) throw new PeerError('BAD_USAGE', `'${from}' is not a full path`);
   const house = await chooseHouse(resolve(from), request.house);
@@ -73,7 +73,7 @@ async function checkedHouse(request: DiskRequest): Promise<DiskHouse> {
 
 async function makePlan(request: DiskRequest, musicFolders: readonly string[]): Promise<DiskPlan> {
   const from = expandHome(request.from);
-  const house = await checkedHouse(request);
+  const house = await findAndCheckHouse(request);
   const to = await writableFolder(request.to);
   const [disk, root, isShared] = await Promise.all([realpath(from), realpath(to), isSharedIn(to, musicFolders)]);
   return { house, from, disk, root, to, isShared, withDeleted: request.withDeleted === true };
@@ -82,27 +82,27 @@ async function makePlan(request: DiskRequest, musicFolders: readonly string[]): 
 const isUnlistedSong = ({ isSong, unlistedAt }: DiskFile): boolean => isSong && unlistedAt !== undefined;
 
 /** A song that the index doesn't list can only be recognised by its audio. */
-async function isRecognised(file: DiskFile, need: Need, signal: AbortSignal): Promise<boolean> {
+async function isUnneededByAudio(file: DiskFile, need: Need, signal: AbortSignal): Promise<boolean> {
   if (need === needsAll || !file.isSong || file.unlistedAt === undefined) return false;
   const song = await payloadIn(file.unlistedAt, signal);
   return song !== undefined && need({ song }) !== 'missing';
 }
 
-async function withoutRecognised(files: DiskFile[], need: Need): Promise<DiskFile[]> {
+async function withoutUnneededByAudio(files: DiskFile[], need: Need): Promise<DiskFile[]> {
   if (totalsOf(files.filter(isUnlistedSong)).bytes > PREVIEW_READ_BYTES_MAX) return files;
   const { signal } = new AbortController();
   const rest: DiskFile[] = [];
-  for (const file of files) if (!(await isRecognised(file, need, signal))) rest.push(file);
+  for (const file of files) if (!(await isUnneededByAudio(file, need, signal))) rest.push(file);
   return rest;
 }
 
 /** The files that a restore would write. @throws PeerError BAD_USAGE, NOT_FOUND, UNREADABLE */
 export async function previewDiskRestore(request: DiskRequest, need: Need = needsAll): Promise<DiskFile[]> {
-  const house = await withTypedFolders([request.from, request.to], () => checkedHouse(request));
+  const house = await withTypedFolders([request.from, request.to], () => findAndCheckHouse(request));
   return withTypedFolders([request.from, ...house.folders], async () => {
     const all = await filesOf(house);
     const missing = all.filter((file) => (request.withDeleted || !file.isDeleted) && need(file) === 'missing');
-    return withoutRecognised(missing, need);
+    return withoutUnneededByAudio(missing, need);
   });
 }
 
@@ -125,7 +125,7 @@ export class DiskRestore implements RestoreSource {
   /** The deleted songs that were left out, and of which there is no current version. */
   skippedDeleted = 0;
   readonly #plan: DiskPlan;
-  readonly #data: string;
+  readonly #dataFolder: string;
   readonly #need: Need;
   readonly #target: NamedFolder;
   readonly #sidecarsTried = new Set<string>();
@@ -137,7 +137,7 @@ export class DiskRestore implements RestoreSource {
   /** @param data the data folder of the installation that carries on with this library */
   constructor(plan: DiskPlan, data: string, need: Need = needsAll) {
     this.#plan = plan;
-    this.#data = data;
+    this.#dataFolder = data;
     this.#need = need;
     this.#target = new NamedFolder(plan.root, this.problems, { forbidden: plan.disk });
     this.summary = { to: plan.to, shared: plan.isShared, songs: 0, bytes: 0, unverified: 0 };
@@ -148,13 +148,13 @@ export class DiskRestore implements RestoreSource {
     const { house, root, withDeleted } = this.#plan;
     const libraries = [...(house.root ? [house.id] : []), ...house.folders.map(libraryOfCache)];
     // If this fails, the disk is still recognised by its songs.
-    await rememberRestored(this.#data, libraries).catch(() => undefined);
-    await noteRestore(this.#data, { ...this.#plan, house: house.id }).catch(() => undefined);
+    await rememberRestored(this.#dataFolder, libraries).catch(() => undefined);
+    await noteRestore(this.#dataFolder, { ...this.#plan, house: house.id }).catch(() => undefined);
 
     const all = await filesOf(house, signal);
     const dates = all.flatMap(({ dateAdded }) => (dateAdded?.[1] ? [dateAdded] : []));
     // The songs matter more than their dates.
-    await rememberDates(this.#data, dates).catch(() => undefined);
+    await rememberDates(this.#dataFolder, dates).catch(() => undefined);
 
     const pathOf = pathsFor(all, (await ignoresCase(root)) ? foldedPath : undefined);
     if (!withDeleted) this.skippedDeleted = countDeleted(all);
@@ -173,7 +173,12 @@ export class DiskRestore implements RestoreSource {
             isSong: file.isSong,
             restore: () => this.#restore(file, pathOf(file), signal),
           }
-        : { song: file.song, bytes: 0, isSong: false, restore: () => this.#finish(file, pathOf(file), signal) };
+        : {
+            song: file.song,
+            bytes: 0,
+            isSong: false,
+            restore: () => this.#restoreOnlySidecars(file, pathOf(file), signal),
+          };
     return [...this.#inGroups(kept), ...this.#inGroups(deleted)].map((files) => files.map(toRestore));
   }
 
@@ -188,33 +193,36 @@ export class DiskRestore implements RestoreSource {
   }
 
   /** An interrupted restore may have written a song, but not yet its sidecars. */
-  async #finish(file: DiskFile, wanted: string, signal: AbortSignal): Promise<FileResult> {
+  async #restoreOnlySidecars(file: DiskFile, wanted: string, signal: AbortSignal): Promise<FileResult> {
     const path = await this.#target.find(wanted, file.bytes, { isNumbered: this.#numbered.has(file) });
     if (path && this.#need(file) === 'present') await this.#restoreSidecars(file, path, signal);
     return 'skipped';
   }
 
   async #restore(file: DiskFile, path: string, signal: AbortSignal): Promise<FileResult> {
-    if (await isRecognised(file, this.#need, signal)) return this.#finish(file, path, signal);
+    if (await isUnneededByAudio(file, this.#need, signal)) return this.#restoreOnlySidecars(file, path, signal);
 
     const place = await this.#write(file, path, signal);
     if (place === 'unwritable') return 'missing';
     if (place === 'unreadable')
-      return file.isDeleted ? () => this.#checkExpiry(file, path, signal) : this.#damaged(path);
+      return file.isDeleted ? () => this.#reportUnlessExpired(file, path, signal) : this.#reportDamaged(path);
 
     if (this.#earlier.has(file)) this.problems.add(place.path, 'earlier');
     await this.#restoreSidecars(file, place.path, signal);
-    return place.isChanged ? 'missing' : place.exists ? 'existing' : 'restored';
+
+    // A file whose contents have changed on the disk is written all the same, but doesn't count as restored.
+    if (place.isChanged) return 'missing';
+    return place.exists ? 'existing' : 'restored';
   }
 
   /** A full disk may drop an expired song during the restore, which is no damage. */
-  async #checkExpiry(file: DiskFile, path: string, signal: AbortSignal): Promise<FileResult> {
+  async #reportUnlessExpired(file: DiskFile, path: string, signal: AbortSignal): Promise<FileResult> {
     this.#stillListed ??= filesOf(this.#plan.house, signal).then((files) => new Set(files.map(versionOf)));
     if (!(await this.#stillListed).has(versionOf(file))) return 'skipped';
-    return this.#damaged(path);
+    return this.#reportDamaged(path);
   }
 
-  #damaged(path: string): FileResult {
+  #reportDamaged(path: string): FileResult {
     this.problems.add(path, 'damaged');
     return 'missing';
   }
@@ -225,7 +233,7 @@ export class DiskRestore implements RestoreSource {
       if (this.#sidecarsTried.has(path)) continue;
       this.#sidecarsTried.add(path);
       if (!(await this.#target.isFree(path))) continue;
-      if ((await this.#write(sidecar, path, signal)) === 'unreadable') this.#damaged(path);
+      if ((await this.#write(sidecar, path, signal)) === 'unreadable') this.#reportDamaged(path);
     }
 
     if (!song.companions) return;
@@ -245,8 +253,11 @@ export class DiskRestore implements RestoreSource {
         const copied = await this.#target.findCopied(path, layout);
         const place = copied ?? (await this.#target.put(path, layout, { open, changedMs, isNumbered }));
         if (!place) return 'unwritable';
-        if (doubt) this.summary.unverified += 1;
-        if (doubt) this.problems.add(place.path, doubt);
+
+        if (doubt) {
+          this.summary.unverified += 1;
+          this.problems.add(place.path, doubt);
+        }
         return { ...place, isChanged: doubt === 'changed' };
       });
     } catch (error) {

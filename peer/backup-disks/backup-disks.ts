@@ -1,4 +1,10 @@
 // This computer's backup disks: connects those that appear, tells them about changes, and lets go of those that leave.
+//
+// Two tasks do the work. `#look` polls for disks, and makes a ConnectedDisk for each, which does the copying.
+// `#publish` counts the songs on the disks, and reports their state to the other computers.
+//
+// A backup's "sharers" are the computers that have a music folder inside it, which pauses it. A disk's "consent" is
+// the choice to save user data on it. To "claim" a disk is to become the one computer that writes to it.
 import { EventEmitter } from 'node:events';
 import { isDeepStrictEqual } from 'node:util';
 import type { ProtectionJson } from '../../lib/api/protection.ts';
@@ -40,12 +46,12 @@ const LOOK_MS: Millis = 5_000;
 /** Applies while every known disk is plugged in here, because each look reads three of its files. Shares keep the
  *  shorter time, as one that hangs takes another 20 seconds to count as gone. */
 const PLUGGED_IN_LOOK_MS: Millis = 15_000;
-/** When a disk was last seen is also saved when it leaves and at a stop, so this only matters after a crash. */
+/** The time at which a disk was last seen is also saved when it leaves and at a stop, so this is only for crashes. */
 const SAVE_MS: Millis = 3_600_000;
 /** Nothing announces that a disk has become writable, or that its id was damaged. */
 const REPAIR_MS: Millis = 60_000;
 const PUBLISH_DELAY_MS: Millis = 200;
-/** A count that takes longer has mostly been waiting, and needs no longer rest. */
+/** Publishing rests in proportion to the time spent counting. A count that takes longer has mostly been waiting. */
 const COUNT_MS_MAX: Millis = 500;
 
 type Parts = ConnectedDiskOptions &
@@ -88,6 +94,7 @@ interface Events {
   room: [];
 }
 
+/** Whether a folder is there and isn't empty. A folder that may not be read counts too, so that its error is shown. */
 const hasContents = (root: string): Promise<boolean> =>
   probe(root).then(
     () =>
@@ -109,12 +116,14 @@ export class BackupDisks extends EventEmitter<Events> {
   readonly #oldFormat: OldFormat;
   readonly #source: LibrarySource;
   readonly #connected = new Map<string, ConnectedDisk>();
+  /** The disks that the latest look found but couldn't connect, by id. */
   readonly #unusable = new Map<string, Partial<DiskReport>>();
   readonly #looking: Task;
   readonly #publishing: Task;
   #isStarted = false;
   #hadRoom = false;
   #repairAt: Millis = 0;
+  /** This and `#lastSharers` are lists joined into strings, which are only kept to notice a change. */
   #lastConsents = '';
   #lastSharers = '';
 
@@ -192,10 +201,12 @@ export class BackupDisks extends EventEmitter<Events> {
     return Math.max(0, ...working.map(({ roomBytes }) => roomBytes));
   }
 
+  /** Describes all disks of the house. `backupDisk` sums up the shown one, unless it is paused or has moved on. */
   get json(): Required<Pick<ProtectionJson, 'backupDisk' | 'backupDisks'>> {
     const backupDisks = this.reports.all;
     const shown = backupDisks.find(({ id, computer }) => id === this.shown?.id && computer.id === this.#options.self);
     if (!shown || shown.state === 'paused') return { backupDisks, backupDisk: null };
+
     const { state, seenAtMs, onlyThere, isSameDisk } = shown;
     if (isConnectedState(state))
       return { backupDisks, backupDisk: { state: isSameDisk ? 'same-disk' : 'connected', seenAtMs, onlyThere: 0 } };
@@ -210,7 +221,8 @@ export class BackupDisks extends EventEmitter<Events> {
     );
   }
 
-  /** The computers whose originals another one may still announce as copies, because it is off or runs release 0.6. */
+  /** The sharers of the disks at `peer` that it doesn't know about, because it is off or runs release 0.6. It may
+   *  still announce their originals as copies. */
   sharersUnknownTo(peer: PeerId): PeerId[] {
     const { self, members } = this.#options;
     if (peer === self || this.shared.isEmpty) return [];
@@ -241,7 +253,7 @@ export class BackupDisks extends EventEmitter<Events> {
     this.#invalidateReports();
   }
 
-  /** Doesn't wait for the next look, because people retry as soon as they have connected a disk. */
+  /** Looks for disks and rechecks their files at once, because people retry as soon as they have connected a disk. */
   async notice(): Promise<void> {
     await this.#looking.runNow();
     if (this.#connected.size === 0) return;
@@ -258,6 +270,8 @@ export class BackupDisks extends EventEmitter<Events> {
       const before = this.#connected.get(found.id);
       const needsNewConnection = before && (before.root !== found.root || before.connection.claimError);
       if (needsNewConnection) await this.#disconnect(before);
+
+      // A forgotten disk starts afresh, without its earlier consent or confirmation that it is separate.
       if (this.known.get(found.id)?.isForgotten) {
         await this.known.save(found.id, { separateFrom: '' });
         await this.known.decide(found.id, { withData: false, isForgotten: false });
@@ -280,7 +294,8 @@ export class BackupDisks extends EventEmitter<Events> {
     this.#invalidateReports();
   }
 
-  /** @throws PeerError BAD_USAGE */
+  /** Records a person's word that a disk is separate from the music folders, where the system can't tell.
+   *  @throws PeerError BAD_USAGE */
   async confirmSeparate(id: string): Promise<void> {
     const { places } = this.#options;
     await this.#looking.runNow();
@@ -316,6 +331,7 @@ export class BackupDisks extends EventEmitter<Events> {
     if (this.#isStarted) for (const disk of this.#connected.values()) disk.songsChanged(songs);
   }
 
+  /** Subscribes to everything that changes what the disks should have, or that may let a waiting song be copied. */
   #listen(names: KnownNames): void {
     const { replica, catalog, members, machine, storedNames, shutdown } = this.#options;
     const retry = (): void => this.connected.forEach((disk) => disk.retry());
@@ -384,6 +400,7 @@ export class BackupDisks extends EventEmitter<Events> {
         await this.#finder.repair(disk.connection);
   }
 
+  /** Checks the connected disks, and then looks for others in every place where one may be. */
   async #look(): Promise<void> {
     // A claim that succeeds now changes the disk's writer, so the disk is dropped and connected again below.
     await this.#repairIfDue();
@@ -416,8 +433,11 @@ export class BackupDisks extends EventEmitter<Events> {
     if (wanted.length > 0) this.#looking.runWithin(wanted.every(isPluggedIn) ? PLUGGED_IN_LOOK_MS : LOOK_MS);
   }
 
+  /** Connects the backup at `root` if it is ours. If it can't be used, the reason is added to `unusable`. */
   async #lookAt(root: string, unusable: Map<string, Partial<DiskReport>>): Promise<void> {
     if (!(await skipIfSlow(root, hasContents(root)))) return;
+
+    // Until the disk's id has been read, a failure is attributed to the disk that was last at this place.
     let id = this.known.lastAt(root).findLast((disk) => !this.#connected.has(disk.id))?.id;
     try {
       const identity = await skipIfSlow(root, this.#finder.identify(root));
@@ -437,8 +457,10 @@ export class BackupDisks extends EventEmitter<Events> {
     }
   }
 
+  /** Disconnects the disks that were pulled or forgotten, or that need a new connection. */
   async #recheckConnections(): Promise<void> {
     for (const disk of this.connected) {
+      // A shared backup wasn't claimed. Once its last sharer is gone, connecting it again does that.
       const needsClaim = disk.connection.wasShared && disk.sharers.length === 0;
       const isForgotten = this.known.get(disk.id)?.isForgotten;
       const staysConnected = !isForgotten && !needsClaim && (await disk.isThere());
@@ -447,6 +469,7 @@ export class BackupDisks extends EventEmitter<Events> {
     }
   }
 
+  /** Records that a disk is still there, and tells the house if its separation from the music's disk has changed. */
   async #refreshSeparation(disk: ConnectedDisk): Promise<void> {
     const { machine, places } = this.#options;
     const { connection } = disk;
@@ -528,7 +551,7 @@ export class BackupDisks extends EventEmitter<Events> {
     await this.reports.inventories.save();
     for (const { id } of this.known.stored) {
       const report = this.reports.of(id);
-      // A complete disk is so now, and a time that kept changing would be written again and again.
+      // A complete disk's `completeAtMs` is always the present, which would rewrite its register again and again.
       await this.known.publish(id, report.state === 'complete' ? { ...report, completeAtMs: null } : report);
     }
 

@@ -1,4 +1,7 @@
 // A backup disk while it is connected: checks that it is still the same one, and keeps it up to date.
+//
+// An inspection compares the disk's files with its index. A catch-up compares the index with the library, and writes
+// the differences. One task, `#run`, does both.
 import { isDeepStrictEqual } from 'node:util';
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import type { Task } from '../../lib/async/task.ts';
@@ -37,9 +40,9 @@ const DELAY_MS: Millis = 200;
 const RETRY_MS: Millis = 60_000;
 /** A large backlog is retried less often. */
 const RETRY_MS_PER_SONG: Millis = 50;
-/** Nor does anything announce that somebody has changed its files. */
+/** Nothing announces that somebody has changed a disk's files, so they are inspected daily. */
 const INSPECT_MS: Millis = 86_400_000;
-/** For somebody who asks, the files are compared sooner: after ten minutes for 20,000 of them. */
+/** The least time between inspections that a person asks for: ten minutes for 20,000 files. */
 const RECHECK_MS = { min: 10_000, perFile: 30 };
 
 export interface ConnectedDiskOptions extends CatchUpOptions {
@@ -58,9 +61,9 @@ export interface ConnectedDiskOptions extends CatchUpOptions {
 
 export interface Connection extends DiskIdentity {
   readonly root: string;
-  /** Looked up again for as long as it is unknown. */
+  /** The drive is looked up again for as long as it is unknown. */
   drive: Disk;
-  /** What the disk said when it was connected. */
+  /** The writer that the disk named when it was connected. */
   readonly writer: DiskWriter | undefined;
   /** Why this computer couldn't become its writer. Its songs play all the same. */
   readonly claimError: unknown;
@@ -75,26 +78,36 @@ export class ConnectedDisk {
   readonly connection: Connection;
   readonly backup: Backup;
   readonly reader: BackupReader;
+  /** The free space beyond the reserve, which can be negative. */
   roomBytes = 0;
+  /** The further space that the disk needs; 0 unless it is full. */
   neededBytes = 0;
   error: string | null = null;
   readonly #options: ConnectedDiskOptions;
   readonly #task: Task;
   readonly #gate: HeldGate;
   readonly #changedSongs = new Set<SongId>();
+  /** The index keys of files that did not seem to be what the index says. The next run reads them in full. */
   readonly #suspectKeys = new Set<string>();
+  /** Songs with a file that isn't on the disk yet, and the size of those files that didn't fit. */
   readonly #lacking = new Map<SongId, number>();
+  /** Songs that lack only a cover or lyrics. */
   readonly #incomplete = new Set<SongId>();
-  /** For each computer from whose music folder files keep returning, one of those songs. */
+  /** The computers whose music folder turned out to be inside this backup (see returning-files.ts), each with one
+   *  song that shows it. */
   readonly #returning = new Map<PeerId, SongId>();
   #firstInspection: Promise<void> | undefined;
   #inspectedAt: Millis = -Infinity;
   #recheckedAt: Millis = 0;
   #mustCompareAll = true;
+  /** Whether nothing is left to convert from the old format. */
   #isConverted = false;
+  /** Whether the leftovers of interrupted writes have been cleaned up. */
   #isPrepared = false;
+  /** The time at which lacking and incomplete songs are tried again; Infinity while no retry is scheduled. */
   #retryAt: Millis = 0;
   #isWorking = false;
+  /** The number of writes under way besides the catch-up, such as saves of user data. */
   #otherWriters = 0;
 
   constructor(connection: Connection, options: ConnectedDiskOptions) {
@@ -199,7 +212,7 @@ export class ConnectedDisk {
     }
   }
 
-  /** Resolves when its files were first compared with its index, from when on they count. */
+  /** Runs the first inspection once, and waits for it. The disk's files only count as copies after that. */
   #ensureInspected(): Promise<void> {
     return (this.#firstInspection ??= this.#inspect().catch((error: unknown) => this.#handleFailure(error)));
   }
@@ -236,7 +249,7 @@ export class ConnectedDisk {
     this.#task.request(0);
   }
 
-  /** Songs that were out of reach, or didn't fit, may do now. */
+  /** Retries the songs that were out of reach or didn't fit, including those that a running catch-up may leave. */
   retry(): void {
     if (this.#lacking.size + this.#incomplete.size === 0 && !this.#isWorking) return;
     this.#retryAt = 0;
@@ -268,6 +281,7 @@ export class ConnectedDisk {
     this.#options.onProgress(this);
   }
 
+  /** Inspects the files that are due or suspect, and then catches up unless the disk is paused. */
   async #run(signal: AbortSignal): Promise<void> {
     const { clock, machine, onProgress } = this.#options;
     await this.#ensureInspected();
@@ -280,6 +294,7 @@ export class ConnectedDisk {
     // In the middle of a scan, a moved file looks like a second one.
     if (machine.isScanBusy()) return this.#task.request();
 
+    // The pause for a music folder inside the backup ends when its files have stopped returning.
     if (this.#returning.size > 0) {
       const { backup } = this;
       const { placements } = await this.#options.source.compare([...this.#returning.values()], { backup, signal });
@@ -300,6 +315,7 @@ export class ConnectedDisk {
     this.#task.restAfter(performance.now() - startedAt);
   }
 
+  /** Converts what is left of the old format, copies the changed songs, and records what is still lacking. */
   async #catchUp(signal: AbortSignal): Promise<void> {
     const { catalog, clock } = this.#options;
     const writer = new BackupWriter(this.backup);
@@ -309,11 +325,14 @@ export class ConnectedDisk {
 
     await catalog.complete();
     const library = await catalog.library();
+    // Waiting songs are tried again in a full comparison, when their time has come, or when the disk has gained space.
     const isRetry = this.#mustCompareAll || clock.now() >= this.#retryAt || (await roomIn(this.root)) > this.roomBytes;
     const unconverted = this.#isConverted ? { neededBytes: 0 } : await this.#options.oldFormat.convert(bench);
     this.#isConverted = unconverted.neededBytes === 0 && !unconverted.error;
 
     const differences = await this.#options.source.compare(this.#takeSongsToCompare(library, isRetry), bench);
+
+    // Files that return from the backup as originals would be copied into it without end, so they pause the disk.
     const returning = returningAmong(differences.placements, this.backup);
     if (returning.size > 0) await this.backup.save(markedAsShared(this.backup.index.songs, returning.values()));
     for (const [song, { computer }] of returning) this.#returning.set(computer, song);
@@ -322,9 +341,11 @@ export class ConnectedDisk {
     const { lacking, incomplete, error = unconverted.error } = await catchUp(differences, bench, this.#options);
     for (const [song, bytes] of lacking) this.#lacking.set(song, bytes);
     for (const song of incomplete) this.#incomplete.add(song);
+
     // Once no song is waiting, no retry follows that could clear an earlier error.
     if (error) this.#reportError(error);
     else if (isRetry || this.#lacking.size === 0) this.error = null;
+
     // The index works as it is, so a lack of space for rewriting it does no harm.
     await this.backup.compact().catch(ignoreUnlessAway);
 
@@ -348,6 +369,7 @@ export class ConnectedDisk {
     this.#task.runWithin(waitMs);
   }
 
+  /** Removes the songs for this catch-up from the lists of pending work. The catch-up puts back those that fail. */
   #takeSongsToCompare(library: Library, isRetry: boolean): SongId[] {
     const songs = new Set(this.#changedSongs);
     if (this.#mustCompareAll || this.backup.isIndexLost)
@@ -364,7 +386,7 @@ export class ConnectedDisk {
     return [...songs];
   }
 
-  /** The next run starts from what is really on the disk. */
+  /** Discards all assumptions, so that the next run starts from what is really on the disk. */
   #handleFailure(error: unknown): void {
     this.#inspectedAt = -Infinity;
     this.#isPrepared = false;

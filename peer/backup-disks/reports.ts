@@ -1,4 +1,7 @@
 // Compares the backup disks with the library, for `status`, `safe`, `storage` and the web app.
+//
+// `count` goes through the library and keeps the totals, from which the queries answer at once. It works from each
+// disk's inventory, so a disk that is unplugged is counted too.
 import type { DiskJson } from '../../lib/api/backup-disks.ts';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -43,6 +46,7 @@ export interface DiskReportsOptions {
 /** An open page asks after every batch of a catch-up, and counting each time would slow that down. */
 const REST_MS_PER_SONG = 0.5;
 
+/** The counts for one disk. DiskJson describes the fields. */
 interface Tally {
   songs: number;
   songsLeft: number;
@@ -57,10 +61,11 @@ export class DiskReports {
   readonly #options: DiskReportsOptions;
   readonly #queue = new SerialQueue();
   #tallies = new Map<string, Tally>();
-  /** The number of songs by their holders, and then by the ids of the disks that have them. */
+  /** The number of songs by their holders, and then by the ids of the disks that have them, joined by spaces. */
   #songCounts = new Map<string, Map<string, number>>();
   readonly #timesLeft = new WeakMap<ConnectedDisk, TimeLeft>();
   #isCounted = false;
+  /** Whether a disk was copying when the last count began. */
   #isCountPartial = false;
   #restsUntil = 0;
 
@@ -75,6 +80,7 @@ export class DiskReports {
     return known.all.flatMap(({ id, computer, isForgotten }) => (computer === self && !isForgotten ? id : []));
   }
 
+  /** Every disk of the house that isn't forgotten, and those of previous houses that are here but unusable. */
   get all(): DiskJson[] {
     const { self, known, members, unusable, userData, isOnlyComputer } = this.#options;
     const ofOtherHouses = known.stored.filter(({ id }) => unusable.has(id) && !known.get(id));
@@ -88,6 +94,7 @@ export class DiskReports {
       .map((disk) => userData.combine(disk))
       .sort((a, b) => a.name.localeCompare(b.name));
 
+    // User data is saved nowhere else if no disk gets it, nor a moved cache, nor another computer.
     const isNowhere = described.every((disk) => disk.userData === 'off') && !userData.isBesideCache && isOnlyComputer();
     return isNowhere ? described.map((disk) => ({ ...disk, userData: 'nowhere' })) : described;
   }
@@ -156,6 +163,9 @@ export class DiskReports {
   /** How many songs with these holders are safe thanks to the disks, as of the last `count`. */
   protectedAmong(holders: Holders): number {
     const { self, clock, places, connected } = this.#options;
+
+    // A disk is no second place for a song whose owner has a music folder inside it. An unplugged disk only counts
+    // if it was seen recently, and is known to be separate from the music's disk.
     const placeOf = (id: string): Place[] => {
       const inventory = this.inventories.get(id);
       if (!inventory || !places.recent.includes(self)) return [];
@@ -214,7 +224,7 @@ export class DiskReports {
     if (before) this.inventories.set(id, { ...before, payloads });
   }
 
-  /** Counts again if anything has changed. */
+  /** Counts again if anything has changed. While a disk is copying, it rests between counts. */
   count(): Promise<void> {
     return this.#queue.run(async () => {
       if (this.#ownDiskIds.length > 0) await this.#options.catalog.complete();

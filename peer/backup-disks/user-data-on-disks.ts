@@ -2,6 +2,10 @@
 //
 // Backups are only replaced or thinned out within a series, which is a folder. The name of the series is stored in the
 // database, so a new or rebuilt database starts another one and can't touch what its predecessor saved.
+//
+// A disk gets a backup when it is connected, on each new day, when accounts or privacy settings change, and shortly
+// after an edit. A small backup is renewed more often, to keep up with plays. A cache that was moved to another disk
+// can get backups too.
 import { randomBytes } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
@@ -96,17 +100,21 @@ interface Attempt {
   /** The backup's day, accounts and privacy settings. A rebuilt house would undo any later change to those, so such a
    *  change doesn't wait for the next day. */
   summary?: string;
+  /** Whether the disk had consent to get user data. */
   withData?: boolean;
+  /** Whether the backup was within SMALL_BYTES_MAX. */
   isSmall?: boolean;
+  /** Whether any user data has changed since, even if only by a play. */
   isOutdated?: boolean;
   /** Whether more than plays have changed since. */
   isEdited?: boolean;
+  /** The series that a restore would choose instead, because this database lacks its data. */
   outrankedBy?: string | undefined;
   error?: string | undefined;
 }
 
 const isWorthRenewing = ({ isSmall = false, isOutdated = false }: Attempt): boolean => isSmall && isOutdated;
-/** Only an attempt that had consent can lack an edit. */
+/** Whether a disk that should get user data lacks an edit, or its last save failed. */
 const isUnsaved = ({ withData = false, isEdited = false, error }: Attempt): boolean =>
   withData && (isEdited || error !== undefined);
 const seriesName = (network: Network, id: string): string => `${storeOf(network)}-${id}`;
@@ -119,12 +127,14 @@ const accountsOf = ({ accounts }: UserData['people']): PrivateHouse['accounts'] 
 const privateHouseOf = (network: Network, { people }: UserData): PrivateHouse | undefined =>
   network.open ? undefined : { accounts: accountsOf(people) };
 
+/** The privacy settings: playlists that aren't open to everyone, and people who listen privately. */
 const restrictionsOf = ({ playlists, privacy, profiles }: UserData['people']): string[] =>
   [
     ...playlists.all().flatMap(({ id, visibility }) => (visibility === 'collaborative' ? [] : `${id} ${visibility}`)),
     ...profiles.all().flatMap(({ profile }) => (privacy.isListeningPrivate(profile) ? profile : [])),
   ].sort();
 
+/** Redacts the stations, because the disk is unencrypted. That can change a station's id, so alarms get the new one. */
 async function* withoutSecrets(data: UserData): AsyncGenerator<BackupRecord> {
   const stations = data.people.stations.all();
   const alarmMusic = new Map(stations.map((one) => [`station:${one.id}`, `station:${redactStation(one).id}`]));
@@ -137,10 +147,11 @@ async function* withoutSecrets(data: UserData): AsyncGenerator<BackupRecord> {
 export class UserDataOnDisks {
   readonly #options: UserDataOnDisksOptions;
   readonly #task: Task;
+  /** Saves a while after an edit or a failure. */
   readonly #delayedSave: Task;
   readonly #rows: Section;
   #writing: Readable | undefined;
-  /** By a disk's id, or the folder of a moved cache. */
+  /** The key is a disk's id, or the folder of a moved cache. */
   readonly #attempts = new Map<string, Attempt>();
   /** The keys of the attempts to repeat, whatever their summaries say. */
   readonly #due = new Set<string>();
@@ -166,6 +177,7 @@ export class UserDataOnDisks {
 
   subscribeTo({ backupDisks, replica }: DiskSession): void {
     backupDisks.on('change', () => {
+      // A save only stays valid if it succeeded, and its disk is still connected and has consent.
       const isConnectedWithConsent = (key: string): boolean =>
         backupDisks.connected.some(({ id, withData }) => id === key && withData);
       this.#saveAgainWhere(({ error }, key) => error !== undefined || !isConnectedWithConsent(key));
@@ -176,6 +188,7 @@ export class UserDataOnDisks {
       if (!this.#isSaving && [...this.#attempts.values()].some(isWorthRenewing)) this.#saveAgainWhere(isWorthRenewing);
     });
 
+    // Once the house includes the series that outranked ours, as after a restore, a new backup can rank first.
     replica.listen({
       prefix: SERIES_KEY.prefix({}),
       changed: (_, winners) => {
@@ -185,6 +198,7 @@ export class UserDataOnDisks {
       },
     });
 
+    // Any computer can ask for pending edits to be saved at once; see `requestSave`.
     replica.listen({
       prefix: SAVE_PREFIX,
       changed: (_, winners) =>
@@ -214,6 +228,7 @@ export class UserDataOnDisks {
     await replica.write([{ key: SAVE_PREFIX + id, value }]);
   }
 
+  /** Saves pending changes first, but waits at most STOP_WAIT_MS for that. */
   async stop(): Promise<void> {
     const isDue = (attempt: Attempt): boolean => isWorthRenewing(attempt) || (isUnsaved(attempt) && !attempt.error);
     if ([...this.#attempts.values()].some(isDue)) {
@@ -226,7 +241,8 @@ export class UserDataOnDisks {
     this.#writing?.destroy();
   }
 
-  /** Turning it on saves a backup at once. Turning it off deletes nothing. @throws PeerError BAD_USAGE */
+  /** Sets the consent for the chosen disk, or else for the moved cache. Turning it on saves a backup at once, and
+   *  turning it off deletes nothing. @throws PeerError BAD_USAGE */
   async set(withData: boolean): Promise<DataOnDiskJson> {
     const { location, settings, session } = this.#options;
     const { backupDisks } = await session();
@@ -267,7 +283,7 @@ export class UserDataOnDisks {
     return this.#task.exclusive(async () => describeSavedData(disk.root, await includedSeries(store)));
   }
 
-  /** Also stops saving user data there. @throws PeerError BAD_USAGE, UNREADABLE */
+  /** Deletes the user data on a disk, and stops saving it there. @throws PeerError BAD_USAGE, UNREADABLE */
   async deleteFrom(id: string): Promise<void> {
     const { backupDisks } = await this.#options.session();
     const disk = backupDisks.connected.find((one) => one.id === id);
@@ -297,6 +313,7 @@ export class UserDataOnDisks {
     return id === undefined ? undefined : { id, lossAtMs: Number(lossAtMs) };
   }
 
+  /** Starts a new series if there is none, or if the database has lost changes since the stored one began. */
   async #ensureSeriesId(): Promise<string> {
     const lossAtMs = this.#options.health.loss?.noticedAtMs;
     const stored = await this.#storedSeries();
@@ -369,6 +386,12 @@ export class UserDataOnDisks {
     onChange();
   }
 
+  /**
+   * Saves the next backup of this database's series:
+   * 1. Ranks it against the other series on the disk, which decides the one that a restore chooses.
+   * 2. Numbers it, and records in the house's data that this number is included.
+   * 3. Writes it.
+   */
   async #saveOnDisk(session: DiskSession, disk: ConnectedDisk, attempt: Attempt): Promise<SaveOutcome> {
     const check = (): Promise<void> => disk.check().then(() => this.#stopping.signal.throwIfAborted());
 
@@ -384,6 +407,7 @@ export class UserDataOnDisks {
 
     const name = seriesName(session.network, await this.#ensureSeriesId());
     const folder = join(disk.root, USER_DATA, name);
+    // Another series counts as included if this database turns out to have all the data of its latest backup.
     const { rank, outrankedBy } = await standingOn(disk.root, name, includes, async ({ path, seriesName: other }) => {
       if (!(await hasAllOf(path, withoutSecrets(data), privateHouseOf(session.network, data)))) return false;
       includes[other] = numberOf(path) || 1;
@@ -395,6 +419,7 @@ export class UserDataOnDisks {
     includes[name] = 1 + Math.max(includes[name] ?? 0, ...(await backupsIn(folder)).map(numberOf));
     await check();
     await session.replica.write([inclusion(name, includes[name])]);
+    // Consent may have been withdrawn during the steps above.
     if (!disk.savesData) return 'off';
 
     await makeSeriesFolder(disk.root, name);
@@ -403,6 +428,7 @@ export class UserDataOnDisks {
     return outrankedBy ? 'outranked' : 'saved';
   }
 
+  /** @returns undefined while the house has no people @throws if the database is damaged, and so may lack data */
   async #dataToSave(session: DiskSession): Promise<UserData | undefined> {
     const { health } = this.#options;
     const data = await userDataOf(session);

@@ -49,8 +49,10 @@ export interface OfflineOptions {
   readonly onError: (error: unknown) => void;
 }
 
+/** A pinned album or playlist, looked up in the library. */
 interface Resolved {
   readonly collection: Collection;
+  /** Undefined if the album or playlist was deleted. */
   readonly contents: Contents | undefined;
   /** The encoding to keep for each song that is in the library. */
   readonly audios: readonly SongId[];
@@ -60,6 +62,7 @@ export class Offline {
   readonly #options: OfflineOptions;
   #resolved: readonly Resolved[] = [];
   #pinnedAudios: ReadonlySet<SongId> = new Set();
+  /** The downloads that were queued for pinned collections, so that unpinning can cancel them. */
   readonly #requestedPins = new Map<SongId, PayloadId>();
   readonly #task: Task;
 
@@ -74,7 +77,7 @@ export class Offline {
     return this.#pinnedAudios.has(audio);
   }
 
-  /** Songs, user data or computers have changed. */
+  /** Call this when songs, user data or computers have changed. */
   changed(): void {
     if (!this.#isIdle) this.#task.request();
   }
@@ -92,13 +95,14 @@ export class Offline {
     );
   }
 
-  /** @throws PeerError NOT_FOUND, TOO_LARGE, DISK_FULL */
+  /** Pins or unpins an album or playlist. @throws PeerError NOT_FOUND, TOO_LARGE, DISK_FULL */
   set(asked: Collection, isPinned: boolean): Promise<void> {
     const { store, catalog } = this.#options;
     return this.#task.exclusive(async () => {
       await this.#update();
 
       const { contents, audios } = await this.#resolve(asked);
+      // Retagging an album or restoring a playlist changes its id, so pins are compared by their current ids.
       const id = contents?.id ?? asked.id;
       const pins = this.#resolved.filter(
         (each) => each.collection.kind === asked.kind && (each.contents?.id ?? each.collection.id) === id,
@@ -124,6 +128,7 @@ export class Offline {
     return this.#task.isStopped || (this.#resolved.length === 0 && store.collections.length === 0 && !keepsMore);
   }
 
+  /** At the limit, drops the pin of a deleted collection. @throws PeerError TOO_LARGE if there is none */
   async #ensureFreePinSlot(): Promise<void> {
     if (this.#resolved.length < PINNED_COLLECTIONS_MAX) return;
     const deleted = this.#resolved.find(({ contents }) => !contents);
@@ -135,6 +140,7 @@ export class Offline {
     await this.#options.store.setCollection(deleted.collection, false);
   }
 
+  /** Checks that these songs fit beside the pinned ones that are still to be downloaded. @throws PeerError TOO_LARGE */
   #checkRoom(audios: readonly SongId[], library: Library): void {
     const { cache } = this.#options;
     const bytesOf = (some: Iterable<SongId>): number =>
@@ -147,6 +153,7 @@ export class Offline {
       cache.roomFor('wanted') - bytesOf([...this.#pinnedAudios].filter((audio) => !this.#isStoredHere(audio, library)));
     const neededBytes = bytesOf(added);
 
+    // Songs that are all stored here already are accepted even without room, because they need no download.
     if (neededBytes === 0 || neededBytes <= roomBytes || added.every((audio) => this.#isStoredHere(audio, library)))
       return;
     throw new PeerError(
@@ -212,6 +219,7 @@ export class Offline {
     return { collection, contents, audios };
   }
 
+  /** Looks up the pinned collections again, and brings the download queue in line with them. */
   async #update(): Promise<void> {
     if (this.#isIdle) return;
     const { store, catalog } = this.#options;
@@ -262,8 +270,10 @@ export class Offline {
   #enqueue(why: 'pin' | 'copy' | 'offsite', songs: Iterable<Song<HeldFile>>): boolean {
     const { cache, copying, machines } = this.#options;
     const queued = copying.jobs.filter((job) => job.why === why && copying.comes(job.payload));
+    // A song that the cache has begun already has its space there.
     const unreservedBytes = (job: Job): number => (cache.has(job.payload) ? 0 : job.bytes);
 
+    // A pinned song may displace more valuable copies than the others may.
     const evict = why === 'pin' ? 'wanted' : 'trash';
     let promisedBytes = queued.reduce((sum, job) => sum + unreservedBytes(job), 0);
     // Only a cache that is nearly full has to judge its songs, and then only once.

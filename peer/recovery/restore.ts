@@ -1,4 +1,8 @@
 // Starts and stops restores on this computer, one at a time. A restore goes on when its page is closed.
+//
+// A request with `from` reads a backup disk. Any other is served from the library's copies, and restores the trash, the
+// songs of one computer, or the songs that exist only as copies. It writes into the folder `to`, or with `inPlace` back
+// into the music folders.
 import type { RestoreJson, RestorePreviewJson, RestoreRequest } from '../../lib/api/recovery.ts';
 import { command } from '../../lib/system/command.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
@@ -132,6 +136,7 @@ export class Restore {
     return { summary, folders, problems, list: (signal) => scanned(signal).then(() => disk.list(signal)) };
   }
 
+  /** Decides which of a disk's songs to restore; undefined stands for all of them. */
   async #needFor({ onlyMissing }: RestoreRequest): Promise<Need | undefined> {
     if (!onlyMissing) return undefined;
     const { catalog, members } = await this.#options.session();
@@ -226,6 +231,7 @@ export class Restore {
     return { to: roots.join(', '), isShared: true, destinationsOf };
   }
 
+  /** A file's original paths, without the extra folders that release 0.6 may have nested it in. */
   async #namesOf(
     { description, providers, cache }: Source,
     roots?: readonly string[],
@@ -248,6 +254,7 @@ export class Restore {
       );
 
     this.#job = new RestoreJob(source);
+    // The computer stays awake from now until the job has finished.
     void this.#job.finished.then(this.#options.awake.hold());
     if (this.#job.progress.shared) void this.#job.finished.then(this.#options.rescan);
     return this.#job;
@@ -265,7 +272,8 @@ export class Restore {
     return this.latest;
   }
 
-  /** The scanner also remembers damaged files, and those of a disk that has failed. */
+  /** The path of a readable original on this computer. The scanner's record isn't enough, because it also remembers
+   *  damaged files, and those of a disk that has failed. */
   async #findOriginal(ids: FileIds): Promise<string | undefined> {
     const { session, self, files } = this.#options;
     const { catalog } = await session();
@@ -276,6 +284,7 @@ export class Restore {
     return undefined;
   }
 
+  /** Chooses the files for a restore from the library's copies. @throws PeerError BAD_USAGE, or NOT_FOUND for none */
   async #plan({ machine, songs, copyOnly }: RestoreRequest): Promise<Plan> {
     const { session, self, leftBehind, isFolderMissing } = this.#options;
     if (machine && songs) throw new PeerError('BAD_USAGE', 'specify either a computer or songs, not both');

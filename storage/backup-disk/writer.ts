@@ -1,6 +1,9 @@
 // Adds, moves and removes the files of a backup. A power cut at any point loses no file that the index lists, and no
 // file is replaced, or removed unless it is still the one that was written. Removals are synced too, because FAT could
 // otherwise keep a name whose blocks go to another file.
+//
+// A new file is first staged: written under a temporary name, and checked. A commit then renames a batch of them, syncs
+// them, and only then lists them in the index.
 import { join, posix } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { randomHalfId } from '../../lib/ids.ts';
@@ -18,7 +21,7 @@ import { SongHasher } from './song-hashes.ts';
 /** For files whose own path the disk refuses. */
 export const OTHER_FOLDER = `${MUSIC}/Other`;
 const SET_ASIDE = `${OURS}/set-aside`;
-/** How a disk refuses a path. FAT reports a folder with too many names as a full disk. */
+/** The error codes with which a disk refuses a path. FAT reports a folder with too many names as a full disk. */
 const BAD_PATH = ['EINVAL', 'EILSEQ', 'ENAMETOOLONG', 'ENOENT', 'ENOTDIR', 'ENOSPC'];
 
 export type Pieces = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
@@ -31,6 +34,7 @@ export interface Staged {
   readonly hashes: Buffer;
 }
 
+/** The fallback for a path that the disk refuses. It is made from the entry's key. */
 const otherPathOf = ({ key, path }: IndexEntry, wanted: string): string =>
   `${wanted.startsWith(MUSIC) ? OTHER_FOLDER : `${DELETED}/Other`}/${key.slice(0, 2)}/${key}${posix.extname(path)}`;
 
@@ -47,7 +51,7 @@ export class BackupWriter {
     this.#backup = backup;
   }
 
-  /** Removes unfinished files. */
+  /** Cleans up after interrupted writes and moves. Call this before the first write, and after a failure. */
   async prepare(): Promise<void> {
     const { root, check } = this.#backup;
     await check();
@@ -58,7 +62,11 @@ export class BackupWriter {
       if (entry.alsoAt !== undefined) await this.#replaceTwinNames({ ...entry, alsoAt: undefined }, entry.alsoAt);
   }
 
-  /** @param wanted has the path and time that the file should get @throws PeerError SONG_UNAVAILABLE for wrong contents */
+  /**
+   * Writes a file under a temporary name, unless an unlisted file with the right contents is in its place already.
+   * @param wanted has the path and time that the file should get
+   * @throws PeerError SONG_UNAVAILABLE for wrong contents
+   */
   async stage(wanted: IndexEntry, read: () => Pieces): Promise<Staged> {
     const { entry, hashes } = await this.#reservePath(wanted, { mayAdopt: true });
     if (hashes) return { entry, hashes, temporary: undefined };
@@ -73,6 +81,7 @@ export class BackupWriter {
     }
   }
 
+  /** Saves the hashes of staged files, gives the files their names, syncs them, and lists them in the index. */
   async commit(files: readonly Staged[]): Promise<void> {
     if (files.length === 0) return;
     const backup = this.#backup;
@@ -107,7 +116,11 @@ export class BackupWriter {
     await this.#syncAndRecord(entries);
   }
 
-  /** @param wanted entries as they should be, with new paths. Those whose files were edited meanwhile are left out. */
+  /**
+   * Moves files. A file whose new path the disk refuses goes to its fallback path.
+   * @param wanted entries as they should be, with new paths. Files that were edited meanwhile are left alone.
+   * @param refusals the error codes that lead to the fallback. Any other error is thrown.
+   */
   async move(wanted: readonly IndexEntry[], refusals = BAD_PATH): Promise<void> {
     const backup = this.#backup;
     const moves: { from: string; entry: IndexEntry }[] = [];
@@ -115,6 +128,8 @@ export class BackupWriter {
       const { path: from, mtimeMs } = backup.index.entries.get(target.key) as IndexEntry;
       moves.push({ from, ...(await this.#reservePath({ ...target, mtimeMs }, { mayAdopt: false })) });
     }
+
+    // The index gets both paths first, so that a file is found wherever a power cut leaves it.
     await backup.save(moves.map(({ from, entry }) => ({ ...entry, path: from, movingTo: entry.path })));
 
     const moved: IndexEntry[] = [];
@@ -159,6 +174,7 @@ export class BackupWriter {
     const newPath = entry.path;
     const hasTwin = !entry.fault && !backup.index.at(oldPath) && (await backup.isIntact({ ...entry, path: oldPath }));
     if (!hasTwin) return backup.save([entry]);
+    // Without room for the copy, the entry keeps both names, and a later `prepare` tries again.
     if ((await roomIn(backup.root)) < entry.bytes) return;
 
     const temporary = `${INCOMING}/${randomHalfId()}`;
@@ -177,13 +193,15 @@ export class BackupWriter {
     await syncFolder(this.#backup.pathOf(posix.dirname(path)));
   }
 
+  /** Brings the index up to date for these files. @returns those that are still there, and that nobody has edited */
   async #inspectAndDropEdited(entries: readonly IndexEntry[]): Promise<IndexEntry[]> {
     const indexed = this.#backup.index.entries;
     await this.#backup.inspect(entries.flatMap(({ key }) => indexed.get(key) ?? []));
     return entries.filter(({ key }) => indexed.has(key) && indexed.get(key)?.fault !== 'edited');
   }
 
-  /** Numbers a path until it is free. With `mayAdopt`, an unlisted file with the right contents is taken as it is. */
+  /** Numbers a path until it is free. With `mayAdopt`, an unlisted file with the right contents is taken as it is.
+   *  @returns the entry with its path, and with `hashes` only if a file was adopted */
   async #reservePath(
     wanted: IndexEntry,
     { mayAdopt }: { mayAdopt: boolean },
@@ -211,6 +229,7 @@ export class BackupWriter {
     }
   }
 
+  /** Writes and syncs a new file, and checks a song's contents on the way. @returns its hashes; empty for a sidecar */
   async #write(path: string, entry: IndexEntry, pieces: Pieces): Promise<Buffer> {
     const expected = expectedOf(entry);
     const hasher = expected.kind === 'song' ? new SongHasher(expected) : undefined;
@@ -235,7 +254,7 @@ export class BackupWriter {
     }
   }
 
-  /** @returns false if the disk refuses the path */
+  /** @returns false if it fails with one of the `refusals` */
   async #rename(from: string, to: string, refusals = BAD_PATH): Promise<boolean> {
     try {
       for (const path of [from, to]) await this.#ensureFolder(posix.dirname(path));

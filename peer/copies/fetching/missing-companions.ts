@@ -1,5 +1,7 @@
 // Completes copied songs with what is needed to restore all their files: covers and lyrics that were unavailable or
 // were added later, and the tags of further files with the same audio. Each is fetched when an owner is online.
+//
+// A file's companions are its covers and lyrics. Its edges are the bytes around the audio, which hold its tags.
 import { LRUCache } from 'lru-cache';
 import type { Task } from '../../../lib/async/task.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
@@ -19,9 +21,9 @@ const SPARE_ROOM_FACTOR = 4;
 interface IncompleteFile {
   readonly song: Song;
   readonly file: FileDescription;
-  /** Machines that have this very file, and so what lies beside it. */
+  /** The computers that have this file in a music folder, and so also have its covers and lyrics. */
   readonly owners: readonly PeerId[];
-  /** Is it to be tried? Each arrival of an owner is worth one try. */
+  /** Whether to try fetching. An attempt clears this, and an owner that comes online sets it again. */
   isDue: boolean;
 }
 
@@ -31,14 +33,16 @@ export interface MissingCompanionsOptions {
   readonly edges: Pick<EdgeReader, 'read'>;
   readonly companions: Pick<CompanionReader, 'bring' | 'lacks'>;
   readonly sources: Pick<Sources, 'reaches' | 'want'>;
+  /** Whether a computer is online. */
   readonly isHere: (peer: PeerId) => boolean;
+  /** Limits the computers that a song may be fetched from. */
   readonly reachOf: (song: Song, payload: PayloadId) => Reach;
   readonly trouble: (error: unknown) => void;
 }
 
 export class MissingCompanions {
   readonly #options: MissingCompanionsOptions;
-  /** Files whose machine is gone for good make room for others. */
+  /** The oldest entries are dropped, so that files whose owner never returns can't fill the queue. */
   readonly #incomplete = new LRUCache<FileId, IncompleteFile>({ max: HEALS_QUEUED_MAX });
   readonly #task: Task;
 
@@ -48,24 +52,24 @@ export class MissingCompanions {
     this.#task = tasks.add('covers and lyrics', { kind: 'copies', onError }, (signal) => this.#fetchNext(signal));
   }
 
-  /** The catalog says this now of a song that is cached here. */
+  /** Queues the incomplete files of a cached song. Call this whenever the song was read from the catalog. */
   look(song: Song, payload: PayloadId): void {
     for (const { description: file, owners } of song.files) {
       if (file.payload !== payload || !this.#isIncomplete(file)) continue;
       const incomplete = { song, file, owners, isDue: true };
       this.#incomplete.set(file.file, incomplete);
-      // A start looks at thousands of songs, and most of them may wait for a machine that is away.
+      // Thousands of songs are checked at startup, and the task isn't woken for those whose owners are offline.
       if (this.#hasReachableOwner(incomplete)) this.#task.request();
     }
   }
 
-  /** A machine is here that was not. */
+  /** Call this when a computer comes online. Each of its incomplete files gets another attempt. */
   came(peer: PeerId): void {
     for (const incomplete of this.#incomplete.values()) if (incomplete.owners.includes(peer)) incomplete.isDue = true;
     this.#task.request();
   }
 
-  /** Connections came or went. A machine that came has its first one a moment later. */
+  /** Call this when connections open or close, because a computer is only reachable a moment after it comes online. */
   linksChanged(): void {
     this.#task.request();
   }
@@ -85,9 +89,11 @@ export class MissingCompanions {
     return copiedFiles.length > 0 && copiedFiles.length < COPY_FILES_MAX;
   }
 
+  /** Makes one attempt for one file, and requests another run for the next. */
   async #fetchNext(signal: AbortSignal): Promise<void> {
     const next = this.#incomplete.find((one) => one.isDue && this.#hasReachableOwner(one));
     if (next === undefined) return;
+
     next.isDue = false;
     this.#task.request();
 
@@ -98,11 +104,12 @@ export class MissingCompanions {
       await this.#fetch(file, this.#options.reachOf(song, file.payload), signal).finally(release);
     }
 
-    // The album may have got another picture meanwhile.
+    // The entry is read again, because `look` may have replaced it meanwhile, as when the album got another cover.
     const latest = this.#incomplete.peek(file.file);
     if (latest !== undefined && !this.#isIncomplete(latest.file)) this.#incomplete.delete(file.file);
   }
 
+  /** Fetches a file's companions, and then its edges if the copy lacks them and there is room. */
   async #fetch(file: FileDescription, reach: Reach, signal: AbortSignal): Promise<void> {
     const { cache, companions, edges } = this.#options;
     await companions.bring(file, signal, reach);
@@ -116,6 +123,7 @@ export class MissingCompanions {
       edges.read(file, 'prefix', { signal, reach }),
       edges.read(file, 'suffix', { signal, reach }),
     ]);
+    // After a failed read, the file stays queued for the next attempt.
     const [prefix, suffix] = await read.catch(() => []);
     if (prefix && suffix) await cache.keepEdges(file.payload, file.file, { prefix, suffix });
   }

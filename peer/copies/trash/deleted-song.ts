@@ -28,6 +28,7 @@ export type DeletedFile = GoneFile & Deletion;
 /** Release 0.3 may add a record of its own when it sees a file go, which never says that the file was left out. */
 const SAME_DELETION_MS: Millis = 86_400_000;
 
+/** All deletion records of an encoding, even if it still has other files. */
 export const recordsOf = (library: Library, song: SongId): DeletedFile[] =>
   library.holders.deletedFilesOf(song).map((file) => ({ ...file, song }));
 
@@ -44,6 +45,8 @@ export function describeDeleted(
   const copiers = files.flatMap(({ file, payload }) =>
     library.holders.copiesOf(payload).flatMap(({ peer, files: whole }) => (whole.includes(file) ? peer : [])),
   );
+
+  // A cue sheet's image is in the library as its tracks.
   const tracks = library.entriesOf(id).flatMap((entry) => (entry.is('cueTrack') ? entry.id : []));
   const vanished = (tracks.length > 0 ? tracks : [id]).filter((song) => !library.song(song)).length;
   return { id, deletedAtMs, bytes: Math.max(...files.map(sizeOf)), copiers: [...new Set(copiers)], vanished };

@@ -5,7 +5,7 @@ import type { DeletedSong } from './deleted-song.ts';
 /** Many songs that left the library at about the same time. */
 export interface MassDeletion {
   readonly songs: number;
-  /** Those of them that no computer has a copy of. */
+  /** The number of these songs that no computer has a copy of. */
   readonly withoutCopy: number;
   /** When the last of them was deleted. */
   readonly atMs: WallClock;
@@ -17,7 +17,7 @@ const MASS_DELETION_SONGS = 5;
 const MASS_DELETION_GAP_MS: Millis = 600_000;
 const MASS_DELETION_SHOWN_MS: Millis = 7 * 86_400_000;
 
-/** @param songs the latest deletion first */
+/** The latest mass deletion of the past week. @param songs the latest deletion first */
 export function massDeletionIn(songs: readonly DeletedSong[], now: WallClock): MassDeletion | undefined {
   let group: MassDeletion = { songs: 0, withoutCopy: 0, atMs: 0 };
   let previousMs = Infinity;
@@ -25,9 +25,11 @@ export function massDeletionIn(songs: readonly DeletedSong[], now: WallClock): M
     if (now - deletedAtMs > MASS_DELETION_SHOWN_MS) break;
     if (vanished === 0 || isLeftOut) continue;
 
+    // A long gap ends a group of deletions. A large group is the answer, and a small one is dropped.
     const isSeparate = previousMs - deletedAtMs > MASS_DELETION_GAP_MS;
     if (isSeparate && group.songs >= MASS_DELETION_SONGS) break;
     if (isSeparate) group = { songs: 0, withoutCopy: 0, atMs: deletedAtMs };
+
     const withoutCopy = group.withoutCopy + (copiers.length === 0 && !isUnplugged ? vanished : 0);
     group = { ...group, songs: group.songs + vanished, withoutCopy };
     previousMs = deletedAtMs;

@@ -1,5 +1,13 @@
 // Recently deleted songs: the encodings whose last original was deleted, or lost its tags. Each computer lists them for
 // 30 days after it saw the deletion, and keeps its cached copies of them as ../eviction/ decides.
+//
+// Nothing is moved into the trash. The list is derived from the catalog's deletion records, in three steps:
+// 1. `refresh` marks a song as stale when its files, deletion records or emptyings change.
+// 2. A review in the background starts the song's 30 days, deletes its copy if it was emptied, and finds out whether
+//    it was left out or had its tags wiped, which takes a read of the database.
+// 3. `songs` combines the records with the results of the reviews.
+//
+// Any query for the age of a deletion may start its 30 days too; see `#startRetentionAndGetTime`.
 import { setImmediate } from 'node:timers/promises';
 import type { FileId, PayloadId, SongId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
@@ -48,13 +56,13 @@ export class Trash {
   #cachedList: { readonly minute: number; readonly songs: readonly DeletedSong[] } | undefined;
   /** Songs whose deletion records or emptyings have changed since they were reviewed. */
   readonly #staleSongs = new Set<SongId>();
+  /** Whether the next review has to load the emptyings, and to cover every deleted song. */
   #isAllStale = false;
-  /** Files that this computer has just seen disappear. Their records are news, unlike those that it gets on joining. */
+  /** Files that this computer has just seen disappear. They get 30 days from now, whatever time their records give. */
   readonly #justDisappeared = new Map<SongId, Set<FileId>>();
   /** The records of the files that had each song's wiped tags. */
   readonly #wipedTagFiles = new Map<SongId, readonly FileDescription[]>();
   readonly #leftOutSongs = new Set<SongId>();
-  /** Reviews that are running or waiting. */
   #pendingReviews = 0;
   #massDeletion: MassDeletion | undefined;
   readonly #queue = new SerialQueue();
@@ -73,7 +81,7 @@ export class Trash {
     return this.#cachedList.songs;
   }
 
-  /** It doesn't change during a review, because new songs in the trash may turn out to have been left out. */
+  /** The answer is frozen during a review, because new songs in the trash may turn out to have been left out. */
   get massDeletion(): MassDeletion | undefined {
     if (this.#pendingReviews === 0) this.#massDeletion = massDeletionIn(this.songs, this.#options.clock.wall());
     return this.#massDeletion;
@@ -86,6 +94,7 @@ export class Trash {
   }
 
   #describeIfRestorable(library: Library, id: SongId): DeletedSong | undefined {
+    // A song is in the trash either for the files that had its wiped tags, or because all of its files are gone.
     const wiped = this.#wipedFilesOf(library, id);
     const files = wiped.length > 0 ? wiped : deletionsOf(library, id);
     const times = files
@@ -115,6 +124,8 @@ export class Trash {
     const name = `undone:${undoneAtMs}`;
     seen.add(name, { isNews: true });
     const records = catalog.current ? recordsOf(catalog.current, song) : [];
+
+    // Only the emptying of a deletion since the undo counts, because the same file may have been deleted before.
     const isEmptied = records.some(
       (one) => one.file === file && one.goneAtMs >= undoneAtMs && this.#emptyings.has(one),
     );
@@ -166,6 +177,7 @@ export class Trash {
     return records.filter((record) => !this.isRestorable(record) && outlastsTrash?.(record.payload));
   }
 
+  /** The deletion records of the songs in the trash, once the catalog and the reviews are up to date. */
   async #listedRecords(): Promise<DeletedFile[]> {
     const { catalog } = this.#options;
     await catalog.complete();
@@ -182,7 +194,7 @@ export class Trash {
     return acknowledged;
   }
 
-  /** Reads what was emptied, and reviews every deleted song. */
+  /** Loads the emptyings, and reviews every deleted song. */
   load(): void {
     this.#isAllStale = true;
     this.#scheduleReview();
@@ -273,7 +285,9 @@ export class Trash {
     const { cache, catalog } = this.#options;
     const records = recordsOf(library, song);
     for (const record of records) this.#startRetention(record);
-    // For a deletion by a release before 0.3, the record is still to be written.
+
+    // A disappearance is remembered until its record has arrived. For a deletion by a release before 0.3, the record
+    // is still to be written, and a song that is stale again may have a new one.
     const mayGetRecord = library.entry(song) === undefined || this.#staleSongs.has(song);
     if (!mayGetRecord) this.#justDisappeared.delete(song);
 
@@ -281,6 +295,7 @@ export class Trash {
       if (cache.has(payload) && this.#isPayloadEmptied(payload)) await cache.delete(payload);
 
     const exists = library.entry(song)?.exists === true;
+    // The database is only read for a song that can still be restored.
     const holdings = records.some((record) => this.isRestorable(record)) ? await catalog.holdingsOf(song) : [];
     if (!exists && wasLeftOut(holdings)) this.#leftOutSongs.add(song);
     else this.#leftOutSongs.delete(song);
@@ -297,12 +312,14 @@ export class Trash {
     return recordsOf(library, song).filter((record) => wiped.some(({ file }) => file === record.file));
   }
 
+  /** Whether the song is deleted and all its deletions were emptied. A song that is in the library never counts. */
   #isPayloadEmptied(payload: PayloadId): boolean {
     const files = this.#deletionsOfPayload(payload);
     return files.length > 0 && files.every((file) => this.#emptyings.has(file));
   }
 
-  /** Starts the 30 days of a file that this computer saw disappear, or has a copy of. */
+  /** Starts the 30 days of a file that this computer saw disappear, or has a copy of, unless they have started.
+   *  Any other deletion, such as one from before it joined, expires by the time in its record. */
   #startRetention(file: DeletedFile): void {
     const { cache, seen } = this.#options;
     const isNews = this.#justDisappeared.get(file.song)?.has(file.file) ?? false;

@@ -97,6 +97,7 @@ function checkSize(bytes: number): void {
     throw new PeerError('TOO_LARGE', `a backup can't be larger than ${formatBytes(BACKUP_BYTES_MAX)} when unpacked`);
 }
 
+/** Serialises a record, and checks that the reader would accept it. */
 function lineOf(record: BackupRecord): string {
   const line = JSON.stringify(record);
   try {
@@ -121,6 +122,7 @@ export function encodeBackup(
     checkSize((bytes += piece.byteLength));
     return piece;
   };
+
   async function* pieces(): AsyncGenerator<Buffer> {
     const header = HEADER_LINE.encode({
       format: FORMAT,
@@ -139,9 +141,11 @@ export function encodeBackup(
       yield counted(text);
       text = '';
     }
+
     const end: codec.Decoded<typeof END_LINE> = { type: 'end', records: count };
     yield counted(`${text}${JSON.stringify(end)}\n`);
   }
+
   // A failure also destroys the returned stream, so the callback has nothing to do.
   return pipeline(Readable.from(pieces(), { highWaterMark: 1 }), createGzip(), () => {});
 }
@@ -158,8 +162,9 @@ async function* bytesOf(file: BackupFile): AsyncGenerator<Buffer> {
   }
 }
 
-/** Browsers and file managers may have unpacked the file. */
+/** Unpacks the file if it is gzipped. A browser or a file manager may have unpacked it already. */
 async function unpacked(file: BackupFile): Promise<AsyncIterable<Buffer>> {
+  // This loop only peeks at the first byte.
   for await (const [first] of bytesOf(file)) {
     if (first !== GZIP_START) break;
     const packed = Readable.from(bytesOf(file), { highWaterMark: 1 });
@@ -224,6 +229,7 @@ export async function* decodeBackup(file: BackupFile): AsyncGenerator<Header | B
       yield parseHeader(line);
       continue;
     }
+
     const json = parseJson(line);
     if (json === undefined || isComplete) throw refused(`this backup is incomplete or damaged (line ${number})`);
     if (json['type'] === 'end') {
@@ -231,6 +237,7 @@ export async function* decodeBackup(file: BackupFile): AsyncGenerator<Header | B
       if (END_LINE.decode(json).records !== count) throw refused('this backup is incomplete or damaged');
       continue;
     }
+
     count += 1;
     yield parseLine(json, number) ?? { type: 'unknown' };
   }

@@ -1,4 +1,7 @@
 // A backup disk as the source of a restore. It needs no database, and only reads the disk.
+//
+// `planDiskRestore` checks the request and chooses the house, which is one of the libraries on the disk. DiskRestore
+// then lists that house's files for a RestoreJob, each with the function that writes it.
 import { isAbsolute, posix, resolve } from 'node:path';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/system/home-path.ts';
@@ -81,7 +84,7 @@ async function makePlan(request: DiskRequest, musicFolders: readonly string[]): 
 
 const isUnlistedSong = ({ isSong, unlistedAt }: DiskFile): boolean => isSong && unlistedAt !== undefined;
 
-/** A song that the index doesn't list can only be recognised by its audio. */
+/** Whether a song that the index doesn't list turns out not to be needed. Only reading its audio can tell. */
 async function isUnneededByAudio(file: DiskFile, need: Need, signal: AbortSignal): Promise<boolean> {
   if (need === needsAll || !file.isSong || file.unlistedAt === undefined) return false;
   const song = await payloadIn(file.unlistedAt, signal);
@@ -114,6 +117,7 @@ function besideSong(sidecar: string, song: { readonly from: string; readonly to:
   return startOf ? posix.normalize(startOf(song.to) + sidecar.slice(startOf(song.from).length)) : sidecar;
 }
 
+/** The place of a restored file, or why it has none. `isChanged` means that it may be ruined on the backup disk. */
 type Written = (Place & { readonly isChanged: boolean }) | 'unreadable' | 'unwritable';
 
 const versionOf = ({ song, name }: DiskFile): string => `${song} ${name}`;
@@ -129,9 +133,11 @@ export class DiskRestore implements RestoreSource {
   readonly #need: Need;
   readonly #target: NamedFolder;
   readonly #sidecarsTried = new Set<string>();
+  /** The files of which the disk also has a later version. */
   #earlier = new Set<DiskFile>();
   /** The earlier versions that leave their name to a later one, even if that can't be restored now. */
   #numbered = new Set<DiskSidecar>();
+  /** A second listing of the disk, which is only made if a deleted file can't be read. */
   #stillListed: Promise<Set<string>> | undefined;
 
   /** @param data the data folder of the installation that carries on with this library */
@@ -144,6 +150,7 @@ export class DiskRestore implements RestoreSource {
     this.folders = [plan.from, ...plan.house.folders, plan.root];
   }
 
+  /** Lists the files in the order of their restore. It also records the disk and its dates added in the data folder. */
   async list(signal: AbortSignal): Promise<RestoreFile[][]> {
     const { house, root, withDeleted } = this.#plan;
     const libraries = [...(house.root ? [house.id] : []), ...house.folders.map(libraryOfCache)];
@@ -165,6 +172,7 @@ export class DiskRestore implements RestoreSource {
     // A deleted file never displaces one that the disk still keeps, even if it is the later version.
     this.#numbered = new Set([...earlierVersions(kept), ...deleted.filter((file) => this.#earlier.has(file))]);
 
+    // A song that isn't needed counts for nothing in the progress, but may still lack its sidecars.
     const toRestore = (file: DiskFile): RestoreFile =>
       this.#need(file) === 'missing'
         ? {
@@ -182,7 +190,8 @@ export class DiskRestore implements RestoreSource {
     return [...this.#inGroups(kept), ...this.#inGroups(deleted)].map((files) => files.map(toRestore));
   }
 
-  /** Whatever comes first gets a contested name. Earlier versions come last, as a song may be called `Name (2)`. */
+  /** The first file to ask for a name gets it, so files in the index come before unlisted ones. Earlier versions come
+   *  last, because their numbers must not take the name of a song that is called `Name (2)`. */
   #inGroups(files: readonly DiskFile[]): DiskFile[][] {
     const latest = files.filter((file) => !this.#numbered.has(file));
     return [
@@ -204,6 +213,7 @@ export class DiskRestore implements RestoreSource {
 
     const place = await this.#write(file, path, signal);
     if (place === 'unwritable') return 'missing';
+    // A deleted file may just have expired. Returning a function postpones that check to the end of the restore.
     if (place === 'unreadable')
       return file.isDeleted ? () => this.#reportUnlessExpired(file, path, signal) : this.#reportDamaged(path);
 
@@ -244,6 +254,7 @@ export class DiskRestore implements RestoreSource {
     await this.#target.putSidecars(sidecarsBeside(songPath, { ...(await facts()), name }, read), 'damaged');
   }
 
+  /** Writes a file from the first of its copies that can be read, unless the target has it already. */
   async #write(file: DiskSidecar, path: string, signal: AbortSignal): Promise<Written> {
     const { copies, changedMs } = file;
     const isNumbered = this.#numbered.has(file);
@@ -262,6 +273,8 @@ export class DiskRestore implements RestoreSource {
       });
     } catch (error) {
       if (codeOf(error) !== 'SONG_UNAVAILABLE') throw error;
+
+      // No copy could be read. That only means damage if the disk is still there.
       const { house, disk } = this.#plan;
       const source = house.root ?? house.folders[0] ?? disk;
       if (!(await isReachable(source)) || !(await isPresent(source))) throw new DiskAway(disk);

@@ -386,7 +386,7 @@ export class ConnectedDisk {
     return [...songs];
   }
 
-  /** Discards all assumptions, so that the next run starts from what is really on the disk. */
+  /** Makes the next run inspect, clean up and compare everything, so that it starts from what is on the disk. */
   #handleFailure(error: unknown): void {
     this.#inspectedAt = -Infinity;
     this.#isPrepared = false;

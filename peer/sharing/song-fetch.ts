@@ -1,7 +1,7 @@
 // Fetches the audio of one song from its providers, chunk by chunk, and verifies each chunk's hash. Chunks that a
 // reader is waiting for come first, from the provider that will deliver soonest. The rest of the song is then cached,
 // so that playback survives the loss of the provider. All readers of a song share one fetch.
-// Caching the rest is called a fill. Every event ends in #sendRequests, which decides what to request next.
+// Caching the rest is called a fill. #sendRequests decides what to request next.
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { MANIFEST_BYTES_MAX, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';

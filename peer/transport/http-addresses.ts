@@ -1,4 +1,4 @@
-// Tracks the addresses at which the other computers of this network serve the web app. Only pages from these origins
+// Tracks the addresses at which the other computers of this network serve the web app. Pages from these origins
 // may make cross-origin requests to this computer. A page stays open in browsers after its computer has gone offline,
 // so each origin is allowed for another day.
 import { LRUCache } from 'lru-cache';
@@ -161,7 +161,7 @@ export class WebPages {
     return choice && { ...choice, port };
   }
 
-  /** Whether a page from this origin may make requests to this computer. */
+  /** Whether another computer or the gateway has served the web app at this address within the last day. */
   has(address: Address): boolean {
     return this.#allowedOrigins.has(formatAddress(address));
   }

@@ -122,7 +122,8 @@ export class NetworkApi {
     return current.key.open && !before.open ? { previous: 'private' } : {};
   }
 
-  /** Whether the current network has no data and no other computers, as after a mistyped passphrase. */
+  /** Whether this computer left another house for a private network without user data or other computers, as after
+   *  a mistyped passphrase. */
   async #isMistyped(): Promise<boolean> {
     const { current } = this.#options;
     if (current.key.open || this.#previous().previous !== 'other') return false;

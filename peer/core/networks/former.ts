@@ -78,7 +78,8 @@ export class FormerNetworks {
    *  @returns the counts of the user data under `from` */
   async merge(move: NetworkMove, { open }: { readonly open: string | undefined }): Promise<UserDataCounts> {
     const { from, to, exposed = [] } = move;
-    // Accounts and private data must not enter an open network, and an open network's accounts can't be trusted.
+    // Accounts never enter an open network, and private data only if it is `exposed`. An open network's accounts
+    // can't be trusted.
     if (to === open && ((await this.#hasAccounts(from)) || (await this.#hasRestrictions(from))))
       return this.#mergeWithoutAccounts(move, { exposed, keepsSource: true });
     if (from === open && (await this.#hasAccounts(from)))

@@ -215,7 +215,7 @@ export class StorageSettings {
       const hadBackup = backupDisks.known.stored.some(
         ({ root, isForgotten }) => !isForgotten && dirname(root) === folder,
       );
-      // A known backup's folder that is empty and not mounted is probably on the system disk, which must not be filled.
+      // A folder that has lost its backup and isn't mounted is probably on the system disk, which must not be filled.
       const isDiskMissing = hadBackup && !hasBackup && !holdsCache && !(await isMountPoint(folder));
       if (isDiskMissing)
         throw new PeerError(

@@ -162,8 +162,8 @@ export class Import {
     collection.playlists = collection.playlists.filter(({ file }) => !this.#albumFiles.has(file?.path ?? ''));
   }
 
-  /** Matches the songs, plans the changes, and sets the summary. A preview goes through the same steps as the real
-   *  import, so that its counts are the same, but writes none of them. */
+  /** Matches the songs, plans the changes, and sets the summary. A preview plans in the same way, but follows no
+   *  files and writes nothing. */
   async #run({ isPreview, follows }: { readonly isPreview: boolean; readonly follows: boolean }): Promise<void> {
     const wasScanning = this.#options.isScanning();
     const { people, library } = await this.#options.target();

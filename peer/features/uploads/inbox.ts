@@ -287,7 +287,7 @@ export class Inbox {
         await this.#end(record);
         onStored();
       } catch (error) {
-        // A cancelled upload is ended by `cancel`.
+        // `cancel` ends a cancelled upload, and `load` resumes one that a stop interrupted.
         if (signal.aborted) return;
         if (!(error instanceof PeerError)) onError(error);
         await this.#end(record, uploadError(error));

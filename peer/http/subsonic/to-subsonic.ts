@@ -63,7 +63,7 @@ function averageRatingShown({ people, visible }: Asker, id: string, storedIds: r
   return count === 0 ? undefined : Math.round((100 * sum) / count) / 100;
 }
 
-/** The date of the last play. Plays from an imported play count have none. */
+/** The date of the last play. An imported play count may come without one. */
 const playedShown = (count: Count | undefined): string | undefined =>
   count === undefined || count.lastAt < UNDATED_BEFORE ? undefined : toSubsonicDate(count.lastAt);
 

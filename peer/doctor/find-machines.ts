@@ -45,7 +45,8 @@ export async function searchSubnets(prober: Prober, interfaces: readonly Interfa
   await endSearch();
 }
 
-/** The other hosts of the interface's subnet, without its network and broadcast addresses. */
+/** The other hosts of the interface's subnet, without its network and broadcast addresses. Of a subnet larger than /24,
+ *  only the block of SEARCH_HOSTS_MAX addresses around the interface's own is used. */
 function hostsAround({ address, netmask }: Interface): readonly string[] {
   const own = numberOf(address);
   const size = Math.min(2 ** 32 - numberOf(netmask), SEARCH_HOSTS_MAX);

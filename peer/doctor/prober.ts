@@ -53,7 +53,7 @@ export class Prober {
   readonly elsewhere = new Set<PeerId>();
   /** The number of our multicast probes that looped back, by the address of the sending interface. */
   readonly echoes = new Map<string, number>();
-  /** The number of multicast probes sent. */
+  /** The number of multicast rounds so far. Each round sends one probe on every interface. */
   calls = 0;
 
   readonly #options: ProberOptions;

@@ -217,7 +217,7 @@ export class SongList {
       return orders.byValue((song) => times[song] ?? 0, { descending });
     }
 
-    // Only the unfiltered list is sorted. Filtered lists start from its cached order.
+    // For orders other than 'plays', only the unfiltered list is sorted. Filtered lists start from its cached order.
     const isWhole = words === '' && only === undefined && profile === undefined && computer === undefined;
     if (isByText(order)) {
       if (isWhole && !descending) return orders.byText(order);

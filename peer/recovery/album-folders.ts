@@ -6,9 +6,9 @@ import type { FileName } from '../../storage/cache/file-name.ts';
 /** A song, as far as the choice of its folder goes. */
 export interface FolderMember {
   readonly song: string;
-  /** Its true path. */
+  /** The path that it wants, before any folder is numbered. */
   readonly name: string;
-  /** Empty if it is named after its tags. */
+  /** The paths that it had in its computers' music folders. Empty if it is named after its tags. */
   readonly names: readonly FileName[];
 }
 
@@ -23,7 +23,7 @@ export class AlbumFolders {
   readonly #byOrigin = new Map<string, string>();
   readonly #songsIn = new Map<string, Set<string>>();
 
-  /** @param keyOf returns the same for folders that the target takes for one */
+  /** @param keyOf gives one key to folder names that the target disk doesn't tell apart, for example by case */
   constructor(keyOf: (folder: string) => string) {
     this.#keyOf = keyOf;
   }
@@ -50,6 +50,7 @@ export class AlbumFolders {
     return folders;
   }
 
+  /** Numbers the folder, as in "Album (2)", until it is unused or already has one of the album's songs. */
   #firstFree(wanted: string, album: readonly FolderMember[]): string {
     for (let number = 1; ; number++) {
       const folder = number === 1 ? wanted : `${wanted} (${number})`;

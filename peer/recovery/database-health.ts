@@ -39,6 +39,7 @@ export class DatabaseHealth {
     watchForDamage(database, (damage) => health.#damaged(damage));
     const [before, commits] = await Promise.all([readLastStop(database), latestCommits(database)]);
     [health.#commits, health.#loss] = [commits, before.loss];
+    // A commit number below the one at the last clean stop means that commits were lost.
     if (Object.entries(before.commits).some(([state, number]) => (commits[state] ?? 0) < number))
       await health.recordLoss();
     return health;
@@ -55,7 +56,8 @@ export class DatabaseHealth {
     return loss && Math.abs(this.#options.clock.wall() - loss.noticedAtMs) < LOSS_SHOWN_MS ? loss : null;
   }
 
-  /** Logs what has been found so far. Until now, damage was left to the error of a start that fails. */
+  /** Logs what has been found so far. Damage isn't logged before this call, because a start that fails reports it in
+   *  its own error. */
   start(): void {
     this.#isStarted = true;
     this.#logLoss();

@@ -1,4 +1,4 @@
-// Decides where a song goes when its stored names are used.
+// Decides where a restored song goes when its stored names are used, which are the paths that it had in music folders.
 import type { PeerId } from '../../lib/ids.ts';
 import type { FileName, SidecarName } from '../../storage/cache/file-name.ts';
 import { folderIdOf } from '../copies/names/own-names.ts';
@@ -9,6 +9,7 @@ export interface Destination {
   readonly name?: FileName;
 }
 
+/** Puts the music folder's name before the paths, if its computer has several music folders. */
 export function withFolder(name: FileName): FileName {
   if (name.folder === '') return name;
   return withPaths(name, (path) => `${name.folder}/${path}`);
@@ -33,7 +34,8 @@ export function destinationsIn(root: string, names: readonly FileName[]): Destin
   return names.length === 0 ? [{ root }] : [...byPath.values()].map((name) => ({ root, name }));
 }
 
-/** None for a song from another computer, or from a folder that was removed, which must not be shared again. */
+/** The places in this computer's music folders that a song returns to. There are none for a song from another computer,
+ *  or from a folder that was removed, which must not be shared again. */
 export function destinationsInPlace(
   names: readonly FileName[],
   { self, roots, wasHere }: { readonly self: PeerId; readonly roots: readonly string[]; readonly wasHere: boolean },

@@ -1,4 +1,5 @@
 // Lists the songs in folders of copies. Only ids are kept in memory, and labels are read as they are needed.
+// A label is the file beside a copy that has its original paths and descriptions. A payload is a file's audio.
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import type { FileName } from '../../storage/cache/file-name.ts';
@@ -11,6 +12,8 @@ import type { CopiedFile } from '../copies/names/messages.ts';
 import { pathText, songPathOf } from './file-names.ts';
 import { layoutOf, pathFromTags } from './unlabelled-copy.ts';
 
+/** `PAYLOAD.label`, `PAYLOAD.FILE.edges` with one file's tags, or `PAYLOAD.ID.uses`, which marks a cover or lyrics as
+ *  the song's. */
 const STORED_FILE = /^[0-9a-f]{32}\.(?:label|[0-9a-f]{32}\.(?:edges|uses))$/;
 
 export interface DiskSong extends CopiedFile {
@@ -25,6 +28,7 @@ export interface DiskSong extends CopiedFile {
   /** Undefined if the copy is too damaged to tell. */
   readonly layout: StoredLayout | undefined;
   readonly bytes: number;
+  /** The ids of its pictures and lyrics. */
   readonly companions: readonly string[];
 }
 

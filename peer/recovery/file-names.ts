@@ -6,7 +6,10 @@ import type { NamingTags } from '../../storage/scanner/scan-file.ts';
 
 /** Leaves room for a number and an extension within the 143 bytes that encrypted home folders allow. */
 export const NAME_BYTES_MAX = 120;
+/** The characters that Windows forbids, control and unassigned ones, lone surrogates, those for private use, line
+ *  separators, and those that override the direction of text. */
 const FORBIDDEN = /[<>:"/\\|?*\p{Cc}\p{Cs}\p{Co}\p{Cn}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
+/** Matches the empty start of a name that Windows reserves, such as `nul.mp3`, so that a replacement adds a prefix. */
 const WINDOWS_DEVICE = /^(?=(?:con|prn|aux|nul|com[\d¹²³]|lpt[\d¹²³]|conin\$|conout\$) *(?:\.|$))/i;
 
 export interface SongPath {

@@ -32,6 +32,7 @@ export interface LibraryRestoreOptions {
   readonly nameOf: (peer: PeerId) => string;
 }
 
+/** A file whose source and path have been chosen. */
 interface Task extends Place {
   readonly source: Source;
   /** The other paths from tags that an earlier restore may have chosen. */
@@ -47,7 +48,9 @@ export class LibraryRestore implements RestoreSource {
   readonly problems = new Problems();
   readonly #options: LibraryRestoreOptions;
   readonly #targets = new Map<string, NamedFolder>();
+  /** Paths are chosen one at a time, so that a repeated restore numbers files with one name in the same way. */
   readonly #placing = new SerialQueue();
+  /** The songs that their track numbers don't put in order, and whose names therefore begin with other numbers. */
   #unordered: ReadonlyMap<SongId, NumberedDisc> | undefined;
 
   constructor(options: LibraryRestoreOptions, folders: readonly string[] = []) {
@@ -73,8 +76,9 @@ export class LibraryRestore implements RestoreSource {
     return planned.source ?? sourceOf(planned, plan, (await session()).catalog);
   }
 
-  /** The song's path from its tags, and then the one that an earlier restore may have chosen. Release 0.8 never put
-   *  numbers first, and whether they are needed can change with the rest of the album. */
+  /** The song's path from its tags, and then the one that an earlier restore may have chosen. They differ in whether
+   *  the name begins with the numbers of the original name (see numbered-names.ts). Release 0.8 never put those first,
+   *  and whether they are needed can change with the rest of the album. */
   async #pathsOf({ audio }: PlannedFile, source: Source): Promise<[SongPath, ...SongPath[]]> {
     const { plan, session } = this.#options;
     const fromTags = songPathOf({ ...source.planned, suffix: source.description.suffix }, source.cueTracks);
@@ -84,7 +88,7 @@ export class LibraryRestore implements RestoreSource {
     const disc = this.#unordered.get(audio);
     const numbered = numberedPathOf(fromTags, source.planned, disc ?? { numbersMax: 0 });
 
-    // A song may be on no album, or belong to a previous network.
+    // `#unordered` lacks the songs that are on no album or belong to a previous network, so their own tags decide.
     const isUnordered = disc !== undefined || source.planned.tags.track === 0 || needsDiscFolder(source.planned);
     return isUnordered ? [numbered, fromTags] : [fromTags, numbered];
   }

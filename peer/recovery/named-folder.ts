@@ -180,10 +180,12 @@ export class NamedFolder {
     }
   }
 
+  /** Resolves to undefined, and reports the file, if the folder refuses it. */
   #attempt<T>(path: string, work: Promise<T>): Promise<T | undefined> {
     return work.catch((error: unknown) => this.#problems.addUnwritable(path, error, this.#root));
   }
 
+  /** Numbers a name until it is free or already has this file. */
   async #choose(
     stem: string,
     extension: string,
@@ -214,6 +216,8 @@ export class NamedFolder {
     return spelling;
   }
 
+  /** Calls `use` with the path in a spelling that the disk accepts, after creating its folders if `creates` is set.
+   *  Paths that may compete for one file take turns. */
   #at<T>(path: string, use: (stem: string, extension: string) => Promise<T>, { creates = true } = {}): Promise<T> {
     return this.#turns.run(keyOf(path), async () => {
       const { name, ext } = posix.parse(path);
@@ -227,6 +231,7 @@ export class NamedFolder {
     });
   }
 
+  /** Finds or creates a folder. It gets a number if its name is forbidden, or taken by something that is no folder. */
   async #enter(wanted: string, creates: boolean): Promise<string> {
     const inspect = this.#options.followsLinks ? stat : lstat;
     for (let number = 1; ; number++) {

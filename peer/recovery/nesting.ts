@@ -10,11 +10,13 @@ import { withFolder, withPaths } from './destinations.ts';
 
 /** A music folder, an artist and an album may share a name, so repetition alone counts from the fifth time. */
 const REPEATED = /^((?:[^/]+\/){1,6}?)\1{4}/;
+/** A prefix that ends in a backup's Music folder counts from the second time. */
 const REPEATED_BACKUP = /^(.*?spotify-peer backup(?: \(\d+\))?\/Music\/)\1/;
 /** Sharing a backup's root also brought back its deleted files. */
 const IN_DELETED = /^(?:.*spotify-peer backup(?: \(\d+\))?\/)?Deleted\/\d{4}-\d\d-\d\d\//;
 
-/** @param step the prefix that each round of nesting added to the path */
+/** The path that a file had before it was nested.
+ *  @param step the prefix that each round of nesting added to the path */
 export function unnest(path: string, step: string | undefined): string {
   if (!step) return path;
   const rest = path.startsWith(step) ? path.slice(step.length) : path.replace(IN_DELETED, '');
@@ -52,7 +54,7 @@ export class Nesting {
   stepOf(name: FileName, twins: readonly FileName[] = [name]): string | undefined {
     const known = this.#pathsToMusic.find(([id, path]) => id === name.folderId && name.path.startsWith(path));
     if (known) return withFolder({ ...name, path: known[1] }).path;
-    // The disk may have been mounted elsewhere then.
+    // The disk may have been mounted elsewhere when it was nested, which gave the folder another id.
     return twins
       .filter(({ folderId }) => folderId === name.folderId)
       .map((twin) => repeatedStepIn(withFolder(twin).path))

@@ -30,6 +30,7 @@ const REASONS: Readonly<Record<string, ObstacleReason>> = {
   UNSUPPORTED: 'old-release',
 };
 
+/** An error that stops the work for a reason which the outcome reports, such as a computer that is offline. */
 export class Obstacle extends Error {
   readonly reason: ObstacleReason;
   /** The computer that caused the obstacle, unless it is the one doing the work. */

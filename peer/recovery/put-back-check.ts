@@ -19,7 +19,8 @@ export async function ownFilesIn(plan: Plan, self: PeerId, catalog: Pick<Catalog
   return { files: plan.files.filter((planned) => own.has(planned) || !withOwn.has(planned.audio)) };
 }
 
-/** A song without a copy doesn't prevent the others from being put back. @throws Obstacle, and the system's errors */
+/** Throws if a song's copies can't be reached or its folder can't be written to. A song without any copy doesn't
+ *  prevent the others from being put back. @throws Obstacle, and the system's errors */
 export async function checkPutBack({ plan, session, destinationsOf, nameOf }: LibraryRestoreOptions): Promise<void> {
   const { catalog, sharing } = await session();
   const folders = new Map<string, string>();

@@ -29,6 +29,7 @@ export async function repairOriginal(original: Original, context: RepairContext)
 
   const copiers = (await catalog.library()).holders.copiesOf(file.payload).map(({ peer }) => peer);
   const owners = source.files.flatMap((each) => (each.description.payload === file.payload ? each.providers : []));
+  // This computer also counts if it has the audio at a second path, besides the damaged one.
   const holders = [...copiers, ...owners, ...((await files.pathsOf(file.payload)).length > 1 ? [self] : [])];
   if (holders.length === 0) return 'no-copy';
 

@@ -22,7 +22,7 @@ export interface PlannedFile {
   readonly audio: SongId;
   readonly file: FileId;
   readonly bytes: number;
-  /** Only this very file will do, because its wiped tags are what is wanted. */
+  /** No other file with the same audio will do, because the song still exists and its wiped tags are wanted. */
   readonly isExact?: boolean;
   /** Only for a file that the current network doesn't describe. */
   readonly source?: Source;
@@ -34,6 +34,7 @@ export interface Plan {
   readonly lost?: PeerId;
 }
 
+/** The file that a restore writes for a planned one, and the computers that can supply it. */
 export interface Source extends Pick<Song, 'files' | 'copies'> {
   /** The file to write. It is another file with the same audio if nobody has the tags of the planned one. */
   readonly description: FileDescription;
@@ -67,7 +68,8 @@ export function planForComputer(lost: PeerId, library: Library): Plan {
   return { files: inOrder(files, library), lost };
 }
 
-/** @param stored the files in the caches of previous networks */
+/** Plans the restore of the songs that exist only as copies.
+ *  @param stored the files in the caches of previous networks */
 export function planForCopies(library: Library, leaves: (peer: PeerId) => boolean, stored: readonly Source[]): Plan {
   const files = [...library.encodings((holders) => isCopyOnly(holders, leaves))].flatMap(({ id, files: held }) =>
     held.map(({ description }) => ({ audio: id, file: description.file, bytes: sizeOf(description) })),
@@ -79,7 +81,7 @@ export function planForCopies(library: Library, leaves: (peer: PeerId) => boolea
   return { files: inOrder([...files, ...others], library) };
 }
 
-/** Files that have left the trash are left out. */
+/** Plans the restore of songs in the trash, without the files that have left it. */
 export function planForDeleted(audios: readonly SongId[], library: Library, trash: Pick<Trash, 'isRestorable'>): Plan {
   const files = new Map<FileId, PlannedFile>();
   for (const audio of audios) {
@@ -97,7 +99,8 @@ export function planForDeleted(audios: readonly SongId[], library: Library, tras
   return { files: inOrder([...files.values()], library) };
 }
 
-/** @returns undefined if the catalog no longer describes the file */
+/** Finds the computers that have a planned file, or else another file with its audio.
+ *  @returns undefined if the catalog no longer describes the file */
 export async function sourceOf(
   { audio, file, isExact }: PlannedFile,
   { lost }: Plan,

@@ -7,8 +7,11 @@ import { pathText, songPathOf } from './file-names.ts';
 import { planForComputer, type Source, sourceOf } from './restore-plan.ts';
 
 export interface RestoredFiles {
+  /** The number of files that are here and intact. */
   verified: number;
+  /** The number of files that are not, but that some computer can supply. */
   pending: number;
+  /** The other files, each as a path from its tags, or as its id if the catalog doesn't describe it. */
   missing: string[];
 }
 

@@ -37,6 +37,7 @@ export function sidecarFactsOf({ planned, cueTracks }: Pick<Source, 'planned' | 
 
 const stemOf = (path: string): string => path.slice(0, -extname(path).length);
 
+/** A sidecar under the name that was stored for it. */
 const exactly = ({ path, content }: SidecarName, read: ReadCompanion): Sidecar => ({
   content,
   stem: stemOf(path),
@@ -58,7 +59,7 @@ const picture = (stem: string, content: string, read: ReadCompanion): Sidecar =>
   extensionOf: (bytes) => PICTURE_EXTENSIONS.find((each) => pictureTypeOf(bytes) === `image/${each}`),
 });
 
-/** A path from tags has one after the album if the song's disc isn't tagged. */
+/** Matches a folder such as `CD2/`, which a path from tags may have below the album if the song's disc isn't tagged. */
 const DISC_FOLDER = /(?<=\/[^/]+\/)CD\d+\/$/;
 
 function* artistPictureOf(
@@ -86,6 +87,7 @@ function* sidecarsOf(
   const stem = stemOf(path);
   const [first, ...others] = cueTracks;
 
+  // Null means that the song had no such file. Undefined means unknown, and the sidecar then gets a usual name.
   if (cover) yield exactly(cover, read);
   if (cover === undefined && coverId !== '') yield picture(`${folderOf(path)}cover`, coverId, read);
 

@@ -10,7 +10,7 @@ interface Context {
   readonly library: Library;
   readonly isOnline: (peer: PeerId) => boolean;
   readonly search?: string | undefined;
-  /** The songs of undone uploads. They replace the deletions that their removal has caused. */
+  /** The songs of undone uploads. Undoing an upload also records deletions, which are hidden in favour of these. */
   readonly uploaded: readonly UndoneSong[];
   readonly page: <T>(songs: readonly T[]) => readonly T[];
 }

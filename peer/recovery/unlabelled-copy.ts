@@ -1,4 +1,5 @@
-// Works out what a label would have said from the copy itself. Releases before 0.5 wrote no labels.
+// Works out a copy's layout, name and sidecars from the copy itself. They are normally in its label, a file beside the
+// copy, but releases before 0.5 wrote no labels.
 import { join } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import { artistPictureId, coverId } from '../../lib/music/sidecars.ts';
@@ -15,6 +16,7 @@ import type { CopiedFile } from '../copies/names/messages.ts';
 import { pathText, songPathOf } from './file-names.ts';
 import type { SidecarFacts } from './sidecars.ts';
 
+/** Presents ranges of several sources as one file. */
 const joined = (parts: readonly (readonly [source: ByteSource, start: number, bytes: number])[]): ByteSource => ({
   size: parts.reduce((sum, [, , bytes]) => sum + bytes, 0),
   read(offset, length) {
@@ -30,6 +32,8 @@ const joined = (parts: readonly (readonly [source: ByteSource, start: number, by
   },
 });
 
+/** Opens a copy as the original file. The cache keeps the audio in one file, and the bytes before and after it (the
+ *  edges) in another. */
 async function withCopy<T>(
   cache: string,
   { payload, file }: CopiedFile,

@@ -8,7 +8,8 @@ import { mkdtemp, realpath, rmdir } from '../../storage/gate/fs.ts';
 import { withGate } from '../../storage/gate/gates.ts';
 import { isSharedWith } from '../../storage/scanner/folders/is-shared.ts';
 
-/** Puts folders that somebody has named behind gates while `work` runs. It is left to refuse relative paths. */
+/** Puts folders that somebody has named behind gates while `work` runs. A gate gives up on calls to a disk that hangs.
+ *  Relative paths get none, and `work` has to refuse them. */
 export function withTypedFolders<T>([typed, ...others]: readonly string[], work: () => Promise<T>): Promise<T> {
   if (typed === undefined) return work();
   const folder = expandHome(typed);
@@ -58,9 +59,9 @@ export async function ignoresCase(folder: string): Promise<boolean> {
 const realPathsOf = (paths: readonly string[]): Promise<string[]> =>
   Promise.all(paths.map((path) => realpath(path).catch(() => path)));
 
-/** Whether a folder is in a music folder, and is not left out. */
+/** Whether a folder is in a music folder, and the scanner's rules don't exclude it. */
 export async function isSharedIn(folder: string, musicFolders: readonly string[]): Promise<boolean> {
-  // The likely ones come first, because any other may hang.
+  // The music folders that seem to contain it are tried first, because the disk of any other may hang.
   const rank = (root: string): number => (folder.startsWith(root) ? 0 : 1);
   for (const musicFolder of musicFolders.toSorted((a, b) => rank(a) - rank(b))) {
     const [path = folder, root = musicFolder] = await realPathsOf([folder, musicFolder]);

@@ -9,7 +9,9 @@ import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
 import { makeFolder, saveFile } from '../../../storage/files/durable.ts';
 import { readdir, rm, stat } from '../../../storage/gate/fs.ts';
 
+/** Captures the date and the optional number of `spotify-peer-DATE.NUMBER.jsonl.gz`. */
 const NAME = /^spotify-peer-(\d{4}-\d\d-\d\d)(?:\.(\d{1,16}))?\.jsonl\.gz$/;
+/** The name of a backup's file while it is being written. */
 export const UNFINISHED = 'unfinished';
 const WEEK_MS: Millis = 7 * 86_400_000;
 const DAILY_KEPT = 3;
@@ -36,10 +38,12 @@ export async function backupsIn(folder: string): Promise<string[]> {
   return datedAmong(await readdir(folder).catch(() => []));
 }
 
+/** The paths that are named like automatic backups, the latest first. */
 export const datedAmong = (paths: readonly string[]): string[] =>
   paths.filter((path) => NAME.test(basename(path))).sort((a, b) => numberOf(b) - numberOf(a) || dayOf(b) - dayOf(a));
 
-/** One for each of the latest few days, and the first of each of the latest weeks. @param all the latest first */
+/** The backups to keep: one for each of the latest few days, and the first of each of the latest weeks.
+ *  @param all the latest first */
 function keptOf(all: readonly string[]): ReadonlySet<string> {
   const names = all.filter((name) => name === all.find((other) => Object.is(dayOf(other), dayOf(name))));
   const byWeek = new Map(names.map((name) => [Math.floor(dayOf(name) / WEEK_MS), name]));

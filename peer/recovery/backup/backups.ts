@@ -56,6 +56,7 @@ async function targetIn(session: BackupSession): Promise<Omit<MergeOptions, 'mat
   return { ...(await userDataOf(session)), write: (changes) => session.replica.writeForUser(changes) };
 }
 
+/** Refuses a backup whose header names a private house, if this house is open. */
 async function checkStaysPrivate(file: BackupFile, network: Network): Promise<void> {
   const { privateHouse } = await checkHeader(file);
   if (!privateHouse || !network.open) return;
@@ -115,6 +116,7 @@ export class Backups {
       const target = await targetIn(session);
       const isWhole = (only ?? playlist) === undefined;
       const { isPersonal, createdAtMs } = await checkHeader(file);
+      // These changes record that the house has the data of a disk's backups, which a partial restore can't claim.
       const inclusions = isWhole ? await inclusionsOf(file, target.store) : [];
 
       const choices = { profile, ask, only, playlist, onlyMissing };

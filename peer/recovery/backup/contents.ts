@@ -17,8 +17,9 @@ export interface SavedPerson {
   readonly profile: Profile;
   firstName: string;
   laterNames: readonly string[];
+  /** A hash of their account's id, if they had an account. */
   fingerprint?: string | undefined;
-  /** Empty in backups of release 0.4 and earlier. */
+  /** The hashes by which their profile is recognised under any name. Empty in backups of release 0.4 and earlier. */
   identity: Identity;
   hasPrivateData: boolean;
   readonly playlists: SavedPlaylist[];
@@ -29,6 +30,7 @@ export interface SavedPerson {
 
 export interface Contents extends Omit<Header, 'type'> {
   readonly persons: readonly SavedPerson[];
+  /** The names of the radio stations whose secrets were left out of the backup. */
   readonly incompleteStations: readonly string[];
   /** The songs whose ids the library doesn't have. */
   readonly missing: readonly SongRecord[];

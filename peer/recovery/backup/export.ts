@@ -18,7 +18,8 @@ import {
 
 export type UserData = BackupSource<People>;
 
-/** The last of the ever longer songs that a file grew into. */
+/** A file that was scanned while unfinished becomes another song as it grows. Follows those steps to the song that
+ *  exists, or else to the last one known. */
 function finishedSongOf(id: SongId, library: Library): SongId {
   const songs = new Set([id]);
   for (const song of songs) {

@@ -23,7 +23,8 @@ const GZIP_START = 0x1f;
 /** A backup's path, or its contents. */
 export type BackupFile = string | Buffer;
 
-/** The hash of a network's key, and the id of a database. */
+/** A series is the backups that one database writes to a backup disk, in one network. Its name is the hash of the
+ *  network's key, and the id of the database. */
 export const SERIES_NAME = /^[0-9a-f]{8}-[0-9a-f]{8}$/;
 
 const ACCOUNT = codec.object({

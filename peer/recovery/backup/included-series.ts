@@ -1,5 +1,6 @@
-// Records which backups on backup disks the house's user data includes. The record travels and gets lost together with
-// that data, so it also holds on another computer, under a new key, and in a database that has lost changes.
+// Records which backups on backup disks the house's user data includes, as a number for each series (the backups that
+// one database writes in one network). The record travels and gets lost together with that data, so it also holds on
+// another computer, under a new key, and in a database that has lost changes.
 //
 // The key is below `gone/`, which older releases carry along without logging it.
 import { basename, dirname } from 'node:path';
@@ -15,7 +16,8 @@ export const SERIES_KEY = defineKey('gone/series', { series: textPart((name) => 
 /** `number` is that of the series' latest included backup. The highest one wins. */
 const INCLUDED = defineValue({ number: codec.count });
 
-/** A restore also stands for its series' later backups, or a second disk would restore the lost house's state for good. */
+/** A restore adds this to the backup's number, so that the series' later backups count as included too. Otherwise, a
+ *  second disk with a later backup of the lost house would keep ranking that backup first. */
 const LATER_BACKUPS = 100_000;
 
 export const inclusion = (series: string, number: number): Change => ({

@@ -24,7 +24,7 @@ export interface MergeOptions {
 
 type Target = MergeTarget<People> & MergeOptions & Pick<MergeContext<People>, 'onlyMissing' | 'store'>;
 
-/** A merger's report on one record. */
+/** What a merger, which is the code that merges one kind of user data, has counted and written for one record. */
 interface Report {
   readonly counts: { readonly name: RestoreCount; readonly amount: number }[];
   isWritten: boolean;
@@ -100,7 +100,8 @@ export class Merge {
     for (const check of this.#finalChecks) await check();
   }
 
-  /** An offer doesn't count what people have deleted here, so accepting it must not bring that back. */
+  /** Whether a record would bring back something that people have deleted here. The app's offer to restore missing data
+   *  doesn't count such things, so accepting it must not restore them. */
   async #revivesDeleted(record: BackupRecord, changes: readonly Change[]): Promise<boolean> {
     const key = changes.at(-1)?.key;
     if (key === undefined || !isOffering(record) || backupOf(record).unseenCounter) return false;

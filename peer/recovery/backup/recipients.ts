@@ -20,13 +20,14 @@ export interface Recipient extends NamedProfile {
   readonly person: SavedPerson;
   /** The names that the profile should get. */
   readonly laterNames: readonly string[];
-  /** Whether it is the same account, or someone chose it. A playlist or an identity may be someone else's. */
+  /** Whether the profile has the same account as the person, or someone chose it. A match by a playlist or an identity
+   *  is not certain, because those may be someone else's. */
   readonly isCertain: boolean;
   /** Whether they may be someone here whose listening is private. */
   readonly hasPrivateNamesake?: boolean;
   /** Whether their identity points to an account, or to someone who doesn't get the data. */
   readonly needsConfirmation?: boolean;
-  /** Lets a later move or restore find this profile. */
+  /** These record the person's identity, so that a later restore or move to another network finds this profile. */
   readonly links?: readonly Change[];
 }
 
@@ -106,19 +107,22 @@ function spareName(name: string, attempt: number): string {
   return spare();
 }
 
-/** A profile that exists only records a backup that someone has chosen it for, and a move will still ask about it. */
+/** The changes that link a profile to the person in the backup. An existing profile is only linked if someone has
+ *  chosen it for the backup, and a move to another network will still ask about such a link. */
 function linksOf({ person, profile }: Recipient, residents: readonly Resident[], isChosen: boolean): readonly Change[] {
   const isNew = !residents.some((one) => one.profile === profile);
   if (!isNew && !isChosen) return [];
   return linkChanges(profile, isNew ? 'restored' : 'received', unrecorded(person.identity, profile, residents));
 }
 
+/** Whether the person's identity points to other profiles than this one, or to this one and it has had an account. */
 function isInDoubt({ profile }: Recipient, { match, candidates }: Recognition): boolean {
   const likely = match ? [match] : candidates;
   const own = likely.find((one) => one.profile === profile);
   return own ? own.hadAccount : likely.length > 0;
 }
 
+/** Recognises as many people as it can. The others are matched by name, or get a name such as "Anna (backup)". */
 export async function findRecipients({ persons }: Contents, data: UserData): Promise<Recipients> {
   const { privacy, profiles } = data.people;
   const residents = await residentsOf(data);
@@ -185,7 +189,8 @@ export const isAmbiguous = ({ person, isCertain, needsConfirmation }: Recipient,
   (needsConfirmation ||
     namesakesOf(person, people).some((profile) => profile !== person.profile || people.accounts.all().length > 0));
 
-/** The existing people who get private data and may be namesakes. One without an account would see it once they have one. */
+/** The existing people who would get private data, but may only be namesakes of its owner. Those without an account
+ *  count too, because they would see the data once they have one. */
 export function accountsGettingPrivateData(recipients: Recipients, { accounts, profiles }: People): string[] {
   if (accounts.all().length === 0) return [];
   return [...recipients.values()]
@@ -193,7 +198,8 @@ export function accountsGettingPrivateData(recipients: Recipients, { accounts, p
     .map(({ profile }) => profiles.nameOf(profile));
 }
 
-/** Without accounts, everyone sees what is private in the backup, and also what has been made private since. */
+/** Whether a restore would reveal private data. Without accounts, everyone sees what is private in the backup, and also
+ *  what has been made private since. */
 export function exposesPrivateData(recipients: Recipients, { accounts, playlists, privacy }: People): boolean {
   if (accounts.all().length > 0) return false;
   const ofNamesake = visibilityByName(playlists);

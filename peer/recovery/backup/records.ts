@@ -43,7 +43,7 @@ export type KindBackup = Backup<Actions, KindRecord>;
 /** Each piece of backup code once, although several kinds may share it. */
 export const KIND_BACKUPS = [...new Set(Object.values(BACKUPS))] as readonly KindBackup[];
 
-/** The backup code of the kinds that cause a restore offer. */
+/** The backup code of the kinds whose missing data makes the app offer a restore. */
 export const OFFERING_BACKUPS = new Set(
   DECLARATIONS.filter(([, kind]) => offeredCountsOf(kind).length > 0).map(
     ([name]) => BACKUPS[name as keyof typeof BACKUPS],

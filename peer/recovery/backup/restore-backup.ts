@@ -27,6 +27,7 @@ export interface RestoreChoices extends Selection {
   readonly profile?: string | undefined;
   /** Return a question, and write nothing, if data may go to a namesake or become public. */
   readonly ask?: boolean | undefined;
+  /** Skip what people have deleted here, such as playlists and likes. */
   readonly onlyMissing?: boolean | undefined;
 }
 
@@ -70,7 +71,7 @@ export async function restoreBackup(file: BackupFile, options: RestoreOptions): 
   const part = await selectPart(file, whole, options);
   const contents = part?.contents ?? whole;
 
-  // A part goes to the same profile as it would in a restore of everything.
+  // One selected person or playlist goes to the same profile as it would in a restore of everything.
   const everyone =
     profile === undefined ? await findRecipients(whole, options) : await chosenRecipient(contents, profile, options);
   const recipients: Recipients = new Map(

@@ -15,6 +15,7 @@ export interface Selection {
   readonly playlist?: string | undefined;
 }
 
+/** The selected part of a backup: a summary of it, and a test for its records. */
 export interface Part {
   readonly contents: Contents;
   readonly includes: (record: BackupRecord) => boolean;

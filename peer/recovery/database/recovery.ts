@@ -23,6 +23,7 @@ interface Options {
   readonly database: Database;
   readonly health: { readonly damage: string | undefined };
   readonly known: Known;
+  /** Set if the database was replaced, and its recovery has yet to finish. */
   readonly recoveryNote: RecoveryNote | undefined;
   readonly data: string;
   readonly log: Log;
@@ -100,6 +101,8 @@ export class DatabaseRecovery {
     return { backup, isBackupRestored: question === null };
   }
 
+  /** The recovery's state, which is `owner` while someone has to create the first account again. Also removes the note
+   *  once the house has accounts again or is open. */
   async describe(): Promise<DatabaseRecoveryJson> {
     const { core } = this.#options;
     if (this.#result.state !== 'done' || this.hasFailed || !this.#lostAccounts) return this.#result;

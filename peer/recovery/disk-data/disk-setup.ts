@@ -20,6 +20,7 @@ import { FirstOwner } from './first-owner.ts';
 import { backupOnDisk } from './on-disk.ts';
 import { isIncluded } from './saved-data.ts';
 
+/** The parts of a peer that a rebuild uses. */
 export interface Installation {
   readonly open: boolean;
   readonly backups: Pick<Backups, 'merge' | 'target'>;
@@ -112,13 +113,16 @@ export class DiskSetup {
     const plan = await planDiskRestore(music, folders.paths);
 
     return async () => {
-      // The job records this too, but the disk may be added before it gets that far.
+      // The restore job also records which library was restored, but someone may add the disk as a backup disk before
+      // the job gets that far.
       await rememberRestored(this.#dataFolder, [plan.house.id]).catch(() => undefined);
       if (!plan.isShared) await folders.add(plan.to);
       return restore.start(music);
     };
   }
 
+  /** Merges the user data, after going private and creating the first owner if the backup calls for it. Returns a
+   *  question instead if the request lacks an answer. */
   async #restoreData(backup: DiskBackupJson, request: RebuildRequest): Promise<RestoredData> {
     const core = this.#core;
     const { people, store } = await core.backups.target();
@@ -201,7 +205,8 @@ export class DiskSetup {
     await core.backups.merge(backup.path);
   }
 
-  /** Otherwise, a disk would let any computer of a house add an owner to it. */
+  /** Refuses a house that has accounts, except those of an earlier attempt. Otherwise, a disk would let any computer of
+   *  a house add an owner to it. */
   #requireNoAccounts({ accounts }: People): void {
     if (accounts.all().every(({ id }) => this.#created.has(id))) return;
     throw new PeerError(

@@ -37,7 +37,7 @@ export class FirstOwner {
     return note?.house === house && note.account === owner?.id && others.length === 0 ? owner : undefined;
   }
 
-  /** Afterwards, repeating the rebuild leaves the invitations that people were sent alone. */
+  /** Removes the note, so that repeating the rebuild leaves the invitations that people were sent alone. */
   async finish(): Promise<void> {
     await rm(this.#path, { force: true });
   }

@@ -3,7 +3,8 @@ import { hash } from 'node:crypto';
 import { decodeBackup, type PrivateHouse } from '../backup/file.ts';
 import { type BackupRecord, parseRecord } from '../backup/records.ts';
 
-/** A playlist may have grown since the backup, and a person may have a new account. */
+/** Splits a record into the parts to compare. A playlist may have grown since the backup, so its entries are separate
+ *  parts. A person may have a new account, so their fingerprint and identity are ignored. */
 function partsOf(record: BackupRecord): object[] {
   if (record.type === 'playlist')
     return [{ ...record, items: [] }, ...record.items.map(({ song, position }) => [record.id, song, position])];
@@ -11,6 +12,7 @@ function partsOf(record: BackupRecord): object[] {
 }
 
 const hashesOf = (record: BackupRecord): string[] => partsOf(record).map((one) => hash('sha256', JSON.stringify(one)));
+/** 0 for an open house, 1 for a private one, and 2 for a private one with accounts. */
 const privacyOf = (house: PrivateHouse | undefined): number => (house ? 1 + Math.sign(house.accounts.length) : 0);
 
 /** A house that is less private than the backup lacks something too. @throws PeerError BAD_FILE */

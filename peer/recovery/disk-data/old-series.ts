@@ -1,4 +1,5 @@
 // Moves the user data of a disk of release 0.5 into the backup that replaces its folder.
+// A series is a folder of the backups that one database writes.
 import { basename, dirname, join } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { readConverted, USER_DATA } from '../../../storage/backup-disk/layout.ts';

@@ -1,4 +1,5 @@
 // Finds the backups of user data on a backup disk. It only reads the disk.
+// They are in series, which are folders that one database writes. A house is one of the libraries on the disk.
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import type { BackupDiskJson, DiskBackupJson } from '../../../lib/api/backups.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -31,6 +32,7 @@ async function backupsOn(disk: string): Promise<BackupDiskJson> {
     for (const latest of await reader.latestIn(folders, readContents)) found.push({ ...latest, house });
   }
 
+  // Older disks keep their series beside the folders of copies. The first half of the name identifies the house.
   for (const computer of ['.', ...(await reader.namesIn(disk)).filter((name) => COPIES_FOLDER.test(name))]) {
     const folders = (await reader.seriesIn(backupsFolder(join(disk, computer)))).filter((one) => !listed.includes(one));
     for (const latest of await reader.latestIn(folders, readContents))

@@ -1,4 +1,5 @@
 // Lists and deletes the user data in a backup, for someone who is about to part with its disk.
+// `root` is the backup's folder on the disk. A series is a folder of backups that one database writes.
 import { basename, dirname, join } from 'node:path';
 import type { SavedDataJson } from '../../../lib/api/backup-disks.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -23,6 +24,7 @@ async function savedFiles(root: string): Promise<string[]> {
   return paths;
 }
 
+/** Whether the house has saved or restored the backup at this path, or a later one of its series. */
 export const isIncluded = (path: string, included: Record<string, number>): boolean =>
   hasDataOf({ backup: numberOf(path), included: included[basename(dirname(path))] ?? -1 });
 
@@ -47,6 +49,6 @@ export async function deleteSavedData(root: string, check: () => Promise<void>):
     await rm(path);
     await syncFolder(dirname(path));
   }
-  // A disk that was pulled also lists no files.
+  // The disk is checked once more, because one that was unplugged also lists no files.
   await check();
 }

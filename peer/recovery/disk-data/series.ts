@@ -12,7 +12,8 @@ type Latest<Read> = Read & { readonly path: string; readonly seriesName: string 
 export const itemsIn = ({ persons = [] }: Summary): number => persons.reduce((sum, { items }) => sum + items, 0);
 export const rankOf = (backup: Summary | undefined): number => backup?.series?.rank ?? 0;
 
-/** Backups from before release 0.6 have no rank. Their size counts, because the latest may be of a new installation. */
+/** Orders by rank, then by size, then by date. Backups from before release 0.6 have no rank, and their size comes
+ *  before their date because the latest may be of a new installation. */
 export const bestFirst = (a: Summary, b: Summary): number =>
   rankOf(b) - rankOf(a) || itemsIn(b) - itemsIn(a) || b.createdAtMs - a.createdAtMs;
 
@@ -34,7 +35,7 @@ export class SeriesReader {
     return this.seriesIn(backupsFolder(dirname(cache)), basename(cache));
   }
 
-  /** The series of a backup, including those that its conversion has yet to move. */
+  /** The series of a backup, including those that are still in the folders of release 0.4 or 0.5 that it replaces. */
   async seriesOf(root: string): Promise<string[]> {
     const folders = await this.seriesIn(join(root, USER_DATA));
     for (const cache of await readConverted(root).catch(() => [])) folders.push(...(await this.seriesBeside(cache)));
@@ -69,7 +70,7 @@ export class SeriesReader {
 
 export interface Standing {
   readonly rank: number;
-  /** The series that restores instead, because this database lacks its data. */
+  /** The series that a restore would choose instead, because this database lacks its data. */
   readonly outrankedBy?: string;
 }
 
@@ -89,6 +90,7 @@ export async function standingOn(
   const { seriesName, series } = best;
   if (series && seriesName === own) return { rank: series.rank };
 
+  // The second half of a series' name is the id of the database that wrote it.
   const isOwnOldSeries = !series && seriesName.split('-')[1] === own.split('-')[1];
   const isRecorded = isOwnOldSeries || (includes[seriesName] ?? 0) >= (series?.includes[seriesName] ?? 1);
   const isIncluded = isRecorded || (await tryInclude(best).catch(() => false));

@@ -10,13 +10,15 @@ import type { Contents } from '../target-folder.ts';
 export interface DiskCopy {
   readonly layout: StoredLayout;
   readonly open: () => Contents;
-  /** Why it can't be verified. */
+  /** Why it can't be verified: it was rewritten on the disk and its audio is intact (`edited`) or may not be
+   *  (`changed`), or the disk's index doesn't list it. */
   readonly doubt?: 'edited' | 'changed' | 'unlisted';
 }
 
-/** @throws PeerError SONG_UNAVAILABLE, as does reading the copy */
+/** Looks for one copy of a file on the disk. @throws PeerError SONG_UNAVAILABLE, as does reading the copy */
 export type FindCopy = (signal: AbortSignal) => Promise<DiskCopy>;
 
+/** A picture, lyrics or a cue sheet beside a song. A song has these fields too. */
 export interface DiskSidecar {
   readonly name: string;
   readonly changedMs: number;

@@ -1,4 +1,5 @@
-// Lists the files of one house on an old, new or half-converted disk, and chooses their paths in a restore.
+// Lists the files of one house (one library) on a disk, and chooses their paths in a restore. An old disk has folders
+// of copies, a new one has ordinary files and an index, and a half-converted one has both.
 import { join, posix } from 'node:path';
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { type IndexedSong, isInMusic } from '../../../storage/backup-disk/entry.ts';
@@ -28,7 +29,8 @@ const layoutOnly = ({ file, payload, prefixBytes, payloadBytes, suffixBytes }: S
   suffixBytes,
 });
 
-/** One for each of a copy's paths. @param kinds keeps a damaged cover from being read again for each song */
+/** Returns a file to restore for each of a copy's paths.
+ *  @param kinds keeps a damaged cover from being read again for each song */
 async function filesOfCopy(song: DiskSong, kinds: CompanionKinds): Promise<CachedFile[]> {
   const { id, caches, companions, bytes, isDeleted } = song;
   const [whole, ...cueTracks] = song.descriptions;
@@ -65,7 +67,9 @@ async function filesOfCopy(song: DiskSong, kinds: CompanionKinds): Promise<Cache
   }));
 }
 
-/** The paths of a copy that its conversion hasn't reached. If the file has moved or gone since, the index is right. */
+/** The paths of a copy that have yet to be converted into ordinary files. If the index says that the file has moved or
+ *  gone since, the index is right and none are returned.
+ *  @param versions the entries of the index with the copy's audio */
 function unconverted(song: DiskSong, files: readonly CachedFile[], versions: readonly IndexedSong[]): CachedFile[] {
   const twins = versions.filter(({ file }) => file === song.file);
   if (twins.some((twin) => !isInMusic(twin) || !files.some(({ name }) => name === twin.name))) return [];

@@ -1,4 +1,5 @@
-// Finds the houses on a disk. Each has a backup, or from releases before 0.6 a folder of copies for each computer.
+// Finds the houses on a disk, which are the libraries that were backed up to it. Each has a backup, or from releases
+// before 0.6 a folder of copies for each computer, called a cache here.
 import { basename, dirname, join } from 'node:path';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { contentId } from '../../../lib/ids.ts';
@@ -143,7 +144,7 @@ async function latestState(houses: readonly DiskHouse[]): Promise<DiskHouse | un
   return later.sort((a, b) => b.size - a.size)[0]?.house;
 }
 
-/** @throws PeerError NOT_FOUND, UNREADABLE */
+/** The house that has or had this id. Without an id, the default one. @throws PeerError NOT_FOUND, UNREADABLE */
 export async function chooseHouse(disk: string, id?: string): Promise<DiskHouse> {
   const houses = await housesOn(disk);
   const chosen =

@@ -1,4 +1,5 @@
-// Remembers the latest restore from a disk, and the dismissed offers. These are files, as a restore needs no peer.
+// Remembers the latest restore from a disk, and which offers to restore a backup people have dismissed. Both are kept
+// in files, because a restore needs no running peer.
 import { join } from 'node:path';
 import { exists, makeFolder, saveFile } from '../../../storage/files/durable.ts';
 import { readFile, rm } from '../../../storage/gate/fs.ts';

@@ -2,6 +2,7 @@
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import type { DiskFile } from './disk-file.ts';
 
+/** A file's claim to a place, which is a name on one computer. The claim with the latest time wins. */
 interface Claim {
   readonly file: DiskFile;
   readonly place: string;
@@ -16,6 +17,7 @@ function outdated(claims: readonly Claim[]): DiskFile[] {
   });
 }
 
+/** The time until which a file was current: Infinity if it still is, and 0 if it was deleted at an unknown time. */
 const endOf = ({ untilMs, isDeleted }: DiskFile): number => untilMs ?? (isDeleted ? 0 : Infinity);
 
 /** A file has a place on each computer that has shared it. */
@@ -24,8 +26,8 @@ function claimsByEnd(file: DiskFile): Claim[] {
   return computers.map((computer) => ({ file, place: `${computer} ${file.name}`, timeMs: endOf(file) }));
 }
 
-/** A disk that was unplugged during a catch-up lists both versions as current. Only the same path in the same music
- *  folder tells them from different songs with one name. */
+/** A disk that was unplugged while it was being updated lists both versions as current. Only the same path in the same
+ *  music folder tells them from different songs with one name. */
 function claimsByChange(file: DiskFile): Claim[] {
   const [first] = file.names;
   if (!first || endOf(file) !== Infinity) return [];

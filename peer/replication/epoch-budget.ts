@@ -1,5 +1,6 @@
-// Every start that writes adds an epoch to its origin's vector for good. The records of elections and handovers are
-// the only thing that a start writes when nothing has changed, so they are left out while a peer keeps restarting.
+// Limits the epochs that a peer which keeps restarting uses up. An epoch is the log of one session, and every start
+// that writes adds one to its origin's vector for good. The records of elections and handovers are the only thing that
+// a start writes when nothing has changed, so they are left out while a peer keeps restarting.
 import type { EpochId, PeerId } from '../../lib/ids.ts';
 import { ELECTION, HANDOVER } from '../../lib/protocol/coordination-events.ts';
 import type { WallClock } from '../../lib/time.ts';

@@ -1,4 +1,5 @@
 // Turns the scanner's changes to paths into changes to `holding` registers, and tells deletions from edits and moves.
+// A `holding` register tells the other computers that this one has a file, and describes it.
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
@@ -36,6 +37,7 @@ export class FileAnnouncer {
   }
 
   async announce({ before, after, ...cause }: ScanChange, registers: OwnRegisters): Promise<void> {
+    // `shared` describes the file that the path has now, and `remaining` its former file, if any path still has that.
     const old = before?.description;
     const current = after?.description;
     const shared = current ? await this.#sharedOf(current) : undefined;

@@ -10,8 +10,8 @@ import type { Delta } from './transaction.ts';
 /** A delta of more frames than this is put aside on the disk before it is merged. */
 const IN_MEMORY_FRAMES = 8;
 
-/** A delta on its way in: in memory while it is small, aside on the disk when it grows. Only a whole one is applied: a stream
- *  that ends early throws. */
+/** A delta that is being received. It is kept in memory while it is small, and in a file once it grows. Only a whole
+ *  delta is applied, and a stream that ends early throws. */
 export class IncomingDelta {
   readonly #replica: Replica;
   readonly #origin: PeerId;
@@ -26,7 +26,7 @@ export class IncomingDelta {
     this.#network = replica.network;
   }
 
-  /** @returns how many operations came */
+  /** Receives and applies the delta. @returns the number of its operations */
   async take(vector: Vector, frames: AsyncGenerator<Uint8Array>): Promise<number> {
     const network = this.#network;
     const small: Uint8Array[] = [];
@@ -56,7 +56,7 @@ export class IncomingDelta {
     const add = async (frame: Uint8Array): Promise<void> => {
       bytes += frame.byteLength;
       if (bytes > DELTA_BYTES_MAX) throw new PeerError('TOO_LARGE', 'one computer has more data than can be synced');
-      // a malformed operation has to be met before anything is merged
+      // Each frame is decoded here, so that a malformed operation is found before anything is merged.
       operations += operationsOf(this.#origin, frame).length;
       await writer.add(frame);
       this.#replica.transfers.report(this.#origin, { done: operations, total });
@@ -73,7 +73,8 @@ export class IncomingDelta {
     try {
       await this.#replica.merge({ origin: this.#origin, base: this.#base, vector }, { aside: name, pieces, network });
     } catch (error) {
-      // refused before it began; one that a disk stopped in the middle goes on at the next start
+      // A stale delta is refused before the merge begins, so its file can go. A merge that a disk error has interrupted
+      // needs the file, to continue at the next start.
       if (codeOf(error) === 'STALE_DELTA') await this.#replica.aside.remove(name);
       throw error;
     }

@@ -1,5 +1,6 @@
 // Both sides of `sync.part`, which transfers a stretch of one origin's log. Each part is read from its own snapshot,
 // so the responder keeps nothing between requests, and any peer can answer the next one.
+// An origin is the peer that wrote a log. The log is divided into epochs, and a vector gives a position in each.
 import { checker } from '../../lib/check.ts';
 import { encode } from '../../lib/codec.ts';
 import { type EpochId, idToBytes, type PeerId } from '../../lib/ids.ts';

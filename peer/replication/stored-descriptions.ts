@@ -1,5 +1,6 @@
-// Works out which `holding` registers the file store calls for. Nearly all of them are announced already, so a
-// description is only decoded if it differs from its register, or if its file has several paths.
+// Works out the `holding` registers that should announce the files in the file store to other computers. Nearly all of
+// them are announced already, so a description is only decoded if it differs from its register, or if its file has
+// several paths.
 import {
   decodeHolding,
   descriptionKey,

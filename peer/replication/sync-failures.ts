@@ -1,5 +1,5 @@
-// Remembers which pulls keep failing and why, and makes each retry wait longer. It needs no timer, because every
-// heartbeat that differs asks for another pull.
+// Remembers which pulls (requests for a peer's changes) keep failing and why, and makes each retry wait longer. It
+// needs no timer, because every heartbeat that shows a difference between the peers asks for another pull.
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';

@@ -1,5 +1,6 @@
-// Fetches large deltas in parts, resumes them after an interruption, and tracks their progress. The parts of an origin
-// claim nothing by themselves: together they are one delta, which is merged once they reach the sender's vector.
+// Fetches large deltas in parts, resumes them after an interruption, and tracks their progress. A delta is the
+// operations of one origin (the peer that wrote them) that this peer lacks. No part is applied by itself: the parts are
+// merged together once they reach the sender's vector.
 // "Why it converges" in docs/internals/PROTOCOL.md explains why parts from different moments and peers add up.
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { NetworkId, PeerId } from '../../lib/ids.ts';
@@ -44,6 +45,7 @@ export class Transfers {
   readonly #downloads: Downloads;
   readonly #onProgress: () => void;
   readonly #active = new Set<PeerId>();
+  /** For each origin, the number of attempts in a row whose sender lagged behind the parts received so far. */
   readonly #passedOver = new Map<PeerId, number>();
   readonly #receiving = new Map<PeerId, TransferProgress>();
 

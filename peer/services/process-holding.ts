@@ -1,5 +1,5 @@
-// A role whose service works in a child process (service-process.ts) instead of a thread. The main thread answers its
-// calls, because only it has the data that the process needs.
+// Holds a role, which is a shared task leased to this peer, whose service works in a child process (service-process.ts)
+// instead of a thread. The main thread answers the role's calls, because only it has the data that the process needs.
 import { PeerError } from '../../lib/errors.ts';
 import { SERVICE_CALLS_MAX } from '../../lib/limits.ts';
 import { compareTokens, type FencingToken, type Role } from '../../lib/protocol/roles.ts';

@@ -1,5 +1,6 @@
-// The service of the role `users`: gives out names of accounts, so that two people on two machines never get one name in the
-// same moment. Names are forgotten with the thread. Then two accounts may have one, and user-data/accounts/account.ts tells them apart.
+// The service of the role `users`. It reserves the names of new accounts, so that two people on two computers don't get
+// the same name at the same moment. The reservations are lost when the service's thread ends. Two accounts may then get
+// one name, and user-data/accounts/account.ts tells them apart.
 import { checker } from '../../lib/check.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -9,14 +10,14 @@ import { type Service, unknownMethod } from './service.ts';
 /** `take-name` [name, account] -> the account that has the name */
 const TAKE_NAME = 'take-name';
 
-/** After this time every machine that is on knows the account itself. */
+/** A reservation lasts this long. By then, the computers that are online know the account itself. */
 const TAKEN_MS: Millis = 60_000;
-/** More new accounts within a minute are nobody's family. */
+/** Bounds the memory. No household creates more accounts than this within a minute. */
 const NAMES_MAX = 1_000;
 const ACCOUNT_DIGITS = 16;
 
 const check = checker('BAD_MESSAGE');
-/** Names that were given out lately, the first one first. */
+/** The reserved names, the oldest first. */
 const taken = new Map<string, { readonly account: string; readonly until: Millis }>();
 
 export const service: Service = {

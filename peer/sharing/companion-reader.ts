@@ -1,6 +1,6 @@
-// Pictures and lyrics that lie beside music, from wherever they are: beside an own file, in the cache, else from a
-// machine that has the music. They have no size in the catalog, so pieces are asked for until one is short, and the
-// whole is checked by its id.
+// Reads companions, which are the pictures and lyrics that belong to a song. They come from beside a local file, from
+// the cache, or else from a computer that has the song. The catalog doesn't have their size, so pieces are requested
+// until one is short, and the whole is then verified against its id.
 import { LRUCache } from 'lru-cache';
 import { PeerError } from '../../lib/errors.ts';
 import type { FileId, PeerId } from '../../lib/ids.ts';
@@ -18,9 +18,10 @@ import { COMPANION_METHOD, companionParams, parseCompanionParams, type Providers
 import type { ByteHandler } from './server.ts';
 import { hereOrFetched, unlessAborted } from './waiting.ts';
 
-/** A page is shown without a picture rather than late. Older versions refuse to give one. */
+/** The wait for a computer that has the companion. It is short, because a page without a picture is better than a late
+ *  one, and older releases refuse the request. */
 const PATIENCE_MS: Millis = 300;
-/** Companions that were read stay in memory for so long: others ask for them piece by piece. */
+/** Companions stay in memory for this long, because other computers ask for them piece by piece. */
 const KEPT_MS: Millis = 30_000;
 /** Backups, copies and restores pass through every cover, but only need that of the current album again. */
 export const READ_KEPT_MAX = 8;
@@ -38,7 +39,7 @@ export interface CompanionReaderOptions {
   readonly store: Pick<CompanionStore, 'keep' | 'keeps' | 'read'>;
   readonly storeFolder?: string;
   readonly providers: Pick<Providers, 'holdersOf'>;
-  /** A peer sent something else than it was asked for. */
+  /** Called when a peer sends a companion that fails verification. */
   readonly onLiar: (peer: PeerId, file: FileId) => void;
   readonly onSent: (bytes: number) => void;
   readonly clock?: Clock;
@@ -54,7 +55,7 @@ export class CompanionReader {
   }
 
   /**
-   * @param file one that it lies beside
+   * @param file a song's file that the companion belongs to
    * @returns the whole verified companion
    * @throws PeerError SONG_UNAVAILABLE, CANCELLED
    */
@@ -77,17 +78,19 @@ export class CompanionReader {
       (stop) => this.#fetch(id, file, stop, reach),
       signal,
     );
-    // Its machine may not return. A song of this machine's cache keeps its cover.
+    // If the song is in this computer's cache, its companion is stored too, because the computer that has it may not
+    // return.
     await skipIfSlow(this.#options.storeFolder, this.#options.store.keep(description, id, bytes));
     return bytes;
   }
 
-  /** Keeps what belongs to a song that was copied. What nobody gives now is kept when somebody looks at it. */
+  /** Fetches and stores the companions of a song that was copied. Any that are unavailable now are stored when they are
+   *  next read. */
   async bring(file: FileDescription, signal: AbortSignal, reach?: Reach): Promise<void> {
     for (const id of companionsOf(file.details)) await this.read(id, file, signal, reach).catch(() => undefined);
   }
 
-  /** Does anything that belongs to a copied file lie elsewhere alone? */
+  /** Whether the cache lacks any companion of a copied file. */
   lacks({ payload, details }: FileDescription): boolean {
     return companionsOf(details).some((id) => !this.#options.store.keeps(payload, id));
   }
@@ -116,7 +119,7 @@ export class CompanionReader {
     });
   }
 
-  /** What others ask for. */
+  /** Answers another computer's request for one piece of a companion. */
   readonly handle: ByteHandler = async (params, { signal }) => {
     const { companion, file, offset } = parseCompanionParams(params);
     const whole = await unlessAborted(this.#readHere(companion, file), signal);
@@ -134,6 +137,7 @@ interface Asked {
   readonly heard: () => void;
 }
 
+/** Fetches the pieces of a companion from one computer, and joins them without verifying them. */
 async function whole(link: ChunkLink, { id, file, signal, heard }: Asked): Promise<Uint8Array> {
   const pieces: Uint8Array[] = [];
   const ask = async (offset: number): Promise<Uint8Array> => {

@@ -1,5 +1,6 @@
-// Knows whose heartbeat is overdue. In a resting house, such a computer stays online for much longer than in an active
-// one, so a song that is starting asks the others first. It is never ruled out, because the beat may only have been lost.
+// Knows whose heartbeat is overdue. A resting house sends heartbeats less often, so such a computer counts as online
+// for much longer than in an active one, and a song that is starting asks the others first. The computer is never ruled
+// out, because its beat may only have been lost.
 import { LRUCache } from 'lru-cache';
 import type { PeerId } from '../../lib/ids.ts';
 import { MEMBERS_MAX } from '../../lib/limits.ts';
@@ -18,7 +19,7 @@ export class OverdueBeats {
     this.#clock = clock;
   }
 
-  /** @param periodMs the time between its beats, according to this one */
+  /** Records a heartbeat. @param periodMs the time between the peer's beats, as this beat states it */
   heard(peer: PeerId, periodMs: Millis): void {
     // The sender may begin to rest before its next beat.
     this.#dueAt.set(peer, this.#clock.now() + Math.max(periodMs, PACE_TIMES.resting.heartbeatMs) + SLACK_MS);

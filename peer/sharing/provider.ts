@@ -1,4 +1,5 @@
 // Statistics about one provider, shared by all fetches: its transfer rate, and its rank for the next request.
+// A provider is a computer that has the audio of a song.
 import { BATCH_CHUNKS_MAX, CHUNK_BYTES } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 
@@ -28,6 +29,7 @@ const STAND_IN_MS: Millis = 10_000;
 export const DISTANT_PATIENCE = 8;
 /** Replies overtake each other by less than this, unless one of them waits for a disk. */
 const OVERTAKEN_MS: Millis = 500;
+/** A provider that has sent wrong data is avoided for this long. */
 const DISTRUST_MS: Millis = 600_000;
 
 export class Provider {
@@ -64,7 +66,8 @@ export class Provider {
     return Math.min(BATCH_CHUNKS_MAX, Math.max(1, Math.floor((this.#rate * BATCH_MS) / CHUNK_BYTES)));
   }
 
-  /** The estimated time to deliver one more chunk. Overdue providers rank after others, and unresponsive ones last. */
+  /** The estimated time to deliver one more chunk, so the lowest rank is the best. Providers whose heartbeat is overdue
+   *  rank after others, and unresponsive ones last. */
   rankAt(now: Millis, isOverdue = false): number {
     const penalty = (isOverdue ? 1e5 : 0) + (now < this.#doubtedUntil ? 1e6 : 0) + (this.isSilent(now) ? 1e7 : 0);
     return ((this.#inFlight + 1) * CHUNK_BYTES) / this.#rate + penalty;
@@ -130,6 +133,7 @@ export class Provider {
     this.#sampleMs = 0;
   }
 
+  /** Call this when a request is late. The provider then ranks behind others for a while (see DOUBT_MS). */
   doubt(now: Millis): void {
     if (now < this.#doubtedUntil) return;
     this.#doubtedUntil = now + this.#doubtMs;

@@ -1,14 +1,14 @@
-// How fast this machine sends music to each of the others. The house page draws wires from it.
+// Measures how fast this computer sends music to each of the others. The House page draws its wires from these rates.
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 
-/** Time over which a rate is taken. A song comes in pieces with pauses of a second or two between them. */
+/** A rate is averaged over this time, because a song is sent in pieces with pauses of a second or two between them. */
 const SECONDS = 4;
 
-/** Music on its way to one machine. */
+/** The rate at which music is being sent to one computer. */
 export interface Sending {
   readonly to: PeerId;
-  /** Whether the other machine keeps it as a copy. Otherwise somebody listens. */
+  /** Whether the other computer keeps it as a copy. Otherwise somebody is listening to it. */
   readonly isCopy: boolean;
   readonly bytesPerSecond: number;
 }
@@ -19,7 +19,7 @@ interface Second {
 }
 
 export class SentBytes {
-  /** The latest ones, the oldest first. */
+  /** The bytes sent in each of the latest seconds that had any, the oldest first. */
   readonly #seconds: Second[] = [];
 
   add(bytes: number, { to, isCopy }: Pick<Sending, 'isCopy' | 'to'>, now: Millis): void {

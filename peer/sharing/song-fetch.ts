@@ -2,6 +2,7 @@
 // reader is waiting for come first, from the provider that will deliver soonest. The rest of the song is then cached,
 // so that playback survives the loss of the provider. All readers of a song share one fetch.
 // Caching the rest is called a fill. #sendRequests decides what to request next.
+// A provider is a computer that has the song, and the manifest is the list of its chunks' hashes.
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { MANIFEST_BYTES_MAX, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';
@@ -498,7 +499,7 @@ export class SongFetch {
       });
 
       arrived = bytes.byteLength;
-      // A listener's first byte must not wait for a collection.
+      // Only background requests count towards a garbage collection, because a listener's first byte must not wait for one.
       if (urgency === 'background') countGarbage(arrived);
       provider.delivered(request.askedAt);
       this.#environment.onFetched(urgency);

@@ -1,4 +1,5 @@
-// The tags of a file on any machine, with their pictures and lyrics, without its music.
+// Reads the tags of a file on any computer, with their pictures and lyrics, without fetching all its audio. They are
+// usually in the file's edges, which are the bytes before and after the audio.
 import { PeerError } from '../../lib/errors.ts';
 import { TAG_READ_BYTES_MAX } from '../../lib/limits.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
@@ -6,10 +7,11 @@ import { type SurroundingTags, surroundingTags } from '../../storage/scanner/tag
 import type { EdgeReader } from './edge-reader.ts';
 import type { PayloadReader } from './payload-reader.ts';
 
-/** Windows Media begins with a header that says how long it is. It holds the tags, and counts as sound. */
+/** A Windows Media file begins with a header that states its own length. The header holds the tags, but counts as part
+ *  of the audio. */
 const ASF_HEADER = Buffer.from('3026b2758e66cf11', 'hex');
 const ASF_HEADER_BYTES_AT = 16;
-/** Read of another file whose tags are among its sound, such as an MP4 that was recorded in pieces. */
+/** This much is read of any other file whose tags are within its audio, such as an MP4 that was recorded in pieces. */
 const HEAD_BYTES = 1024 * 1024;
 
 export class TagReader {
@@ -47,7 +49,7 @@ export class TagReader {
     const parts: Uint8Array[] = [];
     let bytes = 0;
     let wanted = HEAD_BYTES;
-    // A reader that leaves before the end is not followed by the rest of the song.
+    // The whole song is requested, but leaving the loop early keeps the rest from being fetched.
     for await (const part of this.#payloads.open({ payload, payloadBytes, start: 0, end: payloadBytes, signal })) {
       if (bytes === 0 && ASF_HEADER.equals(part.subarray(0, ASF_HEADER.byteLength)))
         wanted = Number(Buffer.from(part).readBigUInt64LE(ASF_HEADER_BYTES_AT));

@@ -1,12 +1,13 @@
-// The order in which others get chunks from here. Each machine has a few at a time on their way, so that one in the garden, whose line
-// takes nothing, holds up nobody else. Listeners come first, then who reads ahead. Copies wait until nobody listens.
+// Decides the order in which chunks are sent to other computers. Each computer has a limited number in flight, so that
+// one with a stalled connection holds up nobody else. Chunks that a listener needs soon come first, then those that are
+// read ahead. Copies wait until nobody is listening.
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { UPLOADS_AT_ONCE } from '../../lib/limits.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { URGENCIES, type Urgency } from './requests.ts';
 
-/** So long after the last chunk for a listener copies go on: a player takes one every second or so. */
+/** Copies resume this long after a listener's last request. A player takes a chunk every second or so. */
 export const LISTENED_MS: Millis = 250;
 
 interface Upload {
@@ -20,13 +21,16 @@ export class UploadQueue {
   readonly #waiting = new Set<Upload>();
   readonly #sending = new Map<PeerId, number>();
   #listenedAt: Millis = Number.NEGATIVE_INFINITY;
+  /** Cancels the timer that lets copies resume. */
   #callOff: (() => void) | undefined;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Waits for its turn. @returns to be called once the chunk is with the kernel, or will not be sent @throws PeerError CANCELLED */
+  /** Waits for a chunk's turn.
+   *  @returns a function to call once the chunk has been handed to the kernel, or will not be sent
+   *  @throws PeerError CANCELLED */
   enter(peer: PeerId, urgency: Urgency, signal: AbortSignal): Promise<() => void> {
     return new Promise((resolve, reject) => {
       let hasLeft = false;
@@ -37,7 +41,8 @@ export class UploadQueue {
         if (!this.#waiting.delete(upload)) this.#count(peer, -1);
         this.#start();
       };
-      // A chunk whose turn has come gives its place back too: the disk that it waits for may never answer.
+      // Cancelling also frees the slot of a chunk whose turn has come, because the disk that it waits for may never
+      // answer.
       const cancel = (): void => {
         leave();
         reject(new PeerError('CANCELLED', 'the request is no longer needed'));

@@ -1,11 +1,13 @@
-// How a listener's wait for music ends: with the bytes, with the reason why there are none, or because they left.
+// Helpers that wait for music from several sources. A wait ends with the bytes, with an error that says why there are
+// none, or with a cancellation when the listener leaves.
 import { DISK_IS_AWAY, NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
 import { firstToRead, isDiskAway, type ReadSource } from '../../storage/files/first-to-read.ts';
 
 export const unavailable = (cause?: unknown): PeerError =>
   new PeerError('SONG_UNAVAILABLE', isDiskAway(cause) ? DISK_IS_AWAY : NO_MACHINE_HAS_IT, { cause });
 
-/** For `catch`: a local file that has changed is just one source fewer, and LocalFiles has reported it. */
+/** For `catch`: skips a local file that has changed, which LocalFiles has already reported. The error of a disk that is
+ *  away (missing or not answering) is thrown again. */
 export function skipUnlessAway(error: unknown): null {
   if (isDiskAway(error)) throw error;
   return null;

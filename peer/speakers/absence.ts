@@ -1,5 +1,6 @@
 // Keeps this computer's speakers from resuming a long recording after a power cut or sleep. For a while, the queue
 // still counts as playing, at a position that nobody has heard.
+// A renewal is the position that devices store every minute while they play a long recording.
 import type { DeviceId } from '../../lib/ids.ts';
 import { outlastsShutdown } from '../../lib/playback/alarm-queue.ts';
 import type { Clock, Millis, WallClock } from '../../lib/time.ts';
@@ -51,6 +52,8 @@ export class Absence {
     return renewal !== undefined && renewal === house.queue.sounding?.placeAt;
   }
 
+  /** Pauses the long recordings that were playing on this computer's speaker alone. Alarms are ignored.
+   *  @returns the last renewal of the long recordings that were playing anywhere */
   async #comeBack(): Promise<ReadonlyMap<string, Millis | undefined>> {
     const { remote, speaker, onReturn } = this.#options;
     const playing = (await remote.queues()).filter(

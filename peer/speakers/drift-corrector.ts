@@ -28,7 +28,7 @@ export class DriftCorrector {
   /** The drift that is worth a jump. It doubles until a jump lands close, or a slow computer would stutter forever. */
   #jumpMs = JUMP_MS;
 
-  /** @param should any moment, with the place that should be heard then */
+  /** @param should the position that should be heard at some moment, which need not be the moment of `heard` */
   correct({ should, heard }: { readonly should: Place; readonly heard: Place }): Correction {
     const due = should.seconds + (heard.atMs - should.atMs) / 1_000;
     this.#driftsMs = [...this.#driftsMs, (heard.seconds - due) * 1_000].slice(-READINGS);

@@ -5,6 +5,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { RendererStatus } from './renderer.ts';
 
+/** Another computer's report that it sees the speaker. */
 export interface Sighting {
   readonly peer: PeerId;
   readonly isDriving: boolean;
@@ -17,7 +18,8 @@ export type Server = 'self' | 'online' | 'stopped' | 'unknown';
 const TURN_MS: Millis = 2_000;
 /** A computer that is too busy to answer may be starting to drive, and two must not step in at once. */
 const BUSY_TURN_MS: Millis = 6_000;
-/** A driver that was seen this recently and has gone since left its song behind. A silent death takes seconds to detect. */
+/** If a driver was seen this recently and has gone since, the song on the speaker counts as left behind by it. A
+ *  computer that dies silently takes seconds to detect. */
 const WITNESSED_MS: Millis = 15_000;
 /** A song from an unreachable computer counts as abandoned when it hasn't advanced for this long. */
 const ABANDONED_MS: Millis = 3_000;
@@ -30,8 +32,10 @@ export class DriverChoice {
   #driver: { readonly peer: PeerId; readonly seenAt: Millis } | undefined;
   /** The time of each computer's latest sighting of the speaker. */
   readonly #seenAt = new Map<PeerId, Millis>();
+  /** The time since which the speaker has had no driver, as far as this computer knows. */
   #vacantSince: Millis | undefined;
   #hasDriverGone = false;
+  /** The speaker's latest URL and position, and the time at which they last changed. */
   #progress: { readonly mark: string; readonly at: Millis } | undefined;
 
   constructor(self: PeerId) {
@@ -60,6 +64,7 @@ export class DriverChoice {
     this.#hasDriverGone = isMissing;
     this.#vacantSince ??= now;
 
+    // Computers step in by the order of their ids, so this one waits a turn for each lower id that may still do so.
     const turnMs = ([peer, seenAt]: readonly [PeerId, Millis]): Millis => {
       if (peer > this.#self) return 0;
       if (seenAt === now) return TURN_MS;

@@ -10,7 +10,7 @@ export class DeviceVolume {
   #percent: number | undefined;
   #freshUntil: Millis = Number.NEGATIVE_INFINITY;
   #isReading = false;
-  /** Counts what people have set, because a reading that began before is out of date. */
+  /** Counts the calls of `set` that succeeded, because a reading that began before one of them is out of date. */
   #changes = 0;
 
   constructor(renderer: () => Renderer, onChange: () => void) {

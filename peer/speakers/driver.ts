@@ -375,7 +375,8 @@ export class Driver implements NetworkSpeaker {
   }
 
   async #fail(problem: Problem): Promise<void> {
-    // A pause written behind a pulled cable would stop the music later, when another computer is playing it.
+    // A computer that is cut off from the others doesn't pause the queue. The pause would sync later, and stop the
+    // music while another computer is playing it.
     if (await this.#isCutOff()) {
       this.#backOffUntil = systemClock.now() + BACK_OFF_MS;
       await this.#release();

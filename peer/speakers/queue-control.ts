@@ -19,11 +19,13 @@ export interface QueueControl {
   onChange(listener: () => void): () => void;
   /** Lists a speaker of this computer as a device. @returns a function that removes it */
   connect(device: DeviceId): () => void;
-  /** Undefined unless a queue is playing on the device. Its entries are those that the next two gains depend on. */
+  /** Undefined unless a queue is playing on the device. The page holds the entries around the current song, which
+   *  volume levelling needs for this song and the next. For a network speaker, it holds no entries. */
   playingOn(device: DeviceId): Promise<QueuePageJson | undefined>;
   settingsOf(device: DeviceId): Promise<{ readonly volume?: number | undefined; readonly lateMs: Millis }>;
   update(queue: Pick<QueueJson, 'person' | 'id'>, update: QueueUpdate): Promise<unknown>;
   record(kind: 'plays' | 'skips', person: string, song: SongId, listened: Listened): Promise<unknown>;
+  /** Reports how far the device is from the queue's position. */
   reportOffset(device: DeviceId, offMs: Millis): void;
 }
 

@@ -1,5 +1,5 @@
-// Plays songs on a renderer. Commands only record what is wanted. One loop polls the device and brings it in line,
-// because devices handle overlapping requests badly, and many never send events.
+// Plays songs on a renderer (a network speaker). Commands only record what is wanted. One loop polls the device and
+// brings it in line, because devices handle overlapping requests badly, and many never send events.
 // A request to play or seek passes through three stages: it is a Jump until the device has been told, an Aim until the
 // device reports that position, and then ordinary playback, which is watched for its end, stalls and button presses.
 import type { SongJson } from '../../lib/api/songs.ts';
@@ -441,7 +441,7 @@ export class RendererOutput implements Output<SongJson> {
     else this.#aimAt(0, { isFresh: false, sentAt: this.#clock.now() });
     if (this.#jump) return;
 
-    // The queue may have changed since the device was told, and then it names the song again.
+    // If the queue's next song has changed since the device was told, `ended` makes the queue name the right one.
     const isWanted = this.#next?.id === next.song.id;
     this.#next = undefined;
     this.#options.onEvent({ kind: isWanted ? 'next' : 'ended' });

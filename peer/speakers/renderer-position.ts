@@ -14,7 +14,7 @@ export class Position {
   #correctedSeconds = 0;
   #toldAt: Millis = Number.NEGATIVE_INFINITY;
   #lastReport: { readonly seconds: number; readonly since: Millis } | undefined;
-  /** Some devices report zero forever. */
+  /** Whether the device has ever reported a position above zero. Some devices report zero forever. */
   #hasReports = false;
 
   at(now: Millis): number {
@@ -40,6 +40,7 @@ export class Position {
     if (seconds === undefined || !this.#hasReports) return;
     if (seconds !== this.#lastReport?.seconds) this.#lastReport = { seconds, since: now };
 
+    // A report in whole seconds may be up to a second behind, so an estimate within that second is kept.
     const earliest = startSeconds + seconds;
     const latest = Number.isInteger(seconds) ? earliest + 1 : earliest;
     const estimate = this.at(now);

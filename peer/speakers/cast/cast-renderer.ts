@@ -31,6 +31,7 @@ export class CastRenderer implements Renderer {
   #connection: Connection | undefined;
   #percent: number | undefined;
   #askedAt: Millis = Number.NEGATIVE_INFINITY;
+  /** The URLs of the current and the next song, as this sender has loaded them. */
   #ownUrls: readonly (string | undefined)[] = [];
   /** The session of another app that the next `load` will replace. */
   #dismissed: string | undefined;

@@ -14,6 +14,7 @@ export interface CastDevice {
   readonly host: string;
   /** A group has its own port on the speaker that leads it. */
   readonly port: number;
+  /** This computer's address on the device's network. */
   readonly localHost: string;
 }
 
@@ -31,6 +32,7 @@ export class Connection {
   readonly #device: CastDevice;
   readonly #clock: Clock;
   readonly #socket: TLSSocket;
+  /** The addresses that have been sent CONNECT, which precedes the first request to each. */
   readonly #joined = new Set<string>();
   readonly #pending = new Map<unknown, { readonly to: string; settle(result: Fields | PeerError): void }>();
   /** Replies are broadcast to all senders, so two computers must not count from the same number. */

@@ -17,7 +17,8 @@ const SEARCH_SOON_MS: Millis = 1_000;
 const SEARCH_EVERY_MS: Millis = 60_000;
 /** A device that misses two searches is asked directly, because multicast is unreliable on Wi-Fi. */
 const SILENT_AFTER_MS: Millis = 150_000;
-/** People rarely make or split a stereo pair. */
+/** A device is asked again after this time whether it is a standalone speaker. People rarely make or split a stereo
+ *  pair. */
 const ASK_AGAIN_MS: Millis = 10 * 60_000;
 
 /** A service at one address. If several have the same id, the oldest is used for as long as it responds. */
@@ -27,10 +28,11 @@ interface Entry {
   readonly localHost: string;
   readonly details: Announcement['details'];
   heardAt: Millis;
-  /** The time at which it was last asked whether it is a speaker of its own, and its answer. */
+  /** The time at which it was last asked whether it is a standalone speaker, and not half of a stereo pair or a
+   *  temporary group. `isStandalone` is its answer. */
   askedAt?: Millis;
   isStandalone?: boolean;
-  /** Only a speaker of its own has one. */
+  /** Only a standalone speaker has a renderer. */
   renderer?: CastRenderer;
   isChecking?: boolean;
 }
@@ -159,6 +161,7 @@ export class CastFinder extends EventEmitter<{ found: [Renderer]; lost: [id: str
     else if (entry.renderer) this.#remove((other) => other === entry);
   }
 
+  /** Asks a device for its status directly, and removes its entry unless it answers. */
   async #check(entry: Entry): Promise<void> {
     if (entry.isChecking) return;
     entry.isChecking = true;

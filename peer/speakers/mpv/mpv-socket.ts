@@ -1,4 +1,5 @@
-// Questions to mpv, and what it tells of itself: one JSON text a line. The manual of mpv has them under "JSON IPC".
+// Sends commands to mpv and receives its answers and events, as one JSON text on each line. mpv's manual describes them
+// under "JSON IPC".
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -26,7 +27,7 @@ interface Answer {
   readonly data?: unknown;
 }
 
-/** Takes the answer, or undefined if mpv refused or is gone. */
+/** Called with the answer, or with undefined if mpv refused the command or has exited. */
 export type Answered = (data: unknown) => void;
 
 /** Arguments in order, or by name. Versions of mpv differ in the order of some, not in the names. */
@@ -53,7 +54,7 @@ export class MpvSocket {
     });
   }
 
-  /** Sends a command. `answered` runs before any news that the command causes. */
+  /** Sends a command. `answered` runs before any event that the command causes. */
   send(command: MpvCommand, answered: Answered = () => undefined): void {
     if (this.#socket.destroyed) return answered(undefined);
     const id = ++this.#asked;
@@ -73,7 +74,7 @@ export interface SocketPlace {
 
 /** Time between two tries to connect. mpv opens its socket a tenth of a second after its start. */
 const RETRY_MS: Millis = 50;
-/** Tries before we give up. An mpv in a sandbox has a /tmp of its own, and its socket is never seen here. */
+/** The attempts are limited, because an mpv in a sandbox has a /tmp of its own, and its socket is never seen here. */
 const RETRIES_MAX = 100;
 
 /** Makes a folder for mpv's socket. The folder is private, since the socket lets anybody run programs through mpv.

@@ -32,6 +32,8 @@ export function mpvSpeaker({ host, program, arguments: more = [], ...options }: 
     }
   }
   let lacksOutput = false;
+  /** Records that the computer lacks a sound output when no sound card takes the sound (`mute`), and clears that once a
+   *  track plays. */
   function noteOutput({ kind }: OutputEvent): void {
     if (kind !== (lacksOutput ? 'playing' : 'mute')) return;
     lacksOutput = !lacksOutput;

@@ -3,6 +3,7 @@
 import type { SongId } from '../../lib/ids.ts';
 import type { Collection, Track, TrackArtist, TrackGenre } from './collection.ts';
 
+/** The share of each tag in the score. */
 const PARTS = { genre: 0.6, artist: 0.2, year: 0.2 } as const;
 /** Weight of a genre that all songs have. */
 const COMMON_GENRE = 0.4;
@@ -16,8 +17,9 @@ export class TagSimilarity {
   readonly #artists = new Set<TrackArtist>();
   /** Weight of each genre, at most 1. */
   readonly #genres = new Map<TrackGenre, number>();
+  /** The median year of the songs, or 0 if none has one. */
   readonly #year: number;
-  /** Differs from one set of songs to the next. */
+  /** A hash of the songs' titles, with which a ranking breaks ties repeatably. */
   readonly seed: number;
 
   constructor(songs: readonly Track[], library: Pick<Collection, 'size'>) {
@@ -46,7 +48,7 @@ export class TagSimilarity {
     return songs;
   }
 
-  /** From 0 to 1. */
+  /** Scores a song's similarity to the set, from 0 to 1. */
   of({ artists, genres, year }: Track): number {
     let genre = 0;
     for (const { of } of genres) genre = Math.max(genre, this.#genres.get(of) ?? 0);

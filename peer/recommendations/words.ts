@@ -1,4 +1,4 @@
-// Reasons as people and programs read them.
+// Turns the reason for a recommendation into JSON for the API, and into an English sentence.
 import type { ReasonJson } from '../../lib/api/recommendations.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import type { SongId } from '../../lib/ids.ts';
@@ -12,7 +12,7 @@ export interface ReasonLookups {
   readonly nameOf: (profile: Profile) => string;
 }
 
-/** @param song the suggested one */
+/** @param song the recommended song */
 export function reasonJson(reason: Reason, song: SongJson, { titleOf, nameOf }: ReasonLookups): ReasonJson {
   const { kind } = reason;
   return {

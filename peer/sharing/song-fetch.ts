@@ -499,7 +499,7 @@ export class SongFetch {
       });
 
       arrived = bytes.byteLength;
-      // Only background requests count towards a garbage collection, because a listener's first byte must not wait for one.
+      // A listener's chunks aren't counted, because the first byte must not wait for a garbage collection.
       if (urgency === 'background') countGarbage(arrived);
       provider.delivered(request.askedAt);
       this.#environment.onFetched(urgency);

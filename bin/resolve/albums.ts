@@ -1,4 +1,4 @@
-// Albums, artists and genres of the peer: lists of them, and the one that somebody means who types words or an id.
+// Lists the peer's albums, artists and genres, and finds the one that typed words or an id refer to.
 import type { AlbumJson, ArtistJson, GenreJson } from '../../lib/api/library.ts';
 import type { Input } from '../../lib/api/request.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -22,9 +22,9 @@ export const SINGULAR = { albums: 'album', artists: 'artist', genres: 'genre' } 
 
 const IDS = { albums: /^al-[0-9a-f]{32}$/, artists: /^ar-[0-9a-f]{32}$/, genres: /^ge-[0-9a-f]{32}$/ } as const;
 const PAGE = 1_000;
-/** Hits among which the best name is looked for. */
+/** The number of search results among which the best name is chosen. */
 const CANDIDATES = 100;
-/** Others of the same rank that are named. */
+/** The number of equally good matches that are named on stderr. */
 const OTHERS_NAMED = 5;
 
 export interface Listed<T> {
@@ -56,7 +56,7 @@ const READERS: { readonly [Kind in keyof Lists]: Reader<Kind> } = {
   },
 };
 
-/** List in the peer's order, read page by page. */
+/** Reads up to `limit` items page by page, in the peer's order. */
 export async function list<Kind extends keyof Lists>(
   client: Client,
   kind: Kind,
@@ -105,8 +105,8 @@ async function listRespelled<Kind extends keyof Lists>(
 /** A command that reads or plays may use a respelled name. One that changes something only suggests it. */
 export type Purpose = 'read' | 'change';
 
-/** Album, artist or genre of this id, or else the one whose name fits the words best. Others that fit as well are named on
- *  stderr.
+/** Finds the album, artist or genre with this id, or else the one whose name matches the words best. Equally good
+ *  matches are named on stderr.
  *  @param query narrows the list
  *  @throws PeerError NOT_FOUND, BAD_USAGE */
 export async function findOne<Kind extends keyof Lists>(
@@ -146,7 +146,8 @@ export const isIdOf = (kind: keyof Lists, word: string): boolean => IDS[kind].te
 const nameAndArtist = (thing: Lists[keyof Lists]): string =>
   'artist' in thing && thing.artist ? `${thing.name} (${thing.artist})` : thing.name;
 
-/** Very name first, then a name that begins with the words, then any hit. The list's order decides between equals. */
+/** Prefers the exact name, then a name that begins with the words, then any result. The list's order breaks ties, and
+ *  `others` are the results that tied with `best`. */
 export function bestNameMatch<T extends { readonly name: string }>(
   found: readonly T[],
   words: string,

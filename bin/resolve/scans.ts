@@ -53,7 +53,7 @@ function describeScan({ name, online, progress, disk }: ScanJson): string {
 export const whyIncomplete = async (client: Client): Promise<string> =>
   (await readScans(client)).map(describeScan).join('; ');
 
-/** Follows a list. It writes to stderr, where no script mistakes it for data. */
+/** Warns that results may be missing because of a scan. It writes to stderr, where no script mistakes it for data. */
 export async function noteIfIncomplete(client: Client): Promise<void> {
   const why = await whyIncomplete(client);
   if (why) process.stderr.write(`The library is incomplete: ${why}.\n`);

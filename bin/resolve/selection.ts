@@ -20,7 +20,7 @@ export interface SongRequest {
 
 export interface Selection {
   readonly songs: readonly SongJson[];
-  /** Undefined if the web app has no page for these songs. */
+  /** The page that a queue of these songs links to as its source. Undefined if the web app has no page for them. */
   readonly source?: Source;
 }
 
@@ -39,7 +39,7 @@ export async function selectSongs(
       ? undefined
       : await findOne(client, 'albums', album, purpose, person ? { artist: person.id } : {});
 
-  // A slow disk may not have given all of the songs yet.
+  // The scan of a slow disk may not have found all of the songs yet.
   await noteIfIncomplete(client);
   return found ? selectAlbum(client, found.id) : selectArtist(client, person as ArtistJson);
 }

@@ -33,8 +33,8 @@ export function jobFor(data: string, options: StartOptions): Job {
  *  mount point of a late disk would create a new identity there. */
 export const dataMarker = (data: string): string => join(data, 'identity.pem');
 
-/** Whether the peer has to listen on one particular LAN address. Until the network is up, it then exits with the code for
- *  wrong usage, so that code is worth a restart. */
+/** Whether `--http` names one particular address, other than loopback or "any". Until the network is up, such a peer
+ *  exits with the code for wrong usage, so that code is worth a restart. */
 export const needsAddress = (args: readonly string[]): boolean =>
   args.some((arg) => /^--http=(?!127\.|localhost:|0\.0\.0\.0:|\[::1?\]:).+:\d+$/.test(arg));
 

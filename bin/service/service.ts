@@ -1,9 +1,11 @@
 // The interface that each way of starting with the computer implements.
 import type { Job } from './job.ts';
 
+/** A service as it is installed on this computer. */
 export interface Installation {
   /** The unit, property list or script. */
   readonly file: string;
+  /** The data folder of the peer that it starts. */
   readonly data: string;
   /** The path of Node or the script, if the file names one that no longer exists. */
   readonly missing?: string | undefined;
@@ -24,12 +26,14 @@ export interface Service {
   readonly title: string;
   /** The file that `install` writes. */
   readonly file: string;
+  /** The text of the file that `install` would write. */
   render(job: Job): string;
   find(): Promise<Installation | undefined>;
   /** @throws PeerError if the service can't be installed or removed from here */
   checkAccess(): Promise<void>;
   /** Replaces any earlier installation, without starting it. */
   install(job: Job): Promise<Installation>;
+  /** Asks the system to start the service at boot rather than at login. A refusal is not an error. */
   tryStartingAtBoot?(): Promise<unknown>;
   /** Removes the service without stopping it. */
   uninstall(): Promise<void>;
@@ -37,7 +41,7 @@ export interface Service {
   /** Also cancels a pending restart. */
   stop(installation: Installation): Promise<void>;
   activity(installation: Installation): Promise<Activity>;
-  /** What the service manager intends. To tell a user, ask `nextStart`. */
+  /** When the service manager intends to start it. Show users `nextStart`, which also notices a missing program. */
   startsAt(): Promise<StartsAt>;
   /** The path of the log, or the command that shows it. */
   logs(installation: Installation): string;

@@ -19,6 +19,7 @@ const connectTo = (data: string): Promise<Socket | undefined> =>
     const socket = connect(pipeOf(data), () => resolve(socket)).on('error', () => resolve(undefined));
   });
 
+/** Whether a supervisor is running for this data folder. The test connection is closed at once. */
 export const isSupervised = async (data: string): Promise<boolean> => (await connectTo(data))?.destroy() !== undefined;
 
 /** Resolves once the supervisor has exited. */

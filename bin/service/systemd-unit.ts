@@ -49,11 +49,13 @@ const quoted = (word: string): string =>
     .replaceAll('%', '%%')
     .replaceAll(/\p{Cc}/gu, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`)}"`;
 
+/** Doubles each `$`, which systemd would otherwise take for the start of a variable. */
 const commandLine = (words: readonly string[]): string =>
   words.map((word) => quoted(word).replaceAll('$', () => '$$')).join(' ');
 
 const THROUGH_SHELL = ['/bin/sh', '-c', 'exec "$0" "$@"'];
 
+/** Undoes the escapes of `quoted` and `commandLine`. */
 const unquoted = (word: string): string =>
   word
     .replaceAll(/([%$])\1/g, '$1')
@@ -61,7 +63,7 @@ const unquoted = (word: string): string =>
       code === undefined ? character : String.fromCharCode(Number.parseInt(code, 16)),
     );
 
-/** Empty if someone has rewritten the line in another style. */
+/** The words of the unit's ExecStart line. Empty if someone has rewritten that line in another style. */
 export function commandInUnit(unit: string): string[] {
   const [, line = ''] = /^ExecStart=(".*)$/m.exec(unit) ?? [];
   const words = Array.from(line.matchAll(/"((?:\\.|[^"\\])*)"/g), ([, word = '']) => unquoted(word));

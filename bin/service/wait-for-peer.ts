@@ -17,7 +17,8 @@ export interface Starting {
   readonly problem: () => Promise<string | undefined>;
 }
 
-/** @throws PeerError TIMED_OUT if it is running but doesn't respond */
+/** Connects to the peer of this data folder. Returns undefined if there is none that accepts our token.
+ *  @throws PeerError TIMED_OUT if it is running but doesn't respond */
 export async function runningPeer(data: string): Promise<Client | undefined> {
   try {
     const client = await Client.local(data);

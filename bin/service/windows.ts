@@ -1,5 +1,6 @@
-// Manages the service on Windows. The user's Run key starts a script at logon, and the script starts the supervisor. It is
-// needed because Windows gives Node a console window unless the program that starts it asks for a hidden one.
+// Manages the service on Windows. The user's Run key starts a script at logon, and the script starts the supervisor.
+// The script is needed because Windows gives Node a console window unless the program that starts it asks for a hidden
+// one.
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { win32 } from 'node:path';
@@ -20,7 +21,8 @@ const APPROVAL_VALUE = [
   '/v',
   'spotify-peer',
 ];
-/** No error dialogs, and JScript even if .js files belong to an editor. They follow the file name, or Wine can't run it. */
+/** These flags turn off error dialogs, and choose JScript even if .js files belong to an editor. They must follow the
+ *  file name, or Wine can't run the script. */
 const SCRIPT_FLAGS = ['//B', '//E:JScript'];
 const TOOLS = ['ffmpeg.exe', 'mpv.exe'];
 
@@ -32,7 +34,8 @@ const literal = (text: string): string =>
   JSON.stringify(text).replaceAll(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 export function logonScript({ command, data, args, path }: Job): string {
-  // The user's own PATH applies at logon, and all of it might not fit on a command line.
+  // Only the folders with ffmpeg or mpv are passed on. The user's own PATH applies at logon, and the whole PATH might
+  // not fit on a command line.
   const folders = path.split(';').filter((folder) => TOOLS.some((tool) => existsSync(win32.join(folder, tool))));
   const tools = folders.length > 0 ? [`--path=${folders.join(';')}`] : [];
   const line = [...command, 'service', 'run', `--data=${data}`, ...tools, '--', ...args].map(quoted).join(' ');
@@ -50,6 +53,8 @@ export function logonScript({ command, data, args, path }: Job): string {
   ].join('\r\n');
 }
 
+/** Recovers the words of the command line: finds the script's first string literal that begins with a quote, splits it
+ *  into quoted words, and undoes `quoted`. */
 export function commandInScript(script: string): string[] {
   const line = JSON.parse(/"\\"(?:\\["\\bfnrt]|\\u[\da-f]{4}|[^"\\\p{Cc}])*"/u.exec(script)?.[0] ?? '""') as string;
   return Array.from(line.matchAll(/"((?:\\.|[^"\\])*)"/gs), ([, word = '']) =>
@@ -92,7 +97,7 @@ export function windowsService({ home }: Account): Service {
       await launch([wscript, file, ...SCRIPT_FLAGS]);
     },
     async stop({ data }) {
-      // The supervisor can only kill the peer, since Windows has no SIGTERM.
+      // The peer is asked to stop first, because Windows has no SIGTERM and the supervisor could only kill it.
       if (await isSupervised(data)) await stopPeer(data);
       await stopSupervisor(data);
     },

@@ -1,12 +1,12 @@
-// How music apps log in, as `start` tells it.
+// The line of `start` that says how music apps log in, and the password that it shows.
 import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { Core } from '../../peer/core/core.ts';
 import { program } from '../program.ts';
 
-/** A new machine may become part of another one's network within its first seconds, and has another password then. */
+/** A new computer may join another computer's network within its first seconds, which changes its password. */
 const SETTLED_MS: Millis = 3_000;
 
-/** The password of a closed network stays out of logs, like its code. */
+/** The password of a closed (private) network stays out of logs, as its join code does. */
 export const passwordForLogs = ({ open }: Pick<Core, 'open'>, password: string): string | null =>
   open ? password : null;
 
@@ -17,7 +17,7 @@ export const appLogin = (peer: Pick<Core, 'open'>, password: string): string => 
     : `any username, password ${shown}`;
 };
 
-/** Tells the password, and each later one, as soon as it lasts. */
+/** Calls `tell` with the password, and again when it changes, once SETTLED_MS have passed without a network event. */
 export function onAppPassword(
   peer: Pick<Core, 'appPasswords' | 'onEvent'>,
   tell: (password: string) => void,
@@ -33,7 +33,7 @@ export function onAppPassword(
   };
   const lookSoon = (): void => {
     callOff();
-    // a peer that stops has no passwords to tell
+    // Asking for the passwords fails while the peer is stopping.
     callOff = clock.after(SETTLED_MS, () => void look().catch(() => undefined));
   };
   peer.onEvent(({ kind }) => {

@@ -1,4 +1,4 @@
-// Follows who can reach the network, for the output of `start`.
+// Watches the house's exposure (who can reach it, and from which LANs), for the output of `start`.
 import type { Millis } from '../../lib/time.ts';
 import type { Core } from '../../peer/core/core.ts';
 import { exposureOf } from '../../peer/core/networks/exposure.ts';
@@ -17,7 +17,8 @@ export function onExposure(core: Core, tell: (exposure: Exposure) => void): void
     const session = await core.session();
     const exposure = { open: session.network.open, ...exposureOf(session, core.lans) };
     const notices = String(exposureNotices(exposure));
-    // A computer that is away and loses its connection has not come home.
+    // A computer on an untrusted LAN also loses its notices when it merely disconnects. That isn't reported, because
+    // it has not returned to a trusted LAN.
     if (notices === told || (notices === '' && exposure.open && exposure.lans.length === 0)) return;
     told = notices;
     tell(exposure);

@@ -36,7 +36,8 @@ export function hasBrowser(env: NodeJS.ProcessEnv, platform: NodeJS.Platform): b
   return Boolean(env.DISPLAY || env.WAYLAND_DISPLAY || env.WSL_DISTRO_NAME);
 }
 
-/** A browser sends its login to whoever has the address next, so this is never a shared name or a leased address. */
+/** The address to bookmark. A browser sends its login to whichever computer has the address next, so this avoids
+ *  the name that computers share, and `lan`, which the router may reassign. */
 const addressToKeep = ({ addresses, hasBrowser }: Heading): string =>
   (hasBrowser ? undefined : addresses.named) ?? addresses.here;
 

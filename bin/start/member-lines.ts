@@ -1,5 +1,5 @@
-// What `start` tells a person of machines that come and go. A machine that joins a network may start anew there within
-// a second, to bring along what people made. So a short absence is not worth a line.
+// The lines that `start` prints when other computers come online, go offline or move. A computer that joins a network
+// may leave and rejoin it within a second, to bring its user data along, so a short absence is not reported.
 import { shortId } from '../../lib/ids.ts';
 import { after } from './role-lines.ts';
 import { program } from '../program.ts';
@@ -17,7 +17,7 @@ export interface MemberFacts {
 export interface MovedFacts {
   readonly peer: string;
   readonly name: string;
-  /** That is the open network of the same name. */
+  /** Whether its new network is the open one of the same name. */
   readonly open: boolean;
 }
 
@@ -28,7 +28,7 @@ export interface LocatedFacts {
   readonly distant: boolean;
 }
 
-/** Longest absence that nobody needs to know of. */
+/** A computer that leaves and is back within this time is not reported. */
 const SHORT_MS = 2_000;
 
 export type MemberLine = { readonly sign: '+' | '-'; readonly text: string };
@@ -36,20 +36,21 @@ export type MemberLine = { readonly sign: '+' | '-'; readonly text: string };
 export class MemberLines {
   readonly #say: (line: MemberLine) => void;
   readonly #after: typeof after;
-  /** Machines that have just left, each with what takes its line back. */
+  /** Computers that have just left, each with the function that cancels its pending "left" line. */
   readonly #leaving = new Map<string, () => void>();
-  /** Machines that were said to be here a moment ago. */
+  /** Computers that were reported as online a moment ago. */
   readonly #greeted = new Set<string>();
-  /** Machines that were last said to be in another location. */
+  /** Computers that were last reported to be in another location. */
   readonly #distant = new Set<string>();
 
-  /** @param wait tests have their own time */
+  /** @param wait sets a timer; tests pass a fake one */
   constructor(say: (line: MemberLine) => void, wait = after) {
     this.#say = say;
     this.#after = wait;
   }
 
   member({ peer, name, state, reason }: MemberFacts): void {
+    // A suspect has only been silent for a moment, and 'refuted' means that it turned out to be online after all.
     if (state === 'suspect' || reason === 'refuted') return;
     const wasLeaving = this.#stay(peer);
     const who = nameOf({ peer, name });
@@ -81,7 +82,7 @@ export class MemberLines {
     this.#say({ sign: '-', text });
   }
 
-  /** This machine may be the one that starts anew: then it meets everybody twice. */
+  /** Skips a computer that was just greeted. If this computer is the one that rejoins, it meets the others twice. */
   #greet(peer: string, text: string): void {
     if (this.#greeted.has(peer)) return;
     this.#greeted.add(peer);
@@ -98,7 +99,7 @@ export class MemberLines {
     this.#leaving.set(peer, undo);
   }
 
-  /** Takes back that it has left. @returns whether there was anything to take back */
+  /** Cancels a computer's pending "left" line. @returns whether there was one */
   #stay(peer: string): boolean {
     this.#leaving.get(peer)?.();
     return this.#leaving.delete(peer);

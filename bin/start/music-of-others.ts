@@ -1,4 +1,4 @@
-// What `start` says on a machine that has no music itself: what the others have, or that nobody has any.
+// The line that `start` prints on a computer without music: how many songs the others have, or that there are none.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { StatusJson } from '../../lib/api/status.ts';
 import type { Core } from '../../peer/core/core.ts';
@@ -9,10 +9,10 @@ export interface MusicOfOthersOptions {
   readonly tell: (text: string) => void;
 }
 
-/** The other machine may have started just now, and still find its songs. */
+/** The wait before the songs are counted again, because another computer may have just started its scan. */
 const COUNTING_MS = 1_000;
 
-/** Tells it once, when the others' songs are known here. */
+/** Calls `tell` with the line once, when the other computers' songs have synced or none are expected. */
 export function musicOfOthers(peer: Pick<Core, 'status' | 'onEvent'>, { folders, tell }: MusicOfOthersOptions): void {
   let isCounting = false;
   const text = async (): Promise<string | undefined> =>
@@ -25,12 +25,12 @@ export function musicOfOthers(peer: Pick<Core, 'status' | 'onEvent'>, { folders,
     await sleep(COUNTING_MS, undefined, { ref: false });
     tell((await text()) ?? first);
   };
-  // a status is refused while the peer stops
+  // Asking for the status fails while the peer is stopping.
   const stop = peer.onEvent(() => void look().catch(() => undefined));
   void look().catch(() => undefined);
 }
 
-/** @returns undefined while songs of others may still come */
+/** @returns undefined while songs of other computers may still arrive */
 export function musicOfOthersText(
   { catalog, replication, sample }: Pick<StatusJson, 'catalog' | 'replication' | 'sample'>,
   folders: readonly string[],
@@ -45,5 +45,6 @@ export function musicOfOthersText(
     return replication.behind > 0
       ? undefined
       : `${none}; ${plural(catalog.songs, 'song')} available from other computers`;
+  // The peer offers its sample song once it has stopped expecting songs from other computers.
   return sample === null ? undefined : `${none}; you can play a sample song in the web app`;
 }

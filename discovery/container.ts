@@ -9,6 +9,7 @@ const HYPER_V_MAC = '00:15:5d:';
 /** @returns undefined if the file doesn't exist */
 export type ReadFile = (path: string) => string | undefined;
 
+/** Files that Docker, Podman and Kubernetes put inside a container. */
 const MARKERS = ['/.dockerenv', '/run/.containerenv', '/run/secrets/kubernetes.io/serviceaccount/namespace'];
 
 export const readSystemFile: ReadFile = (path) => {
@@ -24,6 +25,7 @@ export function isContainerNetwork(
   lan: { readonly interface: string; readonly cidr: string; readonly router: string | null },
   { isChosen, read }: { readonly isChosen: boolean; readonly read: ReadFile },
 ): boolean {
+  // Under WSL, the kernel's version names Microsoft, and the router is a virtual adapter of Hyper-V.
   if (lan.router?.startsWith(HYPER_V_MAC) && /microsoft/i.test(read('/proc/version') ?? '')) return true;
   if (!isChosen && !DEFAULT_POOLS.test(lan.cidr)) return false;
   // One end of a virtual cable names the other end as its link. A real interface names itself.

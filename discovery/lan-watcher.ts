@@ -13,7 +13,7 @@ import { listSubnets, type Subnet } from './subnets.ts';
 export interface Lan extends Subnet {
   /** The router's hardware address, or null if there is no router or the address can't be read. */
   readonly router: string | null;
-  /** Also true if the system doesn't say. */
+  /** Whether the LAN has a router. It is assumed to have one if the routing table can't be read. */
   readonly hasRouter: boolean;
   /** Whether the system shows the hardware address of every router that answers. */
   readonly isArpReliable: boolean;
@@ -25,7 +25,7 @@ export interface Lan extends Subnet {
 export interface LanSystem {
   subnets(): readonly Subnet[];
   tables(): Promise<RouterTables>;
-  /** The interval between readings where they start other programs. Default: at every poll. */
+  /** The interval between calls of `tables`, on systems where it has to run programs. Default: at every poll. */
   readonly tablesEveryMs?: Millis;
   probe(router: string): void;
   upnpIds(router: string, options: { readonly from: string }): Promise<readonly string[]>;
@@ -70,7 +70,8 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
   #continuing: readonly Lan[] = [];
   /** Interfaces whose router didn't answer last time. They are not waited for again. */
   #silent = new Set<string>();
-  /** Counts possible moves. The LANs are known once `#identifiedMove` has caught up. */
+  /** Counts possible moves to another LAN: sleeps, and changes of the subnets. The LANs are known once
+   *  `#identifiedMove` has caught up. */
   #move = 0;
   #identifiedMove = -1;
   #polledAt: WallClock;
@@ -161,6 +162,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
     const subnets = this.#subnets;
     const tables = await this.#resolveRouters(subnets);
     const upnpIds = await this.#askHiddenRouters(subnets, tables);
+    // The computer may have moved again in the meantime, which makes these results stale.
     if (move !== this.#move) return this.#identify();
 
     const before = this.#lans;
@@ -179,7 +181,8 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
     if (kindOfInterface({ name: subnet.interface }) !== 'lan')
       return { ...subnet, router: null, hasRouter: false, isArpReliable, upnpIds };
 
-    // If the router can't be identified, a new lease may be the only sign of a move.
+    // Where the router's address may be hidden, a new lease (this computer's IP and MAC address) may be the only sign
+    // of a move, so the last result is only reused with the same lease.
     const last = this.#continuing.find(
       (lan) => isSameSubnet(lan, subnet) && (isArpReliable || lan.lease === subnet.lease),
     );

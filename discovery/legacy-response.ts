@@ -38,5 +38,6 @@ export function sendLegacyResponse(
         }) as typeof record,
     ),
   };
+  // The part after `%` tells our socket (mdns-socket.ts) which link to send on.
   mdns.respond(packet, { port: to.port, address: `${to.address}%${to.link.address}` });
 }

@@ -1,6 +1,7 @@
-// Decides the pace of a computer. It is active until a minute after its own last reason, or for as long as the
-// heartbeats of others say that they are. Heartbeats carry the time that is left rather than a flag. So hearing them
-// never restarts the minute, their order doesn't matter, and the whole LAN goes to rest at the same moment.
+// Decides the pace of a computer: active, which notices failures quickly, or resting, which sends little. It is active
+// until a minute after its own last reason (such as playback or an edit), or for as long as the heartbeats of others
+// say that they are active. Heartbeats carry the time that is left rather than a flag. So hearing them never restarts
+// the minute, their order doesn't matter, and the whole LAN goes to rest at the same moment.
 //
 // A pure module, without a clock or timers of its own.
 import { ACTIVE_FOR_MS, type Pace, type PaceChange, type WakeReason } from '../lib/pace.ts';

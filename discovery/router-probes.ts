@@ -12,6 +12,7 @@ const SEARCHES = 4;
 const IDS_MAX = 4;
 const DEVICE_ID = /^usn:[ \t]*uuid:([\w-]{8,80})::urn:[\w.-]+:device:InternetGatewayDevice:/im;
 
+/** The variable turns both kinds of probe off, as tests and benchmarks do. */
 const mayProbe = (): boolean => !process.env['SPOTIFY_PEER_NO_ROUTER_PROBES'];
 
 /** Makes the system look up a router's hardware address, by sending it a datagram that it discards. */

@@ -116,7 +116,7 @@ export const runProgram: Run = (program, args, input) =>
     stdin?.on('error', () => undefined).end(input);
   }).catch(() => '');
 
-/** A table that can be read has at least a heading. */
+/** A readable table has at least a heading, so empty output counts as a table that couldn't be read. */
 function parseOutputs(parse: typeof parseLinux, [routes, arp]: readonly [string, string]): RouterTables {
   const tables = parse(routes, arp);
   return routes === '' ? { ...tables, gateways: undefined } : { ...tables, isArpReliable: arp !== '' };

@@ -14,7 +14,8 @@ export interface Subnet {
   readonly addresses: readonly string[];
   /** This computer's address in `cidr`. */
   readonly address: string;
-  /** The address plus the interface's MAC address, which Macs and phones randomise for each Wi-Fi network. */
+  /** The address plus the interface's MAC address, which Macs and phones randomise for each Wi-Fi network. A change
+   *  suggests that the computer is on another LAN, even if the subnet is the same. */
   readonly lease: string;
   /** Whether a host is reached through this interface without a router. */
   contains(host: string): boolean;

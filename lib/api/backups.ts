@@ -1,5 +1,6 @@
-// Previewing a backup, restoring part of one, and the user data on a backup disk. These are routes of their own,
-// because an older release would ignore a new field and restore everything.
+// Routes for previewing a backup, restoring one person or playlist from it, recovering a damaged database, and saving
+// to or restoring from a backup disk. Partial restores have routes of their own, because an older release would ignore
+// a new field and restore everything.
 import { QUERY_CHARACTERS_MAX } from '../limits.ts';
 import { count, diskPath, id, personName, profile, text, time } from './fields.ts';
 import { MergedSchema, restoreChoiceFields, RestoreSchema } from './recovery.ts';

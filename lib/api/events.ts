@@ -5,7 +5,7 @@ import { DEVICE_TYPES, person } from './playback.ts';
 import type { Routes } from './route.ts';
 import { choice, input } from './schema.ts';
 
-/** A page that can play names itself, and is a device for as long as it is connected. */
+/** A browser tab that can play music sends a device ID, and is listed as a device for as long as it is connected. */
 const EventsQuerySchema = input(
   {},
   {
@@ -18,7 +18,7 @@ const EventsQuerySchema = input(
   },
 );
 
-/** Kind of data that has changed. A page that shows such data asks for it again. */
+/** The kind of data that has changed. The web app reloads such data if it is showing it. */
 export type ApiEventKind = 'cache' | 'catalog' | 'members' | 'network' | 'playing' | 'scan' | 'userData';
 
 export type UserDataTopic = (typeof USER_DATA_TOPICS)[number];

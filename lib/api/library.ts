@@ -8,7 +8,7 @@ import { SongSchema } from './songs.ts';
 const coverId = { ...nullable(id), description: 'Cover ID, for /api/covers/{id}; null if there is no cover' };
 const sortName = { ...text, description: 'Sort name as tagged, such as "Abel, Zora"' };
 const date = { ...text, description: 'YYYY, YYYY-MM or YYYY-MM-DD' };
-/** Off by default, because commands up to release 0.8 change whatever these lists return. */
+/** Off by default, because commands up to release 0.8 apply their changes to whichever match these lists return. */
 const respell = {
   ...flag,
   description: 'Whether `q` forgives typos and a space more or less, as /api/search does. Exact matches come first.',

@@ -1,4 +1,4 @@
-// The computers of the network, and those that a page can fall back on.
+// Routes that list the network's computers, and the ones that the web app can switch to if its own stops responding.
 import { count, id, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, nullable, object } from './schema.ts';

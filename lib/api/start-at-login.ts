@@ -5,7 +5,7 @@ import { alwaysTrue, flag, type Infer, input, object, oneOf } from './schema.ts'
 const StartAtLoginSchema = object(
   { state: oneOf(['on', 'off', 'unavailable']) },
   {
-    /** On a Mac, where the service doesn't inherit Terminal's permissions. */
+    /** Set on a Mac, where the service doesn't inherit Terminal's permissions. */
     needsPermissions: alwaysTrue,
   },
 );

@@ -1,4 +1,4 @@
-// The answer to moving songs into or out of the trash, which another computer may have to do.
+// The response to a request that moves songs into or out of the trash. Another computer may have to do that work.
 import { count, text } from './fields.ts';
 import { extensible, type Infer, nullable, object, oneOf } from './schema.ts';
 

@@ -2,7 +2,7 @@
 import { UPLOAD_FILES_MAX } from './upload-limits.ts';
 import type { OfferedFile, UploadJson } from './uploads.ts';
 
-/** Pieces shrink if a reverse proxy refuses them. */
+/** A file is sent in pieces, one for each request. Pieces shrink if a reverse proxy refuses them. */
 const PIECE_BYTES = { max: 16 * 2 ** 20, min: 2 ** 18 };
 /** Pieces grow again after this many have been accepted, because a lost link looks like a refusal. */
 const PIECES_BEFORE_GROWING = 32;
@@ -25,7 +25,7 @@ export interface UploadRequest<File> {
 export type UploadTransport<File> = (request: UploadRequest<File>) => Promise<{ status: number; text: string }>;
 
 export interface UploadProgress {
-  /** `waiting`: the link or the inbox computer is down. */
+  /** `waiting`: the connection, or the computer that stores the upload, is down. */
   readonly state: 'sending' | 'waiting' | 'checking';
   readonly sentBytes: number;
   readonly totalBytes: number;
@@ -35,6 +35,7 @@ export interface UploadOptions<File> {
   readonly profile: string;
   /** Their paths are relative, with `/` between folders. */
   readonly files: readonly File[];
+  /** The ID of the computer that should store the upload, if not the default one. */
   readonly inbox?: string | undefined;
   readonly send: UploadTransport<File>;
   /** Aborting cancels the upload, and deletes what has arrived. */

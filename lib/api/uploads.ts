@@ -1,4 +1,5 @@
-// Adding music from any device. Every computer serves these routes, and forwards them to the one with the inbox.
+// Adding music from any device. Every computer serves these routes, and forwards an upload to the computer with the
+// inbox, which is a music folder that accepts uploads.
 import { count, diskPath, id, OkSchema, peerId, profile, text, time } from './fields.ts';
 import type { Routes } from './route.ts';
 import {

@@ -1,13 +1,13 @@
-// The sound of a song, as machines tell each other: 32 numbers (storage/sound/ makes them). The machine that described
-// a song owns the register `holding/sound/<song>`. Machines of earlier versions skip such a key, and drop it with the
-// rest of `holding/`, because the numbers can be made again.
+// The replicated form of a song's audio analysis: 32 numbers that storage/sound/ computes, for finding similar songs.
+// The computer that analysed a song owns the register `holding/sound/<song>`. Older releases skip this key, and drop it
+// with the rest of `holding/`, because the numbers can be computed again.
 import { isId, type SongId } from '../ids.ts';
 import type { Value } from '../protocol/operation.ts';
 import * as codec from '../records/codecs.ts';
 import { defineValue } from '../records/values.ts';
 
 export const SOUND_PREFIX = 'holding/sound/';
-/** Numbers of one song. */
+/** How many numbers describe one song. */
 export const SOUND_NUMBERS = 32;
 /** Numbers of different versions cannot be compared. */
 const VERSION = 1;
@@ -15,7 +15,7 @@ const VERSION = 1;
 /** Songs sound alike when the dot product of their numbers is large. */
 export type Sound = Int16Array;
 
-// A start reads this key for every song, and `defineKey` is measurably slower.
+// This key is built and parsed by hand, because startup reads it for every song, and `defineKey` is measurably slower.
 export const soundKey = (song: SongId): string => `${SOUND_PREFIX}${song}`;
 
 export function parseSoundKey(key: string): SongId | undefined {
@@ -40,7 +40,7 @@ const SOUND = defineValue({ version: codec.oneOf([VERSION]), sound: soundField }
 
 export const encodeSound = (sound: Sound): Value => SOUND.encode({ version: VERSION, sound });
 
-/** Undefined for numbers of another version, and for what cannot be read. */
+/** Undefined for numbers of another version, and for a value that can't be read. */
 export function decodeSound(value: Value): Sound | undefined {
   try {
     return SOUND.decode(value).sound;

@@ -1,4 +1,4 @@
-// Artist and title from one text, "Artist - Title". M3U and PLS have no other field for them.
+// Splits a text such as "Artist - Title" into its two parts. M3U and PLS playlists store both in one field.
 import { isSame } from './fold.ts';
 
 export interface Credit {
@@ -8,7 +8,8 @@ export interface Credit {
 
 export const SEPARATOR = / [-–—] /;
 
-/** Whether a text is "Title - Artist", as Apple's programs write it. The folder tells: "Artist/Album/01 Title.m4a". */
+/** Whether a text is "Title - Artist", as Apple's programs write it. The artist's folder in the song's path shows which
+ *  part is the artist: "Artist/Album/01 Title.m4a". */
 function isReversed(first: string, last: string, path: string): boolean {
   const folder = path.split(/[\\/]/).at(-3) ?? '';
   return isSame(folder, last) && !isSame(folder, first);

@@ -1,5 +1,5 @@
-// Tags that releases before 0.3 did not read: credits, works, release facts and so on. They are the last groups of a
-// file's details, which those versions ignore.
+// Tags that releases before 0.3 did not read: credits, works, release facts and so on. They are stored as the last
+// groups (inner lists) of the tuple in file-details.ts, which those releases ignore.
 import { checker } from '../check.ts';
 import { CHAPTERS_MAX, CONTRIBUTORS_MAX, TAG_CHARACTERS_MAX, TAG_VALUES_MAX } from '../limits.ts';
 

@@ -1,7 +1,7 @@
 // The extra metadata of a file: sort names, loudness, ids and its cover. Release 0.1 doesn't write these fields, so
 // they come last in a `holding` register, and a file without them has NO_DETAILS.
 //
-// The details are a tuple whose trailing elements may be omitted:
+// The details are a tuple whose trailing elements may be omitted. In this table, "16" marks an id of 16 bytes:
 //
 // 0        [guessed, added ms, changed ms, number in the file's name, …]; bit i of `guessed` is set if GUESSABLE[i]
 //          was guessed

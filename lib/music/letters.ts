@@ -1,8 +1,8 @@
-// Letters under which lists of songs are cut. Latin letters stand alone. Each other script has one sign for all of it,
-// since a listener of one alphabet jumps to another one as a whole. Texts are folded before (fold.ts), so that an É is
-// an E and katakana are hiragana.
+// The alphabetical index of a sorted list. Each Latin letter has its own label. Each other script has a single label,
+// because a listener who reads one alphabet jumps to another one as a whole. Texts are folded first (fold.ts), so that
+// É counts as E, and katakana as hiragana.
 
-/** Signs of other scripts in the order in which their songs follow Z, each with the characters that it stands for. */
+/** Labels of other scripts, in the order in which their songs follow Z, each with the characters that it stands for. */
 const SCRIPTS: readonly (readonly [sign: string, characters: RegExp])[] = [
   ['αω', /\p{sc=Grek}/u],
   ['ая', /\p{sc=Cyrl}/u],
@@ -17,15 +17,15 @@ const SCRIPTS: readonly (readonly [sign: string, characters: RegExp])[] = [
 const LETTER = /\p{L}/u;
 const LATIN = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-/** Every sign that a list may have, in its order. `#` stands for digits and signs, `…` for all remaining scripts. */
+/** All labels, in list order. `#` stands for digits and symbols, and `…` for all remaining scripts. */
 export const LETTERS: readonly string[] = ['#', ...LATIN, ...SCRIPTS.map(([sign]) => sign), '…'];
-/** Index of what has no text at all, such as the album of a song that is on none. It comes last, without a sign. */
+/** The index for an empty text, such as the album name of a song without an album. It comes last, and has no label. */
 export const NAMELESS = LETTERS.length;
 
 const A = 0x61;
 
-/** Index in LETTERS.
- *  @param codePoint first one of a folded word */
+/** The index in LETTERS of the label that a word is listed under.
+ *  @param codePoint the first character of the folded word */
 export function letterOf(codePoint: number): number {
   if (codePoint < 0x80) return codePoint >= A && codePoint < A + LATIN.length ? codePoint - A + 1 : 0;
   const character = String.fromCodePoint(codePoint);

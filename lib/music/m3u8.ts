@@ -9,6 +9,7 @@ const CONTROL = /[\p{Cc}\u2028\u2029]/u;
 /** The line with a song's path. A path that readers or terminals would misinterpret is written as a URL. */
 function pathLine(path: string): string {
   const line = path.startsWith('#') ? `./${path}` : path;
+  // A path with a "%" passes for an escaped URL, unless it also has a character that a URL would have escaped.
   const looksLikeUrl = SCHEME.test(path) || (path.includes('%') && !UNESCAPED.test(path));
   if (!looksLikeUrl && unquoted(path) === path && !CONTROL.test(path)) return line;
   const escaped = encodeURIComponent(wellFormed(path)).replaceAll('%2F', '/');

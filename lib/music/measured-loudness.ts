@@ -4,6 +4,8 @@
 // `holding/loudness/<id>` -> [version, 40 bytes]. Older releases skip this key, as they do `holding/sound/`.
 //
 // The id is the SongId, or for a cue track a hash that includes its times.
+//
+// LUFS is the standard's unit of loudness, and LU a difference in it. One LU equals one decibel.
 import { checker } from '../check.ts';
 import { decodeTuple, encode } from '../codec.ts';
 import { contentId, isId, type SongId } from '../ids.ts';
@@ -21,7 +23,9 @@ const VERSION = 1;
 export const BLOCK_STEP_MS: Millis = 100;
 /** Quieter blocks count as silence. */
 export const ABSOLUTE_GATE_LUFS = -70;
+/** Blocks that are this much quieter than the average don't count towards the loudness. */
 const RELATIVE_GATE_LU = -10;
+/** The loudness that ReplayGain 2 brings songs to. */
 const REFERENCE_LUFS = -18;
 
 /** Bins are 1 LU wide, and this one is centred on the song's loudness. */
@@ -30,6 +34,7 @@ const BINS = 32;
 const BIN_MAX = 255;
 const STEPS_PER_LU = 100;
 const STEPS_OF_PEAK = 1_000;
+/** The byte at which each field of a Measurement begins. */
 const OFFSET = { blocks: 0, lufs: 4, peak: 6, bins: 8 };
 export const MEASUREMENT_BYTES = OFFSET.bins + BINS;
 

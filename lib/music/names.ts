@@ -1,4 +1,4 @@
-// Which spellings are one name, and where a name stands in a list.
+// Normalises the names of artists and albums, for comparing and sorting them.
 import { fold } from './fold.ts';
 
 const AND = /\s*&\s*|\s+\+\s+/g;
@@ -11,9 +11,10 @@ const recentTexts = Array<string>(RECENT_NAMES).fill('');
 const recentNames = Array<string>(RECENT_NAMES).fill('');
 let oldest = 0;
 
-/** Equal for spellings that a listener takes for one name: "Beyoncé" and "BEYONCE", "The Beatles" and "Beatles",
- *  "AC/DC" and "AC-DC", "Rock & Rye" and "Rock and Rye". A name of signs alone stays as it is. Ids are made of it:
- *  after a change here albums would have other ids than on machines of other versions, and than in people's apps. */
+/** A key that is equal for spellings that a listener takes for one name: "Beyoncé" and "BEYONCE", "The Beatles" and
+ *  "Beatles", "AC/DC" and "AC-DC", "Rock & Rye" and "Rock and Rye". A name of symbols, such as "!!!", keeps them.
+ *  Ids are derived from this key, so changing it would give albums other ids than they have in other releases, and in
+ *  people's music apps. */
 export function plainName(text: string): string {
   const recent = recentTexts.indexOf(text);
   if (recent >= 0) return recentNames[recent] as string;
@@ -47,7 +48,7 @@ const DISC = new RegExp(
   'i',
 );
 
-/** A disc is a part of an album, not an album of its own. */
+/** Splits a disc number off an album's name, so that its discs form one album. `disc` is 0 if the name has none. */
 export function splitDisc(album: string): { readonly album: string; readonly disc: number } {
   const found = DISC.exec(album);
   let end = found?.index ?? 0;
@@ -56,12 +57,13 @@ export function splitDisc(album: string): { readonly album: string; readonly dis
   return { album: album.slice(0, end), disc: Number(found[1] ?? found[2] ?? found[3]) };
 }
 
-/** Unicode takes it for an accented И, but Russian sorts it as a letter. */
+/** Unicode treats Й as an accented И, but Russian sorts it as a letter of its own, so it must not be folded. */
 const SHORT_I = /й/i;
 const LEADING_PUNCTUATION = /^[\p{P}\s]+(?=[\p{L}\p{N}])/u;
 const ARTICLE = /^(?:the|el|la|los|las|le|les) (?=\S)/;
 
-/** Text by which a list is ordered. A sort name keeps its article, except for the "The" that taggers copy there. */
+/** The text by which a name is sorted, without a leading article. If the tags have a sort name (`sort`), that is used
+ *  and keeps its article, except for the "The" that taggers copy into it. */
 export const sortText = (name: string, sort = ''): string =>
   (sort || name)
     .normalize()

@@ -2,9 +2,10 @@
 // except that songs below half a minute count here too.
 import type { Millis } from '../time.ts';
 
-/** A play is half of the song, and never more than this. A song of unknown length needs all of it. */
+/** A song counts as played after half its length or after this long, whichever comes first. If its length is unknown,
+ *  it counts after this long. */
 const PLAYED_MS_MAX: Millis = 4 * 60_000;
-/** A song that is left sooner was hardly heard, or its player could not play it. */
+/** Leaving a song sooner is not a skip: it was hardly heard, or its player could not play it. */
 const SKIPPED_MS_MIN: Millis = 1_000;
 
 /** Adds up how much of one song somebody heard, and says when that is a play and when it is a skip. */
@@ -25,8 +26,9 @@ export class HeardSong {
     return thisTimeMs;
   }
 
-  /** For a listener who goes on to another song now.
-   *  @returns how long the song was heard when this makes a skip, else 0. Without a length it may have come to its end. */
+  /** Call this when the listener moves on to another song.
+   *  @returns how long the song was heard if this is a skip, else 0. A song of unknown length may simply have ended, so
+   *  it doesn't count as skipped. */
   leave(durationMs: Millis): Millis {
     return this.#plays === 0 && durationMs > 0 && this.#heardMs >= SKIPPED_MS_MIN ? this.#heardMs : 0;
   }

@@ -1,15 +1,15 @@
-// Measures how long a song really plays, by what its player tells, else by the clock. What makes a play or a skip of
-// that time is the rule in play-rule.ts.
+// Measures how long a song really plays, from its player's reports or else by the clock. The rule in play-rule.ts
+// decides whether that time makes a play or a skip.
 import type { Clock, Millis, WallClock } from '../time.ts';
 import { HeardSong } from './play-rule.ts';
 
 export interface Listened {
-  /** Begin of the listening, without its pauses. */
+  /** When the listening would have begun if it had had no pauses. */
   readonly at: WallClock;
   readonly listenedMs: Millis;
 }
 
-/** Takes what is to be recorded, and returns at once. */
+/** Records a play or a skip. It must return at once. */
 export type Record = (kind: 'plays' | 'skips', listened: Listened) => void;
 
 /** Time between two calls of `tick`. */
@@ -20,7 +20,8 @@ const GAP_MS_MAX: Millis = 5 * TICK_MS;
 /** Receives a player's reports while it runs. */
 export type Progress = Pick<Listening, 'playsAt' | 'ended' | 'tick'>;
 
-/** One song in one player. Begins with the player, whose clock counts until the player tells more. */
+/** Tracks one song in one player. Create it when the player starts. Until the player reports a speed, the song is
+ *  assumed to be playing normally. */
 export class Listening {
   readonly #durationMs: Millis;
   readonly #clock: Clock;
@@ -28,6 +29,7 @@ export class Listening {
   readonly #heard = new HeardSong();
   #speed = 1;
   #tickedAt: Millis;
+  /** Whether the player has ever reported its speed. */
   #isTold = false;
   #hasEnded = false;
 
@@ -46,14 +48,14 @@ export class Listening {
     this.#tickedAt = clock.now();
   }
 
-  /** The player tells its speed: 1 is normal, 0 is silence. */
+  /** Call this when the player reports its speed: 1 is normal, and 0 means that nothing is playing. */
   playsAt(speed: number): void {
     this.tick();
     this.#speed = speed;
     this.#isTold = true;
   }
 
-  /** The player tells that the song ended by itself, whole or broken off. */
+  /** Call this when the song has ended by itself, complete or cut short. Leaving it is then no skip. */
   ended(): void {
     this.#hasEnded = true;
   }
@@ -66,11 +68,11 @@ export class Listening {
     const listenedMs = this.#heard.add(gapMs > GAP_MS_MAX ? 0 : gapMs * this.#speed, this.#durationMs);
     if (listenedMs === 0) return;
     this.#send('plays', listenedMs);
-    // A player that tells nothing may stand in a pause, so the clock sees no song on repeat.
+    // A player that reports nothing may be paused rather than repeating the song, so counting stops after one play.
     if (!this.#isTold) this.#speed = 0;
   }
 
-  /** The listener goes on to the next song. Records a skip if this one had hardly begun. */
+  /** Call this when the listener moves on to the next song. Records a skip if play-rule.ts counts it as one. */
   leave(): void {
     const listenedMs = this.#hasEnded ? 0 : this.#heard.leave(this.#durationMs);
     if (listenedMs > 0) this.#send('skips', listenedMs);

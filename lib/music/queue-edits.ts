@@ -4,6 +4,7 @@
 /** Identifies an entry of a queue, which may hold the same song several times. */
 export type EntryId = number;
 
+/** The fields of a queue's entry that these edits need. */
 export interface Listed {
   readonly id: EntryId;
   /** Whether a listener added it by hand. Such songs play first, and stay when another album is started. */
@@ -57,6 +58,7 @@ export function jumpedWithAdded<Entry extends Listed>(
   to: number,
 ): EntryList<Entry> {
   const from = entries[to]?.isAdded ? to : Math.min(index, to);
+  // After a step back from an added song, that song is waiting again too, so it stays ahead of the other added ones.
   const waiting = entries.filter(
     ({ isAdded }, i) => isAdded && i > from && (i > index || (i === index && i === to + 1)),
   );
@@ -83,7 +85,7 @@ export function inserted<Entry extends Listed>(
   };
 }
 
-/** Nothing happens if someone else has removed the entry in the meantime. */
+/** Moves an entry behind `after`. Nothing happens if someone else has removed the entry in the meantime. */
 export function moved<Entry extends Listed>(list: EntryList<Entry>, id: EntryId, after: EntryId): EntryList<Entry> {
   const entry = list.entries[indexOfEntry(list.entries, id)];
   if (entry === undefined || id === after) return list;
@@ -105,14 +107,14 @@ export const cleared = <Entry extends Listed>({ entries, index }: EntryList<Entr
   index: 0,
 });
 
-/** Shuffles all other songs of the list into the time after the current one. Songs added by hand stay in front. */
+/** Puts the current song first, then the upcoming songs that were added by hand, then the rest of the list shuffled. */
 export function shuffled<Entry extends Listed>({ entries, index }: EntryList<Entry>): EntryList<Entry> {
   const added = entries.slice(index + 1).filter(({ isAdded }) => isAdded);
   const others = entries.filter(({ isAdded }, i) => !isAdded && i !== index);
   return { entries: [...entries.slice(index, index + 1), ...added, ...shuffle(others)], index: 0 };
 }
 
-/** Mixes the rest of a list that arrives in parts into the songs that have not played yet. */
+/** Shuffles the upcoming songs, except the added ones that play next. This mixes in a list that arrives in parts. */
 export function withUpcomingShuffled<Entry extends Listed>(list: EntryList<Entry>): EntryList<Entry> {
   const ahead = list.index + 1 + nextInQueue(list).length;
   return { entries: [...list.entries.slice(0, ahead), ...shuffle(list.entries.slice(ahead))], index: list.index };

@@ -1,15 +1,16 @@
-// Companions of music are the files beside it that belong to it: the picture of an album or artist, the lyrics of a
-// song. Each has an id by its content, so whoever receives one can check it.
+// The ids of a song's companions: its cover, its artist's picture and its lyrics file. Each id is a hash of the
+// content, so a computer that receives a companion can check it.
 import type { FileDetails } from './file-details.ts';
 import { contentId } from '../ids.ts';
 
-/** Equal pictures are one cover, in tags and beside the music. */
+/** Identical pictures have the same id, whether they are embedded in tags or are files beside the music. */
 export const coverId = (picture: Uint8Array): string => contentId<string>('cover', picture);
 export const lyricsId = (file: Uint8Array): string => contentId<string>('lyrics', file);
 
 /** Differs from the cover id of the same picture, so that nothing can take an artist's picture for a cover. */
 export const artistPictureId = (picture: Uint8Array): string => contentId<string>('artist-picture', picture);
 
+/** Whether these bytes are the cover, lyrics or artist picture that has this id. */
 export const isCompanion = (id: string, bytes: Uint8Array): boolean =>
   [coverId, lyricsId, artistPictureId].some((idOf) => idOf(bytes) === id);
 

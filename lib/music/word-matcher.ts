@@ -14,6 +14,7 @@ function findable(text: string): string {
   return /[^a-z0-9 ]/.test(folded) ? folded + folded.replace(SIGNS, ' ') + folded.replace(SIGNS, '') : folded;
 }
 
+/** Caches each item's searchable text. It is shared by all matchers, so they must derive the same text from an item. */
 const known = new WeakMap<object, string>();
 
 /** Whether each word of a query begins a word of an item.

@@ -17,7 +17,8 @@ const OFFSET_REPORT_INTERVAL_MS: Millis = 2_000;
 export const RENEWAL_MS: Millis = 60_000;
 /** A faster book is stored more often, so that no more than a minute of it is heard twice. */
 export const renewalIntervalMs = (speed = NORMAL_SPEED): Millis => RENEWAL_MS / Math.max(NORMAL_SPEED, speed);
-/** The last device of a large group must get its turn before the queue counts as lost. */
+/** Caps the wait for a device's turn, so that even the last device of a large group stores the position before the
+ *  queue counts as paused for lack of reports. */
 const RENEWAL_DELAY_MS_MAX: Millis = 10_000;
 
 /** The position that playback has reached at `now`, in the recording's own time. */

@@ -1,4 +1,5 @@
-// Decides what to send to the peers after a browser's player has been without them. These functions are pure.
+// Decides what the web app's player sends to the peers when it reconnects after playing offline ("comes home"). These
+// functions are pure.
 import type { QueueJson, QueueSourceJson } from '../api/playback.ts';
 import { QUEUE_SONGS_MAX } from '../limits.ts';
 import { type EntryList, type Listed, nextInQueue } from '../music/queue-edits.ts';
@@ -12,6 +13,7 @@ type Update = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
 
 /** The most entries that are stored in the browser or sent home: two weeks of music, in 400 kB. */
 export const KEPT_ENTRIES_MAX = 5_000;
+/** At least this many entries before the current one are kept, if there are that many. */
 const PLAYED_ENTRIES_MIN = 100;
 
 /** The index of the first entry to keep. Upcoming songs matter more than played ones. */
@@ -53,6 +55,8 @@ export function snapshotOf(queue: Queue): { readonly updates: readonly Update[];
     return some.length === 0 ? [] : [{ insert: { ...ids, firstEntry: spareId + start, place: 'next', isAdded } }];
   };
 
+  // Each insert goes right after the first song, so the three ranges are sent last to first: the rest of the list, the
+  // songs that were added by hand, and the earlier songs.
   const afterAdded = index + 1 + nextInQueue({ entries, index }).length;
   const firstAdded = entries[index]?.isAdded ? Math.max(1, index) : index + 1;
   const updates = [

@@ -17,7 +17,7 @@ export const isAtEnd = (positionMs: Millis, durationMs: Millis): boolean =>
 export const isInCredits = (positionMs: Millis, durationMs: Millis): boolean =>
   durationMs > 0 && durationMs - positionMs <= Math.min(CREDITS.ms, durationMs * CREDITS.share);
 
-/** A podcast's episodes each have their own place, whereas the parts of a book share one. */
+/** A podcast's episodes each have their own saved position, whereas the parts of a book share one. */
 export const isPodcastGenre = (genre: string): boolean => /\bpodcasts?\b/i.test(genre);
 
 /** The genres that every release takes for an audiobook. */
@@ -31,7 +31,7 @@ export const COMMON_AUDIOBOOK_GENRES = [
 export const ADDED_GENRES = ['Audiobook', 'Podcast'] as const;
 export type AddedGenre = (typeof ADDED_GENRES)[number];
 
-/** The genres that releases up to 0.8 take for music. */
+/** Further genres of audiobooks. Releases up to 0.8 take these for music. */
 const FURTHER_GENRES = [
   ...['Speech', 'Spoken & Audio', 'Audio Drama', 'Audio Theater', 'Radio Drama', 'Radio Play'],
   ...['Kinderhörbuch', 'Kinderhörspiel', 'Ljudbok', 'Ljudböcker', 'Аудиокнига', 'Аудиокниги'],

@@ -14,14 +14,16 @@ export interface HandOverOptions {
   readonly onStart: (songs: number) => void;
 }
 
-/** Songs that are not handed over stay on the computer's disk, so nothing is lost. */
+/** Marks this computer as leaving until the others have fetched those songs, or progress stops. Songs that are not
+ *  handed over stay on the computer's disk, so nothing is lost. */
 export async function handOver({ status, setLeaving, onStart }: HandOverOptions): Promise<void> {
   const { peer, members, copyOnly } = await status();
+  // A member with `apart` belongs to a separate network of the same name, which exchanges no data with this one.
   const isAnyStaying = members.some(({ state, apart, leaving }) => state === 'alive' && apart == null && !leaving);
   let remaining = copyOnly?.onlyHere ?? 0;
   if (remaining === 0 || !isAnyStaying) return;
   onStart(remaining);
-  // The other computers first fetch what only a leaving computer has.
+  // The other computers give priority to songs that only a leaving computer has.
   if (!peer.leaving) await setLeaving(true);
   try {
     for (let progressAt = performance.now(); remaining > 0 && performance.now() - progressAt < STUCK_MS;) {

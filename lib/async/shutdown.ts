@@ -48,6 +48,7 @@ export class Shutdown {
     if (this.#finished) return this.#finished;
     this.#hasBegun = true;
     const started = this.#first.map(async (step) => step());
+    // The stack waits until all the first steps have ended. `Promise.all` then reports a failure among them.
     const running = eachStep([() => Promise.allSettled(started), () => Promise.all(started), ...this.#stack]);
     this.#finished = running.catch(() => undefined);
     return running;

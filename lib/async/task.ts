@@ -33,6 +33,7 @@ export class Task {
   #queued: Promise<void> | undefined;
   #restMs: Millis = 0;
   #isRequested = false;
+  /** 'held' means that a run has its turn, but `background` hasn't let it start yet. */
   #state: 'idle' | 'held' | 'running' = 'idle';
   #isStopped = false;
 

@@ -15,6 +15,7 @@ export class SecondTicker {
 
   /** Calls `check` on every full second of the clock. @returns a function that stops it */
   add(check: () => void): () => void {
+    // The wrapper gives each call its own entry, even if the same function is added twice.
     const entry = (): void => check();
     this.#checks.add(entry);
     if (!this.#cancel) this.#arm();

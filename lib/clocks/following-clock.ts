@@ -1,4 +1,5 @@
-// A clock that follows the clocks of other machines. Peers and web pages keep the time of the house with it.
+// A clock that adjusts itself to the clocks of other computers. Peers and the web app use it for the house's shared
+// time, which lets devices play in sync.
 import type { Millis } from '../time.ts';
 
 /** Bounds of how far another clock is ahead of this one. Both are negative if it is behind. */
@@ -9,7 +10,8 @@ export interface ClockOffset {
 
 export const midpoint = ({ least, most }: ClockOffset): Millis => (least + most) / 2;
 
-/** Difference from which on a clock jumps. Machines that once agreed drift less apart within minutes. */
+/** A clock that is off by this much jumps instead of adjusting smoothly. Clocks that once agreed drift apart by less
+ *  than this within minutes. */
 export const NEAR_MS: Millis = 20;
 
 /** Pause between two comparisons after a jump. Each later one is longer, because the rate is known better. */
@@ -17,21 +19,26 @@ const PAUSE_MS: Millis = 1_000;
 const PAUSE_GROWTH = 1.05;
 const PAUSE_MS_MAX: Millis = 10_000;
 
+/** The most times that one comparison asks the other clock for its time. */
 const QUESTIONS = 24;
-/** Contradiction that comes from rounding: browsers tell whole milliseconds. A greater one is a clock that jumped. */
+/** The lower bound may exceed the upper one by this much, because browsers round to whole milliseconds. More than that
+ *  means that a clock jumped during the comparison. */
 const ROUNDING_MS: Millis = 2;
-/** Part of a difference that is made up at once. The rest may be an error of the comparison. */
+/** The share of a measured difference that is corrected after one comparison. The rest may be measurement error. */
 const SHARE = 0.3;
-/** Error of the clock's rate that is assumed for each millisecond of a difference. The first comparisons follow each
- *  other so soon that their errors would count for much, if they were divided by the time between them. */
+/** The change of the clock's rate for each millisecond of measured difference. It is a constant, because the first
+ *  comparisons are so close together that dividing by the time between them would magnify their errors. */
 const RATE_PART = 0.000_005;
-/** Part of the rate that is kept. Without a loss, a whole house could run faster and faster. */
+/** The share of the rate correction that survives a comparison. Without this decay, the clocks of a whole house could
+ *  run faster and faster. */
 const RATE_KEPT = 0.99;
-/** Greatest change of pace while a difference is made up: 1 ms in a second. Nobody hears it. */
+/** The speed at which a difference is corrected: 1 ms in each second, which nobody can hear. */
 const SLEW = 0.001;
 
-/** Compares two clocks over a network. The quickest way there and the quickest way back are seldom those of one
- *  question, so each counts by itself. @param exactMs distance of the bounds that ends the questions early */
+/** Measures how far another clock is ahead, by asking it for the time repeatedly. The quickest request and the quickest
+ *  response seldom belong to the same round trip, so each bound is narrowed separately.
+ *  @param exactMs the questions end early once the bounds are this close
+ *  @returns undefined if the answers contradict each other */
 export async function compare(
   now: () => Millis,
   ask: () => Promise<Millis>,
@@ -50,8 +57,9 @@ export async function compare(
 
 export class FollowingClock {
   readonly #steady: () => Millis;
-  /** Reading of both clocks at the last change. */
+  /** The readings of the steady clock and of this clock at the last adjustment. */
   #from: { readonly steady: Millis; readonly time: Millis };
+  /** The difference that is being corrected gradually, starting at `#from`. */
   #toMakeUpMs: Millis = 0;
   /** Error of the steady clock, as far as it is known: 0.00002 if it loses 20 µs in a second. */
   #rate = 0;
@@ -84,7 +92,7 @@ export class FollowingClock {
     this.#pauseMs = PAUSE_MS;
   }
 
-  /** Moves smoothly towards a clock that is so far ahead. */
+  /** Moves smoothly towards a clock that is `ms` ahead. */
   follow(ms: Millis): void {
     this.#set(0, ms * SHARE);
     this.#rate = this.#rate * RATE_KEPT + ms * RATE_PART;

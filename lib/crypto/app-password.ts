@@ -22,8 +22,8 @@ function passwordOf(network: Network, id: NetworkId): string {
   return known.get(id) as string;
 }
 
-/** @param ids all that the network goes by: an app that knows the password of one goes on working after two became one
- *  @returns the one to show first, alike on every machine; none before the network has an id */
+/** @param ids the network's ids. It has several after a merge, and apps with the password of any of them keep working.
+ *  @returns a password for each id, sorted by id so that computers agree on the first, which is the one to show */
 export const appPasswordsOf = (network: Network, ids: Iterable<NetworkId>): readonly string[] =>
   [...ids].sort().map((id) => passwordOf(network, id));
 

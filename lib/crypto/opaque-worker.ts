@@ -1,8 +1,9 @@
-// Runs one step of OPAQUE for opaque.ts.
+// The worker thread of opaque.ts. It runs one step of OPAQUE (RFC 9807), which proves a password without sending it.
 import { parentPort, workerData } from 'node:worker_threads';
 import { client, ready, server } from '@serenity-kit/opaque';
 
-/** A guess costs about as much as against the scrypt hash, which everyone who has a record has too. */
+/** Guessing a password from its OPAQUE record costs about as much as from its scrypt hash (passwords.ts). Anyone who
+ *  has the record also has that hash. */
 const keyStretching = { 'argon2id-custom': { memory: 32 * 1_024, iterations: 1, parallelism: 1 } };
 
 const steps = {

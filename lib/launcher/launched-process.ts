@@ -1,4 +1,5 @@
-// A process that the launcher has started. It has the parts of Node's ChildProcess that we use.
+// Stands in for a process that the launcher (a helper process, see spawn.ts) has started for this one. It has the parts
+// of Node's ChildProcess that we use.
 import type { Serializable } from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { type News, RelayedPipe } from './messages.ts';
@@ -37,7 +38,7 @@ export class LaunchedProcess extends EventEmitter {
     this.#send({ kind: 'message', message });
   }
 
-  /** It never keeps this process running. */
+  /** These do nothing, because a launched process never keeps this one running. */
   ref(): void {}
   unref(): void {}
 

@@ -1,4 +1,5 @@
-// The code of the launcher: it starts programs for a peer, relays their pipes, and ends when the peer does.
+// The launcher: a helper process that starts programs for a peer, relays their pipes, and ends when the peer does.
+// spawn.ts explains why it is needed.
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Duplex } from 'node:stream';
 import { codeOf, messageOf } from '../errors.ts';

@@ -1,9 +1,12 @@
-// The messages between a peer and its launcher about a child process, and the pipes that they relay.
+// The messages between a peer and its launcher (the helper process that starts its programs) about a child process,
+// and the pipes that they relay.
 import type { Serializable, SpawnOptions } from 'node:child_process';
 import { Duplex } from 'node:stream';
 
+/** 'taken' acknowledges a block of data, and lets the other end send the next one. */
 type PipeNews = { kind: 'data'; bytes: Uint8Array } | { kind: 'taken' | 'end' | 'closed' };
 
+/** The peer sends 'start' and 'kill', and the launcher 'spawn', 'error' and 'exit'. The other two go both ways. */
 export type News =
   | { kind: 'start'; program: string; args: readonly string[]; options: SpawnOptions }
   | { kind: 'kill'; signal: NodeJS.Signals | number | undefined }
@@ -13,6 +16,7 @@ export type News =
   | { kind: 'message'; message: Serializable }
   | { kind: 'pipe'; fd: number; news: PipeNews };
 
+/** `id` says which child process the news is about. */
 export type Message = News & { readonly id: number };
 
 /** One end of a pipe. It sends a block only when the other end has taken the one before, so memory stays flat. */

@@ -1,5 +1,5 @@
-// Starts programs without freezing on a share that hangs. On Linux, a new process inherits our open files and closes
-// them while our main thread waits for it, and closing a file can wait for its share. So once a share is in use,
+// Starts programs without freezing on a network share that hangs. On Linux, a new process inherits our open files and
+// closes them while our main thread waits for it, and closing a file can wait for its share. So once a share is in use,
 // programs are started by a launcher process, which has no such files.
 import { type ChildProcess, fork, spawn as spawnHere, type SpawnOptions } from 'node:child_process';
 import { addAbortListener, once } from 'node:events';

@@ -70,10 +70,12 @@ export function pixelsOf(bytes: Uint8Array): number {
 
 function isCompleteBmp(file: Buffer): boolean {
   if (file.length < 34) return false;
+  // The original OS/2 header has 12 bytes, with 16-bit sizes and no compression.
   const isOld = file.readUInt32LE(14) === 12;
   const [width, height, bits] = isOld
     ? [file.readUInt16LE(18), file.readUInt16LE(20), file.readUInt16LE(24)]
     : [file.readInt32LE(18), Math.abs(file.readInt32LE(22)), file.readUInt16LE(28)];
+  // Methods 0 (RGB) and 3 (bit fields) store plain pixels. For the others, the size of the data isn't checked.
   const isCompressed = !isOld && ![0, 3].includes(file.readUInt32LE(30));
   const pixelBytes = isCompressed ? 1 : (width * height * bits) / 8;
   return width > 0 && height > 0 && pixelBytes > 0 && file.readUInt32LE(10) + pixelBytes <= file.length;

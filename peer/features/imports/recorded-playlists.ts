@@ -1,5 +1,5 @@
-// Identifies playlists and their items in an import's record. Restores and merges may give them new ids, so it holds
-// fingerprints, which only a person's edit changes.
+// Identifies playlists and their items in an import's record, which lists what the import contained. Restores and
+// merges may give them new ids, so the record also holds fingerprints: hashes that only a person's edit changes.
 import { contentId, type ItemId, type PlaylistId } from '../../../lib/ids.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import { type ItemsEntry, LISTED_PER_ENTRY, type PlaylistEntry, slices } from '../../user-data/imports/entries.ts';
@@ -16,12 +16,14 @@ export interface RecordedPlaylist {
   readonly playlist: Playlist;
   readonly from: Part;
   readonly entries: PlaylistEntry[];
-  /** Whether the import owns each of its items, by fingerprint. */
+  /** Whether the import owns each of its items, by fingerprint. It owns the items that it added, or took over from an
+   *  import that was undone. */
   readonly items: Map<string, boolean>;
   /** Two imports that didn't know of each other give an item the same id, but only one's fingerprint survives. */
   readonly itemIds: Set<ItemId>;
 }
 
+/** A hash of `parts`, half as long as an ordinary id. */
 export const halfId = <T extends string>(...parts: (string | number)[]): T =>
   contentId('import', JSON.stringify(parts)).slice(0, 16) as T;
 

@@ -16,7 +16,8 @@ async function importOf(imports: Imports, { params, access, request }: Call): Pr
   return found;
 }
 
-/** The profile whose imports are requested. */
+/** Returns a test of whether a profile's imports are both requested and visible to the caller. Without `name`,
+ *  everyone's are requested. */
 async function scopeOf(call: Omit<Call, 'params'>, name: string | undefined): Promise<(profile: Profile) => boolean> {
   const viewer = await viewerOf(call);
   const wanted = name === undefined ? undefined : (await call.core.person(name)).profile;

@@ -7,6 +7,7 @@ export type EntryIds = readonly string[];
 /** The playlists that were imported under one name. */
 export class SameNamePlaylists {
   readonly #sizes = new Map<PlaylistId, number>();
+  /** The playlists that contain each entry id. */
   readonly #holders = new Map<string, Set<PlaylistId>>();
   readonly #empty = new Set<PlaylistId>();
 

@@ -33,11 +33,14 @@ interface Start extends FollowRequest {
   readonly people: People;
   readonly files: Pick<FollowableFiles, 'pathOf'>;
   readonly file: ReadFile;
+  /** The library's song for each entry of the file, if it has one. */
   readonly songs: readonly (SongId | undefined)[];
   /** The playlists that imports have made from a list with the file's name, whatever they are called now. */
   readonly imported: ReadonlySet<PlaylistId>;
 }
 
+/** Finds the person's playlist that already follows this file, the same file on another computer, or the file before it
+ *  was moved. */
 async function followerOf({ people, files, file, songs, who }: Start): Promise<Playlist | undefined> {
   const { following } = people.playlists;
   const { reader, place, content } = file.source;
@@ -58,7 +61,8 @@ async function followerOf({ people, files, file, songs, who }: Start): Promise<P
     return isExactCopy(people, id, { file, songs }) || (hasSameName && isEditedCopy(people, id, { file, songs }));
   };
 
-  // A folder's hashes leave out its name, so the playlist's name has to tell it from an album with the same songs.
+  // A folder's hashes leave out its name, so the playlist's name has to distinguish the folder from an album with the
+  // same songs.
   const alike = own.filter(({ id, name }) => !following.isFolder(id) || comparable(name) === comparable(file.name));
   const same = own.find(isSameFile) ?? alike.find(isSameElsewhere);
   if (same) return same;
@@ -66,7 +70,8 @@ async function followerOf({ people, files, file, songs, who }: Start): Promise<P
   return undefined;
 }
 
-/** An import doesn't record its file, so it is recognised as for a repeated import: by its name and its songs. */
+/** Finds an ordinary playlist that was made from this file. An import doesn't record its file, so the playlist is
+ *  recognised as for a repeated import: by its name and its songs. */
 async function earlierImport({ people, file, songs, who, name, imported }: Start): Promise<Playlist | undefined> {
   const { playlists } = people;
   const idOf = (song: SongId): SongId => people.recordings().idOf(song);
@@ -102,7 +107,8 @@ async function earlierImport({ people, file, songs, who, name, imported }: Start
   return id && playlists.find(id);
 }
 
-/** Computers that are out of each other's reach choose the same id for the same file. */
+/** An unused playlist id. It is derived from the file, so that computers that are out of each other's reach choose the
+ *  same id for the same file. */
 function freeId({ people: { playlists }, file, who }: Start): PlaylistId {
   const version = `${file.source.content} ${Math.floor(file.mtimeMs / 1_000)}`;
   for (let index = 0; ; index += 1) {
@@ -126,6 +132,7 @@ function mayUndoEdits(id: PlaylistId, { people, file, songs }: Start): boolean {
   return isDetached && (present.length !== songs.length || !present.every(isInPlace));
 }
 
+/** Puts a copy of the playlist in the trash before the file replaces its songs, if that may undo a person's edits. */
 async function trashEarlierVersion(earlier: PlaylistId, start: Start): Promise<void> {
   const { people, who } = start;
   const { playlists } = people;
@@ -141,6 +148,7 @@ async function trashEarlierVersion(earlier: PlaylistId, start: Start): Promise<v
   await playlists.delete(id, who);
 }
 
+/** Describes the playlist's songs that nobody had when they were added. */
 export const missingIn = ({ playlists }: People, id: PlaylistId): string[] =>
   playlists
     .storedItems(id)

@@ -1,5 +1,6 @@
-// Undoes an import. Anything that the person has changed since then stays. Anything that another import also contains
-// is handed over to that import, its heir. The record is deleted last, so an interrupted undo can be repeated.
+// Undoes an import, using its record, which lists what the import contained. Anything that the person has changed since
+// then stays. Anything that another import also contains is handed over to that import, its heir. The record is deleted
+// last, so an interrupted undo can be repeated.
 import type { UndoneImportJson } from '../../../lib/api/imports.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { importCounts } from '../../../lib/user-data/import-counts.ts';
@@ -165,8 +166,9 @@ export class Undo {
     if (ids.length > 0) await people.playlists.remove(playlist.id, ids);
   }
 
-  /** A file chooses these songs, so none is removed. The playlist is deleted if the import created it, and detached if
-   *  the import converted it. */
+  /** Undoes the import of a playlist that follows a file. The file chooses its songs, so none is removed on its own.
+   *  Unless a later import has the playlist too, it is deleted if the import created it and it is unchanged, and
+   *  otherwise detached from the file if the import made it follow. */
   async #undoFollowedPlaylist(
     { playlist, entries, from }: RecordedPlaylist,
     recorded: readonly RecordedPlaylist[],

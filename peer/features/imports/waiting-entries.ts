@@ -1,4 +1,6 @@
-// Resolves the waiting entries in the records of imports, and takes back what this computer resolved in vain.
+// Resolves waiting entries: the imported plays, and likes of albums and artists, whose music the library didn't have
+// yet. It also takes back what this computer resolved if another computer's version of the import's record overruled
+// it.
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
@@ -16,7 +18,7 @@ export interface WaitingEntriesOptions extends SearchOptions {
 export class WaitingEntries {
   readonly #options: WaitingEntriesOptions;
   readonly #search: WaitingSearch;
-  /** The parts in which nothing that this computer resolved was overruled. */
+  /** The parts of import records that were checked, and in which this computer was not overruled. */
   readonly #agreed = new WeakSet<ChangingPart>();
 
   constructor(options: WaitingEntriesOptions) {
@@ -24,6 +26,7 @@ export class WaitingEntries {
     this.#search = new WaitingSearch(options);
   }
 
+  /** `isLeftToOthers` is true if another online computer is responsible for some person's entries. */
   async resolve(library: Library, signal: AbortSignal): Promise<{ isLeftToOthers: boolean; searchMs: Millis }> {
     const { people, isOnline } = this.#options;
     const { imports } = people;

@@ -1,5 +1,6 @@
-// Looks for the music that the records of imports are waiting for. Only hashes of the artists' names stay in memory,
-// and a part is read again when one of its artists changes in the library.
+// Looks in the library for the music that imports named but didn't find. An import's record is stored in parts. Only
+// hashes of a part's artist names stay in memory, and the part is read again when one of those artists changes in the
+// library.
 import { setImmediate } from 'node:timers/promises';
 import { remembering } from '../../../lib/collections/remembering.ts';
 import { contentId, type SongId } from '../../../lib/ids.ts';
@@ -30,11 +31,11 @@ export interface SearchOptions extends Pick<ImportOptions, 'match'> {
 interface Searched {
   /** The version of the library that had none of the part's music. */
   version: number;
-  /** Undefined if a song by any artist might fit. */
+  /** Hashes of the artists that the part is waiting for. Undefined if a song by any artist might fit. */
   readonly artists: Uint32Array | undefined;
 }
 
-/** A few thousand songs. The matcher goes through this computer's paths once for each batch. */
+/** This many parts hold a few thousand songs. The matcher goes through this computer's paths once for each batch. */
 const PARTS_AT_ONCE = 150;
 
 const hash = (name: string): number => Number.parseInt(contentId('artist', name).slice(0, 8), 16);

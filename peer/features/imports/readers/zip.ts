@@ -53,13 +53,15 @@ export async function namedEntriesOf(zip: ZipFile): Promise<NamedEntry[]> {
   });
 }
 
-/** Continues a sentence about an archive, if yauzl can't unpack this method. Explorer uses Deflate64 above 2 GB. */
+/** Says why yauzl can't unpack this method, in words that follow the archive's name; undefined if it can. Windows
+ *  Explorer uses Deflate64 above 2 GB. */
 export function compressionProblemOf(method: number): string | undefined {
   if (method === METHODS.stored || method === METHODS.deflate) return undefined;
   return `uses ${method === METHODS.deflate64 ? 'Deflate64 compression' : 'a compression method'} that isn't supported`;
 }
 
-/** The announced sizes can be trusted, because yauzl stops a file that grows beyond its size. */
+/** Lists the archive's text files, after checking that they can be unpacked within the limits. The announced sizes can
+ *  be trusted, because yauzl stops a file that grows beyond its size. */
 async function entriesOf(zip: ZipFile): Promise<NamedEntry[]> {
   if (zip.entryCount > IMPORT_ZIP_FILES_MAX)
     throw new PeerError('TOO_LARGE', `it has more than ${IMPORT_ZIP_FILES_MAX.toLocaleString('en')} files`);

@@ -4,9 +4,9 @@ import { SCROBBLE_ATTEMPTS_MAX } from '../../../lib/limits.ts';
 import type { WaitingPlay } from './waiting.ts';
 
 export class FailedPlays {
-  /** In the order in which they are tried again. */
+  /** The marks (ids) of the failed plays, in the order in which they are tried again. */
   readonly #marks = new Set<string>();
-  /** Zero unless the service has just accepted a play. */
+  /** The failures that remain until a failed play is blamed. Zero unless the service has just accepted a play. */
   #attemptsLeft = 0;
 
   /** Moves the failed plays behind all others. */

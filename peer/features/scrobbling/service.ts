@@ -7,6 +7,7 @@ import type { Track } from './track.ts';
 export interface Credentials {
   /** Without a trailing slash. */
   readonly url: string;
+  /** The host and port of `url`, if it is a local address that an owner has entered. */
   readonly localHost?: string | undefined;
   /** ListenBrainz's user token, or Last.fm's session key. */
   readonly token: string;

@@ -1,4 +1,4 @@
-// Keeps each token in a file of its own. The database would keep a deleted token until its next compaction.
+// Keeps each scrobbling token in a file of its own. The database would keep a deleted token until its next compaction.
 import { join } from 'node:path';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { isId } from '../../../lib/ids.ts';
@@ -11,7 +11,8 @@ export interface TokenFile extends Credentials {
   readonly link: Link;
   /** Everyone who connects on this computer may use an owner's API key. */
   readonly isByOwner: boolean;
-  /** Plays that may have arrived, by their marks. Services only recognise a repeat if its tags are the same. */
+  /** Plays that may have reached the service, by their marks (ids). They are kept as they were sent, because services
+   *  only recognise a repeat if its tags are the same. */
   readonly unconfirmed: Readonly<Record<string, Listen>>;
 }
 

@@ -76,6 +76,7 @@ export async function connectTo(
   const get = (url: URL): Promise<InternetResponse> => internet.get(url, request);
   const waiting = [{ address: first.href, base: first }];
 
+  /** Returns the response's audio. For a playlist of addresses, it adds them to `waiting` and returns undefined. */
   async function open({ url, headers, body, bytes }: InternetResponse): Promise<StationAudio | undefined> {
     const type = (headers['content-type']?.split(';', 1)[0] ?? '').trim().toLowerCase();
     if (/mpegurl|pls/.test(type) || (/\.(m3u8?|pls)$/i.test(url.pathname) && !/^audio|html/.test(type))) {

@@ -9,7 +9,7 @@ import { checkDetails } from './manage.ts';
 
 const RESULTS = 40;
 const ATTEMPTS = 3;
-/** The certificate hasn't always covered this name. */
+/** Addresses of the list of servers. HTTP is the fallback, because the certificate hasn't always covered this name. */
 const SERVER_LISTS = ['https', 'http'].map((scheme) => new URL(`${scheme}://all.api.radio-browser.info/json/servers`));
 /** Protocols and kinds of playlists that the relay doesn't read. */
 const UNPLAYABLE = /^(?!https?:)|[.=](asx|wax|wvx|wmx|wpl|xspf|ram|smil?|qtl)($|[?&#])/i;
@@ -38,7 +38,8 @@ async function entriesAt(internet: Client, url: URL): Promise<Entry[]> {
   return JSON.parse(String(await response.bytes(STATION_DIRECTORY_BYTES_MAX))) as Entry[];
 }
 
-/** SRV lookups fail with some routers, and with some versions of Node on Windows. */
+/** Falls back on the list of servers, because SRV lookups fail with some routers, and with some versions of Node on
+ *  Windows. */
 async function findServers(internet: Client): Promise<readonly string[]> {
   let servers = await internet.serversOf('_api._tcp', 'radio-browser.info').catch(() => []);
   for (const list of SERVER_LISTS) {

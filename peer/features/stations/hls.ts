@@ -91,12 +91,14 @@ async function* liveSegments({ url, text }: Playlist, get: Get, signal: AbortSig
       [next, reloads] = [segment.sequence + 1, 0];
     }
     if (hasEnded) return;
+    // The playlist is reloaded after half a segment's target duration, which is given in seconds.
     await sleep(500 * Math.min(Math.max(numberIn(text, 'TARGETDURATION'), 1), 20), undefined, { signal });
     text = String(await (await get(url)).bytes(STATION_PLAYLIST_BYTES_MAX));
   }
 }
 
-/** Segments that were missed may have had a discontinuity, and not every server numbers its timelines. */
+/** Whether one decoder can go on from one segment to the next. A gap counts as a break, because the missed segments may
+ *  have had a discontinuity, and not every server numbers its timelines. */
 const continues = (before: Segment, after: Segment): boolean =>
   !after.isDiscontinuous &&
   after.timeline <= before.timeline &&

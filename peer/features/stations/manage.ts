@@ -25,6 +25,7 @@ export function checkDetails({ name = '', url = '', homePage = '' }: Entered): D
   return { name: tidied, url: addressOf(url), homePage: homePage.trim() && addressOf(homePage) };
 }
 
+/** @param pending the number of new stations that haven't been saved yet */
 function newId(stations: StationActions, url: string, pending = 0): SongId {
   if (stations.count() + pending >= STATIONS_MAX)
     throw new PeerError('TOO_LARGE', `there can be at most ${STATIONS_MAX} stations; remove some first`);
@@ -60,7 +61,8 @@ export async function saveStation(
   });
 }
 
-/** Looks up no names. The relay refuses any that turn out to be local. */
+/** Adds the stations in an M3U or PLS file. Their host names aren't looked up here; the relay refuses any that turn out
+ *  to be local. */
 export const importStations = (core: Core, file: Uint8Array): Promise<Output<'POST /api/stations/import'>> =>
   core.people(async ({ stations }) => {
     const added = new Map<string, Station>();

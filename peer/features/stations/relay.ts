@@ -69,6 +69,7 @@ export class StationRelay implements StationSource {
     return { audio: withIcyBlocks(audio, () => this.localStatusOf(id).title ?? ''), intervalBytes: ICY_INTERVAL };
   }
 
+  /** Returns a function that says whether a stream of this station has had its first dropout since this call. */
   watchForDropout(id: SongId): () => boolean {
     const before = this.#dropouts.get(id);
     return () => this.#dropouts.get(id) !== before;

@@ -1,5 +1,5 @@
-// Calls for internet radio stations. Apps connect to a station themselves, and can't add a local address. Many can't
-// read an M3U or PLS playlist, so those stations are relayed.
+// Subsonic calls for internet radio stations. Apps can't add a local address. They normally connect to a station
+// themselves, but many can't read an M3U or PLS playlist, so stations with such an address are relayed.
 import type { SongId } from '../../../lib/ids.ts';
 import { saveStation } from './manage.ts';
 import { noSuchStation, type Station } from '../../user-data/stations/station.ts';

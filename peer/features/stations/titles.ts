@@ -41,6 +41,8 @@ function withoutFields(title: string): string {
   return joined(fieldIn(fields, 'artist') || artist, fieldIn(fields, 'text') || fieldIn(fields, 'title'));
 }
 
+/** Removes the ICY blocks, which carry the current title and follow each `interval` bytes of audio, and reports their
+ *  titles. */
 export async function* withoutIcyBlocks(stream: Bytes, interval: number, onTitle: OnTitle): Bytes {
   const report = decodingTitles(onTitle);
   let audioLeft = interval;
@@ -75,7 +77,7 @@ export async function* withIcyBlocks(stream: Bytes, currentTitle: () => string):
   }
 }
 
-/** Each comment follows its length. */
+/** Reads the value of a Vorbis comment such as `artist=`. Each comment is preceded by its length in four bytes. */
 function commentIn(comments: Buffer, name: RegExp): string {
   for (const { index, 0: key } of comments.toString('latin1').matchAll(name)) {
     const end = index + comments.readUint32LE(index - 4);
@@ -84,7 +86,8 @@ function commentIn(comments: Buffer, name: RegExp): string {
   return '';
 }
 
-/** An Ogg station starts each song with new headers. */
+/** Passes the stream on unchanged, and reports the titles in the new headers that an Ogg station starts each song
+ *  with. */
 export async function* watchOggComments(stream: Bytes, onTitle: OnTitle): Bytes {
   const report = decodingTitles(onTitle);
   let recent = Buffer.alloc(0);

@@ -1,10 +1,12 @@
-// Joins the releases that are one album. Exports name each song's artist, so a compilation arrives in many parts.
+// Joins the releases (pairs of an artist and an album name) that are one album. Exports name each song's artist, so a
+// compilation arrives as many releases.
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { namesIn } from '../../user-data/playlists/files/artist-names.ts';
 import { matchName } from '../../user-data/playlists/files/match-name.ts';
 import { isLiveAlbum } from '../../user-data/playlists/files/store-title.ts';
 import { byText, type Release } from './releases.ts';
 
+/** An album name needs this many artists to count as a compilation. */
 const ARTISTS_MIN = 3;
 /** Shorter names, such as "Freedom" or "Let Go", are often shared by chance. */
 const LETTERS_MIN = 10;
@@ -20,6 +22,7 @@ const COMMON_WORDS = [
 ];
 const COMMON_WORD = new RegExp(`^(?:${COMMON_WORDS.join('|')})$`);
 
+/** Whether unrelated albums are unlikely to share this name, unlike "Greatest Hits". */
 function isDistinctive(album: string): boolean {
   const words = (album.match(/[\p{Letter}\p{Mark}\p{Number}]+/gu) ?? []).map(matchName);
   if (isLiveAlbum(album) || words.every((word) => COMMON_WORD.test(word))) return false;

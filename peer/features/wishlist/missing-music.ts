@@ -12,6 +12,7 @@ import type { CalledSong } from '../../user-data/playlists/playlist-records.ts';
 import { groupByAlbum } from './compilations.ts';
 import { plainer, type Release, Releases, songIn } from './releases.ts';
 
+/** A person's plays, those of songs that the library has, and the missing albums, each as a list of its releases. */
 export interface Ranking {
   readonly plays: number;
   readonly ownedPlays: number;
@@ -29,6 +30,7 @@ const SONGS_PER_TURN = 500;
 /** `combinePlays` takes the entries of one song, and doesn't look at its id. */
 const NO_SONG = '' as SongId;
 
+/** The start times of an entry's plays. `times` holds the start and the length of each play, in turn. */
 const startsIn = (entry: PlayEntry): WallClock[] =>
   entry.type === 'plays' ? entry.times.filter((_, i) => i % 2 === 0) : [];
 
@@ -47,7 +49,8 @@ function weightOf({ reason }: Mention): number {
 const EPISODE_MS: Millis = 15 * 60_000;
 const LONG_EPISODE_MS: Millis = 20 * 60_000;
 
-/** Until 2023, Spotify's account data listed episodes as songs. Few musicians have so many long pieces. */
+/** Whether one artist's songs are really a podcast. Until 2023, Spotify's account data listed episodes as songs. Few
+ *  musicians have so many long pieces. */
 function isPodcast(songs: readonly (readonly Mention[])[]): boolean {
   const lengths: Millis[] = [];
   for (const mentions of songs) {

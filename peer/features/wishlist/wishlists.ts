@@ -1,4 +1,5 @@
-// Computes a person's wishlist from the records of their imports, their late likes and their playlists.
+// Computes a person's wishlist, the music that they know but the library lacks. It draws on the records of their
+// imports, their imported likes of missing songs (late likes) and their playlists.
 import { LRUCache } from 'lru-cache';
 import type { WishlistJson } from '../../../lib/api/wishlist.ts';
 import { SerialQueue } from '../../../lib/async/serial-queue.ts';
@@ -31,7 +32,7 @@ interface Cached {
 }
 
 const CACHED_SONGS_MAX = 30_000;
-/** A longer list counts as this long, so that two of them leave room for short ones. */
+/** A longer wishlist counts as this long in the cache, so that two long ones leave room for short ones. */
 const COUNTED_SONGS_MAX = 12_000;
 const CACHED_MS: Millis = 10 * 60_000;
 
@@ -43,7 +44,7 @@ function sizeOf({ ranking }: Pick<Cached, 'ranking'>): number {
   return Math.min(size, COUNTED_SONGS_MAX);
 }
 
-/** The late songs in a person's playlists that haven't arrived. */
+/** The songs in a person's playlists that nobody had when they were added, and that still haven't arrived. */
 export async function missingItems(people: People, profile: Profile): Promise<CalledSong[]> {
   const own = people.playlists.all(profile);
   const contents = await people.playlists.contents(own);

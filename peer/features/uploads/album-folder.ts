@@ -17,6 +17,7 @@ export interface AlbumSong {
 /** The disc and track number at the start of a name. */
 const POSITION = /^(?:\d+-)?\d+ /;
 
+/** Numbers the album's folder, which is the second in the path: "Artist/Album (2)". The number 1 adds nothing. */
 export const withAlbumNumber = (folders: readonly string[], number: number): string[] =>
   folders.map((name, i) => (i === 1 ? numbered(name, number) : name));
 
@@ -28,7 +29,7 @@ function isPositionTaken({ song, name }: AlbumSong, names: readonly string[]): b
   const position = POSITION.exec(name.stem)?.[0];
   if (tags.album === '' || tags.track === 0 || position === undefined) return false;
 
-  // A name that was kept may begin with another number, such as a year, which many songs share.
+  // A song that keeps its uploaded name may begin with another number, such as a year, which many songs share.
   if (nameNumbersOf(name.stem + name.extension, tags).length > 0) return false;
 
   const rivals = names
@@ -44,7 +45,10 @@ async function hasOtherCover(folder: string, covers: readonly Examined[], places
   return names.length > 0 && covers.length > 0;
 }
 
-/** @param covers the uploaded pictures that these songs show @returns the number for `withAlbumNumber` */
+/** Prefers a folder that has one of these very files, then the first that shows no sign of being another album, and
+ *  then an unused one.
+ *  @param covers the uploaded pictures that these songs show
+ *  @returns the number for `withAlbumNumber` */
 export async function albumNumberOf(
   songs: readonly AlbumSong[],
   covers: readonly Examined[],

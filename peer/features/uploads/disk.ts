@@ -1,4 +1,4 @@
-// Disk operations of the inbox.
+// Disk operations of the inbox, the music folder that takes uploads.
 import { join } from 'node:path';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { usableBytes } from '../../../storage/cache/disk-space.ts';
@@ -11,7 +11,7 @@ import { isDiskFault, probe } from '../../../storage/gate/presence.ts';
  *  inbox is chosen, so nothing is written to the empty mount point of an unplugged disk. */
 export const STAGING = '.spotify-peer-uploads';
 
-/** A disk that fails says nothing about whether a name is free. */
+/** Treats an error as a missing file, unless it is a disk fault, which says nothing about whether a name is free. */
 const absent = (error: unknown): Promise<never> | undefined => (isDiskFault(error) ? Promise.reject(error) : undefined);
 
 export const statsOf = (path: string) => lstat(path).catch(absent);

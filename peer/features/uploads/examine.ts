@@ -22,6 +22,7 @@ export interface Examined extends StagedFile {
   readonly kind: UploadResultJson['kind'];
   readonly refusal?: 'not-music' | 'bad-audio';
   readonly audio?: { readonly description: FileDescription; readonly tracks: readonly FileDescription[] };
+  /** The content id of a cover or of lyrics. */
   readonly companion?: string | undefined;
   /** For a cue sheet, the songs that it names. */
   readonly songs?: readonly Song[];
@@ -57,6 +58,7 @@ async function songsOfSheet(sheet: Examined, all: readonly Song[], tagEncoding: 
   const beside = all.filter((song) => folderOf(song) === folderOf(sheet));
   const names = new AudioNames(beside.map(({ path }) => posix.basename(path)));
   const { files = [] } = (await readSheet(sheet.staged, tagEncoding).catch(() => undefined)) ?? {};
+  // A sheet for a single file may not give its current name, so the song that is named like the sheet is tried next.
   const namesakes = files.length === 1 ? names.find(posix.parse(sheet.path).name) : undefined;
   const found = new Set(files.flatMap(({ name }) => names.find(withoutFolders(name)) ?? namesakes ?? []));
   return beside.filter(({ path }) => found.has(posix.basename(path)));

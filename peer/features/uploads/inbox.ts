@@ -1,4 +1,5 @@
-// This computer's inbox: its quota, and the life of each upload from its first byte until it is stored or deleted.
+// This computer's inbox, the music folder that takes uploads: its quota, and the life of each upload from its first
+// byte until it is stored or deleted.
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -204,7 +205,7 @@ export class Inbox {
     }
   }
 
-  /** Does nothing while bytes are missing. */
+  /** Starts storing an upload. Does nothing while bytes are missing. */
   finish(record: UploadRecord): void {
     const staging = this.#open.get(record);
     if (record.state === 'receiving' && staging?.missingBytes === 0) this.#startStoring(record, staging);
@@ -327,7 +328,7 @@ export class Inbox {
 
     const ended = [...this.records.values()].filter((record) => !this.#open.has(record));
     for (const { id, results } of ended.sort((a, b) => b.atMs - a.atMs).slice(UPLOADS_KEPT_MAX)) {
-      // An undo may be about to record files in the trash.
+      // A record stays while it has files in the trash, or while an undo may be about to put some there.
       if (this.#runningAlone > 0 || results.some(isKept)) continue;
       this.records.delete(id);
       await this.#saved.remove(id);

@@ -20,7 +20,8 @@ async function copy(from: string, to: string): Promise<void> {
   await writeNewFile(to, blocksOf(from), (await lstat(from)).mtimeMs);
 }
 
-/** Removes the folders that are empty now, but never the last one: an empty music folder counts as an unplugged disk. */
+/** Removes the folders that are empty now, but not the music folder's last entry: an empty music folder counts as an
+ *  unplugged disk. */
 export async function tidyUp(upload: StoredUpload, files: readonly Result[]): Promise<void> {
   for (const start of new Set(files.map((file) => dirname(placeOf(upload, file))))) {
     await syncFolder(start).catch(() => undefined);

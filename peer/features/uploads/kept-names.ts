@@ -1,5 +1,5 @@
-// Finds the uploaded songs whose names may be all that puts them in order. The rest of an album can arrive in a later
-// upload, so a track number that is unique now may turn out to be shared.
+// Finds the uploaded songs that must keep their file names, because those may be all that puts them in order. The rest
+// of an album can arrive in a later upload, so a track number that is unique now may turn out to be shared.
 import { basename, parse } from 'node:path';
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { isSame } from '../../../lib/music/fold.ts';
@@ -30,6 +30,7 @@ function haveStrayNumbers(songs: readonly Song[]): boolean {
   return firstNumbers.some((number, i) => number < (firstNumbers[i - 1] ?? 0));
 }
 
+/** The songs of one disc that keep their names. */
 function keepingNamesOn(disc: readonly Song[]): readonly Song[] {
   const untracked = disc.filter((song) => trackOf(song) === 0);
   const tracked = disc.filter((song) => trackOf(song) > 0);

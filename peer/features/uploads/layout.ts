@@ -15,6 +15,7 @@ import { type Place, Places } from './places.ts';
 /** These keep a path from tags under 200 characters, which leaves 60 of Windows' 260 for the inbox's own path. */
 const CHARACTERS_MAX = { folder: 50, stem: 75 };
 
+/** Songs and the files that belong to them, which go into one folder together. */
 interface Group {
   readonly folders: readonly string[];
   readonly files: Map<Examined, FileName>;
@@ -40,7 +41,8 @@ function isCompilation(song: Song, songs: readonly Song[]): boolean {
   return mainArtists.size > 1 && new Set(numbers).size === numbers.length;
 }
 
-/** A part keeps its word, because the scanner decides whether it is a disc or a whole album. */
+/** The folder for the song's disc, if it came from one. "Part 2" doesn't become "CD2", because the scanner decides
+ *  whether a part is a disc or a whole album. */
 function discFolderOf(song: Song): string[] {
   const part = PART.exec(posix.basename(folderOf(song)))?.[1];
   if (part !== undefined) return [`Part ${part}`];
@@ -102,7 +104,8 @@ function groupsOf(files: readonly Examined[]): Set<Group> {
     const group = groups.get(song) as Group;
     for (const other of new Set(file.songs?.map((each) => groups.get(each) as Group)))
       if (other !== group) for (const [member, name] of other.files) add(group, member, name);
-    // If an image's name had to change, the scanner still pairs it with a sheet of the same name.
+    // If the name of a CD image (one audio file for a whole disc) had to change, the scanner still pairs it with a cue
+    // sheet of the same name.
     const isNamedAfterSong = isSidecar || (file.songs?.length === 1 && basename(song.staged) !== basename(song.path));
     const { stem } = isNamedAfterSong ? (group.files.get(song) as FileName) : ownName(file);
     add(group, file, { stem, extension: ownName(file).extension });
@@ -137,6 +140,7 @@ function albumsOf(groups: Iterable<Group>): Group[][] {
   });
 }
 
+/** Finds paths for a group's files, raising one number for all of them until none clashes with another file. */
 async function findPlaces(group: Group, albumNumber: number, places: Places): Promise<Map<Examined, Place>> {
   const { folders, files, hasFixedNames } = group;
   for (let number = 1; ; number++) {
@@ -176,6 +180,7 @@ export async function layOut(
       placed.set(file, place);
     }
   };
+  // The files that no group takes, such as an album's cover or booklet, are placed last.
   const loose = new Set(files.filter(({ refusal }) => refusal === undefined));
   for (const album of albumsOf(groupsOf(files))) {
     const albumSongs = album.flatMap(songsIn);
@@ -185,6 +190,7 @@ export async function layOut(
     for (const group of album) {
       const found = await findPlaces(group, albumNumber, places);
       const songs = [...found.keys()].filter(isSong);
+      // A group whose songs the library already has somewhere else is not stored.
       if (songs.some((song) => !known.has(song) || found.get(song)?.exists)) await take(found);
       for (const file of found.keys()) loose.delete(file);
     }
@@ -196,6 +202,7 @@ export async function layOut(
       ({ audio }) => file.companion && audio.description.details.cover?.id === file.companion,
     );
     const paths = (covered.length > 0 ? covered : near).flatMap((song) => placed.get(song)?.path ?? []);
+    // A loose file is only stored if it belongs to exactly one album.
     const [album, otherAlbum] = new Set(paths.map((path) => path.split('/', 2).join('/')));
     if (album === undefined || otherAlbum !== undefined) continue;
     const name = { ...ownName(file), ...(covered.length > 0 && { stem: 'cover' }) };

@@ -1,4 +1,5 @@
-// Finds free paths in the inbox without writing to it. Names are compared as Windows and macOS compare them.
+// Finds free paths in the inbox, the music folder for uploads, without writing to it. Names are compared as Windows and
+// macOS compare them.
 import { join, posix } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { IGNORED_NAMES_TRIED_MAX } from '../../../lib/limits.ts';
@@ -27,7 +28,8 @@ export class Places {
     this.#root = root;
   }
 
-  /** Avoids links, which could lead out of the inbox, and folders that the scanner leaves out. */
+  /** Returns the path for these nested folders. A name gets a number if it is taken by a file or a link, which could
+   *  lead out of the inbox, or if the scanner would ignore the folder. */
   async folder(names: readonly string[]): Promise<string> {
     const name = names.at(-1);
     if (name === undefined) return '';
@@ -60,6 +62,7 @@ export class Places {
     return [...(await this.#entriesOf(folder)).values()].map(({ path }) => posix.basename(path));
   }
 
+  /** Reserves a path for the file at `staged`, so that later searches find it there. */
   async take({ path }: Place, staged: string): Promise<void> {
     (await this.#entriesOf(posix.dirname(path))).set(nameKey(posix.basename(path)), { path, onDisk: staged });
   }

@@ -1,4 +1,5 @@
-// Answers requests about this computer's inbox, from its own API and from other computers.
+// Answers requests about this computer's inbox (its music folder for uploads), from its own API and from other
+// computers.
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { OfferedFile, UploadJson, UploadsJson } from '../../../lib/api/uploads.ts';
 import { storeOf } from '../../../lib/crypto/network-key.ts';
@@ -91,7 +92,8 @@ export class LocalReceiver implements Receiver {
     return { inboxes: [{ id: core.id, name: core.name, freeBytes, isMissing }], recent };
   }
 
-  /** An inbox that is no longer shared takes no uploads, because they would never reach the library. */
+  /** Whether this computer takes uploads. It doesn't if the inbox is no longer in a music folder, because they would
+   *  never reach the library. */
   async accepts(): Promise<boolean> {
     const { path } = (await this.#inbox()).setting;
     if (path === null) return false;

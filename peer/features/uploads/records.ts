@@ -1,4 +1,5 @@
-// The inbox setting and the uploads, as JSON files in the data folder.
+// Stores the setting of the inbox (the music folder for uploads) and a record of each upload, as JSON files in the data
+// folder.
 import { join } from 'node:path';
 import { INBOX_QUOTA_BYTES } from '../../../lib/api/upload-limits.ts';
 import type { OfferedFile, UploadJson, UploadResultJson } from '../../../lib/api/uploads.ts';
@@ -11,6 +12,7 @@ export interface InboxSetting {
   readonly quotaBytes: number;
 }
 
+/** The outcome for one uploaded file. */
 export interface Result {
   readonly json: Omit<UploadResultJson, 'verified'>;
   /** The file's temporary path. */
@@ -43,7 +45,7 @@ export interface UploadRecord {
   readonly network: string;
   readonly person: string;
   readonly files: readonly OfferedFile[];
-  /** The uploader's secret. It and `root` exist since release 0.5. */
+  /** The secret with which the uploader can undo the upload in an open house. It and `root` exist since release 0.5. */
   readonly undoKey?: string;
   /** The folder that the files were stored in. */
   root?: string;

@@ -15,7 +15,7 @@ import { checked, type Codec, count, flag, list, nullable, tuple } from '../../.
 import { deflatedJson, RESPONSE_BYTES_MAX } from '../../transport/requests/deflated-json.ts';
 import type { Piece } from './staging.ts';
 
-/** A disk may have to spin up first. A dead connection is noticed sooner. */
+/** The timeout is long because a disk may have to spin up first. A dead connection is noticed sooner. */
 const timeoutMs = 60_000;
 const CONNECTING = { tries: 100, everyMs: 20 };
 const OFFLINE = ['CLOSED', 'CONNECTION_LOST', 'TIMED_OUT'];
@@ -52,11 +52,13 @@ export interface Receiver {
   offer(person: string, files: readonly OfferedFile[], mayCreate: boolean): Promise<UploadJson | null>;
   act(upload: UploadRef, action: Action): Promise<UploadJson>;
   append(upload: UploadRef, piece: Piece): Promise<number>;
-  /** Reads a cover or lyrics from the disk, and checks them against their id. With `isCopy`, only a spare counts. */
+  /** Reads a cover or lyrics from the disk, and checks them against their id. With `isCopy`, files in the music folders
+   *  don't count. */
   hasCompanion(id: string, file: FileId, isCopy: boolean): Promise<boolean>;
   /** Tells the computer that some computer's list has changed. */
   changed(): Promise<null>;
   undo(id: string, undoer: Undoer): Promise<Outcome>;
+  /** Lists the songs of undone uploads that the computer has in its trash. */
   kept(): Promise<KeptSong[]>;
   /** Deletes songs of undone uploads for good. */
   discard(songs: readonly SongId[]): Promise<void>;

@@ -15,6 +15,7 @@ const FRESH_MS = 120_000;
 /** Without progress for this long, no more copies are expected. */
 const STALLED_MS = 180_000;
 
+/** One file to read back on one computer. */
 export interface Check extends RemoteFile {
   /** The cover or lyrics to read instead of the audio file. */
   readonly companion?: string | undefined;
@@ -34,7 +35,8 @@ export interface House {
   readonly rollCall: Pick<RollCall, 'ask'>;
   /** This computer, if it copies its own songs to a backup disk. */
   readonly backsUp: PeerId | undefined;
-  /** With a target of one copy, cached songs may be evicted at any time. */
+  /** Whether the house's target is more than one copy. With a target of one, cached songs may be evicted at any
+   *  time. */
   readonly keepsCopies: boolean;
   /** Older releases can't be asked about covers and lyrics. */
   readonly verifiesCompanions: (peer: PeerId) => boolean;
@@ -58,6 +60,7 @@ interface Row extends Pick<Result, 'json'> {
   /** A check for each original and copy that the library lists. */
   readonly checks: readonly Check[];
   readonly passed: readonly Check[];
+  /** Whether the checks that have passed satisfy the rule for safe songs (`isProtected`). */
   readonly isSafe: boolean;
 }
 
@@ -96,6 +99,7 @@ function checksOf(files: readonly HeldFile[], companion: string | undefined, hou
 
 function whatMayBeDeleted(rows: readonly Row[]): Report['mayDelete'] {
   const songs = rows.filter(({ audio }) => audio);
+  // `isLibraryFile` means that the uploader's file seems to be the library's own, so it must not be deleted.
   const areSongsSafe = songs.length > 0 && songs.every(({ isSafe, json }) => isSafe && !json.isLibraryFile);
   if (!areSongsSafe) return 'nothing';
   return rows.every(({ isSafe }) => isSafe) ? 'everything' : 'songs';

@@ -76,6 +76,7 @@ export class Staging {
   }
 }
 
+/** Some bytes of the upload's file number `index`. */
 export interface Piece {
   readonly index: number;
   readonly offset: number;

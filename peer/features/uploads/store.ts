@@ -1,4 +1,5 @@
-// Turns a complete upload into files in the inbox: first a plan, and then all of its moves or none.
+// Turns a complete upload into files in the inbox, the music folder for uploads. It makes a plan first, and then
+// carries out all of its moves or none.
 import { dirname, join } from 'node:path';
 import { UPLOAD_FILES_MAX } from '../../../lib/api/upload-limits.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
@@ -31,7 +32,8 @@ export interface PlanOptions extends Pick<UnzipOptions, 'reserve' | 'signal'> {
   readonly verify: (file: RemoteFile) => Promise<boolean>;
 }
 
-/** The parts of a book may differ in nothing but their audio and the numbers in their names. */
+/** Whether a similar song is another part of the same audiobook. Its parts may differ in nothing but their audio and
+ *  the numbers in their names. */
 function isOtherPart(other: LibrarySong, { tags, codec, details }: FileDescription): boolean {
   const numbersOf = (numbers: readonly number[] = []): string => numbers.join() || String(tags.track);
   const isAlike = other.format.codec === codec && other.tags.album === tags.album && other.tags.track === tags.track;
@@ -48,8 +50,9 @@ function hasSimilar(library: Library, file: FileDescription): boolean {
   });
 }
 
-/** Somebody may upload from a music folder, and deleting "their copy" would then remove the song from the library.
- *  Browsers don't tell where a file is, so its time has to do, which some of them cut to whole seconds. */
+/** Whether the uploaded file seems to be one from a music folder, so that deleting "their copy" would remove the song
+ *  from the library. Browsers don't reveal a file's path, so its modification time is compared, which some browsers cut
+ *  to whole seconds. */
 async function isLibraryFile({ audio, modifiedMs = 0 }: Song, catalog: Catalog): Promise<boolean> {
   const toleranceMs = modifiedMs % 1000 === 0 ? 1000 : 1;
   return (await catalog.holdingsOf(audio.description.song)).some(
@@ -143,7 +146,8 @@ export async function plan(uploaded: readonly StagedFile[], options: PlanOptions
   });
 }
 
-/** Can be repeated after a kill. Songs go last, so that the scanner finds them with their covers and cue sheets. */
+/** Moves the planned files into place, and can be repeated after a kill. Songs go last, so that the scanner finds them
+ *  with their covers and cue sheets. */
 export async function carryOut(root: string, results: readonly Result[]): Promise<void> {
   const added = results.filter(({ json }) => json.outcome === 'added');
   const stored: string[] = [];

@@ -10,14 +10,15 @@ import type { KeptSong, Receiver } from './requests.ts';
 
 /** A computer that has just died must not hold up the trash. */
 const PATIENCE_MS: Millis = 3_000;
-/** An announcement may get lost. */
+/** A computer's list is requested again after this long, because the announcement of a change may get lost. */
 const FRESH_MS: Millis = 60_000;
 
 interface TrashedSong extends KeptSong {
   readonly computer: PeerId;
 }
 
-/** Whether the library has another file of the song than the removed one, which it lists until the next scan. */
+/** Whether the library has a file of the song other than the one that the undo removed. The library still lists the
+ *  removed file until the next scan. */
 async function isInLibrary({ id, changedMs }: KeptSong, catalog: Catalog): Promise<boolean> {
   if (!catalog.current?.holders.filesOf(id).length) return false;
   return (await catalog.holdingsOf(id)).some(
@@ -37,7 +38,8 @@ export class TrashedUploads {
     this.#receiverOf = receiverOf;
   }
 
-  /** As last heard, without asking. Each song that is not in the library once, from an online computer if possible. */
+  /** Lists the songs from the computers' last answers, without asking again. Songs that are in the library are left
+   *  out. Each other song appears once, from an online computer if possible. */
   async known(): Promise<UndoneSong[]> {
     const { catalog } = await this.#context.core.session();
     const online = await this.#computers();
@@ -70,7 +72,9 @@ export class TrashedUploads {
     await Promise.all(online.map((peer) => this.#ask(peer)));
   }
 
-  /** A computer that is offline learns of it from the emptied deletions. @returns those that were in the trash */
+  /** Deletes songs for good. A computer that is offline does so later, when it sees that they were emptied from the
+   *  trash.
+   *  @returns the songs that were in the trash */
   async discard(songs: readonly SongId[] | 'all'): Promise<SongId[]> {
     await this.#update();
     const chosen = new Set(songs === 'all' ? [...this.#lists.values()].flat().map(({ id }) => id) : songs);

@@ -28,7 +28,8 @@ export async function isUnchanged(root: string, file: Result): Promise<boolean> 
   return (await hashOfFile(path)) === file.sha256;
 }
 
-/** The uploads that may rely on the files of one by `person`. Sending the same files again only checks their copies. */
+/** The uploads that may rely on the files of an upload by `person`. That person's own uploads only count if they added
+ *  songs, because sending the same files again only checks their copies. */
 export const othersAmong = (records: readonly UploadRecord[], person: string): UploadRecord[] =>
   records.filter(
     (other) => hasSongs(other) || (other.person !== person && other.results.every(({ undone }) => !undone)),
@@ -40,7 +41,9 @@ export const knownSongsOf = (records: readonly UploadRecord[]): FileId[] =>
     results.flatMap(({ json, audio }) => (audio && json.outcome === 'known' ? audio.file : [])),
   );
 
-/** @param knownElsewhere the songs that uploads to other computers rely on */
+/** A file stays if it has changed, if a later upload relies on it, or if it is a cover or the like of a song that
+ *  stays.
+ *  @param knownElsewhere the songs that uploads to other computers rely on */
 export async function filesToRemove(
   record: UploadRecord & { readonly root: string },
   { records, knownElsewhere }: { readonly records: readonly UploadRecord[]; readonly knownElsewhere: FileId[] },

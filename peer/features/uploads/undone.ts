@@ -58,7 +58,8 @@ export class UndoneUploads {
     await this.dropOverdue();
   }
 
-  /** The trash may have been emptied while this computer was offline, or through an older release. */
+  /** Deletes the songs that have expired or were emptied from the trash. It may have been emptied while this computer
+   *  was offline, or through an older release. */
   async dropOverdue(): Promise<void> {
     if ((await this.#uploadsInTrash()).length === 0) return;
     const { trash } = await this.#options.context.core.session();
@@ -153,7 +154,9 @@ export class UndoneUploads {
     return removed;
   }
 
-  /** Checks that nothing is in the way. @returns the work itself @throws Obstacle, and the system's errors */
+  /** Checks that nothing is in the way of putting these songs back.
+   *  @returns a function that puts them back
+   *  @throws Obstacle, and the system's errors */
   async preparePutBack(songs: readonly SongId[]): Promise<() => Promise<Outcome>> {
     if (songs.length === 0) return async () => done(0, 0);
 

@@ -1,4 +1,5 @@
-// Uploads as the API sees them: chooses an inbox, and passes each request to its computer.
+// Uploads as the API sees them: chooses an inbox (a computer's music folder for uploads), and passes each request to
+// that computer.
 import { homedir } from 'node:os';
 import { join, sep } from 'node:path';
 import { UPLOADS_KEPT_MAX } from '../../../lib/api/upload-limits.ts';
@@ -28,7 +29,8 @@ import {
 import { TrashedUploads } from './trashed.ts';
 import { UndoneUploads } from './undone.ts';
 
-/** Pieces on their way to the inbox's disk. A megabyte fills a 100 Mbit/s link with a round trip of 80 ms. */
+/** The most pieces that may be on their way to the inbox's disk at once. A megabyte fills a 100 Mbit/s link with a
+ *  round trip of 80 ms. */
 const PIECES_UNDER_WAY_MAX = 8;
 
 /** Regroups a body into pieces that fit a frame. If the body is cut, the bytes before the cut are still passed on. */
@@ -134,7 +136,8 @@ export class MusicUploads {
     return this.setting();
   }
 
-  /** @returns the real path */
+  /** Checks the folder that someone has chosen as the inbox, and creates its folder for unfinished uploads.
+   *  @returns the real path */
   async #prepare(typed: string): Promise<string> {
     const backups = (await this.#context.core.session()).backupDisks.connected.map(({ root }) => root);
     if (await isWithin(typed, backups))
@@ -233,6 +236,7 @@ export class MusicUploads {
     return answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
   }
 
+  /** Tells the online computers, including this one, that this computer's inbox or uploads have changed. */
   #announce(): void {
     this.#askAll((receiver) => receiver.changed()).catch(this.#context.onError);
   }

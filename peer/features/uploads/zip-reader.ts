@@ -1,4 +1,4 @@
-// Lets yauzl read an archive through the inbox's gate.
+// Lets yauzl read an archive through the gate of its folder (storage/gate), which gives up on a disk that hangs.
 import { Readable } from 'node:stream';
 import yauzl from 'yauzl';
 import type { FileHandle } from '../../../storage/gate/fs.ts';

@@ -31,7 +31,8 @@ export const thingsOf = <What extends Thing['what']>(
   ids: readonly string[] = [],
 ): readonly { readonly what: What; readonly id: string }[] => ids.map((id) => ({ what, id }));
 
-/** Adds the names that marks keep. A song gets none, because its title comes from the library.
+/** Adds the names that are stored with a like, a rating or something hidden. A song gets none, because its title comes
+ *  from the library.
  *  @throws PeerError NOT_FOUND for albums, artists and genres of which nobody has songs */
 export async function withNames<T extends Thing>(core: Core, things: readonly T[]): Promise<readonly T[]> {
   const { library, catalog } = await core.session();

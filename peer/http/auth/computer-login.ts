@@ -41,8 +41,9 @@ const mayUse = ({ boundTo }: Grant, account: Account | undefined): account is Ac
 export class ComputerLogin {
   readonly #options: ComputerLoginOptions;
   readonly #cookieName: string;
-  /** The cookies of browsers that asked for a network switch, and the salt that it left. These outlast that change of
-   *  the salt, because the page keeps making requests meanwhile, and may be reloaded before it gets its new cookie. */
+  /** The cookies of browsers that asked to switch networks, each with the login salt after the switch, or SWITCHING
+   *  during it. A new salt normally ends all cookies. These stay valid, because the page keeps making requests
+   *  meanwhile, and may be reloaded before it gets its new cookie. */
   readonly #kept = new Map<string, string | typeof SWITCHING>();
 
   constructor(options: ComputerLoginOptions) {

@@ -23,12 +23,14 @@ export async function isSomeoneElses(core: Core, device: DeviceId, profile: Prof
   if ([core.id, ...replica.origins.keys()].some((peer) => speakerIdOf(peer) === device)) return true;
   const online = (await core.remote.allDevices()).find(({ id }) => id === device);
   if (online === undefined) return false;
+  // A device that names no person counts as someone else's too.
   if (online.person === '') return true;
   const account = await core.people(({ accounts }) => accounts.named(online.person));
   return account !== undefined && account.profile !== profile;
 }
 
-/** The queues that a viewer may see. They include one that its owner has sent to the viewer's device, which has to play it. */
+/** The queues that a viewer may see. They include a private queue that its owner has sent to the viewer's device,
+ *  because that device has to play it. */
 export async function queuesFor(core: Core, viewer: Viewer): Promise<readonly HouseQueue[]> {
   const all = await core.remote.queues();
   const isLent = ({ device, devices }: HouseQueue): boolean => devices.some((id) => id !== device);

@@ -38,7 +38,10 @@ export class JoinAttempts {
     this.#clock = clock;
   }
 
-  /** The response looks the same whether or not an owner has this name. @throws PeerError BAD_USAGE, BUSY, UNSUPPORTED */
+  /** Answers the first message of OPAQUE, a protocol that checks a password without sending it. It needs the owner's
+   *  join record, which is derived from their password. The response looks the same whether or not an owner has this
+   *  name.
+   *  @throws PeerError BAD_USAGE, BUSY, UNSUPPORTED */
   async start(address: string, name: string, startLoginRequest: string): Promise<JoinAttemptJson> {
     const { accounts } = await this.#core.people((people) => people);
     const records = accounts.all().flatMap((one) => (isOwner(one) ? [accounts.joinRecordOf(one.id)] : []));
@@ -71,6 +74,7 @@ export class JoinAttempts {
     for (const socket of this.#sockets) socket.destroy();
   }
 
+  /** Records an attempt, unless there are too many from this address or in total. @throws PeerError BUSY */
   #admit(id: string, address: string): Attempt {
     const now = this.#clock.now();
     for (const [earlier, { endsAt }] of this.#attempts) if (endsAt <= now) this.#attempts.delete(earlier);

@@ -60,6 +60,7 @@ async function startAttempt(address: Address, body: object): Promise<JoinAttempt
   return json;
 }
 
+/** Proves to the other computer that we know an owner's password, and returns the join code that it sends. */
 export async function fetchCode(address: Address, { name, password }: OwnerLogin): Promise<string> {
   const { clientLoginState, startLoginRequest } = await opaque('startClient', { password });
   const { id, response, knowsAllOwners } = await startAttempt(address, { name, request: startLoginRequest });
@@ -105,6 +106,7 @@ export async function joinNearby(core: Core, peer: PeerId, owner: OwnerLogin): P
     throw new PeerError('NOT_FOUND', 'that computer was not found on a trusted network; check that it is switched on');
 
   const { name, host, httpPort: port, networkHash } = found;
+  // Port 0 means that the computer doesn't serve HTTP to the LAN.
   const code =
     port === 0
       ? undefined
@@ -121,6 +123,7 @@ export async function joinNearby(core: Core, peer: PeerId, owner: OwnerLogin): P
   const end = performance.now() + ACCOUNTS_MS;
   while (performance.now() < end && !(await hasAccount())) await sleep(POLL_MS);
 
-  // The computer has joined even if there is nothing to copy, or the copy fails. `stayed` then offers it again.
+  // The computer has joined even if there is nothing to copy, or the copy fails. The response's `stayed`, which counts
+  // the data left in the old house, then offers the copy again.
   return (joined.stayed && (await bringOwnData(core, owner).catch(() => undefined))) ?? joined;
 }

@@ -1,5 +1,5 @@
-// People of a closed network who log in with a name and a password. The login is a cookie that every machine of the
-// network checks by itself.
+// Logs people in to a private network with a name and a password. The login is a cookie that each computer of the
+// network can check by itself.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FastifyRequest } from 'fastify';
 import { PeerError } from '../../../lib/errors.ts';
@@ -24,12 +24,12 @@ export class PersonLogins {
     return this.#peer.logins.cookieName;
   }
 
-  /** The login that a browser sends, whether it counts or not. */
+  /** The login that a browser sends, valid or not. */
   loginIn(request: FastifyRequest): string | undefined {
     return readCookie(request, this.cookieName);
   }
 
-  /** Whose login this is, as long as it counts. */
+  /** The account that a login belongs to, as long as the login is valid. */
   async accountOf(login: string | undefined): Promise<Account | undefined> {
     if (login === undefined || this.#peer.open) return undefined;
     return this.#peer.people((people) => this.#peer.logins.accountOf(people, login));
@@ -41,10 +41,11 @@ export class PersonLogins {
     return pass && (await this.#peer.party.isGuest(pass)) ? pass.name : undefined;
   }
 
-  /** What ends an answer together with this login. Throws FORBIDDEN if the login is over. */
+  /** Describes a long-running response for `OpenResponses`, which closes it when this login ends.
+   *  @throws PeerError FORBIDDEN if the login has already ended */
   async runningOf(login: string): Promise<OpenResponse> {
     const account = await this.accountOf(login);
-    // an open network plays for everybody
+    // An open network needs no login.
     if (account === undefined && !this.#peer.open)
       throw new PeerError('FORBIDDEN', 'this login has expired or was revoked');
     return {
@@ -53,7 +54,7 @@ export class PersonLogins {
     };
   }
 
-  /** Throws FORBIDDEN, a second late. */
+  /** @throws PeerError FORBIDDEN for a wrong name or password, after a second's delay that slows down guessing */
   async logIn(
     request: FastifyRequest,
     name: string,
@@ -72,6 +73,7 @@ export class PersonLogins {
     }
   }
 
+  /** A second login for the same account, which expires with this one but can be logged out separately. */
   newSessionFrom(login: string): string | undefined {
     return this.#peer.logins.newSessionFrom(login);
   }

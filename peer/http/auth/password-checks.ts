@@ -1,5 +1,5 @@
 // The queue of passwords to check. A check takes 32 MiB and a tenth of a second on purpose, so few run at a time.
-// Addresses with no running check come first: whoever guesses keeps nobody else waiting for long.
+// Addresses with no running check come first, so that someone who is guessing can't keep others waiting for long.
 import { HTTP_PASSWORD_CHECKS_MAX } from '../../../lib/limits.ts';
 
 interface Waiting {

@@ -1,12 +1,14 @@
-// One computer's own login can reset an account's password. That right only moves to a computer that someone names: on
-// the computer that has it, or with an owner's login. So a child's laptop never acquires it by itself.
+// Helpers for password resets. Each account has a computer whose own login can reset its password. That right only
+// moves to a successor that someone names, either on the computer that has the right or with an owner's login. So a
+// child's laptop never acquires it by itself.
 import { command } from '../../../lib/system/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, shortId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 
-/** @throws PeerError BAD_USAGE, NOT_FOUND */
+/** Checks that `successor` can take over password resets from a retired computer.
+ *  @throws PeerError BAD_USAGE, NOT_FOUND */
 export async function checkSuccessor(
   core: Core,
   { retired, successor }: { readonly retired: PeerId; readonly successor: PeerId },

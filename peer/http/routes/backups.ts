@@ -43,6 +43,7 @@ export const backupHandlers: Handlers<typeof backupRoutes> = {
   'POST /api/database/recover': async ({ access, body, core, reply, request }) => {
     const result = await core.databaseRecovery.recover(body.owner);
     if (result.state !== 'restarting') return result;
+    // The recovery may lose the browser's account, so its computer login must not depend on that account.
     reply.header('set-cookie', await access.computer.unbind(request));
     // This also calls back if the client has already disconnected.
     finished(reply.raw, core.requestRestart);

@@ -1,4 +1,5 @@
-// Routes for corrections: tags and covers that people put right for the whole house.
+// Routes for corrections, the tags and covers that people edit for the whole house, and for splitting and merging the
+// versions of a song or album.
 import type { correctionRoutes } from '../../../lib/api/corrections.ts';
 import { CHOSEN_COVER_BYTES_MAX, VERSION_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Handlers } from '../route.ts';
@@ -14,6 +15,7 @@ import type { NamedProfile } from '../../user-data/base/profile.ts';
  *  takes too many bytes, since every machine keeps it. */
 const COVER_PIXELS = [1_000, 700, 500];
 
+/** Saves the split or merge that `plan` describes. A plan that is just `groupOf` undoes an earlier one. */
 async function regroup(core: Core, who: NamedProfile, plan: (library: Library) => Grouped): Promise<WrittenJson> {
   const group = plan(await (await core.session()).catalog.library());
   const values = correctionsOf(group);

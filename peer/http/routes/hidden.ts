@@ -34,7 +34,7 @@ async function leftOutFor(core: Core, who: Profile, viewer: Viewer): Promise<Par
   return { notShuffled: [...new Set(ids)], notSuggested: [...albumsWithOnly(tracks, library)] };
 }
 
-/** Marks store no name for a playlist or computer, so it is looked up for each viewer. */
+/** The name of something hidden. None is stored for a playlist or computer, so theirs is looked up for each viewer. */
 async function currentName({ what, id, name }: Required<Thing>, core: Core): Promise<string> {
   if (what === 'computer') return core.eventLog.nameOf(id as PeerId) ?? '';
   if (what !== 'playlist') return name;
@@ -52,7 +52,8 @@ async function checkCanHide(sources: readonly Thing[], core: Core, who: Profile)
   }
 }
 
-/** After a move, the person may have no account or be an owner. The songs stay off until they turn them on. */
+/** Whether an owner's ban on explicit songs still binds this person. After moving to another house, they may have no
+ *  account or be an owner. The songs then stay off until they turn them on themselves. */
 const isLocked = ({ accounts, privacy }: People, profile: Profile): boolean =>
   privacy.has(profile, 'explicit-locked') &&
   accounts.all().some((one) => one.profile === profile && one.rank !== 'owner');

@@ -70,7 +70,7 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
       decade,
       letters,
     } = query;
-    // Years in this direction leave the order as it is.
+    // The later year goes first, because a range that starts with its earlier year would reverse the list.
     const years = decade === undefined ? undefined : { from: decade + 9, to: decade };
     const filter = { artist, genre, computer, books, years };
     return library.albums({

@@ -1,4 +1,5 @@
-// What people call the things in events. Clients that show sentences ask for the names along with the events.
+// Adds readable names for the ids in the event log. Clients that show events as sentences ask for the names along with
+// the events.
 import { type EventJson, PEER_FIELDS } from '../../../lib/api/log.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';

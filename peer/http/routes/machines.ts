@@ -1,4 +1,5 @@
-// The machines that can go on when the one that served a page has gone.
+// Routes that list the house's computers, and the addresses that a page can fail over to when the computer that served
+// it goes offline.
 import type { FastifyRequest } from 'fastify';
 import { isLoopback } from '../../../discovery/address.ts';
 import type { machineRoutes } from '../../../lib/api/machines.ts';

@@ -27,7 +27,8 @@ const asCaller = async <Input extends { readonly self?: string | undefined }>(
   self: (await accountOf(call))?.profile ?? input.self,
 });
 
-/** A password is checked by logging in, which limits guessing. */
+/** Returns a check that the caller may treat an account as their own: they know its password, or, if none is given, are
+ *  logged in to it. A password is checked by logging in, which limits guessing. */
 const consentBy =
   (call: Call, password: string | undefined): SameRequest['hasConsent'] =>
   async ({ id, name }) => {
@@ -59,7 +60,8 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
 
     const wasOpen = core.open;
     const network = await core.network.close({ newKey, ...options });
-    // No owner is created while accounts are held back, because a restored one would take its name and profile.
+    // `heldBack` names people whose accounts and private data from before the house was opened have not returned. No
+    // owner is created meanwhile, because a restored account would take the new owner's name and profile.
     if (wasOpen && network.heldBack) return network;
 
     await core.people(async (people) => {

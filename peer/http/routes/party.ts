@@ -5,7 +5,9 @@ import { type Millis, within } from '../../../lib/time.ts';
 import type { Handlers } from '../route.ts';
 import { written } from '../shared.ts';
 
+/** The most songs that a search returns. */
 const FOUND = 10;
+/** A search waits this long for the list of running scans. */
 const SCANS_MS: Millis = 250;
 
 export const partyHandlers: Handlers<typeof partyRoutes> = {
@@ -52,7 +54,8 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
     const words = query.q.trim();
     core.scans.request(words);
 
-    // Guests may call no other route, so they get the scans here. A computer that is slow to answer is left out.
+    // Party guests can't call the usual route for scans, so they get the running scans here. The scans are left out if
+    // a computer is slow to answer.
     const scans = (await within(core.clock, SCANS_MS, core.scans.list()))?.filter(({ online }) => online) ?? [];
     const { songs } = await core.songs.search(words, { limit: FOUND, offset: 0 });
     return { songs, ...(scans.length > 0 && { scans }) };

@@ -39,6 +39,7 @@ export const placementHandlers: Handlers<typeof placementRoutes> = {
     const { profile: _, playlists: named, folder, ...flags } = call.body;
     const ids = [...new Set(named)] as Placed[];
     const viewer = await viewerOf(call);
+    // `viewer.playlist` throws for a playlist that the caller may not see.
     for (const id of ids) if (id !== OTHERS_PLAYLISTS) viewer.playlist(id);
     const edit = { ...flags, ...(folder !== undefined && { folder: folderNamed(folder) }) };
     const edits = ids.map((playlist) => ({ ...edit, playlist }));

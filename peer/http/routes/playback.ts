@@ -15,7 +15,8 @@ import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf, RouteCall } from '../route.ts';
 import { written } from '../shared.ts';
 
-/** Silent queues that are shown. Those of devices that nobody uses any more lie behind them. */
+/** Queues that aren't playing are only listed up to this position. Those of devices that nobody uses any more come
+ *  after it. */
 const SILENT_SHOWN_MAX = 20;
 
 /** @throws PeerError NOT_FOUND, also for a queue that the caller may not see */
@@ -79,6 +80,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
     if (viewer.isGuest) await checkGuest(call, viewer.profile);
     // Otherwise a member could read a private queue by moving it to their own device.
     else if (!viewer.seesListeningOf(who.profile)) await queueNamed(call, params);
+    // A radio's seed may be a playlist. `viewer.playlist` throws if the caller may not see it.
     for (const seed of body.source?.radio ?? [])
       if (seed.startsWith('pl-')) viewer.playlist(seed.slice(3) as PlaylistId);
     const owner = { who, device: params.id };
@@ -144,6 +146,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
   }),
 
   'POST /api/devices/:id/step': async ({ params, body, core }) => {
+    // `isOff` records the device's offset from the expected playback position.
     const isKnown = core.house.devices.isOff(params.id, body.offMs);
     if (!isKnown) throw new PeerError('NOT_FOUND', 'this device is not connected to this computer');
     return { ok: true };

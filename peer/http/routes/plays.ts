@@ -64,7 +64,8 @@ export const playHandlers: Handlers<typeof playRoutes> = {
     await checkNetworkTag(core, body.networkTag);
     const library = await (await core.session()).catalog.library();
 
-    // A time in the future means that the client's clock was put back. Its latest place then counts as heard just now.
+    // A time in the future means that the client's clock was put back. Its latest place (playback position) then counts
+    // as heard just now.
     const clientNow = Math.max(body.sentAt ?? Date.now(), ...body.places.map(({ at }) => at ?? 0));
     const places = body.places.map(({ at, ...place }) =>
       at === undefined ? place : { ...place, ageMs: clientNow - at, isLate: true },
@@ -120,6 +121,8 @@ export const playHandlers: Handlers<typeof playRoutes> = {
     const who = await readableProfile(call, query.profile);
     const { hasAccounts } = await viewerOf(call);
     const session = await core.session();
+    // The response names the computers that would still show private data: those that haven't joined the private house
+    // yet, and those on an older release.
     const open = session.household.joining.filter(({ state }) => state !== 'joined');
     const older = hasAccounts
       ? (await session.privacySupport.lacking(session.members.online())).filter(

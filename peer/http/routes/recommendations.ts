@@ -11,6 +11,7 @@ import type { Profile } from '../../user-data/base/profile.ts';
 import { rankedSongs } from './library.ts';
 
 const LIMIT_DEFAULT = 20;
+/** How far a radio may stray from its seeds, from 0 to 100. */
 const FAR_DEFAULT = 35;
 const PLAYLIST = 'pl-';
 
@@ -64,6 +65,7 @@ export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
   'POST /api/radio': async (call) => {
     const { body, core } = call;
     const viewer = await viewerOf(call);
+    // `viewer.playlist` throws for a playlist that the caller may not see.
     for (const seed of body.from)
       if (seed.startsWith(PLAYLIST)) viewer.playlist(seed.slice(PLAYLIST.length) as PlaylistId);
     const { suggestions } = await core.session();

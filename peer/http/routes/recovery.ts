@@ -33,6 +33,7 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
   'POST /api/trash/remove': async ({ body, core }) => {
     const { trash } = await core.session();
     const uploaded = new Set(await core.hooks.uploadsInTrash.trashed.discard(body.songs));
+    // A song of an undone upload that is also in the ordinary trash is counted once.
     for (const { id } of trash.songs) uploaded.delete(id);
     const { acknowledged, removed } = await trash.remove(body.songs);
     return { acknowledged, removed: removed + uploaded.size };

@@ -18,7 +18,7 @@ async function groupsOf(
   viewer: Viewer,
   words: string,
 ): Promise<Omit<Output<'GET /api/search'>, keyof SearchJson>> {
-  // The search for songs has just had its turn, which is a long one for a single letter.
+  // Other requests get a turn first, because the search for songs has just run, and takes long for a single letter.
   await setImmediate();
   const { library } = await core.session();
   const years = /^[12]\d{3}$/.test(words) ? { from: Number(words), to: Number(words) } : undefined;

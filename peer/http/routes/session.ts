@@ -26,7 +26,8 @@ export function startSession(
 export const sessionHandlers: Handlers<typeof sessionRoutes> = {
   'GET /login': async ({ query, core, access, request, reply }) => {
     access.countChange(request);
-    // A cookie for the shared name would be sent to whichever computer has that name next.
+    // A cookie for the house's shared name, such as spotify-peer.local, would be sent to whichever computer has that
+    // name next. So the browser is redirected to this computer's own name first.
     if (isLanName(hostnameOf(request.host) ?? '') && access.isComputerLink(query.token)) {
       const own = `http://${hostName(core.id)}:${request.socket.localPort}`;
       return reply.redirect(`${own}/login?token=${query.token}`, 303);

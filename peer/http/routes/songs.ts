@@ -88,6 +88,7 @@ export const songHandlers: Handlers<typeof songRoutes> = {
     if (isStationId(playable.song))
       return sendStation({ core, request, reply }, playable.song, () => playUrls.noteFlow(`/play/${params.key}`));
 
+    // A renderer (network speaker) gets the content type in its own spelling.
     const spelling = renderer && { contentType: renderer.format.contentType };
     if (transcoding)
       return sendTranscoding({ core, playUrls, request, reply }, playable.song, { ...transcoding, ...spelling });

@@ -1,4 +1,4 @@
-// Routes for stars.
+// Routes for likes, which the API calls stars.
 import type { starRoutes } from '../../../lib/api/stars.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { allIdsOf } from '../../user-data/base/song-relations.ts';

@@ -1,5 +1,6 @@
-// Lists of albums. An entry adds up all songs of its album, and apps load the same few lists again and again, so recent
-// entries are kept as text. They include the person's own likes and plays, so they last only until the next change.
+// Writes the entries of album lists for music apps. An entry adds up all songs of its album, and apps load the same few
+// lists again and again, so recent entries are cached as text. They include the person's own likes and plays, so they
+// last only until the library or the user data changes.
 import { LRUCache } from 'lru-cache';
 import { inTurns, type Steps } from '../../../lib/async/in-turns.ts';
 import type { Album } from '../../../storage/library/album-artist-genre.ts';
@@ -15,7 +16,7 @@ const KEPT_CHARACTERS_MAX = 1_500_000;
 /** A few milliseconds of work. */
 const SONGS_PER_STEP = 500;
 
-/** Older calls list albums as folders. */
+/** The protocol's older calls list albums as folders. */
 export type AlbumForm = 'album' | 'folder';
 
 const caches = new WeakMap<People, { readonly state: string; readonly entries: LRUCache<string, string> }>();

@@ -32,12 +32,13 @@ export function unknownArtistIn(library: Library): ArtistJson {
 
 const letterOf = ({ sort = '' }: ArtistJson): string => headingOf(sort);
 
-/** The cells of an entry. Pages count from 1, so that 0 means "not written". */
+/** The numbers kept for each entry: the page (buffer) that holds its bytes, their start and end, its letter, and the
+ *  offset for its picture's address. Pages count from 1, so that 0 means "not written". */
 const CELL = { page: 0, start: 1, end: 2, letter: 3, imageAt: 4 } as const;
 const CELLS = 5;
 
-/** Kept entries lack the start of their picture's address, which differs from app to app and is inserted after this.
- *  A name can't contain it, because its quotes are escaped. */
+/** Kept entries lack the start of their picture's address, which differs from app to app and is inserted after this
+ *  pattern. An artist's name can't match the pattern, because quotes in names are escaped. */
 const BEFORE_IMAGE = /"artistImageUrl":"| artistImageUrl="/;
 
 /** Adjacent entries, which are copied together. */
@@ -60,6 +61,7 @@ class Entries {
   #end = 0;
   #outdatedBytes = 0;
 
+  /** Whether outdated entries fill more than about half of the pages. */
   get isWasteful(): boolean {
     return 2 * this.#outdatedBytes > this.#pages.length * PAGE_BYTES;
   }
@@ -122,7 +124,8 @@ const keptEntries = (): ((library: Library) => Entries) =>
     },
   });
 
-/** Letters need no escaping. Every entry starts with the separator, which the first of a letter loses. */
+/** The syntax of the index in each format. Letters need no escaping. Every entry starts with the separator, which is
+ *  cut from the first entry under each letter. */
 const SYNTAXES = {
   json: {
     entriesOf: keptEntries(),

@@ -64,7 +64,8 @@ async function unknownArtist({ peer }: Call): Promise<ArtistWithAlbums> {
   return { artist: unknownArtistIn(await catalog.library()), albums };
 }
 
-/** An artist's own albums. A guest has none, and gets those of others with its songs, so that its page is not empty. */
+/** An artist's own albums. A guest artist has none, and gets the albums that they appear on, so that their page is not
+ *  empty. */
 async function artistWithAlbums(call: Call, id: string): Promise<ArtistWithAlbums> {
   if (id === NO_ARTIST) return unknownArtist(call);
   const { library } = await call.peer.session();
@@ -74,7 +75,8 @@ async function artistWithAlbums(call: Call, id: string): Promise<ArtistWithAlbum
   return { artist, albums: own.length > 0 ? own : appearsOn };
 }
 
-/** What a folder of the old kind holds: artists, or the albums of one, or the songs of one. */
+/** Lists a folder for apps that browse by folders. The root holds the artists, an artist holds albums, and an album
+ *  holds songs. */
 async function directory(call: Call, id: string): Promise<Content> {
   if (id === String(FOLDER.id)) {
     const artists = await toSubsonicArtists(call, await artistsOfAlbums(call));

@@ -1,5 +1,5 @@
-// Whether an app can play a song as it is, and what it gets otherwise (extension `transcoding`). Apps send bit rates in
-// bits per second here, and in kilobits everywhere else.
+// Decides whether a music app can play a song as it is, and what it is converted to otherwise (OpenSubsonic's
+// `transcoding` extension). Apps send bit rates in bits per second here, and in kilobits everywhere else.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { containerOf } from '../../../storage/scanner/formats/formats.ts';
 import {
@@ -24,10 +24,10 @@ const allows = (list: unknown, ours: readonly string[]): boolean => {
   const texts = listOf(list).map(textOf);
   return texts.length === 0 || texts.some((text) => ours.includes(text));
 };
-/** 0 and nothing mean no limit. */
+/** Zero or a missing value means no limit. */
 const limitOf = (value: unknown): number => (typeof value === 'number' && value > 0 ? value : Infinity);
 
-/** What an app says of itself. @param body JSON of any form */
+/** Parses the app's description of what it can play. @param body JSON of any form */
 function clientOf(body: unknown): Facts {
   try {
     return factsOf(JSON.parse(String(body)));
@@ -62,7 +62,8 @@ function isWithin(value: number, { comparison, values }: Facts): boolean {
   return numbers.includes(value) === (comparison !== 'NotEquals');
 }
 
-/** Why an app cannot play a song as it is; empty when it can. What nobody knows of a song is no reason. */
+/** The reasons why an app cannot play a song as it is; empty if it can. An unknown property of the song is no
+ *  reason. */
 function reasonsAgainst(song: SongJson, source: Facts, client: Facts): string[] {
   const reasons = new Set<string>();
   const profiles =
@@ -86,7 +87,7 @@ function reasonsAgainst(song: SongJson, source: Facts, client: Facts): string[] 
 
 const containerFor = (format: FormatName): string => (format === 'opus' ? 'ogg' : format);
 
-/** The first format in the app's order that can be made here. */
+/** The app's most preferred format among those that this computer can produce. */
 function targetFor(client: Facts, able: ReadonlySet<FormatName>): Target | undefined {
   for (const { container, audioCodec, protocol, maxAudioChannels } of listOf(client['transcodingProfiles']).map(
     factsOf,
@@ -113,7 +114,7 @@ function targetFor(client: Facts, able: ReadonlySet<FormatName>): Target | undef
 
 const some = (value: number | undefined): number | undefined => value || undefined;
 
-/** @param body what the app says of itself @param able formats that can be made here */
+/** @param body the app's description of what it can play @param able the formats that this computer can produce */
 export function decisionOf(
   song: SongJson & { readonly stored: SourceFormat },
   body: unknown,

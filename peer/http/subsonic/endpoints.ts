@@ -30,10 +30,10 @@ export const ENDPOINTS: Endpoints = {
   ...unsupported,
 };
 
-/** Apps ask for it before they log in. */
+/** The calls that need no login, because apps make them before they log in. */
 export const WITHOUT_LOGIN: ReadonlySet<string> = new Set(['getOpenSubsonicExtensions']);
 
-/** Guests only listen, and tell what they heard. */
+/** The calls that guests may not make. Guests only listen, and report what they have played. */
 export const NOT_FOR_GUESTS: ReadonlySet<string> = new Set([
   'createPlaylist',
   'deletePlaylist',

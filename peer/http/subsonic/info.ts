@@ -34,6 +34,7 @@ async function similarArtists({ peer, who }: Call, id: string, count: number): P
   if (seed === undefined || count === 0) return [];
 
   const query = { limit: Math.min(SUGGESTIONS_MAX, count * SONGS_PER_ARTIST), profile: who.profile };
+  // A suggestion has the reason `rest` if nothing in particular links it to the seed, and it has no genre.
   const close = (await suggestions.similar(seed.id as SongId, query)).filter(({ reason }) => reason.kind !== 'rest');
   const ids = new Set(close.flatMap(({ song }) => song.artists?.[0]?.id ?? []));
   ids.delete(id);

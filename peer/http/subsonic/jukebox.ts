@@ -20,16 +20,19 @@ interface Jukebox {
   readonly speaker: HouseDevice;
   /** The queue that the speaker follows; undefined before its first song, or if the app's user may not see it. */
   readonly queue: HouseQueue | undefined;
-  /** Songs of the queue that somebody has, each with its index in the queue. Apps know them by their place here. */
+  /** The queue's songs that the library has, each with its index in the queue. The indexes that apps send and get are
+   *  positions in this list. */
   readonly songs: readonly { readonly song: SongJson; readonly index: number }[];
 }
 
-/** Apps leave the jukebox when something is not allowed. Some show an error already when they look for one. */
+/** Chooses the error code for a refusal. Apps leave jukebox mode on `notAllowed`. A `status` request gets another code,
+ *  because some apps would show an error when they are only looking for a jukebox. */
 const refuse = ({ parameters }: Call, why: string): Refusal =>
   new Refusal(parameters.maybeText('action') === 'status' ? 'other' : 'notAllowed', why);
 
-/** An app knows one jukebox. It is the loudspeaker that its person uses, else that of this machine, else any.
- *  A network speaker only counts once the person has chosen it, because it may be somebody's TV. */
+/** Chooses the speaker, because the protocol has only one jukebox: the speaker that the person is using, else this
+ *  computer's, else another computer's. A network speaker only counts once the person has chosen it, because it may be
+ *  somebody's TV. */
 async function jukeboxOf(call: Call): Promise<Jukebox> {
   const { peer, who } = call;
   const viewer = await viewerOf(call);
@@ -74,7 +77,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   status: async () => undefined,
   start: (call, jukebox) => change(call, jukebox, { playing: true }),
   stop: (call, jukebox) => change(call, jukebox, { playing: false }),
-  /** A song that plays goes on if it is among the new ones. */
+  /** Replaces the queue. The current song continues if it is among the new ones. */
   set: (call, jukebox) => {
     const songs = idsIn(call);
     const { place, queue } = jukebox.queue ?? {};

@@ -12,6 +12,7 @@ import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
 import { toSubsonicArtists, toSubsonicSongs } from './to-subsonic.ts';
 
+/** The protocol's default sizes for a list (`PAGE`) and for search results (`FOUND`). */
 const PAGE = 10;
 const FOUND = 20;
 const YEARS = { min: 0, max: 9_999 };
@@ -27,7 +28,7 @@ const ORDERS: Readonly<Record<string, AlbumQuery['order']>> = {
   random: 'random',
 };
 
-/** Each call has names of its own for the page that it wants. */
+/** Reads the requested page. The parameters for its size and offset have different names in different calls. */
 const pageIn = ({ parameters }: Call, { size = 'size', offset = 'offset', usual = PAGE } = {}): Page => ({
   limit: parameters.maybeWhole(size) ?? usual,
   offset: parameters.maybeWhole(offset) ?? 0,
@@ -124,7 +125,7 @@ export async function songsOf({ peer }: Pick<Call, 'peer'>, ids: readonly SongId
   return (await peer.songs.getMany(ids, { withHolders: false })).filter((song) => song !== null);
 }
 
-/** Some apps send `""` for all. */
+/** Reads a search query without its surrounding quotes. Some apps send `""` to list everything. */
 const wordsIn = (call: Call, name: string): string =>
   (call.parameters.maybeText(name) ?? '').replace(/^"(.*)"$/, '$1').trim();
 

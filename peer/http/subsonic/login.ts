@@ -1,5 +1,5 @@
-// Logins of music apps: every form that the protocol knows. Where people have accounts, each of their apps has a
-// password of its own. Elsewhere the name is any name, and the password is that of the network.
+// Logs music apps in, by every method that the Subsonic protocol has. Where people have accounts, each of their apps
+// has a password of its own. Elsewhere an app may give any name, with the password that the whole network shares.
 import { createHmac, hash, timingSafeEqual } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { spellingsOf } from '../../../lib/crypto/app-password.ts';
@@ -38,7 +38,7 @@ export interface Listener extends NamedProfile {
 
 type LoginPeer = Pick<Core, 'appPasswords' | 'logins' | 'open' | 'people'>;
 
-/** Throws a refusal, for a wrong password a second late. */
+/** @throws Refusal, after a second's delay if the password is wrong */
 export async function logIn(parameters: URLSearchParams, peer: LoginPeer, call: string): Promise<Listener> {
   const passwords = await peer.appPasswords();
   const ofNetwork = passwords.length > 0;
@@ -61,17 +61,17 @@ async function personOf(login: Login, peer: LoginPeer): Promise<Listener | undef
   return peer.people((people) => {
     const app = peer.logins.apps(people, login.name).find(({ password }) => fitsAnySpelling(login, password));
     if (app === undefined) return undefined;
-    // the day of the last use is no reason to keep an app waiting
+    // The app doesn't have to wait until the day of its last use is recorded.
     void people.accounts.used(app.account.id, app.app).catch(() => undefined);
     return { profile: app.account.profile, name: app.account.name, app };
   });
 }
 
-/** Whether an app may still do what it could. */
+/** Whether an app's password still works: the house is still private, and the password hasn't been removed. */
 export const isLoginValid = (peer: LoginPeer, { account, app }: AppLogin): Promise<boolean> =>
   peer.people((people) => !peer.open && peer.logins.apps(people, account.profile).some((one) => one.app === app));
 
-/** Takes the password of the network, under any name. */
+/** Accepts the network's shared password, under any name. */
 async function anybodyOf(login: Login, passwords: readonly string[], peer: LoginPeer): Promise<Listener | undefined> {
   if (!passwords.some((password) => fitsAnySpelling(login, password))) return undefined;
   return peer.people(({ profiles }) => {
@@ -94,7 +94,7 @@ export const stationKeyOf = (station: string, { password }: { readonly password:
 /** The one call that the key in the address of an artist's picture is good for. It is not part of the protocol. */
 export const GET_ARTIST_IMAGE = 'getArtistImage';
 
-/** Like a station's key, it ends with the password that it comes from. */
+/** Like a station's key, this key stops working when the password that it comes from does. */
 export const artistImageKeyOf = (password: string): string =>
   createHmac('sha256', password).update(GET_ARTIST_IMAGE).digest('hex').slice(0, 32);
 
@@ -136,7 +136,8 @@ function loginIn(parameters: URLSearchParams): Login {
   return { name, fits: (right) => isTokenOf(token, { password: right, salt }) };
 }
 
-/** `anna:lusab-babad`: the password of a network belongs to nobody, so its API keys hold a name. */
+/** Reads an API key such as `anna:lusab-babad`. The network's shared password identifies nobody, so the key has to
+ *  include a name. */
 function keyLogin(key: string): Login {
   const colon = key.lastIndexOf(':');
   if (colon < 1)

@@ -8,7 +8,8 @@ import type { Call, Endpoint, Endpoints } from './endpoint.ts';
 import { parseSubsonicId } from './ids.ts';
 import { unlessGone } from './queued.ts';
 
-/** Things that can be starred or rated. Those that have gone are skipped (see queued.ts), but can still lose a mark. */
+/** Turns an app's ids into the songs, albums and artists to star or rate. Those that have left the library are skipped
+ *  (see queued.ts), unless the star or rating is being removed. */
 async function markable(
   { peer }: Call,
   ids: readonly string[],

@@ -97,6 +97,7 @@ async function sendCover(call: Call, shown: string): Promise<null> {
   const picture = id === null ? null : await read(id).catch(() => null);
 
   const type = picture === null ? undefined : pictureTypeOf(picture);
+  // This is false if the placeholder has to be sent instead of the requested picture.
   const isMeant = picture !== null && type !== undefined;
   // The placeholder for a cover on an offline machine isn't cached, because the cover will be available again.
   if (isMeant || id === null) reply.header('cache-control', isMeant && shown === `co-${id}` ? FOR_EVER : A_DAY);
@@ -116,7 +117,8 @@ async function sendArtistImage(call: Call): Promise<null> {
 
 // --- lyrics
 
-/** The protocol has no field for a credit, so it becomes the last line. */
+/** Credits the source of lyrics that were found online. The protocol has no field for that, so it becomes the last
+ *  line. */
 function withCredit(lyrics: LyricsJson, durationMs: number): LyricsJson {
   const startMs = lyrics.synced ? Math.max(durationMs, lyrics.lines.at(-1)?.startMs ?? 0) : null;
   return { ...lyrics, lines: [...lyrics.lines, { startMs, text: 'Lyrics from LRCLIB' }] };

@@ -2,7 +2,7 @@
 import { QUERY_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { Refusal } from './response.ts';
 
-/** Python apps write True. */
+/** The spellings of a boolean. They are looked up in lower case, because Python apps write True. */
 const FLAGS: ReadonlyMap<string, boolean> = new Map([
   ['true', true],
   ['1', true],
@@ -48,6 +48,7 @@ export class Parameters {
     return this.maybeWhole(name, bounds) ?? missing(name);
   }
 
+  /** Reads a whole number. A value below `min` is refused, but one above `max` is reduced to `max`. */
   maybeWhole(name: string, { min = 0, max = Number.MAX_SAFE_INTEGER }: Bounds = {}): number | undefined {
     const text = this.maybeText(name);
     if (text === undefined || text === '') return undefined;

@@ -1,10 +1,11 @@
-// Dates as music apps get them.
+// Formats dates for music apps.
 const YEAR_10000 = Date.UTC(10_000, 0);
 const DAY_MS = 24 * 60 * 60_000;
 /** More days than most libraries have dates on. */
 const DAYS_KEPT_MAX = 4_096;
 
-/** Every song in a response has a date, and `toISOString` takes as long as all its other fields together. */
+/** Caches the text of each day. Every song in a response has a date, and `toISOString` takes as long as all the song's
+ *  other fields together. */
 const days = new Map<number, string>();
 
 function dayShown(day: number): string {
@@ -20,6 +21,7 @@ const twoDigits = (value: number): string => (value < 10 ? `0${value}` : `${valu
 
 /** ISO 8601, with the three decimals that some apps insist on. */
 export function toSubsonicDate(time: number): string {
+  // A date from the year 10000 on has no four-digit year, so 1970 is sent instead.
   const ms = time < YEAR_10000 ? Math.trunc(time) : 0;
   const day = Math.floor(ms / DAY_MS);
   const inDay = ms - day * DAY_MS;

@@ -30,7 +30,8 @@ export function inputUrlOf({ playUrls, request }: Pick<Call, 'playUrls' | 'reque
   return urlOf({ host: address, port }) + playUrls.create({ song, original: false, exact: true }).url;
 }
 
-/** A player that asks for a part wants to seek, which takes a whole file. */
+/** Whether a request should wait until the whole song is transcoded. A player that asks for a range other than the
+ *  whole song wants to seek, which needs a finished file. */
 export const waitsForFile = ({ method, headers }: Call['request'], durationMs: Millis): boolean =>
   method === 'GET' && !/^(bytes=0-)?$/.test(headers.range ?? '') && durationMs <= TRANSCODED_WHOLE_MS_MAX;
 

@@ -189,6 +189,7 @@ export class Internet {
     return signal ? addAbortSignal(signal, socket).on('error', () => {}) : socket;
   }
 
+  /** A fake IP is one that a proxy has made up in place of the real address. It passes only for built-in services. */
   #isPublic(url: URL, address: string): boolean {
     return !this.#options.isLocal(address) || (this.#options.isFakeIp(address) && isKnownService(url));
   }

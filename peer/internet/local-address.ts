@@ -22,7 +22,8 @@ const GLOBAL_IPV6 = listOf(['2000::/3']);
 const ownSubnets = (): string[] =>
   Object.values(networkInterfaces()).flatMap((addresses = []) => addresses.flatMap(({ cidr }) => cidr ?? []));
 
-/** @param subnets those of this computer. With IPv6, the devices in a home have global addresses. */
+/** @param subnets this computer's subnets. They count as local, because with IPv6 the devices in a home have global
+ *  addresses. */
 export function isLocalAddress(address: string, subnets: readonly string[] = ownSubnets()): boolean {
   const family = familyOf(address);
   if (family === 'ipv6' && !GLOBAL_IPV6.check(address, family)) return true;

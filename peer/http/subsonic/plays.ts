@@ -16,7 +16,7 @@ import { toSubsonicSongs } from './to-subsonic.ts';
 import { viewerOf } from './viewer.ts';
 
 const A_MINUTE: Millis = 60_000;
-/** A play is half of the song, and never more than this. */
+/** A song counts as played after half of its length, or after this long if that comes first. */
 const PLAYED_MS_MAX: Millis = 4 * A_MINUTE;
 
 const appOf = ({ parameters }: Call): string => parameters.maybeText('c') || 'music app';
@@ -29,7 +29,7 @@ function setPlaying(call: Call, song: SongId, how: { readonly state: PlayerState
   call.peer.house.players.set({ player: playerOf(call), person, app, song, isHere, at: Date.now(), ...how });
 }
 
-/** An app that got no answer tells another machine. The time of a play makes both one. */
+/** An app that gets no answer may report the same play to another machine. Reports with the same time count once. */
 async function record({ peer, who }: Call, song: SongId, at: WallClock | undefined): Promise<void> {
   const listenedMs = (await peer.songs.get(song))?.durationMs ?? 0;
   await peer.people(({ plays: all }) => all.played(who, song, { listenedMs, at, once: at !== undefined }));
@@ -51,7 +51,7 @@ const ISO_TIME = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/;
 const UNESCAPED_PLUS = /(?<=:\d\d(?:\.\d+)?) (?=\d\d:?\d\d$)/;
 
 /** The specification asks for milliseconds. Older versions of Amperfy send seconds, and Navic sends a date.
- *  @returns undefined for a time that can't be read, which must not cost the play */
+ *  @returns undefined for a time that can't be read, so that the play is recorded anyway */
 function timeOf(text: string): WallClock | undefined {
   let time = NaN;
   if (ISO_TIME.test(text)) time = Date.parse(text.replace(UNESCAPED_PLUS, '+'));
@@ -108,7 +108,7 @@ interface NowPlaying {
   readonly playing: Content & { readonly username: string };
 }
 
-/** Music of apps that told this machine. */
+/** The songs that players, such as music apps, have recently reported to this machine. */
 const onApps = ({ peer }: Call, now: WallClock): readonly NowPlaying[] =>
   peer.house.players.at(now).map(({ person, app, song, state, positionMs, at }) => {
     const minutesAgo = Math.floor((now - at) / A_MINUTE);
@@ -144,7 +144,7 @@ async function getNowPlaying(call: Call): Promise<Content> {
 
 // --- queues
 
-/** All apps of a person share one queue, so that one goes on where another stopped. */
+/** The device under which all apps of a person share one queue, so that one app continues where another stopped. */
 const APPS = contentId<DeviceId>('device', 'music apps');
 
 async function saveQueue(call: Call, indexOf: (songs: readonly SongId[]) => number): Promise<Content> {

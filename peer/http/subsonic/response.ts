@@ -9,6 +9,7 @@ export type Content = Readonly<Record<string, unknown>>;
 /** The protocol version reported to apps. Some reject anything but three integers. */
 const PROTOCOL_VERSION = '1.16.1';
 
+/** Subsonic's error codes. */
 export const REFUSAL = {
   other: 0,
   parameterMissing: 10,
@@ -84,10 +85,13 @@ function write(response: Content, { kind, callback }: Format): SerializedRespons
   return { type: 'text/javascript; charset=utf-8', text: joined([`${callback}(`, ...parts, ');']) };
 }
 
+/** Serializes a response. Its last field is the result of the call, whose own fields may be `Written`: JSON that was
+ *  serialized earlier, and is spliced in as it is. */
 function jsonOf(response: Content): Part[] {
   const name = Object.keys(response).at(-1) as string;
   const fields = Object.entries(response[name] ?? {}).filter(([, value]) => value !== undefined);
   if (!fields.some(([, value]) => value instanceof Written)) return [JSON.stringify({ 'subsonic-response': response })];
+  // These braces close the result, the envelope and the document. They are cut off, and put back after the fields.
   const end = '}}}';
   const parts: Part[] = [JSON.stringify({ 'subsonic-response': { ...response, [name]: {} } }).slice(0, -end.length)];
   for (const [field, value] of fields) {

@@ -10,17 +10,18 @@ import { songIdOf, parseSubsonicId } from './ids.ts';
 import { toSubsonicSongs } from './to-subsonic.ts';
 import { viewerOf } from './viewer.ts';
 
+/** The default numbers of songs for getSimilarSongs, getSonicSimilarTracks and findSonicPath, in that order. */
 const SIMILAR = 50;
 const ALIKE = 10;
 const PATH = 25;
-/** Apps mix a whole evening, and a little variety does no harm. */
+/** How far the songs stray from the seed, from 0 to 1. Apps mix a whole evening, so a little variety does no harm. */
 const FAR = 0.2;
 
 const countIn = ({ parameters }: Call, usual: number): number =>
   Math.min(SUGGESTIONS_MAX, parameters.maybeWhole('count') ?? usual);
 
-/** Songs for a song, album or artist, without the song itself: apps play that first. Empty for what nobody has:
- *  some apps ask for everything that they list, and stop at an error. */
+/** Songs that resemble a song, album, artist or playlist. A seed song is left out, because apps play it first. An
+ *  unknown id gives an empty list, because some apps ask about everything that they list, and stop at an error. */
 async function similarSongs(call: Call): Promise<readonly SongJson[]> {
   const { peer, parameters, who } = call;
   const thing = parseSubsonicId(parameters.text('id'));
@@ -32,6 +33,7 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
   if (thing.kind === 'playlist' && !(await isVisible(thing.id))) return [];
 
   const begin = thing.kind === 'playlist' ? `pl-${thing.id}` : thing.id;
+  // One more song is requested, in case the seed is among the results.
   const query = { from: [begin], heard: [], liked: [], skipped: [], far: FAR, limit: limit + 1, profile: who.profile };
   const { suggestions, catalog } = await peer.session();
   const found = await suggestions.radio(query).catch((error: unknown) => {
@@ -43,6 +45,7 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
   return found.flatMap(({ song }) => ((song.recordingId ?? song.id) === seed ? [] : song)).slice(0, limit);
 }
 
+/** Converts suggestions to sonic matches. A similarity is between 0 and 1, or -1 if it is unknown. */
 async function matches(call: Call, suggestions: readonly SuggestionJson[]): Promise<Content> {
   const songs = await toSubsonicSongs(
     call,

@@ -24,6 +24,7 @@ class SharedPaths {
   readonly #library: Library;
   readonly #rows: Uint32Array;
   readonly #keys: Uint32Array;
+  /** The hash chains, as indexes into `#rows`: the first entry of each bucket, and the next after each. -1 ends one. */
   readonly #first: Int32Array;
   readonly #next: Int32Array;
   readonly #shared = new Map<number, readonly string[]>();
@@ -33,6 +34,7 @@ class SharedPaths {
     this.#library = library;
 
     const keys: number[] = [];
+    // The test is always true. It collects the key of each track, in the order of the rows.
     this.#rows = library.rowsWhere((song) => keys.push(keyOf(song)) > 0);
     this.#keys = Uint32Array.from(keys);
 

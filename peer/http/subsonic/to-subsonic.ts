@@ -22,7 +22,7 @@ import { uniquePathOf } from './song-path.ts';
 import { addSongTags } from './song-tags.ts';
 import { viewerOf } from './viewer.ts';
 
-/** Some apps drop a song that takes no time. */
+/** A known length is at least one second, because some apps drop a song whose duration is 0. */
 export const toSubsonicSeconds = (ms: number): number => (ms > 0 ? Math.max(1, Math.round(ms / 1_000)) : 0);
 
 const unlessEmpty = <T extends number | string>(value: T): T | undefined =>
@@ -202,6 +202,7 @@ export function artistShown(asker: Person | undefined, artist: ArtistJson, image
   };
 }
 
+/** The fields of an album that are left out when it is shown as a folder. */
 const NOT_IN_FOLDERS = new Set([
   'songCount',
   'isCompilation',

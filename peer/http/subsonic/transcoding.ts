@@ -30,10 +30,11 @@ import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
 import { sendOriginal, streamOfCall } from './media.ts';
 
-/** For an app that only limits the bit rate: all of them play it. */
+/** The format for an app that only limits the bit rate. All apps can play it. */
 const USUAL: FormatName = 'mp3';
 const ZEROS = Buffer.alloc(64 * 1024);
 
+/** The format and bit rate that an app asks for. */
 interface Wish {
   /** Empty or unknown means any. */
   readonly format: string;
@@ -85,6 +86,7 @@ function originalOf(call: Call, { id, audio, durationMs, ready }: Source): Origi
 
 const requesterOf = (call: Call): Requester => ({ client: streamOfCall(call).client, signal: goneSignal(call.reply) });
 
+/** Sends a whole song: as a finished file if there is one or the request waits for one, and otherwise as a stream. */
 async function sendTranscoded(call: Call, song: Source, target: Target): Promise<null> {
   const { peer, request, reply } = call;
   const requester = requesterOf(call);
@@ -104,7 +106,8 @@ async function sendTranscoded(call: Call, song: Source, target: Target): Promise
   return sendStream(call, song, transcoder.stream(original, target, requester), { output: transcoded(target), bytes });
 }
 
-/** @param target undefined leaves the sound as it is, if its format allows that */
+/** Sends a song from a given time on.
+ *  @param target undefined leaves the sound as it is, if its format allows that */
 async function sendFrom(call: Call, song: Source, fromSeconds: number, target?: Target): Promise<null> {
   const transcoder = (await call.peer.session()).streaming.transcoder;
   const { size } = await transcoder.formats();
@@ -130,7 +133,8 @@ function send(call: Call, source: Source, fromSeconds: number, wanted?: Target):
 
 type Stream = AsyncGenerator<Uint8Array, unknown, void>;
 
-/** Sends what has no end yet. @param about.bytes length for an app that asks for an estimate */
+/** Sends audio while ffmpeg is still producing it.
+ *  @param about.bytes length for an app that asks for an estimate */
 async function sendStream(
   call: Call,
   song: Source,
@@ -168,8 +172,8 @@ async function* startingWith(first: Uint8Array, rest: Stream): AsyncGenerator<Ui
   yield* rest;
 }
 
-/** Exactly so many bytes: a stream whose length is not that of its header counts as broken. Zeros behind the sound are
- *  silent. */
+/** Cuts or pads a stream to exactly `bytes`, because a body that differs from its Content-Length counts as broken. The
+ *  padding is zeros, which are silent. */
 async function* ofLength(parts: Stream, bytes: number): AsyncGenerator<Uint8Array, void> {
   let left = bytes;
   for await (const part of parts) {

@@ -26,7 +26,8 @@ export function selectArtists(library: Library, { books, albumArtists }: ArtistF
   return albumArtistLists(library, books ?? '', { build, update: build });
 }
 
-/** `songCover` is the lowest id, so that all computers choose the same cover. */
+/** Gives an artist without a cover a `songCover` from one of their songs. The lowest cover id wins, so that all
+ *  computers choose the same one. */
 export function withSongCover(artist: Artist, library: Library): ArtistJson {
   const json = toArtistJson(artist, library);
   if (json.cover !== null) return json;

@@ -15,7 +15,8 @@ import { selectAlbums } from './selections.ts';
 /** The time left in each book that a person has begun, the last heard first. A finished book has none. */
 export type BookProgress = ReadonlyMap<Album, Millis>;
 
-/** An artist with a recording on no album stays listed, because no book's page leads to it. */
+/** The library's artists, without those who only have books. An author with a recording on no album stays listed,
+ *  because no book's page leads to it. */
 function withoutAuthors(library: Library): readonly Artist[] {
   const books = new Set<Album | undefined>(selectAlbums(library, 'name', { books: 'only' }));
   if (books.size === 0) return library.artists;
@@ -53,7 +54,8 @@ interface Sources {
   readonly resumeMs: (song: SongId) => Millis;
 }
 
-/** After the last part come those that were skipped. @returns -1 if there is none */
+/** The index of the first unfinished part after `after`, or else of an earlier one that was skipped.
+ *  @returns -1 if there is none */
 function nextUnfinished(parts: readonly BookPart[], after: number): number {
   const next = parts.findIndex(({ isFinished }, i) => i > after && !isFinished);
   return next >= 0 ? next : parts.findIndex(({ isFinished }) => !isFinished);
@@ -69,6 +71,7 @@ export function bookProgressOf(profile: Profile, { people, library, resumeMs }: 
     .map(({ song, finishedAt }) => ({ song, at: finishedAt, isPlace: false }));
   const finishedIds = new Set(finished.map(({ song }) => library.recordings.idOf(song)));
 
+  // The latest event in each album says where to continue: at a bookmark (`isPlace`), or after a finished part.
   const latest = new Map<Album, (typeof finished)[number]>();
   for (const heard of [...bookmarked, ...finished].sort((a, b) => b.at - a.at)) {
     const album = library.song(heard.song)?.album?.of;

@@ -12,8 +12,8 @@ interface Version {
   readonly changedAt: WallClock;
 }
 
-/** The contents decide the milliseconds of a recorded time. Otherwise an app that moves to another computer could be
- *  given the time that it already has, for a list that has lost a song since. */
+/** Up to this much is added to a recorded time, depending on the contents. Otherwise an app that moves to another
+ *  computer could be given the time that it already has, for a list that has lost a song since. */
 const SPREAD_MS: Millis = 1_000;
 
 const HASHED_PER_STEP = 1024 * 1024;

@@ -17,7 +17,7 @@ export function following<T>(follower: Follower<T>): (library: Library) => T {
   return (library) => cached(library, '', follower);
 }
 
-/** Keys come from requests, so only the most recently used values are kept. */
+/** Keeps a value for each library and key. Keys come from requests, so only the most recently used values are kept. */
 export function followingByKey<T>(keysMax: number): (library: Library, key: string, follower: Follower<T>) => T {
   const all = new WeakMap<Library, Map<string, { readonly version: number; readonly value: T }>>();
   return (library, key, { build, update }) => {

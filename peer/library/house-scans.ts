@@ -1,6 +1,6 @@
-// The scans that are running in the house. A search moves the files that it matches to the front of each, and pages and
-// commands say that the library is incomplete. Computers are only asked when somebody searches or looks, and the words
-// of a search only go to those that have files waiting.
+// The scans that are running in the house. A search moves the files that it matches to the front of each scan, and the
+// web app and commands use the list of scans to say that the library is incomplete. Other computers are only asked when
+// somebody searches or wants that list, and the words of a search only go to those that have files waiting.
 import type { ScanJson } from '../../lib/api/scans.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import { QUERY_CHARACTERS_MAX, SCAN_SEARCHES_AT_ONCE, SCAN_WAIT_MS } from '../../lib/limits.ts';
@@ -126,6 +126,7 @@ export class HouseScans {
   }
 }
 
+/** Resolves when the library has all of the songs, or the signal aborts. */
 async function untilListed(
   catalog: ScansSession['catalog'],
   songs: readonly SongId[],

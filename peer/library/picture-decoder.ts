@@ -28,6 +28,7 @@ export class PictureDecoder {
   readonly #clock: Pick<Clock, 'now'>;
   readonly #queue = new SerialQueue();
   #lacksDecoder = false;
+  /** Until this time, the process is not asked to read covers from disk. */
   #readsAgainAt: Millis = Number.NEGATIVE_INFINITY;
   #isClosed = false;
 

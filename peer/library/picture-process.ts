@@ -112,7 +112,7 @@ async function shrinkLocal({ cover, side, jpeg }: LocalShrinkRequest): Promise<L
   if (whole === undefined || type === undefined || type === 'image/bmp') return { kind: 'not-read' };
 
   const result = await shrink({ whole, side, verify: false, jpeg });
-  // The peer doesn't have the original.
+  // The peer hasn't read this cover, so even an unchanged picture has to be sent to it.
   return result.kind === 'unchanged' ? { kind: 'shrunk', picture: whole } : result;
 }
 

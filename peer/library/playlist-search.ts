@@ -20,6 +20,7 @@ import { conflictOriginalOf, exclusionOf } from '../../storage/scanner/folders/l
 
 const PLAYLIST = /\.(?:m3u8?|pls|xspf|wpl|zpl|nsp)$/i;
 
+/** A folder to list, with the ignore rules that it inherits from the folders above it. */
 interface Place {
   readonly folder: string;
   readonly inherited: IgnoreRules;
@@ -44,6 +45,7 @@ async function list(place: Place, root: string): Promise<Listing> {
   const rules = rulesWith(own, inherited);
   const ignorer = matcherIn(folder, rules);
 
+  // A sync tool's conflict copy is skipped if its original is beside it.
   const playlists = visible
     .filter((entry) => entry.isFile() && PLAYLIST.test(entry.name))
     .filter(({ name }) => !ignorer(name) && !names.includes(conflictOriginalOf(name) ?? ''))

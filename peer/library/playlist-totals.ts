@@ -32,11 +32,14 @@ export interface PlaylistTotalsOptions {
   readonly smartLists: Pick<SmartLists, 'songs'>;
 }
 
+/** A playlist's cached totals, and the state that they were counted from. */
 interface Kept {
   totals: Totals;
   /** The songs that a smart playlist's rules had selected. */
   selected: readonly SongId[] | undefined;
+  /** The version of the library's links between songs. Adding a song that is related to no other leaves it as it is. */
   readonly linksVersion: number;
+  /** Changes when a late song, an entry that was stored by name, matches another song. 0 if the playlist has none. */
   readonly lateVersion: number;
   /** The version of the library that `totals` was last checked against. */
   version: number;
@@ -160,8 +163,9 @@ export class PlaylistTotals {
   }
 }
 
-/** Editing, deleting or regrouping a song changes the library's links. A new song may not, but it can only be one that
- *  was absent, or give its album a cover.
+/** Brings cached totals up to date with the library. Editing, deleting or regrouping a song changes the library's
+ *  links. Adding one may not, but then it only matters if the playlist was missing it, or if it gives its album a
+ *  cover.
  *  @returns false if the playlist has to be counted again */
 function catchUp(kept: Kept, library: Library): boolean {
   if (kept.linksVersion !== library.recordings.linksVersion) return false;

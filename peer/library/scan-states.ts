@@ -92,6 +92,8 @@ export class ScanStates {
     }
 
     if (!(await copies.isScanning(peer))) return NOT_SCANNING;
+    // An older release only says whether it is scanning. A newly seen scan counts if it is still running a moment
+    // later.
     if (!(await before)?.isIncomplete) {
       await new Promise<void>((resolve) => this.#clock.after(SHORT_SCAN_MS, resolve));
       if (!(await copies.isScanning(peer))) return NOT_SCANNING;

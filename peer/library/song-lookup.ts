@@ -54,7 +54,8 @@ export class SongLookup {
       .map((station, i) => (station ? stationAsSong(station) : (songs[i] ?? null)));
   }
 
-  /** A wanted song only counts as missing once the library has caught up, because callers act on that. */
+  /** Uses the library as loaded so far, but waits for it to catch up if a `wanted` song isn't there, because callers
+   *  act on a song being missing. */
   async #view(wanted: readonly SongId[], detail?: SongDetail): Promise<SongJsonOptions> {
     const { catalog, members } = await this.#session();
     const soFar = await catalog.soFar();

@@ -26,7 +26,8 @@ export class Successions {
   readonly #options: SuccessionsOptions;
   readonly #task: Task;
   #version = 0;
-  /** Replacements on other computers. Their owner gets one round to record them, but may run a release before 0.3. */
+  /** Deleted songs whose replacement is on another computer. That computer gets one round to record it. Then this one
+   *  does, because the other may run a release before 0.3. */
   #waiting = new Set<SongId>();
 
   constructor(options: SuccessionsOptions) {

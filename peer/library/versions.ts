@@ -1,4 +1,5 @@
-// Works out which files a split or a merge by hand is about.
+// Works out the corrections with which a person splits a song or an album into versions, or merges two into one. A
+// correction is an edited tag of one file: `recording` for a song, and `edition` for an album.
 import { groupBy } from '../../lib/collections/group-by.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { contentId, isId, type SongId } from '../../lib/ids.ts';
@@ -33,6 +34,7 @@ export function groupOf(library: Library, id: string): Grouped {
   return { field: isId(id) ? 'recording' : 'edition', songs: songs.flatMap(withVersions) };
 }
 
+/** Whether somebody has split or merged the song or album by hand. */
 export const isEdited = ({ field, songs }: Grouped): boolean =>
   songs.some(({ albumTags }) => labelOf(albumTags[field]) || mergeKeyOf(albumTags[field]));
 
@@ -59,14 +61,15 @@ export function split(whole: Grouped, { part, name }: { readonly part: SongId; r
     throw new PeerError('BAD_USAGE', 'choose one of several parts to split off');
   if (plainName(labelOf(songs[0].albumTags[field])) === plainName(name))
     throw new PeerError('BAD_USAGE', 'the new version needs another name');
-  // The other files get a record too, or those in the same folder would follow.
+  // The other files get a correction too, or those in the same folder would follow the part that is split off.
   return {
     ...whole,
     correctionOf: (song) => (songs.includes(song) ? splitAs(name) : (song.albumTags[field] ?? splitAs(''))),
   };
 }
 
-/** An album keeps the name and artist of `id`. @throws PeerError BAD_USAGE, NOT_FOUND */
+/** Merges two songs or two albums. A merged album keeps the name and artist of `id`.
+ *  @throws PeerError BAD_USAGE, NOT_FOUND */
 export function merged(library: Library, { id, other }: { readonly id: string; readonly other: string }): Grouped {
   const one = groupOf(library, id);
   const two = groupOf(library, other);

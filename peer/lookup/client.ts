@@ -1,4 +1,5 @@
-// The only way to reach the lyrics and cover services, so that no caller can bypass the switch or the rate limits.
+// The only way to reach the lyrics and cover services, so that no caller can bypass the rate limits, or the setting
+// that turns lookups off.
 import { KeyedQueue } from '../../lib/async/keyed-queue.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { LOOKUP_PAUSE_MS_MAX, LOOKUP_REQUESTS_MAX, LOOKUP_TIMEOUT_MS } from '../../lib/limits.ts';
@@ -17,7 +18,7 @@ export interface LookupClientOptions {
   readonly internet: Internet;
   readonly turns: Turns;
   readonly clock: Clock;
-  /** The variables that name mirrors. */
+  /** The environment variables, which may name a mirror for each service. */
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
@@ -33,6 +34,7 @@ export interface LookupRequest {
 
 const turnedOff = (): PeerError => new PeerError('INTERNET_FAILED', 'looking up lyrics and covers is turned off');
 
+/** The pause that a response asks for, through `Retry-After` or its status; 0 if it asks for none. */
 function requestedPause({ status, headers }: InternetResponse, now: WallClock): Millis {
   const text = headers['retry-after'] ?? '';
   // A date is compared with the server's clock, because ours may be wrong.

@@ -17,6 +17,8 @@ const MISS_KEPT_MS: Millis = 30 * 24 * 3_600_000;
 const SEARCH_VERSION = 2;
 
 export interface LyricsRequest {
+  /** `view` and `button` are the web app's lyrics view and its explicit request for a lookup, and `app` is a music app.
+   *  `prefetch` only reads the cache. */
   readonly from: 'view' | 'button' | 'app' | 'prefetch';
   /** Identifies the caller if their listening is private. */
   readonly privateListener: string | undefined;
@@ -29,7 +31,7 @@ interface CacheEntry {
 }
 
 interface LyricsLookupOptions {
-  /** The store outlives a change of houses, so entries are named after theirs. */
+  /** Part of each entry's name, because the store is kept when this computer moves to another house. */
   readonly network: string;
   readonly client: Pick<LookupClient, 'get' | 'isOn'>;
   readonly store: Pick<ThumbnailStore, 'read' | 'keep' | 'close'>;

@@ -36,7 +36,8 @@ export class SongLyrics {
     return lyrics && { ...lyrics, source: 'lrclib' };
   }
 
-  /** Ignores the cache, so that it can't reveal whether anyone has looked the song up. @throws PeerError NOT_FOUND */
+  /** Marks a song's looked-up lyrics as wrong. It ignores the cache, so that it can't reveal whether anyone has looked
+   *  the song up. @throws PeerError NOT_FOUND */
   async reject(id: SongId): Promise<Acknowledgement> {
     const { catalog, people } = this.#options;
     const song = await catalog.songStartingWith(id);

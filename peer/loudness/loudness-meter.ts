@@ -56,9 +56,9 @@ export interface LoudnessMeterOptions extends SongSources {
   readonly hasFfmpeg: () => Promise<boolean>;
   /** This computer's other work, which goes first. */
   readonly otherWork: () => 'music' | 'scan' | 'busy' | null;
-  /** `progress` has changed. */
+  /** Called when `progress` has changed. */
   readonly onProgress: () => void;
-  /** Pages should fetch their songs again. This is rare, unless the measured songs are about to play. */
+  /** Called when pages should fetch their songs again. This is rare, unless the measured songs are about to play. */
   readonly onMeasured: () => void;
   readonly tuning: LoudnessTuning | undefined;
   readonly shutdown: Shutdown;
@@ -74,7 +74,8 @@ const FFMPEG_LOOK_MS: Millis = 180_000;
 /** People often change a queue several times in a row. */
 const QUEUE_DELAY_MS: Millis = 1_000;
 const QUEUE_ANNOUNCE_MS: Millis = 5_000;
-/** A computer on battery doesn't measure its share of a queue, which can't wait for long. */
+/** This computer takes over the queued songs of others after this long without a result. A computer on battery doesn't
+ *  measure its share, and a queue can't wait for long. */
 const QUEUE_PATIENCE_MS: Millis = 30_000;
 /** A queue's songs are measured in batches, whenever an unmeasured one is this near. */
 const QUEUE_NEAR_SONGS = 5;

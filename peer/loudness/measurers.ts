@@ -46,7 +46,8 @@ export class Measurers {
     }
   }
 
-  /** Call this only on a computer that can measure. */
+  /** The online computers that may measure a song: those that have the original, or else those that have a copy, or
+   *  else those on this LAN if a holder is there. Call this only on a computer that can measure. */
   for({ owners, copiers }: Holders): readonly PeerId[] {
     const { self, online, isNearby } = this.#options;
     const isAble = (peer: PeerId): boolean => this.#announced.includes(peer) || this.#newcomers.has(peer);

@@ -8,7 +8,7 @@ const SONGS_PER_TURN = 1_024;
 export class RemainingSongs {
   #counted = { songs: 0, version: 0 };
 
-  /** Each measurement since the last count stands for one song. */
+  /** Estimates the remaining songs: the last count, less one for each measurement that has arrived since. */
   in({ measurements }: Library): number {
     const { songs, version } = this.#counted;
     return Math.max(0, songs - Math.max(0, measurements.version - version));

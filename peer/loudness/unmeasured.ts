@@ -11,13 +11,15 @@ export interface Unmeasured {
 }
 
 export function unmeasured(song: LibrarySong, library: Library): Unmeasured | undefined {
+  // Deleted songs aren't measured, and a file with a cue sheet is measured track by track.
   if (!song.is('live')) return undefined;
   const { audio } = song;
   const id = measurementId(audio, song.excerpt);
   return library.measurements.has(id) || song.furtherDetails.trackLoudness?.peak ? undefined : { id, audio };
 }
 
-/** Goes album by album, so that an album's gain soon stops changing. Yields undefined for each song that is passed. */
+/** Goes album by album, so that an album's gain soon stops changing. Yields undefined for each song that it skips,
+ *  which lets the caller pause. */
 export function* allUnmeasured(library: Library): Generator<Unmeasured | undefined> {
   const albums = new Set<string>();
   const yielded = new Set<number>();

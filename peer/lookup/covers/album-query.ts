@@ -15,6 +15,7 @@ export interface Track {
 
 /** Unknown texts are empty. The songs and the count are only compared with replies, and are never sent. */
 export interface AlbumQuery {
+  /** The MusicBrainz ids of the release and of its release group. */
   readonly release: string;
   readonly group: string;
   readonly name: string;
@@ -26,6 +27,7 @@ export interface AlbumQuery {
 
 type Song = FileDescription & ManualGrouping;
 
+/** The songs' values of a field, without any that may have been guessed from a path. */
 function taggedNames(songs: readonly Song[], field: 'album' | 'albumArtist' | 'artist'): string[] {
   // Release 0.1 sends no details, and so doesn't say what it has guessed.
   const tagged = songs.filter(
@@ -36,7 +38,8 @@ function taggedNames(songs: readonly Song[], field: 'album' | 'albumArtist' | 'a
   return tagged.filter(isCertain).map(({ tags }) => tags[field]);
 }
 
-/** A home-made compilation keeps the ids of its songs' albums, so most songs have to agree. */
+/** The id that more than half of the songs have, or an empty string. A majority is needed because a home-made
+ *  compilation keeps the ids of its songs' albums. */
 function sharedId(songs: readonly FileDescription[], field: 'release' | 'releaseGroup'): string {
   const ids = songs.map(({ details }) => details.musicBrainz[field]).sort();
   const middle = ids[Math.floor(ids.length / 2)] ?? '';

@@ -1,5 +1,5 @@
-// The pictures of found covers: from this computer's cache, else from another computer's, else from the Cover Art
-// Archive again.
+// The pictures of found covers, which are those that were looked up online. They come from this computer's cache, else
+// from another computer's, else from the Cover Art Archive again.
 //
 // `found-cover` [cover 16, offset] -> bytes: up to 128 KiB of a cached picture. The last piece is shorter.
 import { LimitedQueue } from '../../../lib/async/limited-queue.ts';
@@ -34,7 +34,7 @@ export interface FoundPicturesOptions {
   readonly decoder: Pick<PictureDecoder, 'shrink'>;
   /** The other computers that are online. */
   readonly links: () => readonly ChunkLink[];
-  /** Undefined for any other cover, and for a rejected one. */
+  /** The source of a found cover. Undefined for a cover that wasn't found online, and for a rejected one. */
   readonly sourceOf: (cover: string) => Source | undefined;
 }
 
@@ -57,7 +57,7 @@ export class FoundPictures {
     return cover;
   }
 
-  /** @returns null for any other cover, and for one that can't be had soon */
+  /** @returns null for a cover that `sourceOf` doesn't know, and for one that can't be had soon */
   async read(cover: string): Promise<Uint8Array | null> {
     const source = this.#options.sourceOf(cover);
     return source ? ((await this.#inHouse(cover)) ?? this.#refetch(cover, source)) : null;

@@ -7,19 +7,21 @@ import type { AlbumQuery, Track } from './album-query.ts';
 import type { Source } from './found-pictures.ts';
 import { type Asking, groupOf, type Release, searchReleases, tracksOf } from './musicbrainz.ts';
 
-/** Each namesake costs a request. A name with more, such as "Greatest Hits" by Various Artists, identifies nothing. */
+/** Each album with the same name and artist costs a request. A name that more albums share, such as "Greatest Hits" by
+ *  Various Artists, identifies nothing. */
 const NAMESAKES_MAX = 8;
 /** The editions of one album to compare. They can differ in their titles, and in where their tracks begin. */
 const EDITIONS_MAX = 3;
 /** The share of the songs that a release has to list. The rest allows for misspelled titles. */
 const LISTED_SHARE = 0.75;
-/** Fewer songs than this may as well be from a single as from the album of the same name. */
+/** Fewer songs than this could just as well be from a single as from the album of the same name. */
 const TELLING_SONGS = 3;
 /** Pressings differ by a few seconds of silence. Live and new recordings usually differ by more. */
 const TOLERANCE_MS = 5_000;
 
 const titleKey = (title: string): string => matchName(plainTitle(withoutEdition(title)));
 
+/** Whether a release's tracks include most of the songs, by title and, where the track has one, by length. */
 function listsMost(tracks: readonly Track[], songs: readonly Track[]): boolean {
   const keys = tracks.map(({ title }) => titleKey(title));
   const listed = songs.filter((song) => {
@@ -45,6 +47,7 @@ async function fittingEdition(asking: Asking, editions: Release[], query: AlbumQ
     if (!tracks) continue;
     // Only lengths can overrule an edition that didn't fit, or tell two performances of one composer's work apart.
     const needsLengths = i > 0 || matchName(edition.credit) !== matchName(query.artist);
+    // If the edition lists no tracks, the right number of them has to do.
     if (!needsLengths && tracks.length === 0 && edition.tracks === query.tracks) return edition;
     if (listsMost(needsLengths ? tracks.filter(({ durationMs }) => durationMs) : tracks, query.songs)) return edition;
   }

@@ -1,4 +1,4 @@
-// Tells the library which of the found covers to show: all that nobody has rejected.
+// Tells the library which of the covers that were found online to show: all that nobody has rejected.
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { FoundCover } from '../../user-data/lookup.ts';
 import type { People } from '../../user-data/user-data.ts';

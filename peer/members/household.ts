@@ -71,7 +71,8 @@ export class Household {
     return true;
   }
 
-  /** Adds the computers that were only met before this version, so that they are listed if the network is closed next. */
+  /** In an open network, adds the named computers whose changes are in its data. An earlier version may have met them
+   *  without recording them, and they have to be listed if the network is made private next. */
   addOrigins(): void {
     const { self, network, known, origins } = this.#options;
     if (network.open) this.add(...[...origins().keys()].filter((peer) => peer !== self && known.nameOf(peer)));

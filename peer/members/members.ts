@@ -26,7 +26,7 @@ export interface Member extends Neighbour {
 }
 
 export interface MembersEvents {
-  /** A beat has arrived. `isOurs` is true only if its sender is certainly in this network. */
+  /** A heartbeat has arrived. `isOurs` is true only if its sender is certainly in this network. */
   beat: [peer: PeerId, beat: Beat, isOurs: boolean];
   /** A member's state has changed. This precedes `online` and `offline`. */
   state: [MemberChange];
@@ -95,7 +95,8 @@ export class Members extends EventEmitter<MembersEvents> {
   /** Keeps this computer, and so its LAN, active for a minute from now. */
   readonly wake = (reason: WakeReason): void => this.#options.neighbours.wake(reason);
 
-  /** Whether a peer is this computer, or an online member of this network. At rest, that may be 16 seconds old. */
+  /** Whether a peer is this computer, or an online member of this network. While the house is resting, which means that
+   *  it is idle and sends little, the answer may be 16 seconds old. */
   readonly isOnline = (peer: PeerId): boolean =>
     peer === this.#options.replica.self || this.#options.otherNetworks.lives(peer);
 

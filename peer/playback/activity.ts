@@ -1,7 +1,8 @@
 // The playback activity that machines report to each other: where each is sending songs, who is listening through it,
 // and which devices are connected to it. Earlier versions omit the devices.
 // CBOR: [[[to, 1 for a copy, bytes per second]…], [[player, person, song, 1 if it plays on that machine, ms since]…],
-// [[device, type, person, 1 if it plays on that machine, offset in µs or null, network speaker?]…]]
+// [[device, type, person, 1 if it plays on that machine, offset in µs or null, network speaker?]…],
+// [device without audio output…]?]
 // A network speaker is [name, volume or null, 1 if this machine drives it, problem or null, problem code?].
 import { DEVICE_TYPES, SPEAKER_PROBLEM_CODES } from '../../lib/api/playback.ts';
 import { checker } from '../../lib/check.ts';

@@ -18,7 +18,7 @@ import { isResumable } from './resume.ts';
 const GAP_MS_MAX: Millis = 2 * RENEWAL_MS;
 /** A paused position that is older than this comes from a device that was away. */
 const LATE_MS: Millis = 10_000;
-/** A player that is put on a bookmark stands this close to it. */
+/** A position this close to a bookmark counts as being on it. */
 const SAME_PLACE_MS: Millis = 1_000;
 
 export interface WatchedQueue {
@@ -182,7 +182,8 @@ export class AutoBookmarks {
 const advanced = (progress: Progress, now: Millis): Progress =>
   progress.playing ? { ...progress, positionMs: positionMsAt({ ...progress, placeAtMs: progress.at }, now) } : progress;
 
-/** A book's new part is saved at once, or Continue would lead to the one that was left or has just finished. */
+/** Whether a queue has started playing another part of a book. That is saved at once, or Continue would lead to the
+ *  part that was left or has just finished. */
 function hasEnteredPart(before: Progress | undefined, after: Progress): boolean {
   if (!after.isChapter || !after.playing || before?.song === after.song) return false;
 
@@ -190,7 +191,7 @@ function hasEnteredPart(before: Progress | undefined, after: Progress): boolean 
   return before !== undefined || after.positionMs < START_MS;
 }
 
-/** What to write, if anything, when a queue has gone from one state to the next. */
+/** The position to save, if any, when a queue has gone from one state to the next. */
 function updateOf(
   before: Progress,
   after: Progress | undefined,

@@ -11,6 +11,7 @@ import { NO_SOURCE, type QueueEntry, type Radio, type Source } from '../user-dat
 export type List = EntryList<QueueEntry>;
 export type Contents = List & { readonly source: Source };
 
+/** How far a new radio strays from its seeds, from 0 to 100. */
 export const RADIO_FAR = 35;
 /** Skips that a radio remembers. */
 const SKIPS_MAX = 50;
@@ -35,12 +36,14 @@ export const withFeedback = (radio: Radio, { far = radio.far, skip }: NonNullabl
   isStale: true,
 });
 
-/** The rest of a long list may arrive after autoplay has taken its first song for the last. */
+/** Drops the upcoming songs that autoplay added, which are those with a `reason`. A long list arrives in parts, and
+ *  autoplay may have mistaken the end of the first part for the end of the queue. */
 function withoutAutoplayed({ entries, index, source }: Contents): List {
   return { entries: isEndless(source) ? entries : entries.filter(({ reason }, i) => i <= index || !reason), index };
 }
 
-/** A radio must not choose a removed song again, but keeps the others that it has chosen. */
+/** Counts the radio's removed songs as skipped, so that it doesn't choose them again. Unlike other feedback, this
+ *  doesn't make it replace its other upcoming songs. */
 function afterRemoval(radio: Radio, { entries }: List, ids: ReadonlySet<number>): Radio {
   const removed = entries.filter(({ id, reason }) => ids.has(id) && reason);
   return { ...removed.reduce((next, { song }) => withFeedback(next, { skip: song }), radio), isStale: radio.isStale };

@@ -33,6 +33,7 @@ const AUTOPLAY_SEEDS = 5;
  *  song whenever its index changes. */
 const HISTORY = { kept: 250, max: 350 };
 
+/** The entries after the current one, except those that a listener added by hand. */
 const upcoming = ({ entries, index }: List): readonly QueueEntry[] =>
   entries.slice(index + 1).filter(({ isAdded }) => !isAdded);
 
@@ -40,6 +41,8 @@ const upcoming = ({ entries, index }: List): readonly QueueEntry[] =>
 export const needsMore = (contents: Contents): boolean =>
   isEndless(contents.source) && (contents.source.radio?.isStale === true || upcoming(contents).length < AHEAD_MIN);
 
+/** Appends songs, and drops the oldest played ones if there are too many. An ordinary queue only loses those that
+ *  autoplay added, which have a `reason`. */
 function appended(contents: Contents, songs: readonly Pick<QueueEntry, 'song' | 'reason'>[]): Contents {
   const { source, entries, index } = contents;
   const history = entries.slice(0, index).filter(({ reason }) => isEndless(source) || reason !== undefined);
@@ -85,6 +88,7 @@ export class MoreSongs {
     });
     return (now) => {
       const present = now.source.radio;
+      // `now` is the latest state of the queue, whose radio may have been replaced while the songs were being chosen.
       if (present?.since !== radio.since) return now;
       const hasNewFeedback = present.far !== radio.far || present.skipped.at(-1) !== radio.skipped.at(-1);
       const source = { ...now.source, radio: { ...present, isStale: hasNewFeedback } };

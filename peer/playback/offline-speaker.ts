@@ -1,5 +1,5 @@
-// Refuses to play on a device that would stay silent. A network speaker that no computer sees would also start by
-// itself when someone switches it on later.
+// Refuses to play on a device that would stay silent: one whose computer is too old for stations, or network speakers
+// that no computer sees. Such a speaker would also start by itself when someone switches it on later.
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';

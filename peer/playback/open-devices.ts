@@ -58,7 +58,7 @@ export interface OpenDevice {
   readonly person: string;
   /** True if the sound comes out of this machine, and not of a phone that asks it for music. */
   readonly isHere: boolean;
-  /** Distance to the place where its queue should be, while several devices play it. Undefined otherwise. */
+  /** How far its playback is from the queue's expected position, while several devices play it. Undefined otherwise. */
   readonly offMs?: Millis | undefined;
   /** Set for a computer's speaker that found no audio output when it last tried to play. */
   readonly lacksOutput?: true;
@@ -120,7 +120,7 @@ export class OpenDevices {
     return this.#networkSpeakers.get(id) ?? this.#soundSources.get(id);
   }
 
-  /** Notes how far a device is off. @returns whether it is connected here */
+  /** Records the `offMs` that a device reports. @returns whether the device is connected here */
   isOff(id: DeviceId, offMs: Millis | undefined): boolean {
     const connections = this.#open.get(id);
     const latest = connections?.at(-1);

@@ -1,4 +1,4 @@
-// Works out which listeners, speakers and alarms depend on one computer.
+// Works out which listeners, speakers and alarms would be affected if one computer, called `off`, went offline.
 import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
 import { isStationId } from '../../lib/playback/station-id.ts';
 import type { WallClock } from '../../lib/time.ts';
@@ -51,8 +51,11 @@ interface Sources {
 export interface AffectedListener {
   readonly player: string;
   readonly person: string;
+  /** Whether their music would stop. */
   readonly silent: boolean;
+  /** Whether their browser seems to run on the computer that goes offline. */
   readonly local: boolean;
+  /** The other computers that have their song. */
   readonly from: readonly string[];
 }
 

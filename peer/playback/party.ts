@@ -1,5 +1,6 @@
 // The party of the house: everybody adds songs and votes, and nobody is its host. Any machine can do all of this, so a
-// party goes on whoever leaves.
+// party goes on whoever leaves. The requested songs are followed by filler: songs that nobody requested, which keep the
+// music going.
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import type { PartyPass } from '../../lib/crypto/login-token.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -19,7 +20,7 @@ import type { HouseQueue, Remote } from './remote.ts';
 import { comparable, folded, visibleForm } from '../../lib/typed-names.ts';
 
 export interface PartyOptions {
-  /** Waits until everything that was written so far is shown. */
+  /** Runs `work` on the user data, once that reflects everything written so far. */
   readonly people: <T>(work: (people: People) => T | Promise<T>) => Promise<T>;
   readonly library: () => Promise<Library>;
   readonly remote: Pick<Remote, 'change' | 'devices' | 'queues'>;

@@ -1,4 +1,4 @@
-// What people listen to through this machine, for as long as it runs: web pages, music apps and `play` say so.
+// Keeps in memory what people are listening to through this machine, as web pages, music apps and `play` report it.
 import type { SongId } from '../../lib/ids.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 
@@ -18,12 +18,14 @@ export interface Playing {
   readonly at: WallClock;
 }
 
-/** Longer than most songs. Many apps say when a song starts, and never when it stops. */
+/** A player is listed for this long after its last report, which is longer than most songs. Many apps say when a song
+ *  starts, and never when it stops. */
 const SHOWN_MS: Millis = 15 * 60_000;
 const PLAYERS_MAX = 1_000;
-/** Pause between two songs. */
+/** Allows for the pause between two songs. */
 const SLACK_MS: Millis = 5_000;
-/** Part of a song's length. A song on repeat is reported once in each length, give or take a delayed request. */
+/** Reports within this share of a song's length are one play. A song on repeat is reported once in each length, give or
+ *  take a delayed request. */
 const SAME_PLAY_WITHIN = 0.9;
 
 export class Players {
@@ -60,12 +62,12 @@ export class Players {
     return at;
   }
 
-  /** All that were heard of lately, the latest first. */
+  /** The players that have reported recently, the latest first. */
   at(now: WallClock): readonly Playing[] {
     return [...this.#players.values()].filter(({ at }) => now - at < SHOWN_MS).reverse();
   }
 
-  /** Those that make sound. A player that vanished does so until its song would be over.
+  /** The players that are playing. One that has stopped reporting counts until its song would be over.
    *  @param lengthOf length of a song; 0 if unknown */
   sounding(now: WallClock, lengthOf: (song: SongId) => Millis): readonly Playing[] {
     return this.at(now).filter(({ state, song, positionMs, at }) => {

@@ -29,8 +29,9 @@ const LOST_MS: Millis = 30_000;
 /** A station has no next song to report, so a computer that sees its device resets the position at this interval. */
 export const STATION_RENEWAL_MS: Millis = 5 * 60_000;
 
-/** The chosen speed needs a device that knows of it, which only those that renew the position do. Several rooms
- *  couldn't stay in sync at another speed, and network speakers can't change theirs. */
+/** The speed at which a queue plays. The listener's choice needs a device that knows of it, and only devices that renew
+ *  the position (store it every minute) do. Several rooms couldn't stay in sync at another speed, and network speakers
+ *  can't change theirs. */
 export function speedOf({ sounding }: Pick<QueueState, 'sounding'>): number {
   const { devices = [], isRenewed, speed = NORMAL_SPEED } = sounding ?? {};
   return isRenewed && devices.length === 1 && !devices.some(isNetworkSpeakerId) ? speed : NORMAL_SPEED;

@@ -16,6 +16,7 @@ import { isResumable } from './resume.ts';
 /** A stored time that is further ahead comes from a wrong clock, and would refuse late places until it is reached. */
 const AHEAD_MS_MAX: Millis = 60 * 60_000;
 
+/** A playback position that is reported for a long recording, or for a part (one file or track) of a book. */
 export interface Place {
   readonly song: SongId;
   readonly positionMs: Millis;
@@ -86,7 +87,8 @@ class Progress {
       for (const part of this.#partsHeardAgain(id, book)) this.#finishes.set(part, null);
       this.#moveBookmark(id, Math.round(positionMs), at);
     } else if (isAudiobook(song)) {
-      // The first seconds only say which part is current, so that starting it by mistake loses nothing.
+      // In a part's first seconds, it becomes the current part but keeps its bookmarked position, so that starting it
+      // by mistake loses nothing.
       this.#moveBookmark(id, this.#positionOf(id) ?? 0, at);
     }
   }

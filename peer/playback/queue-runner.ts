@@ -1,5 +1,5 @@
 // Keeps queues going with no page open: fills radios, library shuffles and autoplay, runs sleep timers, and moves the
-// window that older computers see.
+// window, which is the part of a long queue that older computers see.
 //
 // Every computer watches every queue. The one that the queue's device is connected to acts at once, and the others
 // only if the work is still undone a few seconds later. So there is no role to hand over when a computer dies.
@@ -25,7 +25,8 @@ export interface QueueRunnerOptions {
   /** This computer's place among the online ones, in an order that all agree on. */
   readonly rank: () => Promise<number>;
   readonly clock: Clock;
-  /** Called when a queue has missed its renewal. It then counts as paused, although nothing was written. */
+  /** Called when a queue's devices have failed to renew its position in time. It then counts as paused, although
+   *  nothing was written. */
   readonly onLost: () => void;
   readonly onError: (error: unknown) => void;
 }
@@ -122,6 +123,8 @@ export class QueueRunner {
     if (inMs < Infinity && !this.#isStopped) this.#cancelDeadline = clock.after(Math.ceil(inMs) + 1, onLost);
   }
 
+  /** This computer's wait before it does a queue's task: none with the queue's first device, one turn with another of
+   *  its devices, and otherwise longer, by rank. */
   async #delayFor({ devices }: HouseQueue): Promise<Millis> {
     const local = this.#options.localDevices();
     const turn = devices.findIndex((device) => local.includes(device));
@@ -171,6 +174,8 @@ export class QueueRunner {
     });
   }
 
+  /** Pauses a queue whose station has been removed. Otherwise it resets the position at intervals, so that the queue
+   *  doesn't count as having lost its devices. */
   async #stationTask(house: HouseQueue): Promise<Task[]> {
     const { people, remote, localDevices } = this.#options;
     const { profile, person, device, devices, queue, place, now } = house;

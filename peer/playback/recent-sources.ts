@@ -1,4 +1,5 @@
-// A person's recently played sources, under their current names and as far as the viewer may see them.
+// A person's recently played sources, such as albums, playlists and mixes, under their current names and as far as the
+// viewer may see them.
 import type { RecentSourceJson } from '../../lib/api/plays.ts';
 import type { MixesJson } from '../../lib/api/recommendations.ts';
 import type { PlaylistId, SongId } from '../../lib/ids.ts';
@@ -19,7 +20,7 @@ interface Started {
   readonly atMs: WallClock;
 }
 
-/** The latest first. */
+/** The pages from which a person has started a queue since they last cleared their history, the latest first. */
 export function startedBy(profile: Profile, { queues, plays, playlists }: People): Started[] {
   const { clearedAt } = plays.historyOf(profile);
   return [...queues.starts(profile)]

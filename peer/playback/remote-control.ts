@@ -69,11 +69,12 @@ export interface Owner {
 
 const currentOf = ({ entries, index }: Contents): number | undefined => entries[index]?.id;
 
-/** Spells out what follows when a device has run out of songs. A song may have been added at the last moment. */
+/** The update to apply when a device reports that it has played its song to the end and stopped. There may still be a
+ *  next song, because one can be added at the last moment. */
 function afterEnd(queue: Queue, { who }: Owner, lengthOf: LengthOf): QueueUpdate {
   const next = indexAfter(queue, lengthOf);
   const sleeps = queue.sleep?.kind === 'song';
-  // A party waits behind its last song for another one.
+  // At the end, a queue goes back to its first song, but a party stays on its last and waits for another.
   const index = next ?? (who.profile === PARTY.profile ? queue.index : 0);
   return {
     index,
@@ -83,6 +84,7 @@ function afterEnd(queue: Queue, { who }: Owner, lengthOf: LengthOf): QueueUpdate
   };
 }
 
+/** The sleep timer after an update. @param entry the id of the entry that is current afterwards */
 function sleepAfter(update: QueueUpdate, before: Queue, entry: number | undefined, now: Millis): Sleep | undefined {
   const endOfSong = entry === undefined ? undefined : ({ kind: 'song', entry } as const);
   if (update.sleep) {
@@ -107,7 +109,8 @@ function afterSkip(contents: Contents, before: Queue, place: QueuePosition, leng
   return { ...contents, source: { ...contents.source, radio: withFeedback(radio, { skip: left.song }) } };
 }
 
-/** The mark lasts as long as the devices that set it, and the speed as long as the book. */
+/** `isRenewed` marks a long recording or book whose devices store the position every minute, and doesn't pass to other
+ *  devices. The speed applies only to books, and new `songs` reset it. */
 function renewalAndSpeed(
   update: QueueUpdate,
   before: Sounding | undefined,
@@ -123,6 +126,7 @@ function renewalAndSpeed(
   return { isRenewed, speed: isBook(song) ? speed : NORMAL_SPEED };
 }
 
+/** The queue after an update. @param own the queue before it, if there was one */
 function updated(
   update: QueueUpdate,
   own: OwnedQueue | undefined,
@@ -166,7 +170,8 @@ function updated(
   };
 }
 
-/** @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
+/** The changes that an update causes: to the owner's queue, and to other playing queues that lose devices through it.
+ *  @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
 export function changesFor(
   asked: QueueUpdate,
   owner: Owner,
@@ -178,6 +183,7 @@ export function changesFor(
   const before = own?.queue ?? EMPTY;
   const { playing, positionMs } = positionAt(before, now, lengthOf);
 
+  // These two fields name the playback that an update is about. If the queue has moved on since, it is ignored.
   const { ifBeganAtMs, ended } = asked;
   const began = beganAtMs({ positionMs, placeAtMs: now, speed: speedOf(before) });
   if (ifBeganAtMs !== undefined && !(playing && Math.abs(began - ifBeganAtMs) < SAME_MS)) return [];
@@ -192,7 +198,7 @@ export function changesFor(
   return [changed, ...others.map((one) => withoutDevices(one, taken, moment))];
 }
 
-/** The queue goes on where it still sounds. Otherwise it waits to be taken up again. */
+/** Takes devices out of a queue. It keeps playing on its other devices, and pauses if it has none left. */
 export function withoutDevices(
   { profile, device, queue, ...rest }: OwnedQueue,
   taken: ReadonlySet<DeviceId>,

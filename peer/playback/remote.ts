@@ -1,4 +1,4 @@
-// Music on the devices of the house, and the control of it from any of them.
+// Lists the house's queues and devices, and applies the updates with which any device controls a queue.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -24,7 +24,7 @@ import { changesFor, type Owner, withoutDevices } from './remote-control.ts';
 import { isResumable, resumePosition } from './resume.ts';
 
 export interface RemoteOptions {
-  /** Waits until everything that was written so far is shown. */
+  /** Runs `work` on the user data, once that reflects everything written so far. */
   readonly people: <T>(work: (people: People) => T | Promise<T>) => Promise<T>;
   readonly library: () => Promise<Library>;
   /** The house's clock. */
@@ -33,14 +33,15 @@ export interface RemoteOptions {
   readonly moreSongs: Pick<MoreSongs, 'extend'>;
   /** Called when the party has come to another song. */
   readonly onPartySong: () => void;
-  /** Only tests set it. */
+  /** Replaces `LOOKS_MS`. Only tests set it. */
   readonly looksMs?: readonly Millis[];
 }
 
-/** Pauses before each look whether a device has come back that only changes its connection. One look is not enough:
- *  people reload a page twice in a row. */
+/** The pauses before each check of whether a device that has left is back, as it is if it only reconnected. One check
+ *  is not enough, because people reload a page twice in a row. */
 const LOOKS_MS: readonly Millis[] = [3_000, 2_000];
 
+/** The fields of an update that edit a queue's list, which a party refuses. */
 const EDITS = ['insert', 'move', 'remove', 'clear', 'shuffle', 'source'] as const;
 
 export interface HouseQueue extends QueueOwner {
@@ -63,11 +64,12 @@ export interface HouseDevice extends OpenDevice, Omit<Device, 'rest'> {
   readonly machine: PeerId;
 }
 
-/** All queues of the house. That of the party goes on with the songs that people added. */
+/** All queues of the house. The party's queue is followed by its waiting songs. */
 const queuesOf = ({ queues, party }: People): readonly OwnedQueue[] =>
   queues.all().map((one) => (isParty(one) ? { ...one, queue: withWaiting(one.queue, party.waiting()) } : one));
 
-/** A station never ends, and would be out of date by the time that its turn comes. */
+/** The next song, for devices to preload. There is none after a station, which never ends, and a station is never
+ *  preloaded, because it would be out of date by the time that its turn comes. */
 function indexToPreload(queue: Queue, lengthOf: LengthOf): number | undefined {
   const next = queue.sleep?.kind === 'song' ? undefined : indexAfter(queue, lengthOf);
   return [queue.index, next ?? -1].some((index) => isStationId(queue.songs[index])) ? undefined : next;
@@ -158,7 +160,8 @@ export class Remote {
       throw new PeerError('FORBIDDEN', `explicit songs are turned off for ${who.name}, and there is no clean version`);
   }
 
-  /** @throws PeerError NOT_FOUND */
+  /** The first songs of the radio or library shuffle that an update starts with an empty `songs`.
+   *  @throws PeerError NOT_FOUND */
   async #firstSongs({ who }: Owner, { songs, source: asked }: QueueUpdate): Promise<Contents | undefined> {
     const source = asked && sourceOf(asked, Math.round(this.#options.now()));
     if (songs?.length !== 0 || source === undefined || !isEndless(source)) return undefined;
@@ -168,7 +171,7 @@ export class Remote {
     return first;
   }
 
-  /** The song that the party plays waits no more. */
+  /** Removes the party's current song from the waiting songs. */
   async #takeTurn(): Promise<void> {
     const { recordings } = await this.#options.library();
     await this.#options.people(async ({ queues, party }) => {
@@ -183,8 +186,8 @@ export class Remote {
     });
   }
 
-  /** Has the music of a device wait where it was, because the device has left this machine. Pages that are reloaded, or
-   *  go on from another machine, come back soon. */
+  /** Handles a device that has left this machine, by releasing it at the position where it left. It waits a few seconds
+   *  first, because a page that is reloaded or moves to another machine comes back soon. */
   async lost(device: DeviceId): Promise<void> {
     const now = this.#options.now();
     for (const ms of this.#options.looksMs ?? LOOKS_MS) {
@@ -207,8 +210,8 @@ export class Remote {
     });
   }
 
-  /** Pauses a queue at its last stored position, unless it has changed since `seen`. This counts as no press, because
-   *  someone may have moved the queue on through a computer that this one hasn't heard from yet. */
+  /** Pauses a queue at its last stored position, unless it has changed since `seen`. This doesn't count as pressing a
+   *  button, because someone may have moved the queue on through a computer that this one hasn't heard from yet. */
   async pauseWhereLastHeard({ profile, person, device, queue: seen }: HouseQueue): Promise<void> {
     await this.#options.people(({ queues }) =>
       queues.change(() => {

@@ -62,8 +62,8 @@ export interface PassOptions {
 
 /** The pause before a pass, because a computer that has just started or found songs has other work. */
 export const DELAY_MS: Millis = 60_000;
-/** Time without any new result after which a computer also analyses songs that are the turn of others. These may be
- *  of an earlier version, on battery, or without a decoder. */
+/** After this long without a new result, a computer also analyses the songs whose turn is that of other computers.
+ *  Those computers may run an earlier version, be on battery, or lack a decoder. */
 const PATIENCE_MS: Millis = 10 * 60_000;
 /** The shortest pause before songs that were left to other computers are checked again. */
 const RETRY_MS: Millis = 30_000;
@@ -201,6 +201,8 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
     }
   }
 
+  /** `now` if this computer should analyse a song, `later` if another one goes first, and `never` if this one isn't
+   *  among those that can. */
   #turnOf(item: Item, library: Library): 'now' | 'later' | 'never' {
     const { self, patienceMs = PATIENCE_MS } = this.#options;
     const computers = this.#analysis.computersFor(item, library);

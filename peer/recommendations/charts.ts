@@ -72,7 +72,7 @@ class Tally<T> {
       const inOrder = [...people].sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1));
       return { thing, times: inOrder.reduce((sum, [, times]) => sum + times, 0), people: inOrder.map(([one]) => one) };
     });
-    // what several people like stands first among equals
+    // Among equals, the one that more people played comes first.
     return ranked.sort((a, b) => b.times - a.times || b.people.length - a.people.length).slice(0, limit);
   }
 }

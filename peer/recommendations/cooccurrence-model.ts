@@ -1,5 +1,6 @@
-// Keeps the played-together model up to date. A play only changes the recent sittings of one person; archives of older
-// ones come from the service.
+// Keeps the model of which songs occur together up to date. Each person's plays are grouped into sittings, which are
+// runs of songs played in one go. A new play only changes that person's recent sittings. The older ones are in an
+// archive, which comes from the computer that holds the `recommendations` role, or else is built here.
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { declarationOf } from '../../lib/user-data/kinds.ts';
@@ -47,7 +48,8 @@ interface Sittings {
 const indexed = (archive: Archive): Archived => ({ archive, lists: new SongLists(archive.lists) });
 const NO_ARCHIVE = indexed({ before: 0, fingerprint: 0, later: 0, lists: packLists([]) });
 
-/** Undefined if the archive doesn't match the history, or leaves too many new plays. */
+/** Adds the sittings since an archive to it. Undefined if the archive doesn't match the history, or leaves too many new
+ *  plays. */
 function continued(archived: Archived, times: TimesOfSongs): Sittings | undefined {
   const { archive } = archived;
   const { later, count } = playsFrom(times, archive.before, archive.later + RECENT_PLAYS_MAX);
@@ -60,6 +62,7 @@ export class CooccurrenceModel {
   readonly #options: CooccurrenceModelOptions;
   readonly #sittings = new Map<Profile, Sittings>();
   readonly #building = new WeakMap<TimesOfSongs, Promise<Archive>>();
+  /** The cached evidence from likes and playlists, and the state that it was built from. */
   #chosen: { readonly state: string; readonly evidence: readonly Evidence[] } | undefined;
   /** Counts changes that may concern likes, playlists or privacy. */
   #changes = 0;
@@ -68,7 +71,7 @@ export class CooccurrenceModel {
     this.#options = options;
   }
 
-  /** Registers changed. */
+  /** Call this when replicated data has changed. */
   refresh(changed: readonly Operation[]): void {
     if (changed.some(mayChangeModel)) this.#changes += 1;
   }
@@ -127,6 +130,8 @@ export class CooccurrenceModel {
 const sharedPlaylists = ({ playlists }: PeopleHere): Playlist[] =>
   playlists.all().filter(({ rules, visibility }) => rules === null && visibility !== 'private');
 
+/** The evidence from what people chose: the likes of those who share their listening, and the playlists that are
+ *  neither private nor smart. */
 function chosenBy(people: PeopleHere, contents: PlaylistContents): Evidence[] {
   const { plays, playlists, privacy, profiles, stars } = people;
   const evidence: Evidence[] = [];

@@ -23,7 +23,7 @@ export interface DailyMixesOptions {
   readonly make: (profile: Profile, day: string) => Promise<readonly Mix[]>;
   /** Asks the holder of the role for them. Resolves with undefined if they have to be made here. */
   readonly fetch: (profile: Profile, edition: string) => Promise<readonly Mix[] | undefined>;
-  /** Changes when it is worth making empty or early mixes again. */
+  /** A text that changes when it is worth making unstored mixes again: empty ones, or those made before `isReady`. */
   readonly circumstances: (profile: Profile) => Promise<string>;
   /** Whether enough is known of the music for mixes that may stay all day. */
   readonly isReady: () => boolean;
@@ -33,7 +33,7 @@ export interface DailyMixesOptions {
   readonly onError: (error: unknown) => void;
 }
 
-/** Start of a day of mixes. A listener at midnight still has the evening's. */
+/** A day's mixes begin at 4 a.m., so that a listener at midnight still has those of the evening. */
 const DAY_BEGINS_MS: Millis = 4 * 3_600_000;
 const PEOPLE_KEPT = 100;
 const LOOK_MS: Millis = 10 * 60_000;
@@ -47,7 +47,8 @@ function dayAt(now: WallClock): string {
 
 interface Edition {
   readonly day: string;
-  /** Names the day, and what the person wants of their history. */
+  /** Identifies one set of a person's mixes: the day, when they last cleared their history, and whether recommendations
+   *  may use it. */
   readonly edition: string;
 }
 
@@ -58,7 +59,7 @@ export interface MixesOfDay {
 
 export class DailyMixes {
   readonly #options: DailyMixesOptions;
-  /** The latest mixes of each person, since empty and early ones are not stored. */
+  /** The latest mixes of each person, since empty ones and those made before `isReady` are not stored. */
   readonly #kept = new LRUCache<Profile, { state: string; mixes: Promise<readonly Mix[]> }>({ max: PEOPLE_KEPT });
 
   /** The mixes that each person was last given. */
@@ -75,7 +76,7 @@ export class DailyMixes {
       .runWithin(LOOK_MS);
   }
 
-  /** Makes what is missing, if that is this machine's job. */
+  /** Makes everybody's missing mixes, if this machine holds the role. */
   async look(signal?: AbortSignal): Promise<void> {
     const { people, keepsRole, onError } = this.#options;
     if (!keepsRole()) return;
@@ -110,7 +111,7 @@ export class DailyMixes {
     await people.settled();
     const day = dayAt(wall());
     const { counts, clearedAt } = people.plays.historyOf(profile);
-    // whoever clears their history, or keeps it to themselves, gets others at once
+    // A person who clears their history, or keeps it to themselves, gets new mixes at once.
     return { day, edition: `${day} ${clearedAt}${counts ? '' : ' alone'}` };
   }
 

@@ -1,4 +1,5 @@
-// Describes how the songs of this computer sound, for recommendations.
+// Analyses the audio of this computer's songs, for recommendations. To describe a song is to compute its `Sound`: the
+// numbers by which songs are compared.
 import { availableParallelism } from 'node:os';
 import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
 import { encodeSound, type Sound, soundKey } from '../../lib/music/audio-features.ts';
@@ -23,7 +24,7 @@ export interface AudioAnalysisOptions extends PassOptions {
   readonly makeReader: () => Reader;
 }
 
-/** More would be in each other's way on the disk. */
+/** More readers would compete for the disk. */
 const READERS_MAX = 2;
 
 interface OwnFile {

@@ -5,7 +5,7 @@ import type { Millis } from '../../lib/time.ts';
 import type { Track } from './collection.ts';
 import type { Sources } from './ranking.ts';
 
-/** Copies can make a song available without changing the state that callers pass. */
+/** The list expires, because a new copy can make a song available without changing the `state` that callers pass. */
 const KEPT_MS: Millis = 10_000;
 
 export class AvailableSongsCache {

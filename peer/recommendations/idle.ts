@@ -1,4 +1,4 @@
-// Whether this machine has time for work that nobody waits for.
+// Detects when this machine is idle enough for background work.
 import { cpus, platform } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
@@ -8,13 +8,13 @@ import { createBatteryCheck } from './battery.ts';
 export type WaitReason = 'music' | 'busy' | 'battery';
 
 const LOOK_MS: Millis = 5_000;
-/** Share of all processors that other programs may use meanwhile. */
+/** Work waits while other programs use more than this share of all processors. */
 const BUSY = 0.5;
 
 export interface IdleDetectorOptions {
   /** Whether somebody hears music of this machine. */
   readonly isPlaying: () => boolean;
-  /** Tests have answers of their own. */
+  /** Tests replace these three. */
   readonly isOnBattery?: () => Promise<boolean>;
   readonly load?: () => number;
   readonly lookMs?: Millis;
@@ -30,16 +30,16 @@ export class IdleDetector {
     this.#options = options;
   }
 
-  /** Null while work may go on. */
+  /** The reason that work was last made to wait; null while it may go on. */
   get resting(): WaitReason | null {
     return this.#resting;
   }
 
-  /** Resolves when this machine has time. */
+  /** Resolves when this machine is idle, or the signal aborts. */
   async here(signal: AbortSignal): Promise<void> {
     const { lookMs = LOOK_MS } = this.#options;
     while (!signal.aborted) {
-      // music is asked for before each song, the rest every few seconds
+      // Playback is checked on every call, but the battery and the load only every few seconds.
       if (this.#options.isPlaying()) this.#resting = 'music';
       else if (this.#resting !== null || performance.now() - this.#lookedAt > lookMs)
         this.#resting = await this.#look();
@@ -58,8 +58,9 @@ export class IdleDetector {
 
 let last = { busy: 0, all: 0 };
 
-/** Share of all processors that other programs used since the last call. Programs at low priority do not count, and so
- *  our own do not. Windows and macOS do not tell them apart: there, the low priority has to do. */
+/** The share of all processors that other programs used since the last call. Programs at low priority, such as our own
+ *  analysis, don't count. Windows and macOS don't report those separately, so there this returns 0, and only our low
+ *  priority protects other programs. */
 function loadOfOthers(): number {
   if (['win32', 'darwin'].includes(platform())) return 0;
   const now = { busy: 0, all: 0 };

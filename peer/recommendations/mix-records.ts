@@ -1,4 +1,5 @@
-// Mixes as registers, so that a house sees the same ones on every machine and keeps them when their maker is off.
+// Stores mixes as replicated registers, so that a house sees the same ones on every machine, and keeps them when the
+// machine that made them is offline.
 import type { SongId } from '../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
@@ -21,7 +22,7 @@ const aboutField: codec.Codec<string> = {
 };
 const songsField: codec.Codec<readonly SongId[]> = codec.list(codec.binaryId<SongId>());
 
-/** A Mix, and the edition that it belongs to. */
+/** A Mix, and the edition that it belongs to, which names the day and the person's history settings. */
 export const MIX = defineValue({
   edition: codec.text(EDITION_CHARACTERS_MAX),
   kind: codec.indexIn(KINDS),

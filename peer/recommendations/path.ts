@@ -43,6 +43,7 @@ function stepsBySound(
   const end = sounds.of(to);
   if (begin === undefined || end === undefined) return undefined;
   const taken = new Set([from, to, ...unwanted]);
+  // The two ends come first, so that `diversify` takes them into account. They are cut off at the end.
   const row = [from, to].flatMap((song) => library.song(song) ?? []);
   for (let step = 1; step < count - 1; step++) {
     const share = step / (count - 1);

@@ -1,5 +1,5 @@
-// The next songs of a radio. It keeps nothing: whoever listens says what was heard, liked and skipped so far, so any
-// machine can go on with it.
+// Chooses the next songs of a radio. It keeps no state: the caller says what was heard, liked and skipped so far, so
+// any machine can continue the radio.
 import type { SongId } from '../../lib/ids.ts';
 import type { Random } from '../../lib/random.ts';
 import { draw, shuffleTop } from './chance.ts';
@@ -9,13 +9,13 @@ import { type Reason, reasonFor } from './reasons.ts';
 import { diversify } from './variety.ts';
 
 export interface RadioState {
-  /** Songs that it begins with. */
+  /** The seeds: the songs that the radio was started from. */
   readonly from: readonly SongId[];
-  /** Songs that it had already, the latest last. */
+  /** The songs that the radio has already had, the latest last. */
   readonly heard: readonly SongId[];
   readonly liked: readonly SongId[];
   readonly skipped: readonly SongId[];
-  /** From 0, close to the beginning, to 1, far away. */
+  /** From 0, which stays close to the seeds, to 1, which strays far from them. */
   readonly far: number;
   /** Songs that the listener never wants, or always skips. */
   readonly unwanted: ReadonlySet<SongId>;
@@ -26,13 +26,13 @@ export interface Suggested {
   readonly reason: Reason;
 }
 
-/** Songs of an artist or a playlist that speak for all. */
+/** At most this many seeds are drawn to stand for a whole artist or playlist. */
 const FROM_MAX = 20;
-/** Skips that still count: tastes of an evening change. */
+/** Only this many of the latest skips steer the radio, because tastes change during an evening. */
 const SKIPS_MAX = 10;
-/** Heard songs that lead the way on, if it may go far. */
+/** A radio that may stray far also uses this many of the last heard songs as seeds. */
 const TRAIL = 3;
-/** Songs to choose from for each one that is wanted, close to the beginning and far away. */
+/** The number of candidates for each song that is wanted, when `far` is 0 and when it is 1. */
 const CHOICE = { near: 2, far: 12 } as const;
 
 export function nextOfRadio(
@@ -40,6 +40,7 @@ export function nextOfRadio(
   { count, sources, random }: { readonly count: number; readonly sources: Sources; readonly random: Random },
 ): Suggested[] {
   const { from, heard, liked, skipped, far, unwanted } = state;
+  // A new radio starts with one of its seeds.
   const begins =
     heard.length === 0
       ? draw(
@@ -65,7 +66,7 @@ export function nextOfRadio(
   return [...found, ...again(state, { count: count - found.length, sources })];
 }
 
-/** Songs for a house in which everything was heard: those heard longest ago, and skipped ones last. */
+/** Repeats songs when there are too few new ones: those heard longest ago first, and skipped ones last. */
 function again(
   { heard, unwanted, skipped }: RadioState,
   { count, sources: { library, isHere } }: { readonly count: number; readonly sources: Sources },

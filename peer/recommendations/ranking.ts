@@ -8,9 +8,9 @@ import { centroid, type Direction, type Sounds } from './sounds.ts';
 import { TagSimilarity } from './tag-similarity.ts';
 import type { Cooccurrence } from './cooccurrence.ts';
 
-/** Songs that are looked at more closely, of each of the three kinds. */
+/** The number of songs that are scored from each source: sound, tags, and what is heard together. */
 const CANDIDATES = 400;
-/** Songs that are asked what is heard with them. An artist or a playlist may have thousands. */
+/** Only this many seeds are used, because an artist or a playlist may have thousands of songs. */
 const SEEDS_MAX = 40;
 
 export interface Sources {
@@ -24,24 +24,24 @@ export interface Sources {
 }
 
 export interface Seeds {
-  /** Songs to find others for, those that count most first. */
+  /** The seeds, which the results should resemble, the most important first. */
   readonly like: readonly SongId[];
   /** Songs to stay away from. Default: none. */
   readonly unlike?: readonly SongId[];
-  /** Songs that are not wanted, as those that were just heard. Default: none. */
+  /** Songs to leave out, such as those that were just heard. Default: none. */
   readonly without?: ReadonlySet<SongId>;
 }
 
 export interface Candidate {
   readonly song: Track;
   readonly score: number;
-  /** Part of the score that sound has, from 0 to 1. */
+  /** How much it sounds like the seeds, from 0 to 1. */
   readonly sound: number;
 }
 
-/** Share of songs whose sound is known, from which on nobody looks through the tags of all for more. */
+/** Once this share of the songs has a known sound, seeds with a sound skip the search through all songs' tags. */
 const NEARLY_ALL = 0.9;
-/** Weight of a song to stay away from, beside the songs to find others for. */
+/** The weight of the songs to stay away from, where the seeds weigh 1. */
 const AWAY = 0.5;
 
 /** @returns songs that fit and can be played, the best first, without the seeds themselves */
@@ -65,7 +65,7 @@ export function rank({ like, unlike = [], without = new Set() }: Seeds, sources:
     !unwanted.has(song.id) && recordings.idOf(song.id) === song.id && sources.isHere(song);
   const wanted = new Set([...songs].flatMap((id) => library.song(recordings.idOf(id)) ?? []).filter(isWanted));
 
-  // in a small house, whatever is there is better than the same artist again
+  // A short list is filled up with any playable songs, which in a small library beat repeating one artist.
   for (const song of wanted.size >= CANDIDATES ? [] : (sources.fillers?.() ?? library.songs)) {
     if (wanted.size >= CANDIDATES) break;
     if (isWanted(song)) wanted.add(song);
@@ -75,12 +75,13 @@ export function rank({ like, unlike = [], without = new Set() }: Seeds, sources:
     const likeness = direction && sounds.likeness(song.id, direction);
     const sound = Math.max(0, likeness ?? 0) ** 2;
     const sum = sound + tags.of(song) + (shared.get(song.id) ?? 0);
-    // a song whose sound is not known yet is judged by the rest
+    // Without a known sound, the sum has only two of its three terms, so it is divided by less.
     return { song, sound, score: sum / (likeness === undefined ? 2.5 : 3) };
   });
   return candidates.sort((a, b) => b.score - a.score || (a.song.id < b.song.id ? -1 : 1));
 }
 
+/** The sound to aim for: the mean of the seeds' sounds, moved away from those of `unlike`. */
 function directionOf({ like, unlike = [] }: Seeds, sounds: Sounds): Direction | undefined {
   const weighted = (songs: readonly SongId[], weight: number) =>
     songs.flatMap((song) => {
@@ -112,7 +113,8 @@ function mostShared(shared: ReadonlyMap<SongId, number>, unwanted: ReadonlySet<S
   return found;
 }
 
-/** Many songs fit equally well, as all of one genre do. Chance decides among these, the same for the same tags. */
+/** The songs whose tags fit best. Many fit equally well, such as all of one genre, so a hash breaks ties, which gives
+ *  the same order for the same tags. */
 function bestByTags(library: Collection, tags: TagSimilarity, unwanted: ReadonlySet<SongId>): readonly SongId[] {
   const songs: Track[] = [];
   const chance = (i: number): number => mix((songs[i] as Track).titleHash ^ tags.seed);

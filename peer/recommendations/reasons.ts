@@ -1,4 +1,4 @@
-// The reason why a song is suggested: the fact that speaks most for it, and its sentence in English.
+// Chooses the reason to give for a suggested song: the fact that speaks most for it. words.ts turns it into text.
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Profile } from '../user-data/base/profile.ts';
@@ -16,11 +16,11 @@ export type Reason =
   | { readonly kind: 'favourite'; readonly person: Profile; readonly lastAt: WallClock }
   | { readonly kind: 'both'; readonly person: Profile };
 
-/** One of fifteen pairs of songs sounds more alike than this by chance. */
+/** The likeness above which two songs count as sounding alike. One pair in fifteen exceeds it by chance. */
 const ALIKE = 0.5;
-/** What people do says more to a listener than what sounds alike. */
+/** The extra weight of what people played, listed or liked together, which says more to a listener than sound does. */
 const PEOPLE = 2;
-/** Once may be chance. */
+/** Two songs must have been played together this often, because once may be chance. */
 const OFTEN = 2;
 
 /** A reason, with how much it counts beside others. */
@@ -29,7 +29,7 @@ interface Fact {
   readonly weight: number;
 }
 
-/** @param like songs that it was found for, those that count most first */
+/** @param like the seeds that the song was suggested for, the most important first */
 export function reasonFor(song: SongId, like: readonly SongId[], sources: Sources): Reason {
   const byEar = soundsLike(song, like, sources);
   const byPeople = heardWith(song, like, sources);

@@ -1,6 +1,7 @@
-// Both ends of the calls to the `recommendations` role. A caller that gets no usable answer does the work itself: the
-// role may have no holder, or one that runs a release before 0.3, whose service has no methods. So does a
-// caller in a resting house, because a call would wake every computer for somebody who is only reading.
+// Both ends of the calls to the `recommendations` role, whose holder makes mixes and archives of listening for the
+// other computers. A caller that gets no usable answer does the work itself: the role may have no holder, or one that
+// runs a release before 0.3, whose service has no methods. A caller in a resting (idle) house doesn't ask at all,
+// because a call would wake every computer for somebody who is only reading.
 //
 // `mixes` [profile, edition] -> [mix record, …], or null if the holder would make another edition
 // `sittings` [profile, offset] -> [fingerprint, total bytes, part of the archive], or null if the history isn't shared
@@ -95,6 +96,7 @@ export class RoleClient {
         const [fingerprint, size, bytes] = check.list(await this.#duties.call(ROLE, 'sittings', [profile, offset]), 3);
         const total = check.count(size);
         first ??= fingerprint;
+        // A different fingerprint means that the archive changed between two parts.
         if (fingerprint !== first || total > SITTINGS_BYTES_MAX) return undefined;
 
         const part = check.bytes(bytes, { exactly: Math.min(PART_BYTES, total - offset) });

@@ -1,5 +1,5 @@
-// Loads the sounds of all songs. They are saved as a summary (user-data/summaries.ts), so that a start only decodes the
-// registers that were written since.
+// Loads the sounds (audio features) of all songs. They are saved as a summary (user-data/summaries.ts), so that a start
+// only decodes the registers that were written since.
 //
 // The summary is a checksum, the ids of all songs, and then their numbers in this computer's byte order.
 import { createHash } from 'node:crypto';
@@ -35,7 +35,8 @@ export class SavedSounds {
   readonly #options: SavedSoundsOptions;
   #loading: Promise<void> | undefined;
   #isLoaded = false;
-  /** Withdrawn sounds stay in memory. If they were saved too, nobody would ever publish them again. */
+  /** Whether a sound's register has been deleted, which stops the saving. Such a sound stays in memory, and if it were
+   *  saved too, nobody would ever publish it again. */
   #hasWithdrawn = false;
   /** Operations of any kind that the next start would have to look through. */
   #unsaved = 0;
@@ -49,7 +50,7 @@ export class SavedSounds {
     return (this.#loading ??= this.#load());
   }
 
-  /** Registers changed. @returns whether any sound was new */
+  /** Call this when registers have changed. @returns whether any sound was new */
   refresh(changed: readonly Operation[]): boolean {
     this.#unsaved += changed.length;
     this.#hasWithdrawn ||= changed.some(isWithdrawal);

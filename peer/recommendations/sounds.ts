@@ -1,5 +1,6 @@
-// The sound of every song that some machine has described, in one array, so that a song is compared with all others in
-// a few milliseconds. Sounds are stored by encoding, and a song uses that of any encoding of its recording.
+// The sound (audio features) of every song that some machine has analysed, in one array, so that a song is compared
+// with all others in a few milliseconds. Sounds are stored by encoding, and a song uses that of any encoding of its
+// recording.
 import type { SongId } from '../../lib/ids.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { decodeSound, parseSoundKey, type Sound, SOUND_NUMBERS } from '../../lib/music/audio-features.ts';
@@ -50,7 +51,8 @@ export class Sounds {
     return described && this.#rows.get(described);
   }
 
-  /** Takes in new descriptions. One that is withdrawn stays: the song may come back, and the library knows if not.
+  /** Takes in the sounds of changed registers. A sound whose register is deleted stays, because its song may come back,
+   *  and the library knows which songs are gone.
    *  @returns whether any was new */
   refresh(operations: Iterable<Operation>): boolean {
     const before = this.size;
@@ -94,7 +96,7 @@ export class Sounds {
     const found = this.#likenesses;
     const { size } = this;
     for (let row = 0, at = 0; row < size; row++) {
-      // four sums side by side take half the time of one
+      // Four sums side by side take half the time of one.
       let a = 0;
       let b = 0;
       let c = 0;
@@ -115,7 +117,8 @@ export class Sounds {
   nearest(to: Direction, count: number, without: ReadonlySet<SongId>): readonly Neighbour[] {
     const likenesses = this.#compareAll(to);
 
-    // looking for each song in the set would take longer than all the rest
+    // The rows to leave out are marked first, because looking each row up in `without` would take longer than all the
+    // rest.
     const best = new Best(ROWS_PER_RECORDING * (count + without.size), (a, b) => a - b);
     const isLeftOut = new Uint8Array(this.size);
     for (const song of without) {
@@ -137,7 +140,7 @@ export class Sounds {
   put(song: SongId, sound: Sound): void {
     let row = this.#rows.get(song);
     if (row === undefined) {
-      // part of a longer text would keep all of it
+      // The id is copied, because a slice of a longer string would keep all of that string in memory.
       const own = Buffer.from(song, 'latin1').toString('latin1') as SongId;
       row = this.#songs.push(own) - 1;
       this.#rows.set(own, row);

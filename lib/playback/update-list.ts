@@ -1,5 +1,8 @@
 // Applies an update to a queue's list: new songs, edits and jumps. A peer calls this with the whole queue, and the web
 // app with the part that it shows, so that both arrive at the same order.
+//
+// An entry is one occurrence of a song in the queue, with its own id. "Added" entries were queued by hand, unlike those
+// of the album or playlist that is playing.
 import type { Input } from '../api/request.ts';
 import { PeerError } from '../errors.ts';
 import * as edits from '../music/queue-edits.ts';
@@ -32,6 +35,8 @@ function checkIndex(index: number, length: number): void {
   if (index >= Math.max(1, length)) throw new PeerError('BAD_USAGE', 'the index is beyond the end of the queue');
 }
 
+/** The list for an update that replaces the queue. If the songs are unchanged and the update gives no `firstEntry`, the
+ *  entries keep their ids. */
 function replaced<Entry extends Listed>(
   { entries }: EntryList<Entry>,
   { songs = [], firstEntry, shuffle, index = shuffle ? Math.floor(Math.random() * songs.length) : 0 }: Update,
@@ -68,6 +73,7 @@ function jumped<Entry extends Listed>(
     .sort((a, b) => distance(a) - distance(b));
   if (found !== undefined) return { entries, index: found };
 
+  // The queue doesn't have the song, so it is inserted after the current one, and becomes current.
   const missing = entriesOf({ songs: [song], firstEntry: index < 0 ? entry : undefined, isAdded: false }, context);
   const longer = edits.inserted(list, missing, { place: 'next' });
   return { entries: longer.entries, index: Math.min(list.index + 1, longer.entries.length - 1) };

@@ -26,6 +26,7 @@ export function diskProblems(disk: DiskJson, hasUnsafeSongs: boolean): Detected<
   return kinds.map((kind) => ({ kind, disk, computer: disk.computer }));
 }
 
+/** Explains why this many songs have no copy. The first explanation that applies is the one that is reported. */
 function whyNoCopy(songs: number, copies: NonNullable<StatusJson['copies']>, protection: ProtectionJson): Detected[] {
   const { backupDisks: disks = [], isOnlyComputer } = protection;
   if (disks.some(({ state }) => state === 'copying')) return [{ kind: 'copying', songs }];
@@ -43,6 +44,7 @@ function whyNoCopy(songs: number, copies: NonNullable<StatusJson['copies']>, pro
   return [{ kind: 'no-copy', songs, distant: copies.elsewhere?.map(named)[0] }];
 }
 
+/** These problems aren't reported while every song is safe and some disk has a full backup. */
 const SOLVED_BY_ANOTHER_DISK: readonly DiskProblemKind[] = ['disk-full', 'disk-not-separate'];
 
 const isFullBackup = ({ state, songsLeft, isSameDisk }: DiskJson): boolean =>
@@ -50,7 +52,8 @@ const isFullBackup = ({ state, songsLeft, isSameDisk }: DiskJson): boolean =>
 
 export function* backupProblems({ peer, copies, copyOnly, copiesDiskMissing }: StatusJson): Iterable<Detected> {
   const { protection, shortfall } = copies ?? {};
-  // The flag is also set for this computer's backup disk, whose own state decides whether its absence matters.
+  // `copiesDiskMissing` is also set when this computer's backup disk is missing. That disk's own state then decides
+  // whether its absence is a problem.
   const isListedDisk = protection?.backupDisks?.some(
     ({ computer, state }) => computer.id === peer.id && !['copying', 'complete', 'waiting', 'full'].includes(state),
   );

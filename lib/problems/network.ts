@@ -15,6 +15,7 @@ export type ExposureKind =
 
 export function* exposureProblems(network: Exposure, members: readonly Named[] = []): Iterable<Detected<ExposureKind>> {
   const { open, away, lans = [], publicHost, privateNearby = [], joining = [] } = network;
+  // `away` means that the house is open, and this computer is only on untrusted networks.
   if (away) yield { kind: 'away', lans: lans.filter(({ trusted, vpn }) => !trusted && !vpn) };
   for (const lan of open ? lans : []) {
     // An open house is not meant to be used over a VPN, which may be a provider's network.
@@ -37,7 +38,8 @@ export function* networkProblems(status: StatusJson): Iterable<Detected> {
   const { network, members, offline = [], unreachable = [], replication } = status;
   const known = (id: string): Named | undefined => [...members, ...offline].find((one) => one.id === id);
 
-  // To a house with several computers, a private house of unknown computers is a neighbour's.
+  // Once this house has several computers, a private house nearby is taken for a neighbour's, unless its computer is a
+  // known one.
   const privateNearby = network.privateNearby?.filter(({ peer }) => members.length === 0 || known(peer));
   yield* exposureProblems({ ...network, privateNearby }, members);
 

@@ -1,4 +1,5 @@
-// Decides what needs attention, for `status`, House and the banner. Older peers omit many fields of the status.
+// Decides what needs attention, for the `status` command and the web app's House page and banner. Older peers omit many
+// fields of the status.
 import type { RestoreDisksJson } from '../api/restore-offers.ts';
 import type { StatusJson } from '../api/status.ts';
 import { backupProblems } from './backups.ts';
@@ -36,6 +37,7 @@ function* fileProblems({ peer, members, copies, copyOnly, verification }: Status
   const { damaged = 0, damagedSongs = [], notVerifying = [] } = verification ?? {};
   if (damaged > 0) yield { kind: 'damaged-files', songs: damaged, examples: damagedSongs };
 
+  // Counts the songs that are reported as damaged or unreadable, so that `copy-only` below doesn't just repeat them.
   let repairable = damaged;
   for (const { songs, folders, folderNames, ...computer } of copies?.unreadable ?? []) {
     const canRestore = songs > 0 && Boolean(copyOnly?.songs);

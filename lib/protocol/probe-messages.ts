@@ -1,20 +1,22 @@
-// The messages by which `doctor` measures the way between two machines (peer/doctor/prober.ts).
+// The messages with which `doctor` tests the connection between two computers (peer/doctor/prober.ts).
 
-/** Places for an answer: back to the sender, or aloud to a group, which shows whether that group's datagrams arrive. */
+/** The destinations of an answer: the probe's sender, or one of two multicast groups, which tests whether that group's
+ *  datagrams arrive. */
 export const PROBE_ANSWERS = ['sender', 'members', 'checks'] as const;
 export type ProbeAnswer = (typeof PROBE_ANSWERS)[number];
 
-/** Bytes by which an answer may be longer than a question, both without padding. */
+/** The number of bytes by which an answer may be longer than its probe, both without padding. */
 export const PROBE_PADDING_MIN = 8;
 
-/** "Do you hear me?" Whoever has the network's key may ask, and is answered without a proof that it lives. */
+/** "Do you hear me?" Anyone with the network's key may ask, without first answering a challenge as members do. */
 export interface Probe {
   readonly kind: 'probe';
-  /** Drawn at random for one examination. */
+  /** A random number that identifies one run of the doctor. */
   readonly run: number;
   readonly number: number;
   readonly answer: ProbeAnswer;
-  /** Nothing, to measure which sizes arrive. A probe with less than PROBE_PADDING_MIN is not answered. */
+  /** Filler bytes, which test the sizes of datagram that arrive. A probe with less than PROBE_PADDING_MIN is not
+   *  answered. */
   readonly padding: Uint8Array;
 }
 
@@ -24,7 +26,7 @@ export interface Probed {
   readonly run: number;
   readonly number: number;
   readonly answer: ProbeAnswer;
-  /** Probes of that run which came by multicast so far. */
+  /** The number of this run's probes that have arrived by multicast so far. */
   readonly heard: number;
   readonly padding: Uint8Array;
 }

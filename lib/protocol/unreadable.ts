@@ -1,5 +1,8 @@
 // The registers in which a computer lists the files that it has announced, but can't read at the moment. They are below
 // `holding/`, where older versions pass them on without reading them.
+//
+// Each file is listed as a short "mark". The marks are divided into "groups" by their songs' ids, with one register for
+// each group.
 import { type FileId, hex, type SongId } from '../ids.ts';
 import { UNREADABLE_FOLDER_CHARACTERS_MAX, UNREADABLE_FOLDERS_MAX } from '../limits.ts';
 import * as codec from '../records/codecs.ts';
@@ -11,7 +14,8 @@ export const UNREADABLE_FOLDERS_KEY = 'holding/unreadable/folders';
 /** Set while the computer checks all of its files after new damage. */
 export const SUSPECT_KEY = 'holding/unreadable/suspect';
 
-/** Four times the size of a group in the largest library, and still within VALUE_BYTES_MAX. */
+/** The most marks in one register: four times as many as a group has in the largest library, and still within
+ *  VALUE_BYTES_MAX. */
 const MARKS_MAX = 1_000;
 
 export interface FileIds {
@@ -46,7 +50,8 @@ const folderNamesField: codec.Codec<readonly string[]> = {
 export const UNREADABLE_GROUP = defineValue({ marks: marksField });
 export const UNREADABLE_FOLDERS = defineValue({ names: folderNamesField });
 
-/** It looks like a group, so that it is also in a snapshot of the library that release 0.6 saved. */
+/** The value of SUSPECT_KEY. It has the form of a group, so that a snapshot of the library that release 0.6 saves
+ *  includes it too. */
 export const SUSPECT_VALUE: Value = UNREADABLE_GROUP.encode({ marks: ['0'.repeat(16)] });
 
 /** @returns the marks or folder names in a register; none if it was withdrawn or has an unknown form */

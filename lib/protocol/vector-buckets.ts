@@ -1,5 +1,8 @@
 // Compares vectors that are too large to send whole. Epochs are random, so their first byte spreads them evenly over
 // 256 buckets. One side sends a hash of each bucket, and the other answers with the buckets that differ.
+//
+// A vector says how much of one peer's log is held: for each epoch of the log, the number of its last operation, or
+// head (vector.ts).
 import { createHash } from 'node:crypto';
 import type { EpochId } from '../ids.ts';
 import { type Vector, VECTOR_HASH_BYTES, vectorBytes } from './vector.ts';
@@ -44,7 +47,7 @@ export function differenceFrom(vector: Vector, otherHashes: Uint8Array): BucketD
   return { buckets: [...differing], heads };
 }
 
-/** Reconstructs the other side's vector from the one whose hashes it was sent. */
+/** Reconstructs the other side's vector. `vector` must be the one whose bucket hashes were sent to that side. */
 export function withDifference(vector: Vector, { buckets, heads }: BucketDifference): Vector {
   if (buckets.length === 0) return vector;
   const replaced = new Set(buckets);

@@ -11,7 +11,8 @@ export interface OmissibleField<T> {
 
 type WithFields<T, Fields> = T & { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
 
-/** Adds omissible fields after those of an open value. `rest` then has only the elements that follow them. */
+/** Adds omissible fields after those of a `defineOpenValue` format. `rest` then has only the elements that follow
+ *  them. */
 export function withOmissible<T extends WithRest, Fields extends object>(
   format: ValueFormat<T>,
   fields: { readonly [Name in keyof Fields]: OmissibleField<Fields[Name]> },

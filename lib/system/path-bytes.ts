@@ -4,6 +4,7 @@
 // bytes escaped in the same way, so every path round-trips exactly. All other paths are unchanged.
 import { isUtf8 } from 'node:buffer';
 
+/** Matches a character that stands for one byte from 0x80 to 0xFF. */
 const BYTE = /[\uef80-\uefff]/;
 const BYTES = new RegExp(BYTE, 'g');
 const FIRST = 0xef00;

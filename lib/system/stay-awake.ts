@@ -6,9 +6,11 @@ import { type Clock, type Millis, systemClock } from '../time.ts';
 /** Asks the system to stay awake. @returns a function that ends this */
 export type Inhibit = () => () => void;
 
-/** Players fetch a song while the one before it is playing, and then ask for nothing. */
+/** The extra time to stay awake after a song's length. Players fetch a song while the one before it is playing, and
+ *  then ask for nothing. */
 export const BETWEEN_SONGS_MS: Millis = 5 * 60_000;
-/** Players read longer recordings in parts, and sampling an audiobook must not cost a night's battery. */
+/** The most of a song's length to stay awake for. Players read longer recordings in parts, and briefly playing an
+ *  audiobook must not cost a night's battery. */
 const BUFFERED_MS_MAX: Millis = 30 * 60_000;
 
 const REASON = 'Playing or transferring music';

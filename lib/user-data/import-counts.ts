@@ -4,9 +4,11 @@ export const IMPORT_COUNTS = ['playlists', 'playlistSongs', 'likes', 'ratings', 
 export type ImportCount = (typeof IMPORT_COUNTS)[number];
 export type ImportCounts = Record<ImportCount, number>;
 
+/** The reasons why a row of an imported file is skipped. */
 export const LEFT_OUT_REASONS = ['short', 'private', 'repeated', 'notMusic', 'incomplete', 'future'] as const;
 export type LeftOutReason = (typeof LEFT_OUT_REASONS)[number];
 
+/** `added` is new to the library, and `known` was there already. `missing` is about music that the library lacks. */
 export interface Tally {
   added: number;
   known: number;
@@ -27,6 +29,7 @@ export function shownTally(
 ): Tally {
   // Release 0.3 reports no dates.
   const { added, known, missing } = summary[name] ?? { added: 0, known: 0, missing: 0 };
+  // Late songs are the playlist entries that were added although their songs are missing.
   const late = summary.latePlaylistSongs;
   if (name !== 'playlistSongs' || late === undefined) return { added, known, missing };
   return { added: added - late, known: known - (missing - late), missing };

@@ -212,7 +212,7 @@ export const USER_DATA_KINDS = {
     songLists: 'rebuild',
     backup: { counts: { alarms: ['alarm'] }, causesOffer: [], outdatesDisks: true },
   }),
-  // Links are private, but their keys name nobody. They have neither log entries nor events.
+  // Links to scrobbling services are private, but their keys name nobody. They have neither log entries nor events.
   links: declareKind({
     registers: ['link'],
     privacy: 'public',

@@ -1,5 +1,6 @@
-// Lists a backup's files again after its index was lost. Each missing entry adopts one file with its contents, where
-// that file is, and the catch-up then moves it. Duplicates and unknown songs are somebody's own, and stay unlisted.
+// Rebuilds a backup's index from the files on the disk, after the index was lost. Each song that the index lacks
+// "adopts" one file that has its contents: the file is listed where it is, and catch-up.ts then moves it into place.
+// Duplicates and unknown songs are taken for a person's own files, and stay unlisted.
 import { join, posix } from 'node:path';
 import { groupBy } from '../../lib/collections/group-by.ts';
 import { type FileId, randomHalfId } from '../../lib/ids.ts';
@@ -34,10 +35,12 @@ const isInDeleted = (path: string): boolean => path.startsWith(`${DELETED}/`);
 export class Adoption {
   readonly #bench: Workbench;
   readonly #catalog: Pick<Catalog, 'holdingsOf' | 'library'>;
+  /** The key of the index entry that each placement has got. */
   readonly #adopted = new Map<Placement, string>();
   readonly #staged: Staged[] = [];
   /** The paths of unlisted sidecars, by their content and folder. */
   readonly #sidecars = new Map<string, { path: string; key?: string }>();
+  /** The placements that had no index entry when the run began, by their file's id. */
   #missing = new Map<FileId, Placement[]>();
 
   constructor(bench: Workbench, catalog: Pick<Catalog, 'holdingsOf' | 'library'>) {
@@ -59,6 +62,7 @@ export class Adoption {
       else paths.push(path);
     }
 
+    // Files that are at their expected paths are adopted first. The others have to be identified by their contents.
     const byPath = groupBy(paths.length > 0 ? live : [], ({ name }) => pathKey(inMusic(name)));
     const elsewhere: string[] = [];
     for (const path of paths) if (!(await this.#adopt(path, byPath.get(pathKey(path))))) elsewhere.push(path);
@@ -80,6 +84,7 @@ export class Adoption {
     return this.#missing.get(file)?.filter((placement) => !this.#adopted.has(placement)) ?? [];
   }
 
+  /** Placements for the deleted files that the index lacks, which may be in the disk's Deleted folder. */
   async #deletedSongs(): Promise<Placement[]> {
     const { holders } = await this.#catalog.library();
     const songs = new Map<FileId, Placement>();
@@ -100,7 +105,8 @@ export class Adoption {
       this.#sidecars.set(`${idOf(bytes)} ${posix.dirname(path)}`, sidecar);
   }
 
-  /** Reads only files with the size of a known song, once for each place where such a song has its audio. */
+  /** Finds the files that are known songs. A file is only read if it has the size of one, and is hashed once for each
+   *  position at which a song of that size has its audio. */
   async #identify(paths: readonly string[]): Promise<Stray[]> {
     const { backup, signal } = this.#bench;
     const layouts = [...backup.index.songs, ...[...this.#missing.values()].flat().map(({ layout }) => layout)];
@@ -121,7 +127,9 @@ export class Adoption {
     return strays;
   }
 
-  /** Unlike a person's selection, a renamed album is one album, is whole, keeps most of its names and came first. */
+  /** Groups the strays by folder, and sorts the folders by how likely each is to be a renamed album rather than a
+   *  person's own selection. A renamed album is one whole album, keeps most of its folder and file names, and was
+   *  created earlier. */
   #likeliestFirst(strays: readonly Stray[]): Folder[] {
     const nameOf = ({ file }: Stray): string => this.#missing.get(file)?.[0]?.name ?? '';
     const keptNames = (stray: Stray): string[] =>
@@ -180,6 +188,7 @@ export class Adoption {
   #factsOf(path: string): IndexedFile {
     const facts = { key: randomHalfId(), path, name: path.replace(TOP_FOLDER, ''), bytes: 0, mtimeMs: 0 };
     if (!isInDeleted(path)) return { ...facts, state: 'current' };
+    // A deleted file's path normally begins with Deleted/DATE/, which says when it was moved there.
     const dayMs = Date.parse(/^\w+\/(2\d{3}-\d\d-\d\d)\//.exec(path)?.[1] ?? '');
     return { ...facts, state: 'deleted', sinceMs: dayMs || Math.round(this.#bench.clock.wall()) };
   }

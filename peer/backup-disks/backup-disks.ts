@@ -185,7 +185,7 @@ export class BackupDisks extends EventEmitter<Events> {
     return chosenDisk(this.known.settings);
   }
 
-  /** Whether a disk that this computer had last is unplugged, and none has taken its place. */
+  /** Whether the shown disk was last connected to this computer and is unplugged, and no other disk is connected. */
   get isMissing(): boolean {
     const { shown } = this;
     if (shown === undefined) return false;
@@ -195,13 +195,14 @@ export class BackupDisks extends EventEmitter<Events> {
     return this.#connected.size === 0 && this.known.get(shown.id)?.computer === this.#options.self;
   }
 
-  /** The space on the disks that are taking every song. */
+  /** The most free space on any disk that is taking songs, rather than being full, paused or failing. */
   get roomBytes(): number {
     const working = this.connected.filter(({ state }) => ['copying', 'complete', 'waiting'].includes(state));
     return Math.max(0, ...working.map(({ roomBytes }) => roomBytes));
   }
 
-  /** Describes all disks of the house. `backupDisk` sums up the shown one, unless it is paused or has moved on. */
+  /** Describes all disks of the house. `backupDisk` sums up the shown one, unless it is paused or was last connected to
+   *  another computer. */
   get json(): Required<Pick<ProtectionJson, 'backupDisk' | 'backupDisks'>> {
     const backupDisks = this.reports.all;
     const shown = backupDisks.find(({ id, computer }) => id === this.shown?.id && computer.id === this.#options.self);
@@ -514,7 +515,7 @@ export class BackupDisks extends EventEmitter<Events> {
     await disk.backup.load().catch((error: unknown) => disk.close().then(() => Promise.reject(error)));
     if (shutdown.hasBegun) return disk.close();
 
-    // Disks that are found together at a start leave the choice as it was.
+    // When several disks are found at a start, the shown disk stays the same once it is connected.
     const keepsChoice = !this.#isStarted && this.#connected.has(this.shown?.id ?? '');
     this.#connected.set(disk.id, disk);
     if (this.#isStarted) disk.review();

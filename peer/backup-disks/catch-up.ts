@@ -1,4 +1,7 @@
 // One round of bringing a backup up to date with some songs of the library.
+//
+// A placement is one of a song's files as it should be on the disk. Its `existing` is the index entry that has the file
+// already.
 import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
@@ -14,7 +17,7 @@ import { Tidier } from './tidy.ts';
 
 /** What a song takes besides its bytes: the rest of its last block, and its lines in the index. */
 const OVERHEAD = { blockBytesMax: 131_072, indexBytes: 2_048 };
-/** Until the next tidying, a retagged song is on the disk twice. */
+/** A long catch-up also tidies up this often, because a retagged song is on the disk twice until then. */
 const TIDY_EVERY_MS: Millis = 60_000;
 
 export interface CatchUpResult {

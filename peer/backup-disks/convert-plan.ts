@@ -1,10 +1,14 @@
 // Decides what a conversion writes, and which old files it removes. Nothing here touches the disk: convert.ts does that.
+//
+// A conversion turns the copies that releases 0.4 and 0.5 kept on a backup disk into ordinary files.
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import type { BackupIndex } from '../../storage/backup-disk/backup-index.ts';
 import type { IndexEntry } from '../../storage/backup-disk/entry.ts';
 import { namesOfSongs, payloadOfName } from '../../storage/cache/stored-copies.ts';
 import { bytesToWrite, hasSidecars, type Placement } from './placer.ts';
 
+/** An old copy's files are named after its payload. `chunks` has the audio, `edges` has the tags of one file, and
+ *  `label` has the names and descriptions. */
 const SONG_FILE = /^[0-9a-f]{32}\.(?:chunks|label|[0-9a-f]{32}\.(?:edges|uses))$/;
 const TEMPORARY_FILE = /^[0-9a-f]{32}.*\.(?:new|transcoded(?:\.\d+)?)$/;
 /** Besides its bytes, a song needs blocks for its folders, its hashes and both copies of the index. */
@@ -22,7 +26,8 @@ export const rankOf = ({ isDeleted }: Pick<Placement, 'isDeleted'>, owners: numb
 export const spaceFor = (paths: readonly Placement[], blockBytes: number): number =>
   paths.reduce((sum, path) => sum + bytesToWrite(path) + EXTRA_BLOCKS * blockBytes, 0);
 
-/** An interrupted conversion may have written some of the paths. If the file has moved since, the index is right. */
+/** The paths at which a file still has to be written, since an interrupted conversion may have written some. If the
+ *  index has the file under any other name, the file has moved since, and none is written. */
 export function unplaced<T extends Pick<Placement, 'name'>>(
   index: BackupIndex,
   file: FileId,
@@ -42,14 +47,16 @@ export function replacementsOf(index: BackupIndex, { payload, file }: Placement[
 }
 
 export interface OldAudio {
-  /** The files that share it. There are none if it was retagged, or has lost its tags. */
+  /** The files that share this audio. There are none if it was retagged, or has lost its tags. */
   readonly files: readonly FileId[];
+  /** The files whose converted form was read back intact from the disk. */
   readonly readBack: ReadonlySet<FileId>;
   /** Whether another version of its song was read back. */
   readonly hasSuccessor: boolean;
 }
 
-/** Audio without files may still be all that is left of a song. */
+/** Whether old audio may be removed. Audio without files may still be all that is left of a song, so it needs a
+ *  successor. */
 export const isConverted = ({ files, readBack, hasSuccessor }: OldAudio): boolean =>
   files.length > 0 ? files.every((file) => readBack.has(file)) : hasSuccessor;
 

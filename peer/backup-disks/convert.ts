@@ -93,7 +93,8 @@ export class Conversion {
     return files.sort(([a], [b]) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1));
   }
 
-  /** The library fills in for the labels that release 0.4 didn't write. Only what is needed later stays in memory. */
+  /** Works out the paths and details of an old copy. Release 0.4 wrote no labels (the files with a copy's names and
+   *  descriptions), so the library fills in for them. Only what is needed later stays in memory. */
   async #describe(old: DiskSong, library: Library): Promise<OldFile | undefined> {
     const { catalog, source } = this.#options;
     const layout = old.layout ?? this.#bench.backup.index.songsWith(old.file)[0];

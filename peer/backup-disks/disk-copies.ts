@@ -33,7 +33,8 @@ export interface DiskCopiesOptions extends SeparationOptions {
 export class DiskCopies {
   readonly #options: DiskCopiesOptions;
   readonly #disks = new Set<ConnectedDisk>();
-  /** Only songs that this house knows are announced, because the disk may have another house's too. */
+  /** The announced files of each payload. Only songs that this house knows are announced, because the disk may have
+   *  another house's too. */
   readonly #announced = new Map<PayloadId, readonly FileId[]>();
   /** The disks that have every announced song of the library. */
   #complete: readonly ConnectedDisk[] = [];
@@ -73,7 +74,8 @@ export class DiskCopies {
     this.#setComplete(this.#complete.filter(({ reader }) => reader.filesOf(payload).length > 0));
   }
 
-  /** A restart keeps what was announced before, instead of withdrawing it until the library has loaded. */
+  /** Keeps the copies that were announced before a restart, instead of withdrawing them until the library has
+   *  loaded. */
   async resume(disks: readonly ConnectedDisk[]): Promise<void> {
     const { self, store } = this.#options;
     if (disks.length === 0) return;
@@ -123,11 +125,12 @@ export class DiskCopies {
     await places.publish();
   }
 
-  /** Answers a roll call. */
+  /** Answers a roll call, in which a computer checks that the announced copies are still there before it relies on
+   *  them. */
   async check(): Promise<DiskCheck> {
     const shown = await Promise.all([...this.#disks].map((disk) => disk.showsId()));
 
-    // A withdrawal that couldn't be written may have been made up for since.
+    // If writing a withdrawal failed earlier, a later write may have completed it.
     this.#noteWithdrawal();
     return { areThere: shown.every(Boolean) && !this.#isWithdrawing, withdrawnAt: this.#withdrawnAt };
   }
@@ -151,6 +154,7 @@ export class DiskCopies {
     void this.#options.places.publish();
   }
 
+  /** Once the withdrawal of a removed disk's copies is in the log, records the log's position for roll calls. */
   #noteWithdrawal(): void {
     const { ownRegisters, replica } = this.#options;
     if (!this.#isWithdrawing || !ownRegisters.isSettled) return;

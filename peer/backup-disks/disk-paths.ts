@@ -6,12 +6,15 @@ import { portableName, portablePath } from '../recovery/file-names.ts';
 
 export const inMusic = (name: string): string => (name === '.' ? MUSIC : `${MUSIC}/${name}`);
 
-/** The same for all spellings that any release or system gives a path. */
+/** A key for comparing paths, which is the same for all spellings that any release or system gives a path. */
 export const pathKey = (path: string): string => foldedPath(portablePath(path));
 
-/** Release 0.6 wrote any name that the disk took. Its albums stay together, and no folder gets a composed twin. */
+/** Makes new paths portable, but reuses the folders that the disk has. Release 0.6 wrote any name that the disk
+ *  accepted, so this keeps its albums together, and avoids a second folder whose name differs only in how accents are
+ *  encoded. */
 export class DiskPaths {
   readonly #albums = new Set<string>();
+  /** Each existing folder's path on the disk, by that path in Unicode's composed form (NFC). */
   readonly #byComposed = new Map([[MUSIC, MUSIC]]);
 
   addAlbum(folder: string): void {

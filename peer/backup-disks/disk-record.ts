@@ -17,8 +17,9 @@ export interface DiskRecord extends DiskIdentity {
   readonly name: string;
   /** The backup's root, relative to its mount point, by which any computer finds it. */
   readonly pathOnDrive: string;
-  /** The writer's turn when this computer last had the disk; 0 if it never had it. */
+  /** The disk's count of connections (`DiskWriter.turn`) when this computer last had it; 0 if it never had it. */
   readonly turn: number;
+  /** Whether a person has agreed to save user data on it. */
   readonly withData: boolean;
   readonly isForgotten: boolean;
   /** When a person last changed the two fields above. The latest decision in the house counts. */
@@ -29,6 +30,7 @@ export interface DiskRecord extends DiskIdentity {
 export interface StoredDisk extends DiskRecord {
   /** Where it was last connected here; empty if it never was. */
   readonly root: string;
+  /** The creation time of the backup's id file, which tells the backup from a copy of it; 0 if unknown. */
   readonly birthMs: number;
   /** The key hashes of the house that it backs up, and of the house in which `withData` was decided. */
   readonly house: string;
@@ -37,7 +39,7 @@ export interface StoredDisk extends DiskRecord {
   readonly separateFrom: string;
 }
 
-/** Its `state` only describes the music. */
+/** A computer's report on a disk. Its `state` only describes the music, and not the user data. */
 export interface DiskReport extends Omit<DiskJson, 'id' | 'name' | 'computer' | 'withData'> {
   /** The logical time of its user data. Edits with a later one aren't on it. */
   readonly dataUpTo?: Lamport;
@@ -134,7 +136,8 @@ export function decodeDisk(value: Value): (DiskRecord & { readonly report: DiskR
 export const isConnectedState = (state: DiskJson['state']): boolean =>
   !['unplugged', 'overdue', 'unrecognised'].includes(state);
 
-/** Disks that take turns are often mounted under one name. A drive letter is no name, because it passes on. */
+/** Names a disk after its folder, with a number if that name is taken: disks that take turns are often mounted under
+ *  one name. A drive letter isn't used as a name, because it passes on to other disks. */
 export function diskNameOf(folder: string, others: readonly DiskRecord[]): string {
   const name = displayPath(basename(folder) || 'Backup');
   const taken = others.flatMap((disk) => (disk.isForgotten ? [] : disk.name.toLowerCase()));

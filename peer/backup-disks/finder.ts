@@ -1,4 +1,7 @@
 // Finds the house's backup disks wherever they are mounted, and decides whether a backup is this library's.
+//
+// A disk names its *writer*, the one computer that may write to it. Becoming the writer raises the disk's *turn*, so a
+// *clone* (a copy of a backup, with the same id) falls behind its original.
 import { dirname, join, relative, sep } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
 import { type PeerId, randomId } from '../../lib/ids.ts';
@@ -31,7 +34,7 @@ export class DiskFinder {
     this.#options = options;
   }
 
-  /** Where the disks may be, apart from these. */
+  /** The paths at which to look for the disks that aren't connected. */
   async places(connected: readonly FoundDisk[]): Promise<string[]> {
     const { known, machine } = this.#options;
     const isSought = ({ id, isForgotten }: DiskRecord): boolean =>
@@ -45,7 +48,8 @@ export class DiskFinder {
     return [...new Set(roots)].filter((root) => !connected.some((disk) => disk.root === root));
   }
 
-  /** Reads a backup's id. Release 0.6 wrote no spare, so the settings stand in if this is provably the same disk. */
+  /** Reads a backup's id. Release 0.6 wrote no second file with the id, so a lost id is restored from the settings if
+   *  this is provably the same disk. */
   async identify(root: string): Promise<DiskIdentity | undefined> {
     const { self, known } = this.#options;
     const identity = await readIdentity(root);
@@ -80,7 +84,8 @@ export class DiskFinder {
     return isUnchanged || !(await this.#hasOtherWriter(found)) ? 'ours' : 'left alone';
   }
 
-  /** Finds this library's backup in a folder that a person has chosen, or starts one. @throws PeerError EXISTS */
+  /** Finds this library's backup in a folder that a person has chosen, or starts one. If the folder's backup can't be
+   *  continued, `beside` allows a second one. @throws PeerError EXISTS */
   async choose(folder: string, { beside = false }): Promise<FoundDisk> {
     const { known } = this.#options;
 
@@ -117,6 +122,8 @@ export class DiskFinder {
 
     const root = chosen?.root ?? (await unusedRootIn(parent));
     const before = chosen?.identity;
+    // A backup keeps its id unless it is a clone. Otherwise it gets the id that was reserved for this computer's copy
+    // in the old format, the id that it has lost, or a new one.
     const isKnown = before && !(await this.#isClone({ ...before, root }));
     const identity = isKnown
       ? before
@@ -176,7 +183,8 @@ export class DiskFinder {
     }
   }
 
-  /** A backup that lost its id continues as the only disk that was here. It may be a copy, so consent doesn't pass on. */
+  /** Gives a backup that has lost its id the id of the disk that was last at this path, if there was only one. The
+   *  backup may be a copy of that disk, so the consent to save user data is withdrawn. */
   async #takeOverId(root: string): Promise<DiskIdentity | undefined> {
     const { known } = this.#options;
     const [disk, ...others] = known.lastAt(root);
@@ -192,6 +200,7 @@ export class DiskFinder {
     await writeWriter(root, { computer: self, name, turn, atMs: Math.round(clock.wall()) });
   }
 
+  /** Whether another computer may still be writing to the disk. */
   async #hasOtherWriter({ id, root }: FoundDisk): Promise<boolean> {
     const { self, known, members, machine } = this.#options;
     const writer = await readWriter(root);
@@ -209,6 +218,7 @@ export class DiskFinder {
     );
   }
 
+  /** Whether some computer has a music folder inside the backup. */
   async #isShared({ id, root }: FoundDisk): Promise<boolean> {
     return this.#options.shared.sharersOf(id, await birthOf(root)).length > 0;
   }

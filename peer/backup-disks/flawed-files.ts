@@ -1,5 +1,5 @@
-// Keeps the rotten and unfinished files of a shared backup out of the library. The scanner has never seen them before,
-// so they would become songs of their own, which other disks would then back up and restore.
+// Keeps damaged and unfinished files out of the library when a music folder is inside a backup. The scanner has never
+// seen them before, so they would become songs of their own, which other disks would then back up and restore.
 import { join, relative, sep } from 'node:path';
 import { foldedPath } from '../../storage/backup-disk/backup-index.ts';
 import type { IndexedSong, IndexEntry } from '../../storage/backup-disk/entry.ts';
@@ -33,6 +33,7 @@ export class FlawedFiles {
       return 'is only the beginning of a song that is in the library';
     const path = relative(backupRoot, join(realPath, relative(folder, file.path))).replaceAll(sep, '/');
     const written = (await (this.#written ??= this.#readIndex())).get(foldedPath(path));
+    // Audio that has changed while the file's size and time stayed the same counts as damage, and not as an edit.
     const isUntouched = written?.bytes === file.sizeBytes && Math.abs(written.mtimeMs - file.mtimeMs) < 1;
     return isUntouched && written.payload !== description.payload ? 'was damaged after it was backed up' : undefined;
   }

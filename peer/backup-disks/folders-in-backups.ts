@@ -53,13 +53,14 @@ export class FoldersInBackups {
     return this.#backups.has(folder);
   }
 
-  /** Goes by the paths, for a backup that has lost its id. */
+  /** Whether a music folder is inside `root`. It compares paths, so it also works for a backup that has lost its id. */
   async isAnyInside(root: string): Promise<boolean> {
     const inside = this.#options.scanner.folders.map((folder) => skipIfSlow(folder, isWithin(folder, [root])));
     return (await Promise.all(inside)).includes(true);
   }
 
-  /** Call this before a folder is scanned. Finding no backup changes nothing, because its disk may be unplugged. */
+  /** Records the backup that a folder is inside. Call this before the folder is scanned. Finding no backup changes
+   *  nothing, because its disk may be unplugged. */
   async check(folder: string): Promise<void> {
     await this.loaded;
     const found = await backupAbove(folder).catch(() => undefined);

@@ -16,18 +16,20 @@ import type { Separation } from './separation.ts';
 import { isUnconverted } from './storage-mode.ts';
 
 export interface Inventory {
-  /** With hashes in place of names, as in the layout of a computer's disks. */
+  /** The drive, with its ids hashed as in the register of a computer's disks (layout-register.ts). */
   readonly drive: Disk;
   readonly separation: Separation;
   readonly seenAtMs: WallClock;
   readonly completeAtMs: WallClock | null;
   readonly payloads: ReadonlySet<string>;
+  /** The songs on the disk that the library never had. */
   readonly unknown?: readonly string[] | undefined;
 }
 
 const check = checker('BAD_FILE');
 
-/** The system renumbers its drives at every boot, so one that is away goes by the id of its backup. */
+/** The identity of a drive while it is unplugged. The system renumbers its drives at every boot, so the id of its
+ *  backup stands in for the drive's ids. */
 export const whileAway = (id: string, drive: Disk): Disk =>
   drive.isShare || drive.ids.length === 0 ? drive : { ...drive, ids: [id.slice(0, 8)] };
 

@@ -38,7 +38,7 @@ export interface KnownDisksOptions {
 }
 
 export interface HouseDisk extends DiskRecord {
-  /** The computer that had it last, and what that says about it. */
+  /** The computer that had the disk last. `report` is what that computer says about it. */
   readonly computer: PeerId;
   readonly report: DiskReport;
 }
@@ -88,10 +88,13 @@ export class KnownDisks {
     return [...ids].flatMap((id) => this.get(id) ?? []);
   }
 
+  /** This computer's own record of a disk, from its settings. */
   here(id: string | undefined): StoredDisk | undefined {
     return this.stored.find((disk) => disk.id === id);
   }
 
+  /** Merges the computers' records of a disk. The highest turn shows who had it last. `withData` and `isForgotten` come
+   *  from the latest decision, and a tie goes to the one without user data. */
   get(id: string): HouseDisk | undefined {
     const { self } = this.#options;
     const records = [...this.#registers.values()].filter((one) => one.id === id && one.computer !== self);
@@ -117,7 +120,7 @@ export class KnownDisks {
     );
   }
 
-  /** Whether another computer has said that it no longer has a disk, since its turn with it. */
+  /** Whether the computer that a disk names as its writer has since reported that the disk isn't connected to it. */
   wasReleased(id: string, { computer, turn }: DiskWriter): boolean {
     const record = this.#registers.get(`${id} ${computer}`);
     return record !== undefined && record.turn >= turn && !isConnectedState(record.report.state);
@@ -151,7 +154,8 @@ export class KnownDisks {
     return this.save(id, { ...choice, decidedAtMs, decidedIn: keys.current.store });
   }
 
-  /** Keeps the house's latest decision here too, and tells the house about any change. */
+  /** Copies the house's latest decision into this computer's settings, and writes the disk's register if it has
+   *  changed. */
   async publish(id: string, report: DiskReport): Promise<void> {
     const { self, keys, replica } = this.#options;
     const own = this.#own(id);
@@ -165,7 +169,8 @@ export class KnownDisks {
       await replica.write([{ key: DISK_PREFIX + id, value }]);
   }
 
-  /** One house's consent doesn't cover another's data. */
+  /** This computer's record of a disk, if the disk backs up the present house. Consent to save user data is dropped if
+   *  it was given in another house. */
   #own(id: string): StoredDisk | undefined {
     const disk = this.here(id);
     if (!disk || !this.isThisHouse(disk.house)) return undefined;

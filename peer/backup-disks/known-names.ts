@@ -46,7 +46,7 @@ export class KnownNames {
     return written(this.#options.database, () => this.#rows.batch(rows));
   }
 
-  /** Prepares for looking up the names of so many songs. */
+  /** Returns a function that looks up a file's names. `songs` is the number of songs that it will be asked about. */
   async lookUp(songs: number, signal: AbortSignal): Promise<NamesOf> {
     const {
       catalog,

@@ -34,6 +34,7 @@ export interface LibrarySourceOptions {
 }
 
 export interface Differences {
+  /** The files that the backup lacks, or whose entries may be out of date. */
   readonly placements: Placement[];
   /** Further entries of a file that now has fewer paths. */
   readonly surplus: IndexedSong[];
@@ -55,13 +56,14 @@ export class LibrarySource {
 
     const differences: Differences = { placements: [], surplus: [] };
     await eachOf(songs, async (song) => {
-      // Nothing else here may have to wait, and heartbeats need their turn.
+      // The steps below may never yield to the event loop, which would hold up the heartbeats.
       await setImmediate();
       signal.throwIfAborted();
 
       const holdings = liveFilesOf(song, library);
       for (const layout of new Map(holdings.map(({ description }) => [description.file, description])).values()) {
         const owners = holdings.filter(({ description }) => description.file === layout.file);
+        // A file that only forgotten computers have is skipped, unless there is a copy to read it from.
         if (owners.some(({ forgotten }) => !forgotten) || library.holders.copiesOf(layout.payload).length > 0)
           await this.#compareFile({ song, layout }, (earlier) => namesOf(layout, owners, earlier), index, differences);
       }
@@ -90,7 +92,8 @@ export class LibrarySource {
     const others = entries.filter((entry) => !matches.includes(entry));
     for (const [i, { name, names }] of paths.entries()) {
       const existing = matches[i] ?? others.shift();
-      // Names say which sidecars there are. Without any, only the placer can tell whether those have changed.
+      // A file's names also list its sidecars. If it has no names, only the placer can tell whether its sidecars have
+      // changed.
       const isUpToDate =
         existing?.state === 'current' &&
         existing.song === song &&

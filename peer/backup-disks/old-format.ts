@@ -39,7 +39,9 @@ export class OldFormat {
     this.#options = options;
   }
 
-  /** The folders in the old format that this computer wrote, or one that it replaces. The latest comes first. */
+  /** Lists the old folders in `folder`. `ours` were written by this computer, or by one that it replaces, and the
+   *  latest comes first. `hasStrangers` means that some belong to another library. `expected` is the id that the
+   *  settings have reserved for their disk. */
   async list(folder: string): Promise<{ ours: string[]; hasStrangers: boolean; expected: DiskIdentity | undefined }> {
     const { self, known, members, settings } = this.#options;
     const libraries = await libraryIds(this.#options);
@@ -56,7 +58,8 @@ export class OldFormat {
         continue;
       }
 
-      // Release 0.4 leaves no note, so only the folder's name tells whose it is.
+      // Release 0.4 leaves no note that names the folder's writer, so only the computer's name in the folder's name
+      // tells whose it is.
       const users = writer
         ? [writer]
         : members

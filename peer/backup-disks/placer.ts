@@ -1,4 +1,6 @@
 // Puts songs and their sidecars in their places in a backup, for a catch-up or a conversion.
+//
+// A sidecar is a cover, artist picture, lyrics file or cue sheet beside a song.
 import { posix } from 'node:path';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { randomHalfId, type SongId } from '../../lib/ids.ts';
@@ -32,6 +34,7 @@ export interface Placement extends FolderMember {
   readonly isDeleted?: boolean;
 }
 
+/** The contents of a placement: its times, its bytes and its sidecars. */
 export interface Supply {
   readonly changedMs: number;
   readonly addedMs: number;
@@ -70,9 +73,11 @@ export function* batchesOf<T extends Placement>(placements: readonly T[]): Gener
   if (batch.length > 0) yield batch;
 }
 
+/** Whether every sidecar that a song's entry lists is on the disk, and not known to be damaged or edited. */
 export const hasSidecars = ({ sidecars }: IndexedSong, { entries }: BackupIndex): boolean =>
   sidecars.every((key) => entries.has(key) && !entries.get(key)?.fault);
 
+/** The open backup and the tools that one catch-up or conversion works with. */
 export interface Workbench {
   readonly backup: Backup;
   readonly writer: BackupWriter;
@@ -102,12 +107,14 @@ export class Placer<T extends Placement> {
     const folders = new AlbumFolders((folder) => pathKey(inMusic(folder)));
     for (const entry of all.length > 0 ? bench.backup.index.songs : []) {
       const path = entry.wantedPath ?? entry.path;
+      // A path with the entry's key is the fallback for one that the disk refused, so it isn't an album's folder.
       if (!isInMusic(entry) || !path.startsWith(MUSIC) || path.includes(entry.key)) continue;
       this.#paths.addAlbum(posix.dirname(path));
       folders.add(entry, posix.dirname(path.slice(MUSIC.length + 1)));
     }
 
-    // People's own names get the first choice.
+    // Songs with people's own file names choose their folders first, then those named after their tags, then deleted
+    // ones.
     const rank = ({ names, isDeleted }: T): number => (isDeleted ? 2 : Number(names.length === 0));
     this.#folders = folders.assign(all.toSorted((a, b) => rank(a) - rank(b)));
   }

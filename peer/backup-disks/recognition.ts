@@ -20,10 +20,13 @@ import type { FinderOptions } from './finder-options.ts';
 /** A person is waiting for the answer, so only this many songs are read. */
 const SAMPLE_SONGS = 20;
 
+/** The ids that mark a backup as this library's: those of the house's disks, and of the backups that this computer was
+ *  restored from. */
 export async function libraryIds({ known, machine }: FinderOptions): Promise<string[]> {
   return [...known.all.map(({ library }) => library), ...(await restoredLibraries(machine.caches.data))];
 }
 
+/** Whether the library has over half of these songs. */
 export async function hasMostOf(payloads: readonly PayloadId[], { catalog }: FinderOptions): Promise<boolean> {
   await catalog.complete();
   const { holders } = await catalog.library();
@@ -32,7 +35,7 @@ export async function hasMostOf(payloads: readonly PayloadId[], { catalog }: Fin
   return 2 * payloads.filter(isHere).length > payloads.length;
 }
 
-/** A backup that was never used is anybody's. */
+/** Whether the library has over half of a backup's songs. A backup that was never used counts as a match. */
 export async function hasMostSongsOf(root: string, options: FinderOptions): Promise<boolean> {
   const entries = await new IndexFile(root).read();
   const listed = entries.flatMap((entry) => (entry.kind === 'song' && isInMusic(entry) ? entry.payload : []));

@@ -43,7 +43,8 @@ export interface DiskReportsOptions {
   readonly unusable: ReadonlyMap<string, Partial<DiskReport>>;
 }
 
-/** An open page asks after every batch of a catch-up, and counting each time would slow that down. */
+/** The pause between counts while a disk is copying. An open page asks after every batch of a catch-up, and counting
+ *  each time would slow that down. */
 const REST_MS_PER_SONG = 0.5;
 
 /** The counts for one disk. DiskJson describes the fields. */

@@ -14,12 +14,14 @@ export interface SeparationOptions {
   readonly places: { readonly measured: Layout | undefined };
 }
 
-/** A person's word only counts where the system can't tell, and only for the music folders that there were then. */
+/** A person's confirmation that the disk is separate only counts where the system can't tell, and only for the music
+ *  folders that existed when it was given. */
 export function separationOf(
   { id, connection: { drive } }: Pick<ConnectedDisk, 'id' | 'connection'>,
   { self, known, places: { measured } }: SeparationOptions,
 ): { readonly drive: Disk; readonly separation: Separation } {
   if (!measured?.music.length) return { drive, separation: 'separate' };
+  // The disk is separate if a copy on it would protect a song whose original is on this computer.
   const view = { layoutOf: () => opaque({ ...measured, spares: drive }), includes: () => true };
   if (isProtected({ owners: [self], copiers: [self] }, view)) return { drive, separation: 'separate' };
   const isSame = ({ ids, volume }: Disk): boolean =>

@@ -70,7 +70,8 @@ export class SharedBackups {
     return this.#task.runNow();
   }
 
-  /** A backup is announced before its songs, and withdrawn after them. */
+  /** Writes the register of the backups that this computer has a music folder inside. A backup is announced before that
+   *  folder's songs, and withdrawn after them, so a withdrawal waits for the scan. */
   async #announce(): Promise<void> {
     const { self, machine, ownRegisters, replica } = this.#options;
     const before = this.#announced.get(self) ?? [];

@@ -10,7 +10,8 @@ import type { BackupDisks } from './backup-disks.ts';
 import type { ConnectedDisk } from './connected-disk.ts';
 import { diskNameOf, isConnectedState } from './disk-record.ts';
 
-/** The fields that older releases took from the cache, for the disk that was last chosen or plugged in. */
+/** The storage fields that described the cache in older releases, filled in for the disk that was last chosen or
+ *  plugged in. */
 export function shownDiskJson({ shown, connected, reports }: BackupDisks): Partial<StorageJson> {
   if (!shown) return {};
   const disk = connected.find(({ id }) => id === shown.id);

@@ -1,4 +1,7 @@
 // Decides which files of a backup move, and which are removed. Nothing here touches the disk: tidy.ts does that.
+//
+// A sidecar is a cover, artist picture, lyrics file or cue sheet. `isInMusic` means that an entry's state puts it in
+// the disk's Music folder rather than in Deleted, wherever the file is at the moment.
 import type { PayloadId, SongId } from '../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../lib/limits.ts';
 import type { WallClock } from '../../lib/time.ts';
@@ -16,7 +19,7 @@ export interface Shortage {
   readonly neededBytes: number;
   readonly nowMs: WallClock;
   readonly isInLibrary: (song: SongId) => boolean;
-  /** The trash counts its days without trusting the clock. */
+  /** Protects a song from a wrong clock in `nowMs`, because the trash counts its days without trusting the clock. */
   readonly isInTrash: (payload: PayloadId) => boolean;
 }
 
@@ -64,7 +67,7 @@ export const expiredSidecars = (index: BackupIndex, nowMs: WallClock): IndexedSi
 export const duplicateSidecars = (index: BackupIndex): IndexedSidecar[] =>
   unusedSidecars(index).filter(({ content }) => index.sidecarsWith(content).some(isInMusic));
 
-/** A sidecar stays with the music for as long as one of its songs does. */
+/** The sidecars whose state has to change. A sidecar stays in Music for as long as one of its songs does. */
 export function sidecarStates(index: BackupIndex, nowMs: WallClock): IndexedSidecar[] {
   const used = sidecarsOf(index, (song) => isInMusic(song) && (!song.fault || index.songsWith(song.song).length === 0));
   return index.sidecars
@@ -72,7 +75,8 @@ export function sidecarStates(index: BackupIndex, nowMs: WallClock): IndexedSide
     .map((entry) => ({ ...entry, state: used.has(entry.key) ? 'current' : 'deleted', sinceMs: nowMs }));
 }
 
-/** Damage may be an edit that kept the size and time, so such a file only makes way. It is never removed. */
+/** The damaged files that have an intact replacement, marked to move to Deleted. They aren't removed, because the
+ *  damage may be an edit that kept the size and time. */
 export function replacedDamage(index: BackupIndex, nowMs: WallClock): IndexEntry[] {
   const replacementsOf = (entry: IndexEntry): IndexEntry[] =>
     entry.kind === 'song' ? index.songsWith(entry.song) : index.sidecarsWith(entry.content);
@@ -81,18 +85,19 @@ export function replacedDamage(index: BackupIndex, nowMs: WallClock): IndexEntry
     .map((entry) => ({ ...entry, state: 'retagged', sinceMs: nowMs }));
 }
 
-/** The files that belong in the other one of Music and Deleted, with their paths there. */
+/** The files that have to move from Music to Deleted or back, with their new paths. */
 export function misplaced(index: BackupIndex, nowMs: WallClock): IndexEntry[] {
   const today = new Date(nowMs).toISOString().slice(0, 10);
   return [...index.entries.values()].flatMap((entry) => {
     if (entry.fault === 'edited' || isTagsOnly(entry) || isInMusic(entry) === entry.path.startsWith(MUSIC)) return [];
     const parts = (entry.wantedPath ?? entry.path).split('/');
+    // This drops the leading Music/ or Deleted/DATE/.
     const rest = parts.slice(parts[0] === MUSIC ? 1 : 2);
     return { ...entry, path: [...(isInMusic(entry) ? [MUSIC] : [DELETED, today]), ...rest].join('/') };
   });
 }
 
-/** The numbered files whose own paths have become free in the index, with those paths. */
+/** The files that were written as "Name (2)" and whose own paths have become free in the index, with those paths. */
 export function unnumbered(index: BackupIndex): IndexEntry[] {
   return [...index.entries.values()].flatMap((entry) => {
     const path = entry.fault || !isInMusic(entry) ? undefined : entry.wantedPath;
@@ -100,7 +105,7 @@ export function unnumbered(index: BackupIndex): IndexEntry[] {
   });
 }
 
-/** A file whose audio a current file has too. */
+/** A file that has left Music, and the file in Music that has its audio too. */
 export interface Succession {
   readonly entry: IndexedSong;
   readonly successor: IndexedSong;
@@ -122,7 +127,7 @@ export function successions(index: BackupIndex): Succession[] {
   });
 }
 
-/** The fragments that have made way for the files that they grew into. */
+/** The unfinished files that have left Music, each with the longer file that it grew into. */
 export function outgrown(index: BackupIndex, longerSongsOf: (entry: IndexedSong) => readonly SongId[]): Succession[] {
   return index.songs.flatMap((entry) => {
     const longer = isInMusic(entry) ? [] : longerSongsOf(entry);

@@ -21,6 +21,7 @@ export class Tidier {
   readonly #bench: Workbench;
   readonly #index: BackupIndex;
   readonly #trash: Pick<Trash, 'isEmptied' | 'worthOf'>;
+  /** The songs that were on the disk before this catch-up, against which a mass deletion is measured. */
   readonly #earlierSongs: Set<SongId>;
 
   constructor(bench: Workbench, trash: Pick<Trash, 'isEmptied' | 'worthOf'>) {
@@ -33,7 +34,7 @@ export class Tidier {
   async run(library: Library): Promise<void> {
     const { backup, writer } = this.#bench;
     const longerSongs = (entry: IndexedSong): SongId[] => longerSongsOf(entry, library);
-    // A song that has grown isn't new to the disk, so it counts against a mass deletion.
+    // A song that an unfinished file grew into isn't new to the disk, so it counts among the earlier songs.
     for (const song of this.#index.songs.flatMap(longerSongs)) this.#earlierSongs.add(song);
 
     const nesting = await Nesting.on(backup.root);
@@ -48,7 +49,7 @@ export class Tidier {
     await backup.save(changed.filter(({ key }) => this.#index.entries.has(key)));
     await backup.save([...plan.sidecarStates(this.#index, this.#now), ...plan.replacedDamage(this.#index, this.#now)]);
 
-    // A retagged file leaves before its successor takes its name, so one of them is always at rest.
+    // A retagged file moves out of Music before its successor takes its name, so the two are never being moved at once.
     await this.#inSteps(plan.misplaced(this.#index, this.#now), (some) => writer.move(some));
     const renamed: IndexEntry[] = [];
     for (const entry of plan.unnumbered(this.#index)) if (!(await backup.statOf(entry.path))) renamed.push(entry);
@@ -88,6 +89,8 @@ export class Tidier {
     await this.#inSteps(plan.sidecarsLeftBy(this.#index, songs), remove);
   }
 
+  /** Reads each successor back, and if it is intact, removes the file that it replaces. Earlier tags are saved
+   *  first. */
   async #dropAudio(successions: readonly plan.Succession[]): Promise<void> {
     const { backup, writer } = this.#bench;
     const successors = new Set(successions.map(({ successor }) => successor));

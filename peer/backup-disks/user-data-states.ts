@@ -10,10 +10,12 @@ import type { Replica } from '../replication/replica.ts';
 import type { DiskReport } from './disk-record.ts';
 
 const EDITED = new Set(registersWhere(({ backup }) => 'outdatesDisks' in backup && backup.outdatesDisks));
-/** These only borrow the prefix of deleted playlists. */
+/** These keys start with `gone/` like the records of deleted playlists, but are bookkeeping for backups and the
+ *  trash. */
 const BOOKKEEPING = /^gone\/(series|trash)\b/;
 
-/** A file that is gone may have passed its likes on to another song, which the backup has to name. */
+/** Whether a change to this register makes a disk's user data out of date. A deleted file counts, because it may have
+ *  passed its likes on to another song, which the backup has to name. */
 const isEdit = (key: string): boolean => (EDITED.has(kindOf(key)) ? !BOOKKEEPING.test(key) : isGoneKey(key));
 
 /** The wait after an edit. Every backup is complete, so a large one is saved less often. */
@@ -41,7 +43,8 @@ export class UserDataStates extends EventEmitter<{ edit: []; change: [] }> {
   readonly #replica: Pick<Replica, 'committedTime'>;
   readonly #saves = new Map<string, Save>();
   readonly #savedAtMs = new Map<string, WallClock>();
-  /** Edits are also counted, because those of a computer that was away can have earlier times. */
+  /** Counts the batches of edits. `#editedAt` alone would miss those of a computer that was away, which can have
+   *  earlier logical times. */
   #edits = 0;
   #editedAt: Lamport = 0;
 

@@ -17,6 +17,7 @@ export class DeafnessDetector {
     return this.#observedAt !== null && this.#totalMs >= GRACE_MS;
   }
 
+  /** `isLone`: the coordinator hears no datagrams. `isLinked`: it has a stream to some peer. */
   observe({ isLone, isLinked }: { readonly isLone: boolean; readonly isLinked: boolean }, now: Millis): void {
     if (!isLone) this.#totalMs = 0;
     else if (isLinked) this.#totalMs += now - (this.#observedAt ?? now);

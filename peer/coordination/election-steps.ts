@@ -1,21 +1,23 @@
 // The inputs and effects of an election (election.ts).
+//
+// A pulse is the short heartbeat for coordination. A claim is a term together with the peer that coordinates in it.
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import type { Pace } from '../../lib/pace.ts';
 import type { ElectionTalk, Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { Coordinatorship, Term } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 
-/** Why there was no coordinator, or why there is another: for people.
+/** The reason for a change of coordinator, which is reported to people.
  *
- *  - `first`: none was heard of after a start
- *  - `died`: its machine refuses connections, or another process runs there
- *  - `silent`: it does not answer, which is no proof
+ *  - `first`: no coordinator was heard of after a start
+ *  - `died`: the coordinator's machine refuses connections, or another process runs there
+ *  - `silent`: it does not answer, which doesn't prove that it has ended
  *  - `left`: it said goodbye
  *  - `deaf`: it says that it hears nobody
- *  - `stepped-down`: it follows another, or nobody
- *  - `greater`: one with a greater claim was met
- *  - `promised`: the same one claimed anew, above a greater term that somebody knew
- *  - `slept`: this process stood still */
+ *  - `stepped-down`: it follows another coordinator, or nobody
+ *  - `greater`: a coordinator with a greater claim was met
+ *  - `promised`: the same coordinator claimed a new term, above a greater one that another peer knew of
+ *  - `slept`: this process was suspended */
 export type ElectionReason =
   | 'first'
   | 'died'
@@ -41,13 +43,13 @@ export type ElectionInput =
   | { readonly kind: 'message'; readonly from: PeerId; readonly message: ElectionTalk; readonly now: Millis }
   /** A member answered a question. */
   | { readonly kind: 'answered'; readonly peer: PeerId; readonly now: Millis }
-  /** A member came, or came back. */
+  /** A member has come online, for the first time or again. */
   | { readonly kind: 'alive'; readonly peer: PeerId; readonly now: Millis }
   /** `died`: its process has ended; `left`: it said goodbye. Both are proven; `silent` is not. */
   | { readonly kind: 'gone'; readonly peer: PeerId; readonly why: 'died' | 'left' | 'silent'; readonly now: Millis }
-  /** The claim is on the disk; or cannot be written. */
+  /** The result of a `persist` effect. `ok` is false if the claim couldn't be written. */
   | { readonly kind: 'persisted'; readonly claim: Coordinatorship; readonly ok: boolean; readonly now: Millis }
-  /** Up for a minute, and has what the others have. */
+  /** Whether this peer has been up for a minute and has the others' data, which raises its rank. */
   | { readonly kind: 'ready'; readonly ready: boolean; readonly now: Millis }
   /** The process or the machine slept for more than JUMP_MS. */
   | { readonly kind: 'slept'; readonly now: Millis }
@@ -66,16 +68,16 @@ export type ElectionEffect =
   | { readonly kind: 'pulseTo'; readonly peer: PeerId }
   /** Send a pulse to all, soon. */
   | { readonly kind: 'speak' }
-  /** Write the claim durably, and say `persisted`. */
+  /** Write the claim durably, and then feed in a `persisted` input. */
   | { readonly kind: 'persist'; readonly claim: Coordinatorship }
-  /** Somebody found this member dead: look whether it is. */
+  /** This member may be dead: check whether it is. */
   | { readonly kind: 'doubt'; readonly peer: PeerId }
-  /** Another coordinator, another term of it, or none. */
+  /** This peer now follows another coordinator, a new term of the same one, or nobody. */
   | {
       readonly kind: 'follows';
       readonly coordinator: PeerId | null;
       readonly term: Term;
       readonly reason: ElectionReason;
     }
-  /** A term that cannot be. */
+  /** A peer's term is too far above the others to have been reached by counting. */
   | { readonly kind: 'insane'; readonly from: PeerId; readonly term: Term };

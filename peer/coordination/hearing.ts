@@ -1,5 +1,7 @@
 // Silence detection for elections. It tracks when this computer last heard anyone, and runs the timer that looks for
 // silence and for sleep. Silence is normal at rest, so nothing is concluded from it until the house wakes.
+//
+// The house's pace is `resting` while heartbeats are sent rarely, and `active` otherwise.
 import { PACE_TIMES, type Pace } from '../../lib/pace.ts';
 import { type Millis, untilNextMultiple } from '../../lib/time.ts';
 
@@ -19,7 +21,7 @@ export const afterRest = (heardAt: Millis, now: Millis): Millis => Math.min(now,
 
 export class Hearing {
   #heardAt: Millis = Number.NEGATIVE_INFINITY;
-  /** When it asked whether anybody hears it, or null while it hears somebody. */
+  /** When this coordinator asked whether anybody hears it. Null if it hasn't asked since it last heard somebody. */
   #askedAt: Millis | null = null;
   #tickDueAt: Millis = Number.POSITIVE_INFINITY;
   #pace: Pace = 'active';

@@ -10,12 +10,15 @@ export interface Contender {
 }
 
 export interface Rival extends Contender {
+  /** Whether its latest pulse (heartbeat) said that it hears nobody, which rules it out as a candidate. */
   lone: boolean;
   heardAt: Millis;
   /** The process and number of its latest pulse. Earlier pulses of the same process are late. */
   bootId: BootId | null;
   number: number;
+  /** The coordinator that its latest pulse named. */
   follows: PeerId | null;
+  /** When this peer last replied to it, which limits the rate of replies. */
   repliedAt: Millis;
 }
 
@@ -57,6 +60,7 @@ export class Rivals {
     return rival;
   }
 
+  /** `isProven` means that the rival is known to have ended or left, and hasn't merely fallen silent. */
   remove(peer: PeerId, { isProven }: { readonly isProven: boolean }): void {
     this.#rivals.delete(peer);
     if (this.#rivals.size === 0 && isProven) this.#hadOthers = false;

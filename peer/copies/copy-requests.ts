@@ -67,6 +67,7 @@ export class CopyRequests {
     ]);
   }
 
+  /** Reports this computer's space and queue. `missing` is whether one of its music folders is missing. */
   async roomFor(asker: PeerId, missing: boolean | undefined): Promise<Room> {
     const { self, cache, ownRegisters, replica, machine, machines, copying, otherStores } = this.#options;
     const roomFor = await cache.measureRoom();
@@ -108,6 +109,8 @@ export class CopyRequests {
     };
   }
 
+  /** Queues the assigned songs. It returns the positions of those that aren't known yet or don't fit into the queue
+   *  (`unknown`), and of those that it won't take (`refused`). */
   async take({ token, songs }: CopyRequest, from: PeerId): Promise<Refused> {
     const { self, catalog, ownRegisters, otherStores, machines, members, copying, director } = this.#options;
     this.#admit(token, from);
@@ -131,6 +134,7 @@ export class CopyRequests {
       }
 
       const bytes = sizeOf(file.description);
+      // A backup disk here has room for the song and fetches it by itself, so the cache needn't.
       if (bytes < otherStores.roomBytes()) continue;
       const { payload } = file.description;
       const why = [...machinesOf(song)].some((peer) => machines.isExpected(peer)) ? 'copy' : 'leaving';

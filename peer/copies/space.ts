@@ -32,7 +32,8 @@ function roundedUp(bytes: number): number {
   return Math.ceil(bytes / step) * step;
 }
 
-/** Space that isn't known is assumed to suffice. Older versions report none while they play music. */
+/** A computer's space for further copies. Unknown space is assumed to suffice, and older versions report none while
+ *  they play music. */
 const spareIn = (room: Room | undefined): number =>
   room?.space?.spareBytes ?? (room === undefined || room.busy || room.payloads.length > 0 ? Infinity : room.roomBytes);
 

@@ -1,8 +1,9 @@
-// Makes spares of the songs that are on enough computers but aren't protected, such as those in a shared or mirrored
-// folder. They come after all other copies, and only get space that nothing else needs.
+// Makes spares: extra copies of songs that are on enough computers but aren't protected, such as those in a shared or
+// mirrored folder. Spares come after all other copies, and only get space that nothing else needs.
 //
-// Each computer works out for itself whether it is the one to store them, because the role `music` may be held by a
-// release that knows nothing about disks. If two decide that they are, one of the spares is merely surplus.
+// Each computer works out for itself whether it is the one to store them, because the computer that plans the other
+// copies (the role `music`) may run a release that knows nothing about disks. If two decide that they are, one of the
+// spares is merely surplus.
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
@@ -79,6 +80,7 @@ export class Spares {
     if (copying.jobs.some(({ why }) => why === 'spare')) this.#task.runWithin(REFILL_MS);
   }
 
+  /** The candidates that could usefully store a spare of songs with these holders, in order of preference. */
   #takersOf(holders: Holders, candidates: readonly PeerId[]): PeerId[] {
     const { present, recent, wanted } = this.#options;
     // A computer that serves its folder to the others can't leave without this spare.
@@ -86,6 +88,7 @@ export class Spares {
     return wanted() < 2 ? [] : sparesFor(holders, candidates, recent);
   }
 
+  /** Gives up the spares that make older releases evict their own copies (compat/double-counted-spares.ts). */
   async #yieldToOlderReleases(): Promise<void> {
     const { self, catalog, present, wanted, giveUp } = this.#options;
     if (!catalog.holderCounts) return;
@@ -96,6 +99,7 @@ export class Spares {
     }
   }
 
+  /** Whether this computer is the first taker with room, and no ordinary copy is still to be made. */
   #isOurTurn(holders: Holders, songBytes: number, rooms: ReadonlyMap<PeerId, Room | undefined>): boolean {
     const { self, machines, wanted } = this.#options;
     const fits = (bytes = 0): boolean => bytes >= songBytes + OVERHEAD_BYTES;

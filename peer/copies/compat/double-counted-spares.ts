@@ -3,6 +3,8 @@
 // Older releases count a computer twice if it has both an original and a spare. They then take their own copy for
 // surplus, evict it, and are asked to fetch it again, without end. So an owner gives up its spare in favour of theirs.
 // Not every copy can go, so the planner also leaves such copies out of the room that those releases offer.
+//
+// A spare here is a copy in the cache of a computer that also has the original.
 import type { PeerId } from '../../../lib/ids.ts';
 import { sizeOf } from '../../../lib/music/song.ts';
 import type { Library } from '../../../storage/library/library.ts';
@@ -10,6 +12,8 @@ import type { Holders } from '../../../storage/library/song-view.ts';
 import { withOverhead } from '../planning/shortfall.ts';
 import { isProtected, type View } from '../protection/rule.ts';
 
+/** Whether this computer should give up its spare of a song. Computers rank by id, so the spare misleads the copiers
+ *  with greater ids. A computer that has published no layout of its disks is taken for an older release. */
 export function misleadsOlderRelease(
   self: PeerId,
   { owners, copiers }: Holders,
@@ -33,6 +37,7 @@ interface House {
   readonly wanted: number;
 }
 
+/** Whether `peer` only finds enough holders ahead of itself by counting one computer twice. */
 function isTakenForSurplus(peer: PeerId, { owners, copiers }: Holders, { isExpected, wanted }: House): boolean {
   if (owners.includes(peer) || !copiers.includes(peer)) return false;
   const ahead = [...owners, ...copiers.filter((other) => other < peer)].filter(isExpected);

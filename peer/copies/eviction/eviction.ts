@@ -1,5 +1,8 @@
 // Gathers the facts about a cached copy for verdict.ts, and has the other holders answer a roll call before the copy
 // is deleted.
+//
+// A song's holders are the computers with an original (owners) or a copy (copiers). A roll call asks whether they are
+// running and their backup disks are there.
 import type { PayloadId, PeerId, SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
@@ -20,6 +23,7 @@ export interface CachedSong {
   readonly id: SongId;
   readonly state: SongState;
   readonly holders?: Holders | undefined;
+  /** How long the song has been in the state `unknown`. */
   readonly unknownMs?: Millis;
 }
 
@@ -50,13 +54,15 @@ export class Eviction {
     this.#roll = roll;
   }
 
+  /** Gives a cached copy its class in the order of eviction. `last` means that it must stay. */
   readonly judge: EvictionClassifier = (payload, incoming) =>
     this.#isStopped ? 'last' : this.verdictOn(payload, incoming).worth;
 
   /**
-   * The way to every deletion that relies on other computers. It wakes the house and asks the victims' other holders,
-   * then repeats the attempt as if those that didn't answer were offline, and unsure copies were gone. That may choose
-   * other victims, whose holders are asked in turn.
+   * Every deletion that relies on other computers goes through this. It wakes the house and asks the other holders of
+   * the copies that `attempt` wants to delete. It then repeats the attempt as if the holders that didn't answer were
+   * offline, and the copies on a slow or missing backup disk were gone. That attempt may choose other copies, whose
+   * holders are asked in turn.
    */
   readonly gate: EvictionGate = async (attempt) => {
     const { house, members, rollCall } = this.#options;
@@ -176,6 +182,7 @@ export class Eviction {
     return { ageMs: trash.ageOf(payload) ?? 0, isLast, isLiked: favourites.isLikedOrListed(audio) };
   }
 
+  /** Whether the song that needs space is pinned, or has at most one other holder that can be expected online. */
   #isUrgent(incoming: PayloadId): boolean {
     const { house, catalog, isPinned } = this.#options;
     const [audio] = catalog.current?.holders.audiosOf(incoming) ?? [];

@@ -1,4 +1,7 @@
 // Ranks the holders of a song. Computers evict without asking each other, so each relies only on those ahead of it.
+//
+// Owners have an original, and rank ahead of copiers, which mostly rank by id. A foreign song has all its originals on
+// other LANs, whose computers are distant.
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Holders } from '../../../storage/library/song-view.ts';
 import { isForeign } from '../holders/lans.ts';
@@ -6,6 +9,7 @@ import { hasOnlyMounts, isSpareNeeded, type View } from '../protection/rule.ts';
 
 export interface House {
   readonly self: PeerId;
+  /** The computers that are online and not leaving. */
   readonly present: View;
   readonly isDistant: (peer: PeerId) => boolean;
   /** False for releases before 0.4, which rely on unreadable files, and evict any deleted song. */
@@ -14,16 +18,21 @@ export interface House {
   readonly isSuspect: (peer: PeerId) => boolean;
 }
 
+/** This computer's position among a song's holders. */
 export interface Standing {
   readonly isOwner: boolean;
   /** Whether this computer has announced its copy. */
   readonly isCopier: boolean;
   readonly isLeaving: boolean;
   readonly holdersAhead: number;
+  /** Whether it has a copy, and the remaining originals may only be network mounts of one that is offline or
+   *  leaving. */
   readonly outlastsMounts: boolean;
+  /** Whether the song needs this computer's copy to be safe, even if it is on enough computers. */
   readonly isSpareNeeded: boolean;
 }
 
+/** The number of holders that this computer may rely on to keep the song. */
 export function holdersAhead(holders: Holders, house: House, { isDeleted = false } = {}): number {
   const { self, present, isDistant, keepsLastCopies, isSuspect } = house;
   // Computers that haven't heard that this one is leaving may still rely on it.

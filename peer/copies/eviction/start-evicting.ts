@@ -29,11 +29,13 @@ export async function startEvicting(options: StartEvictingOptions): Promise<void
     return;
   }
 
+  // In a full cache, the copies that must stay are noted before the scan, so that the first eviction spares them.
   const last = cache.unusedBytes > 0 ? [] : cache.payloads().filter((payload) => judge(payload) === 'last');
   await scanned();
   await keeping.settled();
   if (isStopped()) return;
-  // Computers that have come online meanwhile may not have scanned yet, so these copies don't go on their word.
+  // Computers that have come online meanwhile may not have scanned yet, so their originals may be gone too. The noted
+  // copies, and those whose original here has gone, are therefore held during the first eviction.
   const releases = [...last, ...own.filter((payload) => !isOwn(payload))].map((payload) => cache.hold(payload));
   await cache.judgeWith(judge, gate);
   for (const release of releases) release();

@@ -4,7 +4,8 @@ import type { Millis } from '../../../lib/time.ts';
 import type { Evictable } from '../../../storage/cache/entry.ts';
 import type { Standing } from './standing.ts';
 
-/** A song's registers may still be on their way, as after a disk was lost or the house's key changed. */
+/** The least time for which a complete copy of an unknown song is kept. The song's registers may still be on their way,
+ *  as after a disk was lost or the house's key changed. */
 export const UNKNOWN_MS: Millis = 3_600_000;
 
 /** `unchecked`: its holders are being looked up. `unknown`: no computer describes it. */
@@ -18,18 +19,25 @@ export interface CachedCopy {
   readonly standing: Standing;
   /** The target number of computers for each song. */
   readonly wanted: number;
+  /** How long the song has been in the state `unknown`. */
   readonly unknownMs: Millis;
+  /** The song's deletion, if there is one. `isLast` means that no other copy or encoding can be relied on. */
   readonly deletion: { readonly ageMs: Millis; readonly isLast: boolean; readonly isLiked: boolean } | undefined;
   readonly isPinned: boolean;
   readonly isFavourite: boolean;
+  /** Whether this computer has announced an original of the song that may be gone from its music folders. */
   readonly mayLackOriginal: boolean;
-  /** An off-site backup is a full copy of the other LANs' songs. */
+  /** Whether the copy is part of this computer's full copy of the library, or of its off-site backup of other LANs'
+   *  songs. */
   readonly isInFullCopy: boolean;
+  /** Whether the copy has tags that were since wiped from the original, and can still be restored. */
   readonly hasWipedTags: boolean;
   /** Whether its space is needed for a pin, a song's first copy or a lower limit. */
   readonly isUrgent: boolean;
 }
 
+/** An `emptied` copy was emptied from the trash. A `leftBehind` copy is in the cache of a house that this computer has
+ *  left. */
 export type CopyFacts =
   | CachedCopy
   | Readonly<{ kind: 'emptied'; mayBeInLibrary: boolean }>

@@ -17,12 +17,14 @@ export interface CopyAnnouncerOptions {
 
 export class CopyAnnouncer {
   readonly #options: CopyAnnouncerOptions;
-  /** Until it is announced, a copy looks like surplus and could be evicted for the next one, so each has a hold. */
+  /** The copies that wait to be announced, each with the release of its hold in the cache. Until it is announced, a
+   *  copy looks like surplus and could be evicted for the next one. */
   readonly #gathered = new Map<PayloadId, () => void>();
   #cancelTimer: (() => void) | undefined;
 
   constructor(options: CopyAnnouncerOptions) {
     this.#options = options;
+    // A file's edges are the bytes around its audio, with its tags. The register lists the files whose edges are here.
     options.cache.listen({
       completed: (payload) => this.#changed(payload),
       edges: (payload) => this.#changed(payload),

@@ -16,7 +16,8 @@ export interface OffsiteFacts {
   readonly roomBytes: number;
 }
 
-/** Only owners are asked, because a laptop that happens to have a copy may be on mobile data. */
+/** Whether the off-site backup lacks a song of another LAN, and can fetch it now. Only computers with the original are
+ *  asked, because a laptop that happens to have a copy may be on mobile data. */
 export const isDueOffsite = (holders: Holders, self: PeerId, lan: Lan): boolean =>
   isForeign(holders, lan) && !machinesOf(holders).has(self) && holders.owners.some(lan.lives);
 

@@ -1,6 +1,6 @@
-// The one question that comes before relying on a computer: is it running, and are its backup disks there? The members
-// and the library can't tell, because a computer that was unplugged at rest looks online for another 16 seconds, and a
-// disk that was pulled keeps its copies for up to 15.
+// A roll call asks computers, before they are relied on, whether they are running and their backup disks are there. The
+// list of members and the library can't tell: a computer that was unplugged while the house was idle looks online for
+// another 16 seconds, and the copies on a disk that was pulled stay announced for up to 15.
 import { codeOf } from '../../../lib/errors.ts';
 import type { EpochId, PeerId } from '../../../lib/ids.ts';
 import { headOf } from '../../../lib/protocol/vector.ts';
@@ -14,7 +14,8 @@ import { callsTo, type Methods, type RequestTable, serverOf } from '../../transp
 export interface DiskCheck {
   /** Whether every backup disk whose copies the computer announces has just shown its id. */
   readonly areThere: boolean;
-  /** The end of its log when it last withdrew a disk's copies. A computer that has less still counts them. */
+  /** The end of the computer's log when it last withdrew a disk's copies. A computer that hasn't received the log up to
+   *  there still counts those copies. */
   readonly withdrawnAt: { readonly epoch: EpochId; readonly seq: number } | null;
 }
 

@@ -5,6 +5,7 @@ import type { PayloadId } from '../../../lib/ids.ts';
 import { type Millis, restAfter } from '../../../lib/time.ts';
 
 const BATCH = 32;
+/** Roughly the share of the time that a review spends working. It rests in between. */
 const REVIEW_SHARE = 0.2;
 const RETRY_MS: Millis = 60_000;
 /** How long a shutdown keeps processing recent changes. The review at the next start finds the rest. */
@@ -22,6 +23,7 @@ export class Backlog {
   readonly #options: BacklogOptions;
   readonly #changed = new Set<PayloadId>();
   readonly #task: Task;
+  /** The payloads that the review has yet to reach, or `due` if it has yet to list them. */
   #review: Iterator<PayloadId> | 'due' | undefined;
   #hasFailed = false;
 

@@ -1,4 +1,7 @@
 // Decides which of a copy's stored names another computer gets when it asks for them.
+//
+// The names are the paths that the file has in its owners' music folders. An original is "in place" if a computer other
+// than the asker has it, can read it, and is online and not leaving.
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { FileName } from '../../../storage/cache/file-name.ts';

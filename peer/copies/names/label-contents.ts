@@ -1,4 +1,5 @@
-// Decides what a label says about one copied file.
+// Decides what a label says about one copied file. A label is a file beside a copy with its original paths and
+// descriptions, which make the copy usable without the database.
 import type { FileId, SongId } from '../../../lib/ids.ts';
 import { encodeHolding, type FileDescription } from '../../../lib/music/song.ts';
 import type { FileName } from '../../../storage/cache/file-name.ts';
@@ -13,7 +14,7 @@ export interface FileFacts {
   readonly previous: LabelledFile | undefined;
   /** Everything that the catalog knows about the song. */
   readonly holdings: readonly Holding[];
-  /** They replace the earlier names from the same computers. */
+  /** Names that replace the earlier ones from the same computers. */
   readonly newNames: readonly FileName[];
   readonly isCopied: (file: FileDescription) => boolean;
 }
@@ -24,7 +25,8 @@ function stateOf({ file, previous, holdings, isCopied }: FileFacts): LabelledFil
   const isThis = ({ description }: Holding): boolean => description.file === file;
   const isHere = ({ description }: Holding): boolean => isCopied(description);
   const originals = holdings.filter(isFile);
-  // Earlier tags are better than no song.
+  // The file also stays current while none of the song's present files has been copied here, because earlier tags are
+  // better than no song.
   if (originals.some(isThis) || (originals.length > 0 && !originals.some(isHere))) return 'current';
   return holdings.some(isThis) || !holdings.some(isHere) ? 'deleted' : 'retagged';
 }

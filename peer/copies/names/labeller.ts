@@ -1,4 +1,7 @@
 // Keeps the labels of this computer's copies up to date with the catalog and with the owners' file names.
+//
+// A label is a file beside a copy with its original paths and descriptions, which make the copy usable without the
+// database.
 import { isDeepStrictEqual } from 'node:util';
 import type { Tasks } from '../../../lib/async/tasks.ts';
 import { codeOf } from '../../../lib/errors.ts';
@@ -97,6 +100,7 @@ export class Labeller {
       const files = await this.#labelOf({ payload, song }, previous, received);
 
       const isCurrent = files.some(({ state }) => state === 'current');
+      // Once a payload that the catalog describes is here, the label of its stand-in has to be updated too.
       const standIn = this.#standIns.get(song);
       if (this.#standIns.delete(song) && standIn && described) this.changed(standIn);
       if (!described && isCurrent && (song as string) !== payload) this.#standIns.set(song, payload);

@@ -20,6 +20,8 @@ function below(root: string, path: string | undefined): string | undefined {
   return path?.startsWith(prefix) ? path.slice(prefix.length).replaceAll(sep, '/') : undefined;
 }
 
+/** The name that tells a music folder from this computer's others, numbered if several have it. A single folder needs
+ *  none. */
 function folderNameOf(root: string, roots: readonly string[]): string {
   if (roots.length === 1) return '';
   const nameOf = (path: string): string => basename(path).replace(/^\./, '_') || 'Music';
@@ -32,7 +34,8 @@ function sidecarNamesOf({ path, description, sidecars = {}, cue, sheetStamp }: K
   const ids = sidecarIdsOf(description?.details ?? NO_DETAILS);
   const named = (found: string | undefined, content: string | undefined): object | null =>
     content === '' ? null : { path: found && below(root, join(dirname(path), found)), content };
-  // In a folder without sheets, cue tracks come from an embedded one.
+  // `sheetStamp` is missing if the folder has no cue sheets. Any cue tracks then come from a sheet inside the audio
+  // file.
   const hasSheet = sheetStamp !== undefined && Boolean(cue?.tracks.length);
   return {
     cover: named(sidecars.cover, ids.cover),

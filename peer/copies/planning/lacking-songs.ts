@@ -1,6 +1,9 @@
-// The director's place in the library. Songs with the same holders need the same copies, so there is a cursor for each
-// combination of holders, and a round only reads as many songs as it can hand out. A cursor that reaches the end starts
-// again, which finds new songs and failed copies. Losing a cursor, as when the role moves, only costs time.
+// Finds the next songs that need copies, for the director (../director.ts), which assigns them to computers in rounds.
+//
+// Songs with the same holders (the computers with an original or a copy) need the same copies, so there is a cursor for
+// each combination of holders, and a round only reads as many songs as it can hand out. A cursor that reaches the end
+// starts another lap, which finds new songs and failed copies. Losing a cursor, as when another computer becomes the
+// director, only costs time.
 import { setImmediate } from 'node:timers/promises';
 import type { SongId } from '../../../lib/ids.ts';
 import { parseCopyKey, parseDescriptionKey, sizeOf } from '../../../lib/music/song.ts';
@@ -19,12 +22,14 @@ const CHANGES_MAX = 4_096;
 /** Turns a song into something to hand out, or passes over it. */
 type Select<T> = (song: Song<HeldFile>) => T | undefined;
 
+/** The position among the songs of one combination of holders. */
 class Place {
   cursor: Iterator<Song<HeldFile>> | undefined;
   /** The songs of the last round. They come first again, in case nobody took them. */
   offered: readonly SongId[] = [];
   /** No song with these holders is smaller. */
   smallestBytes = 0;
+  /** The smallest size in the current lap, which becomes `smallestBytes` when the lap ends. */
   smallestOfLapBytes = 0;
 
   measure({ files }: Song<HeldFile>): void {
@@ -54,6 +59,7 @@ export class LackingSongs {
   refresh(changed: readonly { readonly key: string }[]): void {
     for (const { key } of changed) {
       if (this.#changed === 'all') return;
+      // Unreadable files, and a computer that is forgotten or returns, can change the holders of many songs at once.
       const isSweeping = key.startsWith(UNREADABLE_PREFIX) || key === HERE_KEY || forgottenPeer(key) !== undefined;
       if (parseCopyKey(key) ?? parseDescriptionKey(key)) this.#changed.push(key);
       if (isSweeping || this.#changed.length > CHANGES_MAX) this.#changed = 'all';

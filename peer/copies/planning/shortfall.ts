@@ -19,7 +19,8 @@ export interface LackingGroup {
 export interface Shortfall {
   readonly songs: number;
   readonly bytes: number;
-  /** How much of it each computer could take if it had the space. A computer can't protect its own songs. */
+  /** The part of the shortfall that each computer could take if it had the space. A computer can't protect its own
+   *  songs. */
   readonly computers: ReadonlyMap<PeerId, { readonly songs: number; readonly bytes: number }>;
 }
 
@@ -48,6 +49,7 @@ export function shortfallOf(
     }
     if (missing <= 0) continue;
 
+    // The tiny subtraction keeps a floating-point error from rounding up to one more song.
     const lacking = Math.min(songs, Math.ceil(missing / songBytes - 1e-9));
     total.songs += lacking;
     total.bytes += Math.round(missing);

@@ -1,6 +1,7 @@
 // The register in which a computer says which disks it uses. It is below `holding/`, which older releases don't log.
 //
-// An id is 8 characters of a hash. The register is written once the library has songs, and renewed daily.
+// Disk ids and addresses are stored as 8 characters of their hashes. The register is written once the library has
+// songs, and renewed daily.
 import { createHash } from 'node:crypto';
 import { DISK_LAYOUT_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
@@ -31,7 +32,8 @@ export const opaqueDisk = ({ ids, isShare, isSeparate }: Disk): Disk => ({
   ...(isSeparate && { isSeparate }),
 });
 
-/** Replaces names with hashes. Music disks of one kind are merged, since an original may be on any of them. */
+/** Replaces disk ids and addresses with hashes. Music disks of one kind (local or shared, identified or not) are
+ *  merged, since an original may be on any of them. */
 export function opaque({ music, spares, addresses }: Layout): Layout {
   const kinds = new Map<string, Disk>();
   for (const { ids, isShare } of music) {

@@ -21,7 +21,7 @@ import type { Layout, View } from './rule.ts';
 
 /** Nothing announces that another disk was mounted on a folder. */
 const CHECK_MS: Millis = 60_000;
-/** The register is renewed daily, which dates a computer even for those that never meet it. */
+/** The register is renewed daily, so that even computers that never meet this one know when it was last running. */
 const RENEW_MS: Millis = 86_400_000;
 
 export interface PlacesOptions {
@@ -30,7 +30,8 @@ export interface PlacesOptions {
   readonly machine: { readonly layout: () => Promise<Layout> };
   /** The disk that stands for all of this computer's copies, given that of its cache. */
   readonly diskOfCopies: (cacheDisk: Disk) => Disk;
-  /** The computers whose originals this peer may be announcing as its copies. */
+  /** The computers with a music folder inside a backup disk at `peer`, which `peer` doesn't know about. It may be
+   *  announcing their originals as its copies. */
   readonly sharersUnknownTo: (peer: PeerId) => readonly PeerId[];
   readonly store: Pick<OperationStore, 'registers'>;
   readonly replica: Pick<Replica, 'listen' | 'write'>;
@@ -70,6 +71,8 @@ export class Places extends EventEmitter<{ change: [] }> {
     });
 
     const stated: View['layoutOf'] = (peer) => (peer === self && this.#own) || this.#published.get(peer)?.layout;
+    // If a computer's copies may be other computers' originals, they count as being on those computers' music disks
+    // too.
     const layoutOf: View['layoutOf'] = (peer) => {
       const layout = stated(peer);
       const others = options.sharersUnknownTo(peer).flatMap((sharer) => stated(sharer)?.music ?? []);

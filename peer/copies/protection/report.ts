@@ -1,4 +1,4 @@
-// Applies the rule to the whole library, for `status`, `safe`, the metrics and the web app.
+// Counts the library's protected songs by the rule in rule.ts, for `status`, `safe`, the metrics and the web app.
 import type { ProtectionJson } from '../../../lib/api/protection.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { WallClock } from '../../../lib/time.ts';
@@ -57,6 +57,8 @@ export function onlyUnsafeCounts({ catalog, members, places, otherStores }: Repo
   return counts;
 }
 
+/** `protected` counts the songs that are safe on at least two online computers. `protection.songs` also counts on
+ *  backup disks, and on offline computers that were seen recently. */
 export function protectionReport(options: ReportOptions): { protected: number; protection: ProtectionJson } {
   const { catalog, members, places, otherStores } = options;
   const { recent } = places;

@@ -3,6 +3,8 @@
 //
 // These are pure functions of a song's holders, which the catalog has few combinations of. Callers only choose which
 // computers count: reports take those seen recently, and anything that deletes takes those that are present.
+//
+// A spare is a copy, as opposed to an original in a music folder. Owners have originals, and copiers have spares.
 import type { PeerId } from '../../../lib/ids.ts';
 import { type Disk, UNKNOWN_DISK } from '../../../storage/disks/disk.ts';
 import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
@@ -11,6 +13,7 @@ import { type Holders, machinesOf } from '../../../storage/library/song-view.ts'
 export interface Layout {
   /** The disks of its music folders. An original may be on any of them. */
   readonly music: readonly Disk[];
+  /** The disk of its copies. */
   readonly spares: Disk;
   /** The ids that a share has if this computer serves it. */
   readonly addresses: readonly string[];
@@ -18,6 +21,7 @@ export interface Layout {
   readonly folders?: readonly string[];
 }
 
+/** The computers that count for a decision, and their disks. */
 export interface View {
   /** Undefined for releases before 0.5, which are taken to have one disk of their own. */
   readonly layoutOf: (peer: PeerId) => Layout | undefined;

@@ -17,7 +17,7 @@ export interface DeletedSong {
   readonly isUnplugged?: boolean;
   /** The number of songs that left the library: 0 if another encoding remains, several for a cue sheet's image. */
   readonly vanished: number;
-  /** Its last file was not deleted, but is now left out of its music folder. */
+  /** Its last file was not deleted, but a rule of the scanner now leaves it out of the library. */
   readonly isLeftOut?: boolean;
   /** The previous tags, if the song is still in the library and only they were wiped. */
   readonly wipedTags?: FileDescription['tags'] | undefined;
@@ -25,7 +25,8 @@ export interface DeletedSong {
 
 export type DeletedFile = GoneFile & Deletion;
 
-/** Release 0.3 may add a record of its own when it sees a file go, which never says that the file was left out. */
+/** Records of a file that are this close in time describe one deletion. Release 0.3 may add a record of its own when it
+ *  sees a file go, which never says that the file was left out. */
 const SAME_DELETION_MS: Millis = 86_400_000;
 
 /** All deletion records of an encoding, even if it still has other files. */
@@ -52,7 +53,7 @@ export function describeDeleted(
   return { id, deletedAtMs, bytes: Math.max(...files.map(sizeOf)), copiers: [...new Set(copiers)], vanished };
 }
 
-/** Whether the last of a song's files to go was left out. */
+/** Whether the last of a song's files to go was left out by the scanner, rather than deleted. */
 export function wasLeftOut(holdings: readonly Holding[]): boolean {
   const files = holdings.map(({ description }) => description).filter(({ excerpt }) => !excerpt);
   const [last] = files.sort((a, b) => (b.goneAtMs ?? 0) - (a.goneAtMs ?? 0));

@@ -1,4 +1,5 @@
-// Finds the recent losses in the trash that people are told about: mass deletions, and songs that were left out.
+// Finds the recent losses in the trash that people are told about: mass deletions, and songs that were left out, which
+// means that a rule of the scanner now skips their files.
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import type { DeletedSong } from './deleted-song.ts';
 

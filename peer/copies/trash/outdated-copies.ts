@@ -162,6 +162,8 @@ export class OutdatedCopies {
     });
   }
 
+  /** Returns the deletion record that keeps describing a song's outdated copy, if one is due. The song is removed from
+   *  `#withdrawn` unless the decision has to wait. */
   #recordFor(song: SongId, library: Library, isLastChance: boolean): Change | undefined {
     const { clock, cache, members } = this.#options;
     const withdrawn = this.#withdrawn.get(song);
@@ -172,12 +174,14 @@ export class OutdatedCopies {
     const live = library.holders.filesOf(song).map(({ description }) => description);
     const gone = library.holders.deletedFilesOf(song);
     const described = [...live, ...gone];
+    // A file that only grew, as when a stalled download continues, needs no record of its earlier tags.
     const hasGrown = live.length === 0 && gone.every(({ grewInto }) => grewInto);
     const isOutdated =
       !hasGrown &&
       cache.filesOf(withdrawn.payload).includes(withdrawn.file) &&
       !described.some(({ file, payload }) => cache.filesOf(payload).includes(file));
     const isInReach = entry.exists && entry.holders.owners.length > 0 && members.isOnline(withdrawn.owner);
+    // The copy can still get the new tags from the original.
     if (isOutdated && isInReach && !isLastChance) return undefined;
 
     this.#withdrawn.delete(song);

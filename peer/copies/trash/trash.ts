@@ -8,6 +8,8 @@
 // 3. `songs` combines the records with the results of the reviews.
 //
 // Any query for the age of a deletion may start its 30 days too; see `#startRetentionAndGetTime`.
+//
+// A song was "left out" if its file wasn't deleted, but a rule of the scanner now skips it.
 import { setImmediate } from 'node:timers/promises';
 import type { FileId, PayloadId, SongId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';

@@ -1,4 +1,5 @@
-// All computers that somebody may want to name: those that this one has met, and those that it only knows by their songs.
+// Lists the computers that a person may want to refer to: those that this one has met, and those that it only knows by
+// their songs.
 import type { ComputerJson } from '../../lib/api/machines.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Session } from './session/session.ts';

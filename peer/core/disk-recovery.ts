@@ -8,7 +8,8 @@ import type { Log } from '../../lib/log.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { type Database, writeFailureOf } from '../../storage/database.ts';
 
-/** Opening a database turns its logs, of 4 MiB each, into tables. A small disk never has much more than a tenth free. */
+/** The free space that reopening needs, as the smaller of a size and a share of the disk. Opening a database turns its
+ *  logs, of 4 MiB each, into tables, and a small disk never has much more than a tenth free. */
 const NEEDED = { bytes: 16 * 1024 * 1024, share: 0.1 };
 const PROBE_BYTES = 65_536;
 /** A new session interrupts playback, so a disk that keeps failing is tried less and less often. */
@@ -50,6 +51,7 @@ export function recoverDisk(options: DiskRecoveryOptions): () => void {
 
   const attempt = async (): Promise<void> => {
     if (!(await isWritable(data))) return;
+    // The pause doubles with each attempt, and starts afresh after a long time without one.
     pauseMs = clock.now() - lastTry > 2 * PAUSE_MS.max ? PAUSE_MS.first : Math.min(PAUSE_MS.max, 2 * pauseMs);
     lastTry = clock.now();
     await restart();

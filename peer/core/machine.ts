@@ -84,7 +84,8 @@ async function chooseNetwork({ network, networkKey, log }: PeerOptions, settings
   return last ?? openNetwork(DEFAULT_NETWORK_NAME);
 }
 
-/** Notes, once, what earlier versions left under other keys of the network. */
+/** Finds the data that earlier versions left under other keys of this network, and saves it as moves to carry out. The
+ *  setting `lookedBack` makes this run once. */
 async function lookBack(settings: Settings, former: FormerNetworks): Promise<void> {
   const { network: last } = settings;
   const keys = last && { here: storeOf(last), open: storeOf(openNetwork(last.name)) };

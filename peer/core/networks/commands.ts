@@ -4,6 +4,10 @@
 // knows that both keys belong to one house: it closed the network itself, or found its own former state here. A machine
 // that joined by a code may be a guest. So `open` takes nothing from there into a network that everybody on the LAN can
 // read. Accounts never go there, nor to another house (former.ts).
+//
+// A closed network is a private house, which has a secret key. `storeOf` gives the name of a network's data in the
+// database. Data that goes "along" is merged into the new network, and private data is "exposed" if it enters an open
+// one.
 import type { MovePreviewJson, NetworkJson } from '../../../lib/api/network.ts';
 import { closeNetwork, codeOf, type Network, networkFromText, storeOf } from '../../../lib/crypto/network-key.ts';
 import { PeerError } from '../../../lib/errors.ts';

@@ -3,9 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Millis } from '../../../lib/time.ts';
 import type { Session } from '../session/session.ts';
 
-/** Computers that are online have answered this long after a switch. */
+/** The time after a switch of networks within which any online computer will have answered. */
 const ANSWER_MS: Millis = 3_000;
-/** A sync may be failing. The caller then goes on as if nobody had answered. */
+/** The longest wait, because a sync may be failing. The caller then goes on as if nobody had answered. */
 const SYNC_MS: Millis = 60_000;
 const POLL_MS: Millis = 50;
 

@@ -60,6 +60,7 @@ interface OfflineState {
   readonly replica: Replica;
 }
 
+/** A former state of this network, with the move that would merge it into the present one. */
 export interface FoundState {
   readonly move: Move;
   /** The people whose private data the move would give to new computers. */
@@ -123,7 +124,7 @@ export class FormerNetworks {
         household: { people: target.people, arrivals, only },
       });
 
-      // This comes first, so that a copy that is repeated after a kill recognises the same people.
+      // The introductions are written first, so that a copy that is repeated after a kill recognises the same people.
       const introductions = arrivals.flatMap(({ introduction }) => introduction ?? []);
       if (introductions.length > 0) await here.replica.write(introductions);
       const isNew = await retell((await this.#inspect(from)).store, here, { transfer, songs });
@@ -211,7 +212,8 @@ export class FormerNetworks {
     );
   }
 
-  /** A computer without music may have joined a network without ever writing to it. */
+  /** Adds the known members to a state's `others`, because a computer without music may have joined a network without
+   *  ever writing to it. */
   async #withMembers(state: FormerState, key: string = state.key): Promise<FormerState> {
     return { ...state, others: new Set([...state.others, ...(await this.#options.known.members(key))]) };
   }

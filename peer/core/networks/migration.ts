@@ -24,11 +24,12 @@ export interface NetworkMigrationOptions {
 
 export class NetworkMigration {
   readonly #options: NetworkMigrationOptions;
-  /** How much that people made came along with the latest move. */
+  /** The counts of the latest move that brought any user data. */
   came: UserDataCounts | undefined;
   /** The number of songs that came along as copies with the latest move. */
   songsCame = 0;
-  /** Earlier states of the current network that only return if a person agrees. */
+  /** The data under this network's earlier keys that would give private data to new computers, so that it is only
+   *  merged if a person agrees. */
   heldBack: readonly FoundState[] = [];
   readonly #queue = new SerialQueue();
 
@@ -47,14 +48,15 @@ export class NetworkMigration {
     const openKeys = [network, from, settings.networkBefore].flatMap((one) =>
       one ? settings.openNetworks(one.name).map(storeOf) : [],
     );
-    // a change of networks may have to be undone: the former network must then find its state in place
+    // Other keys aren't searched during a change of networks. The change may have to be undone, and the former network
+    // must then find its data in place.
     const found = before === undefined || before === here ? await this.ofOneNetwork(network) : [];
 
     return takeAlong({
       moves: [...settings.moves, ...found],
       here,
       move: async (move) => {
-        // the cache goes first: once the operations have moved, nothing tells any more whose cache it is
+        // The cache is moved first, because once the operations have moved, nothing shows whose cache it is.
         const isMoved = move.copy === true || (await moveNetworkCache(move, this.#options.caches));
         try {
           const open = move.exposed ? move.to : [move.to, move.from].find((key) => openKeys.includes(key));
@@ -72,8 +74,8 @@ export class NetworkMigration {
     });
   }
 
-  /** Moves from other keys of the same network, except those that are pending already. Nothing goes from a closed
-   *  network into the open one unless a person asks for it. */
+  /** Finds the moves from other keys of the same network, except those that are pending already, and sets `heldBack`.
+   *  Nothing goes from a closed network into the open one unless a person asks for it. */
   async ofOneNetwork(network: Network): Promise<readonly NetworkMove[]> {
     const { settings, former } = this.#options;
     const pending = new Set(settings.moves.map(({ from }) => from));
@@ -87,8 +89,8 @@ export class NetworkMigration {
     return found.flatMap(({ move, atRisk }) => (atRisk.length > 0 ? [] : move));
   }
 
-  /** Looks for more of the network that this machine is in, and takes that along too. The network's ids tell what
-   *  belongs to it, and this machine may learn of them late. */
+  /** Looks for more data of the current network under other keys, and migrates that too. Such data is recognised by the
+   *  network's ids, which this machine may learn late. */
   lookForMore(current: Pick<CurrentNetwork, 'key' | 'takeAlong'>): void {
     const look = async (): Promise<void> => {
       if ((await this.ofOneNetwork(current.key)).length > 0) await current.takeAlong();
@@ -118,6 +120,8 @@ export class NetworkMigration {
     return made;
   }
 
+  /** Copies or merges the replicated data of one move.
+   *  @param keys.open the end of the move that is an open network, if either is */
   async #take(move: NetworkMove, keys: { readonly open: string | undefined }): Promise<void> {
     const { former, log, settings } = this.#options;
     const made = await (move.copy ? this.#bring(move) : former.merge(move, keys));

@@ -27,8 +27,9 @@ interface Selection {
   readonly songs?: BroughtSongs | undefined;
 }
 
-/** Copies user data from one network into another. Origins and times stay the same. The new epoch claims nothing of
- *  what stays behind, so it may still come later.
+/** Copies user data from the store `there` into another network. Origins and times stay the same. The copies are
+ *  numbered in a new epoch, so the target doesn't claim to have the operations that stay behind, and can still get them
+ *  later.
  *  @returns whether any of it was new */
 export async function retell(
   there: OperationStore,
@@ -83,7 +84,7 @@ async function* registersOf({ files, owners }: BroughtSongs, store: OperationSto
       yield operations.filter(({ origin }) => owners.has(origin));
 }
 
-/** Operations of people that `here` lacks. A register that has something later here is left out. */
+/** The operations to copy, without those for which `here` already has one that is as late or later. */
 async function* missing(
   there: OperationStore,
   here: Pick<OperationStore, 'held'>,

@@ -6,7 +6,7 @@ export interface UserDataCounts {
   readonly playlists: number;
   readonly stars: number;
   readonly ratings: number;
-  /** Songs. */
+  /** The number of songs with edited tags. */
   readonly corrections: number;
   readonly plays: number;
   readonly people: number;

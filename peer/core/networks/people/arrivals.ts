@@ -11,6 +11,7 @@ import { type Recognition, recognise, type Resident, residentsOf } from '../../.
 import type { BringChoices } from '../../settings/pending-migrations.ts';
 import type { NetworkData } from './stored-people.ts';
 
+/** One copied person, with their profile and name in the source (`from`) and in the target household (`to`). */
 export interface Arrival {
   readonly from: NamedProfile;
   readonly to: NamedProfile;
@@ -59,6 +60,7 @@ export async function planArrivals(
     return holder && { profile: holder, name: profiles.nameOf(holder) };
   }
 
+  /** The arrival of a person who was confirmed to be `profile`. It records the link, for later moves. */
   function confirmed(from: Resident, profile: Profile): Arrival {
     const own = residents.find((other) => other.profile === profile)?.identity.created ?? [];
     const to = { profile, name: profiles.nameOf(profile) };
@@ -66,6 +68,7 @@ export async function planArrivals(
     return { from, to, isKnown: true, introduction };
   }
 
+  /** The arrival of a person who is new to the household. A name that is taken there gets a number. */
   function newcomer(from: Resident): Arrival {
     const names = source.people.profiles.namesOf(from.profile);
     const name = profiles.isUsed(from.name) ? unusedName(from.name) : from.name;

@@ -1,4 +1,5 @@
-// Turns the names that a request gives into the profiles that a move records.
+// Handles a request to move people's data to another network: turns the names that it gives into the profiles that the
+// move records, and lists the namesakes and the owners of private data for the answer.
 import type { NamesakeJson } from '../../../../lib/api/network.ts';
 import { command } from '../../../../lib/system/command.ts';
 import { PeerError } from '../../../../lib/errors.ts';
@@ -16,6 +17,7 @@ export interface ExposureRequest {
   readonly exposeOthers?: boolean | undefined;
 }
 
+/** A request to treat a copied person and someone in this household as one person. */
 export interface SameRequest {
   readonly name: string;
   /** Their name in this household. Default: their namesake's. */
@@ -65,7 +67,8 @@ export const namesakesAmong = (arrivals: readonly Arrival[], { accounts }: Peopl
     }),
   );
 
-/** Accepts a name that only this household has, if it belongs to the profile that got one person's backup. */
+/** Completes a request whose name exists only in this household. If exactly one arriving person's backup was restored
+ *  to the profile of that name, the request is about those two. */
 export function withBothNames(request: SameRequest, arrivals: readonly Arrival[], source: People): SameRequest {
   if (request.as !== undefined || source.profiles.isUsed(request.name)) return request;
   const isMeant = ({ name }: NamedProfile): boolean => comparable(name) === comparable(folded(request.name));
@@ -73,7 +76,8 @@ export function withBothNames(request: SameRequest, arrivals: readonly Arrival[]
   return only && !another ? { ...request, name: only.from.name, as: request.name } : request;
 }
 
-/** Even a person without private data needs the account's consent, because later moves rely on this one.
+/** Checks a request to treat two people as one. Even a person without private data needs the account's consent, because
+ *  later moves rely on this one.
  *  @returns undefined if the two are one person already
  *  @throws PeerError BAD_USAGE, FORBIDDEN */
 export async function confirmSame(

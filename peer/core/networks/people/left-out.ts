@@ -8,6 +8,7 @@ import { privateDataOf } from '../../../user-data/private-data.ts';
 import { readPeople, winnersByKey } from './stored-people.ts';
 import { privacySettingsIn } from './strictest.ts';
 
+/** The data that this computer has stored under one network key. */
 interface State {
   readonly store: OperationStore;
   /** The other computers that have joined its network. */
@@ -36,7 +37,8 @@ export async function peopleAtRisk(former: State, later: readonly State[]): Prom
   return [];
 }
 
-/** Opening copies the privacy settings and profiles under a new epoch, while syncing keeps their epochs.
+/** Whether the second state was made by opening `former`. Opening copies the privacy settings and profiles under a new
+ *  epoch, while syncing keeps their epochs.
  *  @param owners the people with private data, who may never have changed a setting */
 async function wasOpenedAs(former: State, { store }: State, owners: ReadonlySet<Profile>): Promise<boolean> {
   const settings = [...(await privacySettingsIn(former.store)).values()].flatMap(({ winners }) => winners);
@@ -46,7 +48,8 @@ async function wasOpenedAs(former: State, { store }: State, owners: ReadonlySet<
   return originals.some(({ lamport, epoch }, i) => copies[i]?.lamport === lamport && copies[i].epoch !== epoch);
 }
 
-/** The accounts show that someone has agreed on another computer. A state without any has hidden nothing. */
+/** Whether no consent is needed. If a later state has any of the former accounts, someone has agreed on another
+ *  computer. A former state without accounts has hidden nothing. */
 async function hasReturned(former: State, later: readonly State[]): Promise<boolean> {
   const accounts = await accountsIn(former);
   const held = await Promise.all(later.map(({ store }) => store.held(accounts)));

@@ -31,9 +31,13 @@ export function newPlaylistIds({ source, target, newProfile }: PlaylistIdOptions
   const ids = new Map<PlaylistId, PlaylistId | null>();
   for (const [id, record] of records) {
     const owner = newProfile(record.profile);
+    // An id from a restore is handled with its playlist's first id. A playlist that the target already has under the
+    // same owner keeps its ids.
     if (restored.has(id) || [id, source.playlists.currentId(id)].some((one) => ownerOf(target, one) === owner))
       continue;
     const ours = idsFrom(id, records);
+    // The target may have this playlist under another id: as a copy that was restored from a backup, or as a twin,
+    // which has the same owner, name and time of creation.
     const copy = copyOf(id, owner);
     if (copy) {
       // Only the latest versions merge. An earlier deletion would take the copy's own songs with it.

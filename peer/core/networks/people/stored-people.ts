@@ -30,7 +30,7 @@ export async function readPeople(state: Pick<PeopleOptions, 'store' | 'summaries
   return { people, store: state.store };
 }
 
-/** All winners under a prefix, by key. Only for kinds with few registers. */
+/** Reads the winning operations of the registers under a prefix, by key. Only for kinds with few registers. */
 export async function winnersByKey(store: Registers, prefix: string): Promise<Map<string, Operation[]>> {
   const all = new Map<string, Operation[]>();
   for await (const operations of store.registers(prefix))

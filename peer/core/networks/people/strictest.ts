@@ -60,6 +60,7 @@ export async function keepStrictest(replica: Replica, ours: PrivacySettings, the
   if (changes.length > 0) await replica.write(changes);
 }
 
+/** Encodes the register value that sets a privacy setting to this level. */
 function valueAt(level: number, key: string, winners: Winners, self: PeerId): Value {
   // The new value replaces this computer's register, which may hold the only record of a clearing.
   const history = kindOf(key) === 'history' ? mergeHistory(winners) : undefined;

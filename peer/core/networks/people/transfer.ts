@@ -52,6 +52,7 @@ export class Transfer {
   readonly #arrivals: ReadonlyMap<Profile | undefined, Arrival>;
   readonly #newIds: NewIds | undefined;
   readonly #destination: Destination;
+  /** The keys of the plays and skips that were cleared from their histories, which stay behind. */
   readonly #clearedPlays = new Set<string>();
   /** The pictures that go along, because a playlist or a correction that goes along has them as its cover. */
   readonly #usedPictures = new Set<unknown>();
@@ -185,14 +186,16 @@ export class Transfer {
     return isCarried ? this.#onlyWithinHousehold(operation) : undefined;
   }
 
-  /** Another household only gets the registers of a person who needs no introduction there, and never their aliases. */
+  /** Another household only gets a person's profile registers if their `Arrival` has no `introduction` to replace them,
+   *  and never gets their aliases. */
   #carryIdentity(operation: Operation): Operation | undefined {
     const arrival = this.#arrivals.get(parseProfilePart(subjectOf(operation)));
     const isCopied = arrival && arrival.introduction === undefined && kindOf(operation.key) !== 'alias';
     return isCopied ? operation : this.#onlyWithinHousehold(operation);
   }
 
-  /** Another household only gets restrictions, so that nothing can lift its own or clear its history. */
+  /** Another household only gets settings that are stricter than the default, so that the move can neither lift that
+   *  household's restrictions nor clear a history there. */
   #carryPrivacySetting(operation: Operation): Operation | undefined {
     if (!this.#options.household) return operation;
 
@@ -229,7 +232,8 @@ export class Transfer {
     return staysBehind ? undefined : this.#carryListening(operation);
   }
 
-  /** Keeps a clearing in the other household from hiding a play that it has never had.
+  /** The person may have cleared their history in the other household. This marks an arriving play so that the
+   *  clearing, which was not about that play, doesn't hide it.
    *  @param operation a result of `carry` */
   pastClearing(operation: Operation): Operation {
     const profile = isPlay(operation) ? parseProfilePart(subjectOf(operation)) : undefined;

@@ -30,11 +30,11 @@ export interface PeerOptions extends StartRequest {
   readonly advertise: readonly Address[];
   /** Roles that this machine may hold. Default: all. */
   readonly roles?: readonly Role[] | undefined;
-  /** Code page of old tags, where their folder does not show it. Default: that of last time. */
+  /** The code page of old tags whose folder doesn't reveal one. Default: that of the last start. */
   readonly tagEncoding?: CodePage | 'auto' | undefined;
-  /** Services of the roles. Only tests bring their own. */
+  /** The programs that run the roles' services. Only tests set it. */
   readonly programs?: Programs | undefined;
-  /** Time before the songs of a machine that went are copied elsewhere. Only tests set it. */
+  /** The time before the songs of a machine that went offline are copied elsewhere. Only tests set it. */
   readonly graceMs?: Millis | undefined;
   /** Time from the last activity until the house rests. Only tests set it. */
   readonly activeForMs?: Millis | undefined;

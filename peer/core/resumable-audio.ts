@@ -6,7 +6,8 @@ import type { AudioSource } from '../streaming/audio-source.ts';
 import type { AudioOptions } from '../streaming/audio.ts';
 import type { Session } from './session/session.ts';
 
-/** After an adoption, a song is missing from the library until its owner has announced it again. */
+/** After this computer has adopted another network id, a song is missing from the library until its owner has announced
+ *  it again. */
 const LOOKING = { tries: 100, everyMs: 100 };
 
 interface Host {
@@ -22,6 +23,7 @@ export async function resumableAudio(host: Host, id: SongId, options: AudioOptio
   if (!source) return null;
   const { etag } = source;
 
+  /** Opens the same bytes in the next session. Undefined if the session hasn't changed, or they can't be found. */
   const reopen = async (from: number, signal: AbortSignal): Promise<AudioSource | undefined> => {
     for (let i = 0; i < LOOKING.tries && !signal.aborted; i++) {
       const next = await host.session();

@@ -1,4 +1,5 @@
-// Keeps the house at the active pace while someone would notice a slow failover. Reading is never a reason.
+// Keeps the house at the active pace, at which it notices a failed computer quickly (lib/pace.ts), while someone would
+// notice a slow failover. Merely reading data is never a reason.
 //
 // Three more reasons are reported where they arise: transfers between computers (session/sharing.ts), an alarm that is
 // about to ring (features/alarms/ringer.ts), and the pages of House (http/routes/house.ts).

@@ -1,4 +1,5 @@
-// Opens the lookup client, and keeps it informed of the house's switch and of who does the background work.
+// Opens the client that looks up lyrics and covers on the internet. It keeps the client informed of the switch that
+// turns lookups on for the whole house, and of which computer does the background work.
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { LookupClient } from '../../lookup/client.ts';

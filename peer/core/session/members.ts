@@ -18,6 +18,7 @@ export interface MemberParts {
   readonly sharedTrust: SharedTrust;
 }
 
+/** @param later returns the parts that are opened after this one, so it must not be called yet */
 export function openMembers(
   context: SessionContext,
   later: () => { readonly catalog: Catalog; readonly roles: Duties },

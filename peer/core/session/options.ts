@@ -40,14 +40,16 @@ export interface MachineMusic extends CopiesMachine {
   readonly local: LocalFiles;
   readonly originals: Originals;
   readonly foldersInBackups: FoldersInBackups;
+  /** Remembers that a damaged file was found, until this computer's other files have been checked. */
   readonly suspicion: Suspicion;
   readonly caches: NetworkCacheOptions;
+  /** Knows whether music is being streamed, so that background work can give way. */
   readonly guard: PlaybackGuard;
   readonly stats: ExchangeStats;
   readonly sent: SentBytes;
   /** Whether a scan is at work. Unlike `scanning`, it is false while one waits for a full disk, so other work can go on. */
   readonly isScanBusy: () => boolean;
-  /** Leaves the scan unfinished until the files that couldn't be recorded have been. */
+  /** Call this when a file couldn't be stored or announced. The scan then stays unfinished until a retry succeeds. */
   readonly scanFailed: () => void;
   readonly layout: () => Promise<Layout>;
   readonly diskOf: DiskOf;

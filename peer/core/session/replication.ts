@@ -42,6 +42,8 @@ export interface Sync {
   readonly settled: Settled;
 }
 
+/** Passes the members' operations and state changes to the replica, and answers their sync requests. `settled` tracks
+ *  the logical time up to which the order of the event log is final. */
 export function openSync(context: SessionContext & MemberParts, ownRegisters: OwnRegisters): Sync {
   const { bootId, replica, members, neighbours, emit } = context;
   const settled = new Settled({
@@ -67,6 +69,7 @@ export function openSync(context: SessionContext & MemberParts, ownRegisters: Ow
     replica.feed({ kind: 'operations', from: peer, network: message.network, operations: message.operations });
   });
   neighbours.on('linked', (peer) => replica.feed({ kind: 'linked', peer }));
+  // If two processes have the same identity, the one with the lower boot id takes a new one.
   neighbours.on('clone', (other) => replica.feed({ kind: 'cloned', yields: bootId < other }));
 
   const traffic = new Traffic({

@@ -22,6 +22,7 @@ export function openRoles(
 ): RoleParts {
   const { self, clock, log, store, replica, members, neighbours, httpPort, httpUrl, emit, shutdown, trouble } = context;
   const record = async (change: Change): Promise<void> => {
+    // A start's first write opens an epoch, which is kept for good, so a peer that keeps restarting skips these events.
     if (replica.head || (await mayOpenEpoch(store, self, clock.wall()))) await replica.write([change]);
   };
   const reports = new CoordinationReports({

@@ -46,14 +46,15 @@ export interface Session extends MemberParts, Views, RoleParts, Sync, Diagnostic
   readonly merging: Merging;
   readonly sharing: Sharing;
   readonly streaming: Streaming;
+  /** Is set by computers that have turned their monthly check for damage off. */
   readonly verificationOff: FeatureRegister;
-  /** Tells of a computer that was switched off during a large scan. */
+  /** Is set during a large scan, so that others know if a computer was switched off before its scan ended. */
   readonly unfinishedScans: FeatureRegister;
   /** For work that stops with this session. */
   readonly tasks: Tasks;
   /** Logs nothing once this session is stopping, when failures are expected. */
   readonly trouble: Trouble;
-  /** Events up to this time are settled. */
+  /** The logical time up to which the order of the event log is final. */
   readonly settledTime: Lamport;
   /** Whether somebody is listening on this computer. */
   readonly isPlaying: boolean;
@@ -69,7 +70,8 @@ export async function startSession(options: SessionOptions, subscribe: (session:
   try {
     const context = await openStores(options, shutdown, (effect) => {
       if (effect.kind === 'dropped') {
-        // Every part still describes the former network, so no copy may be deleted on its word.
+        // Adopting another network has discarded the registers. The session's parts still describe the former network,
+        // so they can't be trusted to decide that a copy may be deleted.
         session?.copies.eviction.stop();
         if (!shutdown.hasBegun) options.onAdopted();
         return;

@@ -168,6 +168,7 @@ function serveRequests(
       stats.gaveOthers(bytes);
       if (music) sent.add(bytes, music, clock.now());
       if (music?.isCopy) members.wake('copying');
+      // Serving copies doesn't keep this computer awake, unless it is being retired.
       if (music?.isCopy && catalog.leaves(self)) context.awake.served();
     },
   });

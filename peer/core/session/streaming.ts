@@ -98,7 +98,9 @@ export class Streaming {
     return (signal) => probeSong(encoding, signal, this.#prepare(encoding), { isDamageAllowed: true });
   }
 
-  /** @returns null when there is no such song @throws PeerError NOT_FOUND when it has no such file */
+  /** Opens a song's audio: from the file that the request names, or else from the song's own encoding if the request is
+   *  `exact`, or else from the encoding that suits the request.
+   *  @returns null when there is no such song @throws PeerError NOT_FOUND when it has no such file */
   async audio(id: SongId, request: AudioRequest): Promise<AudioSource | null> {
     const song = await this.#options.catalog.songStartingWith(id);
     if (!song) return null;

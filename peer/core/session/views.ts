@@ -42,7 +42,7 @@ type Context = SessionContext & MemberParts;
 /** These kinds change with every player command, and no list depends on them. */
 const isPlaybackState = (kind: KindName): boolean => USER_DATA_KINDS[kind].event === 'playing';
 
-/** The kinds that write a winning value again, because older releases merge them differently. */
+/** A kind of user data concedes by writing a winning value again, because older releases merge it differently. */
 type ConcedingKind = { [Name in KindName]: People[Name] extends { concede(): unknown } ? Name : never }[KindName];
 
 const CONCESSION_FAILURES: Readonly<Record<ConcedingKind, string>> = {

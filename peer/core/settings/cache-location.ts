@@ -62,6 +62,7 @@ export class CacheLocation {
     return cacheModeOf(this.#options.settings.copies).folder !== undefined;
   }
 
+  /** Whether the chosen folder couldn't be used when this session began, so that another one stands in for it. */
   get isMissing(): boolean {
     return this.folder !== this.chosenFolder;
   }
@@ -100,6 +101,7 @@ export class CacheLocation {
     this.#held?.release();
   }
 
+  /** Watches the chosen disk (storage/gate/gate.ts), and notes for `wasInterrupted` if it goes away. */
   #holdGate(): HeldGate | undefined {
     if (!this.isChosen) return undefined;
     const { gate, release } = holdGate(this.chosenFolder);
@@ -127,6 +129,7 @@ export class CacheLocation {
     this.#next = this.moveProblem = undefined;
 
     const former = this.#held;
+    // Copies that remain in these folders are moved to the folder that this session uses.
     const left = new Set([fallback]);
     try {
       if (next !== undefined) {
@@ -139,8 +142,8 @@ export class CacheLocation {
       const delaysStart = (): boolean => this.#isStarting && isStalled(this.chosenFolder);
       const isConnected = (await unlessStalled(this.isConnected({ thorough: true }), delaysStart)) === true;
       this.#isStarting = false;
-      // A mount point without its disk is an empty folder on the system disk, which must not be filled.
 
+      // A mount point without its disk is an empty folder on the system disk, which must not be filled.
       this.folder = isConnected ? this.chosenFolder : fallback;
       left.delete(this.folder);
       for (const folder of left) await moveCaches(folder, this.folder);

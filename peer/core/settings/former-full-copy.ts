@@ -1,5 +1,6 @@
 // Releases 0.4 and 0.5 made a backup disk by moving the cache there. This turns their settings into those of a backup
-// disk, which is converted when it is connected. It also serves whoever moves the cache and then turns full copy on.
+// disk, which is converted when it is connected. The same happens if someone moves the cache and then turns full copy
+// on.
 import { dirname, join } from 'node:path';
 import { randomId } from '../../../lib/ids.ts';
 import { BACKUP_ROOT } from '../../../storage/backup-disk/layout.ts';
@@ -24,7 +25,8 @@ export async function migrateFullCopy(settings: Settings, house: string): Promis
     house,
   };
 
-  // Unless it was just chosen, a known disk may merely share the mount point, and the consent isn't for it.
+  // `withData` is the consent to unencrypted backups of user data. A known disk only inherits it if that disk was the
+  // last one chosen, because another may merely share the mount point.
   const hasConsent = withData && (!known || known.id === lastDisk);
   const consent = { withData, decidedAtMs: disk.decidedAtMs + 1, decidedIn: house };
   await settings.saveCopies({

@@ -52,23 +52,23 @@ export interface ReplacementSettings {
 
 export interface Stored {
   readonly network?: StoredNetwork;
-  /** Where this machine was before. */
+  /** The network that this machine was in before. */
   readonly networkBefore?: StoredNetwork;
   /** The open networks that it has been in, the latest first. Absent until two had the same name. */
   readonly openNetworks?: readonly StoredNetwork[];
-  /** Hashes of keys, together where this machine knows that they are of one house. */
+  /** Groups of key hashes. This machine knows that the keys of each group belong to one house. */
   readonly houses?: readonly (readonly string[])[];
-  /** What lies under one network key goes along to another, in this order. */
+  /** The pending migrations of data from one network key to another, in the order in which they are to be done. */
   readonly moves?: readonly NetworkMove[];
-  /** What versions before had left under earlier keys was looked for. */
+  /** Whether the one-time search for data that earlier versions left under former keys has been done. */
   readonly lookedBack?: boolean;
   /** The port of peer traffic that was free at the first start, so that others find this peer again. */
   readonly port?: number;
-  /** The code page of old tags, where their folder does not show it. */
+  /** The code page of old tags whose folder doesn't reveal one. */
   readonly tagEncoding?: string | undefined;
   readonly start?: StartSettings;
   readonly copies?: CopySettings;
-  /** The LANs on which an open network is, or is not, open. Absent until the computer has been on one. */
+  /** The LANs that an open network trusts, or was told not to trust. Absent until the computer has been on one. */
   readonly lans?: readonly StoredLan[];
   /** Signed into this computer's login cookies, so that changing it ends them all. */
   readonly loginSalt?: string;

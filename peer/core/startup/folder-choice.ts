@@ -35,7 +35,7 @@ export interface FolderChoice {
 
 interface Folder {
   readonly path: string;
-  /** Where it leads, or last led. */
+  /** The path with its links resolved. If they can't be followed now, it is the last known one. */
   readonly realPath: string;
   readonly exists: boolean;
   /** It doesn't exist and no song was ever found in it, so it is probably mistyped. */

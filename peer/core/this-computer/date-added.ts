@@ -35,7 +35,8 @@ export class DatesAdded {
     this.#restored = new RestoredDates(options.data);
   }
 
-  /** @param file as it was scanned, with its creation time as the date added */
+  /** Prefers the date that the house already has for the file, then one from a restore, then the file's own times.
+   *  @param file as it was scanned, with its creation time as the date added */
   async of(path: string, file: FileDescription): Promise<WallClock> {
     const ownDate = await this.#fromFileTimes(path, file);
     return (await this.#inHouse(file)) || (await this.#restored.of(file.file)) || ownDate;
@@ -48,7 +49,8 @@ export class DatesAdded {
     return mostComplete(known.filter((each) => each.file === file || each.tags.album === tags.album))?.details.addedMs;
   }
 
-  /** A copied collection keeps only its modification times. Music that comes later is new, however old its files are. */
+  /** Copying a collection resets its creation times and keeps its modification times, so the earlier one counts. Music
+   *  that arrives after a folder's first two days is new, however old its files are. */
   async #fromFileTimes(path: string, { details }: FileDescription): Promise<WallClock> {
     const { addedMs: createdMs, changedMs } = details;
     const root = (await this.#options.roots()).find((each) => isBelow(each, path));
@@ -56,6 +58,7 @@ export class DatesAdded {
     return cameLater || changedMs < EARLIEST_MS ? createdMs : Math.min(createdMs, changedMs);
   }
 
+  /** When this computer first found a song in a music folder. It is 0 if that was before such times were recorded. */
   async #firstSongTime(root: string): Promise<WallClock> {
     const time = this.#firstSongTimes.get(root) ?? (await this.#loadFirstSongTime(root));
     this.#firstSongTimes.set(root, time);

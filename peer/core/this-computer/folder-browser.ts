@@ -61,6 +61,7 @@ async function disks(home: string): Promise<string[]> {
   return [...mounts.flat().filter((path) => !parents.includes(path)), '/'];
 }
 
+/** The picker's shortcuts that exist on this computer: Music, Downloads, the home folder and the disks. */
 async function places(home: string, music: string | undefined): Promise<PlaceJson[]> {
   const place = (kind: PlaceJson['kind'], path: string): PlaceJson => ({
     kind,
@@ -87,7 +88,8 @@ export async function browse(
   const path = fullPath(typed ?? shortcuts.find(({ kind }) => kind !== 'downloads')?.path ?? home);
 
   const entries = await readFolder(path);
-  // The links share their threads, since thousands of them may lead to one share.
+  // The links are looked up as one group with a limited number of threads, since thousands of them may lead to one
+  // network share.
   const links = join(path, '*');
   const folders = await filterAsync(entries, (entry) =>
     entry.isSymbolicLink() ? isFolder(join(path, entry.name), links) : !entry.isFile(),

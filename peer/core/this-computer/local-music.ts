@@ -1,5 +1,5 @@
 // The music folders of this machine: reads and watches them, and tells the network which songs are here. It also holds
-// everything else of playing and sharing that outlives a change of networks.
+// the rest of the playback and sharing state that outlives a change of networks.
 import type { Background } from '../../../lib/async/background.ts';
 import type { Tasks } from '../../../lib/async/tasks.ts';
 import { messageOf } from '../../../lib/errors.ts';
@@ -50,24 +50,25 @@ export interface OwnMusicOptions {
   readonly cacheLocation: CacheLocation;
   readonly diskOf: DiskOf;
   readonly listDrives: ListDrives;
-  /** Code page of old tags, where their folder does not show it. */
+  /** The code page of old tags whose folder doesn't reveal one. */
   readonly tagEncoding: CodePage | undefined;
   /** Whether online-only files are read, which downloads them. */
   readonly cloudFiles: boolean;
-  /** Time before the songs of a machine that went are copied elsewhere. Tests are quicker. */
+  /** The time before the songs of a machine that went offline are copied elsewhere. Tests shorten it. */
   readonly graceMs: Millis | undefined;
   readonly clock: Clock;
   readonly background: Background;
   readonly tasks: Tasks;
   readonly log: Log;
-  /** Waits for a session that still starts. */
+  /** Returns the session, and waits for it if it is still starting. */
   readonly session: () => Promise<Session>;
   /** The latest session that has started, if there was one. */
   readonly latest: () => Session | undefined;
   readonly onChange: (what: 'scan' | 'catalog') => void;
 }
 
-/** @param folders those in which files may have changed; undefined means any folder */
+/** Is called after a look, which is a check of the music folders for changes.
+ *  @param folders those in which files may have changed; undefined means any folder */
 type LookListener = (folders: ReadonlySet<string> | undefined) => void;
 
 export class OwnMusic implements MachineMusic {
@@ -75,6 +76,7 @@ export class OwnMusic implements MachineMusic {
   readonly local: LocalFiles;
   readonly originals: Originals;
   readonly foldersInBackups: FoldersInBackups;
+  /** Remembers that a damaged file was found, until this computer's other files have been checked. */
   readonly suspicion: Suspicion;
   readonly caches: NetworkCacheOptions;
   readonly guard: PlaybackGuard;
@@ -260,7 +262,9 @@ export class OwnMusic implements MachineMusic {
     };
   }
 
-  /** Scans the waiting files that match a search next. @returns the songs of those that were awaited */
+  /** Moves the files that match a search to the front of the scan.
+   *  @param wait whether to wait for nothing, for the best match, or for its whole folder
+   *  @returns the songs of the files that it waited for */
   async scanFirst(words: string, wait: ScanWait): Promise<readonly SongId[]> {
     if (!this.#scanner.progress.scanning) return [];
 
@@ -450,14 +454,16 @@ export class OwnMusic implements MachineMusic {
     unreadable.scanned([change.before, change.after].flatMap((file) => file?.description ?? []));
   }
 
-  /** A session that fails to start needs no notice, because the next one looks for itself. */
+  /** Errors are ignored: if the session fails to start, the next one checks for unreadable folders by itself. */
   #reportUnreadableFolders(): void {
     const telling = this.#options.session().then(({ unreadable }) => unreadable.changed());
     telling.catch(() => undefined);
     void this.#options.latest()?.places.refresh();
   }
 
-  /** Handles a file that turned out, while it was being read, to differ from the last scan. */
+  /** Handles a file that turned out, while it was being read, to differ from the last scan. A missing folder (`away`)
+   *  or a visible change (`seen`) leads to a new look. Other bytes with the same size and time, or a read error, may be
+   *  damage. */
   #fileChanged(path: string, change: FileChange): void {
     if (change === 'away') return void this.lookForFolders().catch((error: unknown) => this.#logReadError(error));
     this.#options.log('file-changed', { path });

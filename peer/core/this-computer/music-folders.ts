@@ -107,7 +107,7 @@ export class MusicFolders {
       await this.#save(realPath, { isShared: true });
     });
     const looked = this.rescan();
-    // The report only fails if the peer is stopping, or if the look did, which the caller is told below.
+    // The report only fails if the peer is stopping, or if the rescan has failed, which the next line tells the caller.
     looked.then(() => this.#options.music.reportScan()).catch(() => undefined);
     await unlessStalled(looked);
     return this.list();
@@ -165,6 +165,7 @@ export class MusicFolders {
     this.#paths = [...(await kept(this.#paths)), ...added];
   }
 
+  /** The display path of another music folder that already shares this folder as a subfolder, if there is one. */
   async #sharedAbove(realPath: string): Promise<string | undefined> {
     for (const { path, realPath: root } of await this.#resolve(this.#paths))
       if (root !== realPath && (await isSharedWith(realPath, { root }))) return displayPath(path);

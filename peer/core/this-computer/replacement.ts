@@ -57,7 +57,8 @@ export class Replacement {
     const { started, answered = [] } = settings.replacement;
     const offline = await this.#offline();
     if (started && offline.includes(started.peer)) return started.peer;
-    // A name also arrives with the house's data, but a version is only known from a connection.
+    // A computer with a name but no version counts as one that this one has never met. Names also arrive with the
+    // house's data, but a version is only known from a connection.
     return offline.find((peer) => known.nameOf(peer) && !known.versionOf(peer) && !answered.includes(peer));
   }
 
@@ -99,7 +100,9 @@ export class Replacement {
     });
   }
 
-  /** Counts again, because files and copies may have come or gone since. @throws PeerError BAD_USAGE, BUSY */
+  /** Throws unless the old computer may be forgotten. It counts the songs again, because files and copies may have come
+   *  or gone since the restore. `missing` is the number of missing songs that the person was shown.
+   *  @throws PeerError BAD_USAGE, BUSY */
   async checkComplete({ peer, missing }: { readonly peer: PeerId; readonly missing: number }): Promise<void> {
     await this.#checkOffline(peer);
     if (this.#options.settings.replacement.started?.peer !== peer || this.#progress.state !== 'checked')
@@ -137,6 +140,7 @@ export class Replacement {
 
     // A computer that has met the old one may simply have the same music.
     if (known.versionOf(peer) || answered.includes(peer)) return undefined;
+    // A restore by hand is assumed if this computer has the audio of more than half of the old one's files.
     const areHere = Array.from(holders.filesOn(peer), ({ audio }) =>
       holders.filesOf(audio).some(({ origin }) => origin === core.id),
     );
@@ -196,7 +200,7 @@ export class Replacement {
     return result;
   }
 
-  /** The most recently seen comes first. */
+  /** The house's offline computers that haven't been forgotten. The most recently seen comes first. */
   async #offline(): Promise<PeerId[]> {
     const { replica, members, catalog, places } = await this.#options.core.session();
     return [...replica.origins.keys()]

@@ -32,7 +32,7 @@ import type { Settings } from '../settings/settings.ts';
 
 /** How often a chosen disk is checked for being connected. */
 const CHECK_MS: Millis = 5_000;
-/** Loading a disk stops the music, so one that failed meanwhile is left alone for this long. */
+/** Loading a disk's cache stops the music, so a disk that failed during the load isn't tried again for this long. */
 const RELOAD_MS: Millis = 60_000;
 /** A report uses the previous figures of a disk that takes longer. */
 const DISKS_WAIT_MS: Millis = 3_000;
@@ -72,7 +72,8 @@ export class StorageSettings {
     if (this.#options.location.isChosen) this.#task.runWithin(CHECK_MS);
   }
 
-  /** Doesn't wait for the next check, because people retry as soon as they have connected the disk. */
+  /** Looks for newly connected disks now. It doesn't wait for the next check, because people retry as soon as they have
+   *  connected the disk. */
   async noticeDisk(): Promise<void> {
     if (this.#options.location.isMissing) await this.#task.exclusive(() => this.#followDisk());
     const { backupDisks, catalog } = await this.#options.current.session();

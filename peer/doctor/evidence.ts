@@ -12,6 +12,7 @@ import type { BlockedNetwork } from './windows-firewall.ts';
 
 export interface Evidence {
   readonly platform: NodeJS.Platform;
+  /** Set if this program runs in a container or in WSL. */
   readonly inside: 'docker' | 'wsl' | undefined;
   /** Without loopback. */
   readonly interfaces: readonly Interface[];
@@ -24,10 +25,11 @@ export interface Evidence {
   readonly firewall: FirewallAdvice | undefined;
   /** Networks on which Windows Firewall blocks this program. */
   readonly blocked: readonly BlockedNetwork[];
-  /** The number of multicast probes sent, and how many looped back, by the address of their interface. */
+  /** The number of multicast probes sent. */
   readonly calls: number;
+  /** The number of those probes that looped back to this computer, by the address of their interface. */
   readonly echoes: ReadonlyMap<string, number>;
-  /** The error code of each interface on which the system refused to send them, by the interface's address. */
+  /** The error code of each interface on which the system refused to send the probes, by the interface's address. */
   readonly sendErrors: ReadonlyMap<string, string>;
   /** Multicasts that reached this computer meanwhile; undefined if the system doesn't count them. */
   readonly arrived: number | undefined;

@@ -43,11 +43,11 @@ export interface ExamineOptions {
   /** The LANs that this computer is on, if the network is open and it trusts none of them. */
   readonly untrusted?: readonly LanJson[];
   readonly known: readonly KnownMachine[];
-  /** Members on other LANs, according to the peer here. */
+  /** Members on other LANs, according to the local peer. */
   readonly distant?: ReadonlySet<string>;
-  /** Members that others are connected to while the peer here is not. */
+  /** Members that others are connected to while the local peer is not. */
   readonly unreachable?: readonly UnreachableJson[];
-  /** Ports of the peer here, to look for datagrams that it lost. */
+  /** The local peer's ports, which are checked for dropped datagrams. */
   readonly ports: readonly number[];
   /** Adds a test of several minutes for multicast that stops arriving. It is called with the time that is left. */
   readonly long?: (leftMs: Millis) => void;
@@ -140,7 +140,8 @@ async function examineOnce(options: ExamineOptions): Promise<Examination> {
   }
 }
 
-/** The checks of this computer's own setup, which run while the network is being probed. */
+/** The checks of this computer's own setup, which run while the network is being probed. Port 7700 is the web app's
+ *  default, and 5353 is that of mDNS. */
 const startLocalChecks = (group: Address) =>
   Promise.all([
     portsTaken(group),

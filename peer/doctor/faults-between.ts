@@ -1,4 +1,5 @@
-// Faults between this computer and the others: of switches, access points, routers and connections.
+// The rules by which `doctor` finds faults between this computer and the others: in switches, access points, routers
+// and connections. Each rule returns a diagnosis, or undefined if the evidence doesn't show its fault.
 import { isOnLink } from '../../discovery/interfaces.ts';
 import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import { PROBES_MIN, commandLine, type Evidence, machineNames, type Rule } from './evidence.ts';
@@ -6,12 +7,14 @@ import { type ProbedMachine, percentLost } from './probed-machine.ts';
 import { unreachableAdvice, unreachableEvidence, unreachableName } from './unreachable-text.ts';
 import { command } from '../../lib/system/command.ts';
 
+/** The packet loss from which a connection counts as weak. */
 const WEAK_PERCENT = 20;
 /** Peers join their groups anew every minute (discovery/multicast-socket.ts). */
 const REMINDED_MS = 60_000;
-/** Silent devices that make an isolating access point likely: one or two may be phones that sleep. */
+/** This many unreachable devices make an isolating access point likely. One or two may be sleeping phones. */
 const SILENT_DEVICES_MIN = 3;
 
+/** Whether any of this computer's multicast probes reached the machine. */
 const hearsCalls = ({ callsHeard }: ProbedMachine): boolean => (callsHeard ?? 0) > 0;
 
 const isSilent = (machine: ProbedMachine): boolean => !machine.answers && !machine.isHeard;
@@ -22,7 +25,7 @@ const areAllDistant = (machines: readonly ProbedMachine[]): boolean =>
 const joinLine = ({ address }: ProbedMachine): string =>
   commandLine(`${command()} start --join ${address?.host ?? 'ADDRESS'}`);
 
-/** A system inside another one may have a network that ends at its border. */
+/** Extra advice for a container or WSL, whose own network may be cut off from the LAN. */
 const INSIDE = {
   docker: ' spotify-peer is running in a container, which needs host networking (`docker run --network host`).',
   wsl: ' spotify-peer is running in WSL, which has its own network: set networkingMode=mirrored in .wslconfig, or run it on Windows.',
@@ -55,6 +58,8 @@ export const isolated: Rule = ({ machines, neighbours }) => {
   };
 };
 
+/** Peers joined the `members` group long ago, and `checks` was joined for this examination. If only `checks` gets
+ *  through, a switch has forgotten the older membership. The long test can also show that directly. */
 export const forgetfulSwitch: Rule = ({ machines, forgottenAfterMs }) => {
   const forgotten = machines.filter(
     (machine) => machine.answers && machine.isUnheard && machine.multicastReplies.checks.arrived > 0,
@@ -98,7 +103,7 @@ export const oneWay: Rule = ({ machines, calls }) => {
 };
 
 export const multicastBlocked: Rule = ({ machines, calls, interfaces }) => {
-  // multicasts never pass a router
+  // Multicasts never pass a router, so only machines on this computer's subnets count.
   const isNear = ({ address }: ProbedMachine): boolean =>
     address !== undefined && interfaces.some((own) => isOnLink(own, address.host));
   const cut = machines.filter(
@@ -117,6 +122,7 @@ export const multicastBlocked: Rule = ({ machines, calls, interfaces }) => {
   };
 };
 
+/** 1,232 bytes is the largest datagram in normal use. If only smaller ones get a reply, an MTU on the way is wrong. */
 export const smallFrames: Rule = ({ machines }) => {
   const cut = machines.filter(
     ({ sizes, questions }) => questions.arrived > 0 && sizes[1_232].sent > 1 && sizes[1_232].arrived === 0,
@@ -185,7 +191,8 @@ export const otherVersion: Rule = ({ machines }) => {
   };
 };
 
-/** Machines of a neighbour are no fault, so only those count that were in this network before, or where nobody was. */
+/** Machines in another house may be a neighbour's, which is no fault. They only count if they were in this house
+ *  before, or if no machine of this house is known. */
 export const otherNetwork: Rule = ({ machines, elsewhere }) => {
   const moved = machines.filter(({ peer }) => elsewhere.has(peer));
   const isOurs = moved.length > 0 || machines.length === 0;

@@ -1,4 +1,5 @@
-// Faults of this computer.
+// The rules by which `doctor` finds faults of this computer. Each rule returns a diagnosis, or undefined if the
+// evidence doesn't show its fault.
 import { interfaceTowards } from '../../discovery/interfaces.ts';
 import type { AccessJson } from '../../lib/api/computer.ts';
 import type { LanJson } from '../../lib/api/network.ts';
@@ -6,7 +7,7 @@ import { command } from '../../lib/system/command.ts';
 import { quotePowerShell } from '../../lib/system/powershell.ts';
 import { PROBES_MIN, commandLine, type Diagnosis, isAbroad, lanOf, type Rule } from './evidence.ts';
 
-/** Datagrams dropped in the life of a peer that nobody notices. */
+/** Fewer dropped datagrams than this, over a peer's whole run, go unnoticed. */
 const DROPPED_MIN = 100;
 
 export const noNetwork: Rule = ({ interfaces }) =>
@@ -64,7 +65,8 @@ export const windowsFirewall: Rule = (evidence) => {
   };
 };
 
-/** Own multicasts come back by way of the firewall, also where nobody else is. */
+/** This computer's own multicasts loop back through its firewall, so this test works without any other computer. If the
+ *  system's count shows that few of them arrived at all, the firewall isn't blamed. */
 export const hostFirewall: Rule = (evidence) => {
   const { calls, echoes, arrived, firewall, sendErrors } = evidence;
   // A multicast that was never sent cannot come back.
@@ -84,7 +86,8 @@ export const hostFirewall: Rule = (evidence) => {
   };
 };
 
-/** Away from home, a VPN may rightly take all traffic, or the home's subnet where the local one is the same. */
+/** Being away from home is no fault: a VPN may then take all traffic, or that for the home's subnet when the local
+ *  subnet has the same addresses. */
 export const wrongInterface: Rule = (evidence) => {
   const [way] = evidence.wrongRoutes;
   if (!way || isAbroad(evidence)) return undefined;
@@ -130,7 +133,8 @@ export const blockedSends = (sends: AccessJson['sends'], platform: NodeJS.Platfo
   };
 };
 
-/** An address of another network on this one's wire: others are heard, and answers to them go elsewhere. */
+/** This computer's address belongs to another subnet than the LAN's. It hears the others, but its replies to them are
+ *  routed elsewhere. */
 export const foreignAddress: Rule = (evidence) => {
   const { interfaces, machines } = evidence;
   const stranger = machines.find(

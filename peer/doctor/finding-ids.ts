@@ -1,7 +1,7 @@
 // Names of all findings of `doctor`. Scripts rely on them, and on the exit codes.
 import type { FindingId } from '../../lib/api/status.ts';
 
-/** In the order in which they are mended. */
+/** The findings are listed in the order in which they should be fixed. */
 export const EXIT_CODES = {
   'no-network': 10,
   'port-taken': 11,

@@ -1,5 +1,5 @@
-// Findings: causes that an examination names, with their evidence and what to do. docs/reference/doctor.md has a section
-// for each.
+// Applies the rules to an examination's evidence. A finding is a cause, with its evidence and advice.
+// docs/reference/doctor.md has a section for each.
 import type { Evidence, Rule, Diagnosis } from './evidence.ts';
 import * as between from './faults-between.ts';
 import * as here from './faults-here.ts';
@@ -31,11 +31,11 @@ const RULES: { readonly [Id in FindingId]: Rule } = {
   'nobody-answers': between.nobodyAnswers,
 };
 
-/** Causes that show whatever else is wrong with the way between machines. */
+/** These findings are reported even if something else is wrong with the connection between machines. */
 const BESIDES: readonly FindingId[] = ['port-taken', 'small-frames', 'receive-buffer', 'weak-connection'];
 
-/** @returns causes, the one to mend first in front. Of those that keep machines apart only the first is told: the
- *  others are most often its consequences. */
+/** @returns the findings, in the order in which to fix them. Apart from those in `BESIDES`, only the first is reported,
+ *  because the others are usually its consequences. */
 export function findingsOf(evidence: Evidence): readonly Finding[] {
   const found = FINDING_IDS.flatMap((id) => {
     const told = RULES[id](evidence);

@@ -1,4 +1,4 @@
-// The way to each machine in figures, as `doctor` prints them.
+// The measurements of the link to each machine, as `doctor` prints them.
 import { formatAddress } from '../../discovery/address.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -12,7 +12,7 @@ export interface MeshJson {
   readonly roundTripMs: Millis | null;
   readonly jitterMs: Millis | null;
   readonly lossPercent: number | null;
-  /** Losses of multicast, from here to there and back. */
+  /** The loss of multicasts on the way to the machine (`there`), and on the way from it (`here`). */
   readonly multicastLossPercent: { readonly there: number | null; readonly here: number | null };
   /** The longest datagram that was answered. */
   readonly bytesMax: number | null;
@@ -24,6 +24,7 @@ export interface MeshJson {
 
 const rounded = (ms: Millis | null): Millis | null => (ms === null ? null : Math.round(ms * 100) / 100);
 
+/** @param calls the number of multicast probes that this computer sent */
 export const meshRow = (machine: ProbedMachine, calls: number): MeshJson => ({
   id: machine.peer,
   name: machine.name,

@@ -8,7 +8,9 @@ import type { Prober } from './prober.ts';
 /** By default, a switch expires a membership after 260 s. */
 export const LONG_TEST_MS: Millis = 330_000;
 const ROUND_MS: Millis = 2_000;
+/** The number of multicast replies that a machine is asked for in each round. */
 const QUESTIONS = 3;
+/** The number of machines that are asked to send to the group. */
 const SPEAKERS_MAX = 3;
 /** The number of consecutive silent rounds that packet loss can't explain. */
 const SILENT_ROUNDS = 3;
@@ -41,6 +43,7 @@ export async function measureMulticastTimeout(
       await sleep(ROUND_MS / QUESTIONS);
     }
     const after = countsOf(speakers);
+    // A round only counts as silent if direct replies still arrive, or the machines might simply be offline.
     if (after.multicast > before.multicast) {
       heardAt = now();
       silent = 0;

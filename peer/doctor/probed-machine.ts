@@ -42,7 +42,8 @@ export class ProbedMachine {
   beats = 0;
   /** The number of our multicast probes that it received; undefined if it doesn't count them. */
   callsHeard: number | undefined;
-  /** The replies that we asked it to send to each multicast group. */
+  /** The replies that we asked it to send to each multicast group. Every peer is in `members`, and `checks` is only
+   *  joined for an examination. */
   readonly multicastReplies = { members: emptyCounts(), checks: emptyCounts() };
   /** Small unicast probes. */
   readonly questions = emptyCounts();
@@ -72,6 +73,7 @@ export class ProbedMachine {
     return [...new Map(all.map((address) => [formatAddress(address), address])).values()];
   }
 
+  /** Whether any of its multicasts to the `members` group arrived. */
   get isHeard(): boolean {
     return this.beats > 0 || this.multicastReplies.members.arrived > 0;
   }
@@ -85,6 +87,7 @@ export class ProbedMachine {
     );
   }
 
+  /** Whether it has answered a probe or a ping directly. */
   get answers(): boolean {
     return this.answersAt !== undefined;
   }

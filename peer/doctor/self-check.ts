@@ -1,5 +1,6 @@
-// A machine that finds itself alone looks for the cause by itself: once, until it has met others again. If others
-// answer where multicast does not reach them, this machine calls them by their addresses.
+// Examines the network automatically when this machine finds itself alone. It does so once, until it has met others
+// again or its addresses change. Machines that answer although multicast doesn't reach them are then contacted by their
+// addresses.
 import { type Address, parseAddress } from '../../discovery/address.ts';
 import type { Interface } from '../../discovery/interfaces.ts';
 import { everySecond } from '../../lib/clocks/every-second.ts';
@@ -22,12 +23,12 @@ const warningIn = ({ findings }: Examination): Finding | undefined =>
 export interface SelfCheckOptions {
   readonly clock: Clock;
   readonly interfaces: () => readonly Interface[];
-  /** Is nobody here, or nobody whose multicasts arrive? */
+  /** Whether no other machine is online, or none whose multicasts arrive. */
   readonly isApart: () => boolean;
   readonly examine: (interfaces: readonly Interface[]) => Promise<Examination>;
-  /** Receives what was found: undefined if nothing is wrong but that nobody else is on. */
+  /** Receives the finding, or undefined if there is nothing to warn about, as when the others are simply off. */
   readonly onFinding: (finding: Finding | undefined) => void;
-  /** The cause is gone, or this machine is in another network. */
+  /** Called when the finding no longer applies, because its cause is gone or this machine is on another LAN. */
   readonly onOver: () => void;
   /** Receives each machine that answered, with its address. */
   readonly onMachine: (peer: PeerId, address: Address) => void;
@@ -37,7 +38,7 @@ export interface SelfCheckOptions {
 export class SelfCheck {
   #finding: Finding | undefined;
   readonly #options: SelfCheckOptions;
-  /** Own addresses: in another network the cause may be another. */
+  /** This machine's addresses. If they change, it may be on another LAN, where the finding doesn't apply. */
   #place = '';
   #apartSince: Millis | undefined;
   #hasLooked = false;
@@ -74,7 +75,8 @@ export class SelfCheck {
     return examination;
   }
 
-  /** Settles when nothing is under way; only tests wait for that. */
+  /** Runs every second, and starts the examination once this machine has been alone for `APART_MS`. Only tests wait for
+   *  the promise. */
   async look(): Promise<void> {
     const { clock, interfaces, isApart, examine, onFinding, onOver, onMachine, onError } = this.#options;
     const outward = interfaces().filter(({ loopback }) => !loopback);

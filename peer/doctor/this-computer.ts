@@ -1,4 +1,5 @@
-// The own computer as an examination sees it: interfaces, ports, ways to the neighbours, and what the system counts.
+// Inspects this computer for an examination: its ports, its routes, its neighbours on the LAN, and the system's packet
+// counters.
 import { createSocket } from 'node:dgram';
 import { readFile } from 'node:fs/promises';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
@@ -8,7 +9,7 @@ import { MDNS_ADDRESS, MDNS_PORT } from '../../discovery/mdns-socket.ts';
 import { sourceTowards } from '../../discovery/route.ts';
 import { codeOf } from '../../lib/errors.ts';
 
-/** An address of the home's network to which the system sends by another interface. */
+/** The system sends to the LAN address `to` through the interface `by`, instead of the one that is on that subnet. */
 export interface WrongRoute {
   readonly to: string;
   readonly by: string;
@@ -17,12 +18,13 @@ export interface WrongRoute {
 
 export interface PortTaken {
   readonly port: number;
+  /** The port's purpose: mDNS names, or the peers' multicast groups. */
   readonly use: 'names' | 'groups';
 }
 
 const readText = (path: string): Promise<string> => readFile(path, 'utf8').catch(() => '');
 
-/** Ports that every peer shares with others, and that another program has taken for itself alone. */
+/** Finds the ports that peers open in shared mode, but that another program has bound exclusively. */
 export async function portsTaken(group: {
   readonly host: string;
   readonly port: number;
@@ -38,7 +40,7 @@ export async function portsTaken(group: {
 }
 
 function isTaken(host: string, port: number): Promise<boolean> {
-  // only Linux binds a group's address
+  // Only on Linux is the socket bound to the group's address.
   const address = process.platform === 'linux' ? host : '0.0.0.0';
   return new Promise((resolve) => {
     const socket = createSocket({ type: 'udp4', reuseAddr: true });
@@ -64,7 +66,8 @@ export async function wrongRoutes(
   return (await Promise.all(ways)).flat();
 }
 
-/** Both ends of the own network: a VPN that takes its traffic takes one half of it, or both. */
+/** The first and the last host of an interface's subnet. A VPN that takes over the subnet's traffic routes one half of
+ *  it, or both, so each half is sampled. */
 export function sampleHosts({ address, netmask }: Interface): readonly string[] {
   const own = numberOf(address);
   const size = 2 ** 32 - numberOf(netmask);
@@ -101,19 +104,20 @@ export function neighboursIn(table: string, routes: string): readonly string[] {
     .split('\n')
     .slice(1)
     .map((line) => line.split('\t')[2] ?? '');
+  // The routing table lists gateways as hexadecimal numbers with their bytes reversed.
   const isRouter = (address: string): boolean =>
     gateways.includes(Buffer.from(address.split('.').map(Number)).reverse().toString('hex').toUpperCase());
   const rows = table
     .split('\n')
     .slice(1)
     .map((line) => line.split(/\s+/));
-  // flags 0x2: it has answered
+  // The flag 0x2 means that the neighbour has answered.
   return rows.flatMap(([address = '', , flags = '', , , name = '']) =>
     (Number(flags) & 2) !== 0 && !isRouter(address) && kindOfInterface({ name }) !== 'inside' ? [address] : [],
   );
 }
 
-/** A system inside another one, whose network may end at its border. */
+/** Detects a container or WSL, whose own network may be cut off from the LAN. */
 export async function isInside(): Promise<'docker' | 'wsl' | undefined> {
   if (process.platform !== 'linux') return undefined;
   if (/microsoft/i.test(await readText('/proc/version'))) return 'wsl';

@@ -1,9 +1,10 @@
-// Judges an alarm's attempt to be heard on one speaker.
+// Decides from a speaker's reports whether an alarm can be heard on it, or whether the music or the speaker has failed.
 import { ALARM_MUSIC_START_MS_MAX, ALARM_SPEAKER_START_MS_MAX } from '../../../lib/limits.ts';
 import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
 import type { Sound } from '../../playback/open-devices.ts';
 
-/** A single report may be about the music that played before, or from a device that is about to reject the stream. */
+/** A speaker must be audible for this long. A single report may be about the music that played before, or from a device
+ *  that is about to reject the stream. */
 const HEARD_MS: Millis = 1_500;
 /** Unmuting is repeated during this time, because some speakers only accept it once they are playing. */
 const MUTED_MS_MAX: Millis = 4_000;

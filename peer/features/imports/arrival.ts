@@ -1,5 +1,6 @@
-// Adds one person's waiting plays and likes whose music was found. They are written in one batch with the parts that
-// record them, so a crash leaves each entry either waiting or resolved.
+// Adds one person's imported plays and likes that were waiting for music which the library now has. An import's record
+// lists them as entries, and is stored in parts. The plays and likes are written in one batch with the updated parts,
+// so a crash leaves each entry either waiting or resolved.
 import type { SongId } from '../../../lib/ids.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
@@ -33,7 +34,8 @@ function playsOf(song: SongId, entry: WaitingPlayEntry): PlayEntry {
   return { type: 'plays', song, format, times, ...(delays && { delays }) };
 }
 
-/** A part's entries for a rewrite, which would otherwise claim the likes that the person has set again since. */
+/** Returns a part's entries with `isOwned` brought up to date. Writing the part again would otherwise credit the import
+ *  with likes that the person has set again since. */
 export async function entriesToRewrite(people: People, part: CurrentPart): Promise<Entry[]> {
   if (!part.entries.some(isMarkEntry)) return [...part.entries];
   const marks = await readMarks(people.imports.writer, part.profile, ['star']);
@@ -60,7 +62,7 @@ export class Arrival {
     const plays = await ImportedPlays.readSongs(this.#people, this.#profile, [...this.#found.songs.values()]);
     for (const keys of slices([...this.#found.keys].sort(), PARTS_PER_WRITE)) {
       if (signal.aborted) return;
-      // This takes turns with the person's own likes, and with clearing the history.
+      // A batch must not overlap with the person's own likes, or with a clearing of their history.
       await writer.inTurn(`star ${this.#profile}`, () =>
         writer.inTurn(HISTORY_KEY.of({ profile: this.#profile }), () => this.#writeBatch(keys, plays)),
       );
@@ -106,6 +108,8 @@ export class Arrival {
     this.#add([rewrittenPart({ ...part, entries, added })]);
   }
 
+  /** Resolves a waiting like of an album or artist. It adds no like if the person has one already, or has changed it
+   *  since the import. @returns the entry that replaces the waiting one; undefined if nothing was found */
   async #like(waiting: WaitingLikeEntry, importedAt: WallClock): Promise<MarkEntry | undefined> {
     const { stars, imports } = this.#people;
     const ids = this.#found.liked.get(wantedKey(waiting)) ?? [];

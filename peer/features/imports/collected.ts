@@ -36,6 +36,7 @@ export interface CollectedPlaylist {
 
 type RecordOf<Type extends ImportRecord['type']> = Extract<ImportRecord, { type: Type }>;
 
+/** A like or rating of an album or artist, which an export identifies by name. */
 export type NamedMark = RecordOf<'likeAlbum' | 'likeArtist' | 'rateAlbum'>;
 
 export const delayKey = (format: string, at: WallClock): string => `${at} ${format}`;
@@ -56,7 +57,9 @@ export class Collection {
   playlists: CollectedPlaylist[] = [];
   readonly namedMarks: NamedMark[] = [];
   readonly podcasts = new Set<string>();
+  /** The number of records that are not imported, by reason. */
   readonly leftOut = Object.fromEntries(LEFT_OUT_REASONS.map((reason) => [reason, 0])) as Record<LeftOutReason, number>;
+  /** The number of dates added that couldn't be read. */
   droppedDates = 0;
   /** Plays and playlist entries. */
   #entries = 0;
@@ -126,7 +129,8 @@ export class Collection {
     this.#entries += other.#entries;
   }
 
-  /** Whether something is known only from Spotify's short history, with a followed podcast as its artist. */
+  /** Whether a song is really a podcast episode: it appears only as plays in Spotify's short history, and its artist is
+   *  a followed podcast. */
   isEpisode({ song, mentions, plays }: Collected): boolean {
     return plays?.get('Spotify history')?.length === 2 * mentions && this.podcasts.has(song.artist ?? '');
   }

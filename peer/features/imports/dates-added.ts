@@ -18,6 +18,7 @@ function dateChange(people: People, { track, at }: DateEntry, from: Pick<PastImp
   };
 }
 
+/** Records a date for each matched track that has one, but only changes the track if that is earlier than its own. */
 export function* dateSteps(
   { collection, matches, library, people, header }: PlanOptions,
   tally: Tally,
@@ -45,6 +46,7 @@ export async function* undoneDates(people: People, undone: readonly Part[]): Asy
   const entries = undone.flatMap(datesIn);
   if (entries.length === 0) return;
   const recordings = people.recordings();
+  // A track's heir is the earliest date that any other import gives it.
   const heirs = new Map<SongId, { entry: DateEntry; from: Part }>();
   for (const profile of new Set(people.imports.all().map((past) => past.profile)))
     for (const from of await people.imports.partsOf(profile)) {

@@ -1,4 +1,5 @@
-// The part of an import that follows its playlist files instead of copying them.
+// The step of an import that makes playlists follow their files, and so stay the same as them, instead of copying the
+// files once.
 import { PeerError } from '../../../lib/errors.ts';
 import type { NamedProfile } from '../../user-data/base/profile.ts';
 import type { PlaylistEntry } from '../../user-data/imports/entries.ts';

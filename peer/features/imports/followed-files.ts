@@ -24,13 +24,15 @@ import { foldersUpFrom, mixFolders, type ReadFolder, readFolder } from './follow
 import { Follower } from './following/follower.ts';
 import { type Followed, type FollowRequest, missingIn, startFollowing } from './start-following.ts';
 
+/** Limits the polling for the scanner, and for a playlist that another computer has created. */
 const ARRIVAL = { tries: 200, everyMs: 50 } as const;
 
 const anyText = codec.text(FRAME_BYTES_MAX);
 
 const REQUESTS = {
-  /** Names the file by the hash of its path, or by those of a copy. Returns the result as JSON, or null if the
-   *  responder lacks the file. It may have to walk its music folders, and to wait for a disk. */
+  /** Asks a computer to follow a file, which is named by the hash of its path, or by the hashes of an uploaded copy.
+   *  Returns the result as JSON, or null if the responder lacks the file. The timeout is long, because the responder
+   *  may have to walk its music folders, and to wait for a disk. */
   'follow-playlist': {
     audience: 'connected',
     since: '0.5.0',
@@ -145,6 +147,7 @@ export class FollowedFiles {
     });
   }
 
+  /** Waits for a playlist that another computer follows to arrive here, and fills in its missing songs. */
   async #waitForSync(followed: Followed): Promise<Followed> {
     for (
       let i = 0;
@@ -182,6 +185,7 @@ export class FollowedFiles {
     return this.#files.paths;
   }
 
+  /** Finds a file by the hash of its real path, or of its path below a music folder that was given as a link. */
   async #withHash(hash: unknown): Promise<string | undefined> {
     const paths = await this.#allPaths();
     for (const given of this.#options.folders().map((folder) => resolve(expandHome(folder)))) {
@@ -220,6 +224,7 @@ export class FollowedFiles {
     });
   }
 
+  /** The playlists of a person's earlier imports, by their names in the exports. */
   async #importedBy(people: People, profile: Profile): Promise<ReadonlyMap<string, Set<PlaylistId>>> {
     const key = JSON.stringify([profile, people.imports.all().map(({ id }) => id)]);
     if (this.#imported?.key === key) return this.#imported.byName;

@@ -1,4 +1,5 @@
-// One import: collects files, matches their songs, and previews or writes the result in the background.
+// One import: collects files, matches their songs, and previews or writes the result in the background. It also writes
+// a record of what it contained, in several parts, by which it can be undone.
 import { setImmediate } from 'node:timers/promises';
 import type { ImportJson } from '../../../lib/api/imports.ts';
 import { TOP_ALBUMS } from '../../../lib/user-data/wishlist-summary.ts';
@@ -28,7 +29,7 @@ import type { PlanOptions, Step } from './step.ts';
 import { addingTo } from './wishlist-steps.ts';
 
 export interface ImportOptions {
-  /** Waits until the whole library is known, since a song that is not would count as missing. */
+  /** Waits until the whole library is known, since a song that isn't known yet would count as missing. */
   readonly target: () => Promise<Pick<PlanOptions, 'people' | 'library'>>;
   readonly match: (songs: readonly PlaylistEntry[]) => Promise<readonly (SongId | undefined)[]>;
   readonly follow: FollowedFiles['follow'];
@@ -52,7 +53,8 @@ export class Import {
   #collection = new Collection();
   /** The paths of playlist files that were left out because they only repeat an album. */
   readonly #albumFiles = new Set<string>();
-  /** Kept from the preview, which took most of the time, unless a scan was still adding songs. */
+  /** The library's song for each matched key of the collection. Matching takes most of the time, so the result of a
+   *  preview is kept, unless a scan was still adding songs. */
   #matches: Map<string, SongId> | undefined;
   #status: Omit<ImportJson, 'id' | 'profile'> = {
     state: 'open',
@@ -151,7 +153,8 @@ export class Import {
     return matches;
   }
 
-  /** Only the files found in music folders have paths, so one that a person has chosen is always imported. */
+  /** Drops the playlist files that merely list an album. Only the files found in music folders have paths, so one that
+   *  a person has chosen is always imported. */
   #leaveOutAlbumPlaylists(matches: ReadonlyMap<string, SongId>, library: PlanOptions['library']): void {
     const collection = this.#collection;
     for (const { file, songs } of collection.playlists) {

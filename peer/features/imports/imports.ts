@@ -1,4 +1,4 @@
-// The imports that are under way on this computer. They take turns with undoing past ones.
+// Holds the imports that are under way on this computer, and undoes past ones. Only one import or undo runs at a time.
 import { LRUCache } from 'lru-cache';
 import type { UndoneImportJson } from '../../../lib/api/imports.ts';
 import { PeerError } from '../../../lib/errors.ts';

@@ -30,8 +30,11 @@ export interface LateResolverOptions {
 
 export class LateResolver {
   readonly #options: LateResolverOptions;
+  /** Resolves imported likes of songs that the library didn't have. */
   readonly #likes: Task;
+  /** Resolves the plays, and the likes of albums and artists, that are waiting in the records of past imports. */
   readonly #records: Task;
+  /** Matches the playlist items that have a song's names but no song yet. */
   readonly #playlists: Task;
   readonly #entries: WaitingEntries;
 

@@ -8,6 +8,7 @@ import type { PlanOptions } from './step.ts';
 
 type Among = Pick<PlanOptions, 'library' | 'artistsByKey'>;
 
+/** Matches the ending that stores give a single's name, as in "Title - Single". */
 const SINGLE = /[-([] ?single\W*$/i;
 const SINGLE_SONGS_MAX = 3;
 
@@ -23,7 +24,7 @@ function nameWithVersion({ name, songs: [first] }: Album): string {
   return first?.albumTags.version ? `${name} (${first.albumTags.version})` : '';
 }
 
-/** Another edition will do if the library doesn't have the one that is named. */
+/** Tries the exact name first, and then other editions, which will do if the library lacks the one that is named. */
 export function albumsNamed(
   { artist, album }: { readonly artist: string; readonly album: string },
   among: Among,

@@ -1,11 +1,13 @@
-// An earlier import may have matched another version of a song, such as the explicit one instead of the clean one. What
-// it stored there is assigned to that version again, so that nothing is added twice.
+// An earlier import may have matched another version of a song, such as the explicit one instead of the clean one. A
+// like, rating or play that it stored under that version is assigned to the same version again, so that nothing is
+// added twice.
 import type { SongId } from '../../../lib/ids.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { SAME_PLAY_MS, UNDATED_BEFORE } from '../../user-data/imports/combine-plays.ts';
 import { slices } from '../../user-data/imports/entries.ts';
 import { type Collected, delayKey } from './collected.ts';
 
+/** A mark is a like, a rating or a hiding. Each has its field in `Collected`. */
 export const MARK_FIELDS = { star: 'likedAt', rating: 'rating', hidden: 'hiddenAt' } as const;
 export type MarkType = keyof typeof MARK_FIELDS;
 
@@ -29,7 +31,8 @@ function hasPlayNear({ times }: Version, at: WallClock): boolean {
   return (times[low] ?? Infinity) <= at + SAME_PLAY_MS;
 }
 
-/** Divides what the files say about a song among its versions. Whatever is new goes to the one that it matched. */
+/** Divides what the files say about a song among its versions. Whatever is new goes to `own`, the version that this
+ *  import matched. */
 export function amongVersions(collected: Collected, own: Version, others: readonly Version[]): Map<SongId, Collected> {
   const { song, mentions, playCount, plays = [], delays } = collected;
   const versions = [own, ...others];

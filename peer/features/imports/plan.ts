@@ -1,4 +1,6 @@
-// Turns an import's matched records into changes to the library, and counts what they would add.
+// Turns an import's matched records into changes to the library, and counts what they would add. Each step has the
+// changes, and the entries for the import's record, by which it can be undone. An empty step (`NO_STEP`) lets the
+// caller show progress and give other work a turn. A mark is a like, a rating or a hiding.
 import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import {
@@ -39,6 +41,7 @@ export class Plan {
   readonly #missing = new Map<string, CalledSong & { times: number; readonly all: Collected[] }>();
   readonly #leftOut: Record<LeftOutReason, number>;
   readonly #hidden: ReadonlySet<SongId>;
+  /** Counts how often a key has come up, so that a repeated like or rating is only planned once. */
   readonly #timesMarked = counter();
   #newLateLikes = 0;
 
@@ -126,6 +129,7 @@ export class Plan {
     if (!to.get(id)?.all.push(collected)) to.set(id, { song: recordings.idToStore(song), all: [collected] });
   }
 
+  /** Moves data to another version of a song if the person already has it there (other-versions.ts). */
   *#amongVersions(matched: ByRecording): Generator<Step, ByRecording> {
     const { library, plays } = this.#options;
     const versionOf = (song: SongId): Version => ({
@@ -170,6 +174,7 @@ export class Plan {
     return length;
   }
 
+  /** Plans a like of a song that the library lacks. It becomes an ordinary like when the song arrives. */
   #lateLike({ song, likedAt }: Collected): Step {
     if (likedAt === undefined) return NO_STEP;
     const { people, header } = this.#options;
@@ -185,7 +190,7 @@ export class Plan {
     };
   }
 
-  /** What the person has set here already stays as it is. */
+  /** Plans one mark. If the person has it already (`isKnown`), it is recorded but not changed. */
   #mark(mark: Omit<MarkEntry, 'isOwned'>, isKnown: boolean): Step {
     this.#tallies[MARK_COUNTS[mark.type]][isKnown ? 'known' : 'added'] += 1;
     const entry = { ...mark, value: whole(mark.value), isOwned: !isKnown };
@@ -207,6 +212,7 @@ export class Plan {
     }
   }
 
+  /** Plans a like or rating of an album or artist. If the library lacks it, a like waits and a rating is dropped. */
   #namedMark(mark: NamedMark): Step {
     const options = this.#options;
     const [type, value] =

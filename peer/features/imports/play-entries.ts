@@ -17,7 +17,7 @@ import { type Collected, delayKey } from './collected.ts';
 
 /** The room for a waiting entry's texts and plays, beside its field names and format. */
 const ROOM_BYTES = ENTRIES_BYTES_MAX - 256;
-/** A start, a length and a delay. */
+/** The most that one play takes when encoded: a start, a length and a delay, of up to nine bytes each. */
 const PLAY_BYTES_MAX = 27;
 
 function* histories({ plays, delays: known }: Collected, size: number): Generator<Omit<HistoryEntry, 'type' | 'song'>> {
@@ -38,6 +38,7 @@ export function* playEntries(song: SongId, collected: Collected): Generator<Play
   if (collected.playCount) yield { type: 'playCount', song, ...storedCount(collected.playCount) };
 }
 
+/** The entries for a song that the library lacks. They describe the song, so that it can be matched when it arrives. */
 export function* waitingPlayEntries(collected: Collected): Generator<WaitingPlayEntry> {
   const { path, track, advisory, sizeBytes } = collected.song;
   const tags = storedTags(calledBy(collected.song));

@@ -46,7 +46,7 @@ function appended(items: readonly SavedItem[], more: readonly SavedItem[]): Save
   return [...items, ...more.map((item, i) => ({ ...item, position: positions[i] as Position }))];
 }
 
-/** The name that tells an imported playlist from an existing one: see `#freeName`. */
+/** The suffix that tells an imported playlist from an existing one of the same name: see `#freeName`. */
 const serviceOf = (format: string): string =>
   format === 'Exportify' ? 'Spotify' : (/^(Spotify|iTunes|Subsonic)/.exec(format)?.[0] ?? 'imported');
 
@@ -55,7 +55,7 @@ export class PlaylistPlan {
   readonly songs: Tally = { added: 0, known: 0, missing: 0 };
   /** New entries whose songs the library doesn't have. */
   lateSongs = 0;
-  /** With accounts, someone's playlists are not shown to the others unasked. */
+  /** In a house with accounts, imported playlists are private, so that others don't see them unasked. */
   readonly arePrivate: boolean;
   readonly #options: PlanOptions;
   readonly #takenNames: Set<string>;

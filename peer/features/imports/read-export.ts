@@ -37,7 +37,8 @@ const READERS: readonly Reader[] = [
 /** Small enough that one chunk is parsed in a few milliseconds. */
 const CHUNK_BYTES = 32 * 1_024;
 
-/** Whether headings give the columns another meaning than Last.fm's plain file does. */
+/** Last.fm's plain CSV has no headings, and is read by the order of its columns. This finds a table that resembles it,
+ *  but whose headings give the columns another meaning. */
 function isOtherTable(head: string): boolean {
   const [byOrder, byName] = [lastFmPlainCsv, songTable].map((reader) => reader.fitOf?.(head)?.headings);
   if (byName === undefined) return false;
@@ -122,6 +123,7 @@ export async function* readExport({ path, name }: ExportFile): AsyncGenerator<Fo
     if (isRecordsFile(await headOf(source))) return yield* readRecordsFile({ path, name });
     isRecognised = yield* readSource(source, upload, [...READERS, songTable], name);
   }
+  // A ListenBrainz like has only ids, so it can't be imported unless a listen in the archive has named its song.
   for (const like of new Set(upload.loved.values()))
     if (!like.isNamed) yield { format: listenBrainz.format, record: leftOut('incomplete') };
   if (isRecognised) return;

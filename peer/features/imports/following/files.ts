@@ -46,6 +46,7 @@ function isCutOff(text: string): boolean {
   if (/^\s*</.test(text)) return !/<\/(?:[\w.-]+:)?(?:playlist|smil)\s*>/i.test(text);
   const last = text.slice(Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r')) + 1).trim();
   if (last.startsWith('#')) return /^#EXTINF/i.test(last);
+  // A cue sheet, a URL or a PLS field may end a complete file. Any other last entry must have an audio extension.
   const isOtherLine = /\.cue$|^(?:(?!file:)\w+:\/\/|(?:title\d+|length\d+|numberofentries|version)\s*=)/i.test(last);
   return last !== '' && !isOtherLine && !isAudioExtension(/\.([\w+]+)"?$/.exec(last)?.[1] ?? '');
 }
@@ -58,6 +59,8 @@ export function problemFrom(error: unknown): FileProblem | null {
   return code === 'BAD_USAGE' ? 'incomplete' : 'unreadable';
 }
 
+/** A hash of a file's name and its folder's identity, which stays the same wherever a share is mounted. Null if the
+ *  file system doesn't identify the folder. */
 export async function placeOf(folder: string, name: string): Promise<string | null> {
   const { ino, birthtimeMs } = await withGate(folder, () => stat(pathOnDisk(folder), { bigint: true }));
   const isTelling = birthtimeMs > 0n || ino >= TELLING_INODE_MIN;
@@ -66,7 +69,7 @@ export async function placeOf(folder: string, name: string): Promise<string | nu
 
 export class FollowableFiles {
   readonly #options: FollowableFilesOptions;
-  /** The files that the last search found, by their readers. */
+  /** The files that the last search found, by their readers (see `readerOf`). */
   #paths = new Map<string, string>();
   /** By music folder. */
   #listings = new Map<string, Listings>();
@@ -83,6 +86,7 @@ export class FollowableFiles {
     return this.#paths.get(reader);
   }
 
+  /** A reader is the hash that stands for one path on this computer in the replicated data. */
   readerOf(path: string): string {
     return contentId('follow', JSON.stringify([this.#options.secret(), path]));
   }
@@ -97,6 +101,7 @@ export class FollowableFiles {
     const listings = new Map<string, Listings>();
     for (const root of await this.#options.roots()) {
       const unchanged = changed && this.#listings.get(root);
+      // A folder without a listing may be new, so its parent is listed again.
       for (const folder of changed ?? []) if (!unchanged?.delete(folder)) unchanged?.delete(dirname(folder));
       listings.set(root, await withGate(root, () => listingsBelow(root, unchanged)).catch(() => new Map()));
     }

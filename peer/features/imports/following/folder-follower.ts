@@ -21,7 +21,7 @@ export interface FolderFollowerOptions extends Omit<FollowerOptions, 'match'> {
 export class FolderFollower {
   readonly task: Task;
   readonly #options: FolderFollowerOptions;
-  /** Holds the folders that the last search found, by their readers. */
+  /** Holds the folders that the last search found, by their readers, which are hashes of their paths. */
   #paths: Map<string, string> | undefined;
   /** Holds the state of each playlist that has been compared since the scanner's last change. */
   #compared = new Map<PlaylistId, { readonly revision: object; readonly isOrphaned: boolean }>();
@@ -108,7 +108,8 @@ export class FolderFollower {
     return readFolder(path, music, files).catch((error) => (codeOf(error) === 'TOO_LARGE' ? 'tooLarge' : 'missing'));
   }
 
-  /** Albums have the same songs as a mix, so a copy only counts if it is new, or if no computer has the original. */
+  /** Finds a playlist's folder after a move: by the folder's identity, or else as a copy with the same songs. Albums
+   *  have the same songs as a mix, so a copy only counts if it is new, or if no computer has the original. */
   async #movedPath(people: People, id: PlaylistId, before?: Map<string, string>): Promise<string | undefined> {
     const { playlists } = people;
     const sources = playlists.following.sourcesOf(id);

@@ -42,7 +42,8 @@ function songsIn({ description, cue }: KnownFile): SongId[] {
   return cue?.tracks.length ? cue.tracks.map((_, i) => cueTrackId(song, i + 1)) : [song];
 }
 
-/** The scanner remembers the songs of the folders in `folderProblems`, but not those of other unreadable paths. */
+/** Whether a folder may have songs that aren't known, because of a scan or an unreadable path. The scanner remembers
+ *  the songs of the folders in `folderProblems`, but not those of other unreadable paths. */
 function mayLackSongs(folder: string, { hasChangesToScan, scanning, problems, folderProblems }: ScannedMusic): boolean {
   if (hasChangesToScan || scanning()) return true;
 

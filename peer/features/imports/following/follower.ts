@@ -24,7 +24,7 @@ export interface FollowerOptions {
   readonly tasks: Tasks;
   readonly files: FollowableFiles;
   readonly people: () => Promise<People>;
-  /** Whether the changes of the other computers have arrived. They may have detached a playlist. */
+  /** Whether the changes of the other computers have arrived. They may have detached a playlist from its file. */
   readonly isUpToDate: () => Promise<boolean>;
   readonly match: (entries: readonly PlaylistEntry[]) => Promise<readonly (SongId | undefined)[]>;
   readonly onError: (error: unknown) => void;
@@ -48,7 +48,7 @@ export class Follower {
   #compared = new Map<PlaylistId, Compared>();
   /** The file of each playlist; undefined if it was searched for and isn't here. */
   #paths = new Map<PlaylistId, string | undefined>();
-  /** The playlists for which a copy of the file would have done in the previous search. */
+  /** The playlists that, in the previous search, would have accepted an exact copy in place of their file. */
   #acceptingCopy: ReadonlySet<PlaylistId> = new Set();
   #problems = new Map<string, FileProblem | null>();
   /** The files at the time of the previous update. */

@@ -35,7 +35,8 @@ export async function lacksSongsOf(people: People, id: PlaylistId, songs: Candid
   return items.some(({ track }) => !listed.has(recordings.idOf(track)));
 }
 
-/** Undefined unless one candidate fits better than all others. */
+/** Chooses the candidate that is the playlist's file. Exact copies beat edited ones, and the file's name breaks a tie.
+ *  @returns its path; undefined unless one candidate fits better than all others */
 export async function movedFile(
   people: People,
   id: PlaylistId,

@@ -8,7 +8,7 @@ import { columnOf, lookalikeError, tableReader } from './table.ts';
 
 /** One of the programs translates its headings, but keeps the columns in this order. */
 const TRANSLATED = { uri: 0, title: 1, artist: 3, album: 5, track: 11, durationMs: 12, addedAt: 18, list: -1 };
-/** Browsers add "(1)" to the name of a second download. */
+/** The name of the file with the liked songs. Browsers add "(1)" to the name of a second download. */
 export const LIKED = /^liked(?: songs)?(?: ?\(\d+\))?$/i;
 
 export const exportify: Reader = tableReader({

@@ -34,7 +34,8 @@ export function countField(value: unknown): number {
 const SECONDS_MAX = 1e11;
 /** A number with fewer digits than Unix time, which may be a year or a spreadsheet's day number. */
 const SMALL_NUMBER = /^[1-9]\d{0,7}(?:[.,]\d+)?$/;
-/** A spreadsheet may add an exponent, and with fewer decimals than these it has rounded away the minutes. */
+/** Unix time, or an empty cell. A spreadsheet may write it with an exponent, which needs seven decimals or more,
+ *  because fewer have rounded away the minutes. */
 const UNIX_TIME = /^(?:\d+(?:[.,]\d+)?|\d[.,]\d{7,}e\+\d\d?)?$/i;
 const ISO_TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?)?$/;
 /** Digits such as 20250231 are meant as a date, even if there is no such day. */

@@ -27,7 +27,7 @@ function songIn(track: Fields): ImportedSong | undefined {
   return song && (track.Clean || track.Explicit) ? { ...song, advisory: track.Clean ? 'clean' : 'explicit' } : song;
 }
 
-/** iTunes computes the ratings of songs and albums from each other. Those give 0, like no rating. */
+/** iTunes computes the ratings of songs and albums from each other. A computed rating gives 0, like no rating. */
 const starsIn = (track: Fields, key: string): number =>
   track[`${key} Computed`] ? 0 : Math.min(5, Math.round(countField(track[key]) / POINTS_PER_STAR));
 

@@ -7,7 +7,8 @@ import { addSong } from './song-list.ts';
 import type { Reader } from './source.ts';
 import { columnOf, tableReader } from './table.ts';
 
-/** The number of columns before and after iTunes added four for classical music, ahead of the length. */
+/** The number of columns before and after iTunes added four for classical music. They come before the length, so that
+ *  column and the later ones are counted from the end of the row. */
 const WIDTHS = [27, 31];
 
 /** A spreadsheet's sum, or the end of a pasted code block. */

@@ -5,6 +5,7 @@ import { IMPORT_ITEM_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { type Fields, fieldsOf } from './fields.ts';
 import { type Source, textIn } from './source.ts';
 
+/** Whether the beginning of a file looks like JSON, and has all of these keys at any depth. */
 export const isJsonWith = (head: string, ...keys: readonly string[]): boolean =>
   /^\s*[[{]/.test(head) && keys.every((key) => new RegExp(`(?<!\\\\)"${key}"\\s*:`).test(head));
 

@@ -19,7 +19,8 @@ async function* playsOf(rows: AsyncIterable<Scrobble>): AsyncGenerator<ImportRec
 
 /** The notation of Last.fm's own times, by which its exports are recognised. */
 const LAST_FM_TIME = /^\d\d? [a-z]{3} \d{4},? \d\d?:\d\d$/i;
-/** In seconds, in milliseconds, or like 3:35. A time of day without a date is no Last.fm time either. */
+/** A "time" that is really a song's length: in seconds, in milliseconds, or like 3:35. It also matches a time of day
+ *  without a date, which is no Last.fm time either. */
 const SONG_LENGTH = /^(?:[1-9]\d{1,6}(?:\.\d+)?|\d\d?(?::\d\d)+(?:\s?[ap]\.?m\.?)?)$/i;
 
 export const lastFmCsv: Reader = tableReader({
@@ -44,6 +45,7 @@ export const lastFmCsv: Reader = tableReader({
 /** A date and a time in any notation, so that one which can't be read is reported as such. */
 const DATE_AND_TIME = /^(?:\d{1,4}\.?[ ./-][\p{L}\d]{1,10}\.?|\w{3,9} \d\d?,)[ ./-]\d{1,4},?[ T]\d\d?:\d\d/u;
 
+/** Reads a CSV file without headings, whose columns are the artist, album, title and time. */
 export const lastFmPlainCsv: Reader = tableReader({
   format: 'Last.fm',
   layoutOf: (row, _next, { previous }) =>
@@ -78,6 +80,7 @@ export const lastFmJson: Reader = {
 /** A player without a time zone logs its local time as if it were UTC. This computer's zone is the best guess. */
 const fromLocalTime = (at: WallClock): WallClock => new Date(new Date(at).toISOString().slice(0, -1)).getTime();
 
+/** Reads the rows of a portable player's log. The `rating` is L for listened, or S for skipped. */
 const scrobblerRows: Reader = tableReader({
   format: 'Scrobbler log',
   layoutOf: (row, _next, { delimiter }) =>

@@ -42,6 +42,7 @@ export const listenBrainzFeedback: Reader = {
   recognises: (head) => isJsonWith(head, 'score', 'recording_msid') || isJsonWith(head, 'score', 'recording_mbid'),
   async *read(source, { loved, isArchive }) {
     for await (const { item } of jsonItems(source, await pathsOf(source))) {
+      // A score of 1 means that the recording is loved.
       if (countField(item.score) !== 1) continue;
       const track = fieldsOf(item.track_metadata);
       const song = songOf({ title: track.track_name, artist: track.artist_name, album: track.release_name });

@@ -41,6 +41,7 @@ export type ImportRecord =
       readonly listenedMs?: Millis;
       readonly delayMs?: Millis;
     }
+  /** Something in the export that is not imported, and is only counted. */
   | { readonly type: 'leftOut'; readonly reason: LeftOutReason }
   /** A date added that couldn't be read. Its song has a record of its own. */
   | { readonly type: 'droppedDate' }

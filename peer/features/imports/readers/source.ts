@@ -1,4 +1,4 @@
-// What every reader gets and provides, and how a file's bytes become text.
+// The interface of an export format's reader, and the decoding of a file's bytes into text.
 import type { TableHeadings } from '../../../../lib/api/imports.ts';
 import { messageOf, PeerError } from '../../../../lib/errors.ts';
 import type { WallClock } from '../../../../lib/time.ts';
@@ -14,13 +14,14 @@ export interface Source {
   bytes(): AsyncIterable<Buffer>;
 }
 
-/** What the files of one upload share. */
+/** The state that the files of one upload share. */
 export interface Upload {
   readonly isArchive: boolean;
   /** ListenBrainz's loved recordings, by id, that are waiting for a listen to give their names. */
   readonly loved: Map<string, { readonly at: WallClock | undefined; isNamed: boolean }>;
 }
 
+/** How well a table fits the format that recognised it. */
 export interface Fit {
   /** Whether the table has the necessary columns, but isn't as the format's own program writes it. */
   readonly isGuess: boolean;

@@ -24,7 +24,7 @@ export interface Layout<Field extends string> extends Fit {
 
 export interface TableFormat<Field extends string> {
   readonly format: string;
-  /** Is offered the first rows in turn, until it recognises one as the start of its table. */
+  /** Is called with each of a file's first rows in turn, until it recognises one as the start of its table. */
   layoutOf(
     row: Row,
     next: Row,
@@ -40,7 +40,7 @@ export interface TableFormat<Field extends string> {
 const DELIMITERS = [',', ';', '\t', '|'];
 /** The fields that hold dates, in every format. */
 const DATE_FIELDS = ['time', 'addedAt'];
-/** Rows in which a table has to start. */
+/** A table has to start within this many rows. */
 const FIRST_ROWS = 20;
 
 const optionsFor = (delimiter: string): Options => ({
@@ -164,6 +164,7 @@ async function* rowsWithClearDates<Field extends string>(
   }
 }
 
+/** Makes a reader for a table format. It doesn't try files that start like XML, M3U or JSON. */
 export const tableReader = <Field extends string>(table: TableFormat<Field>): Reader => ({
   format: table.format,
   recognises: (head) => !/^\s*(?:<\?xml|#EXTM3U|[[{]\s*["{[])/.test(head) && findTable(head, table) !== undefined,

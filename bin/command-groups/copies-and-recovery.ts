@@ -1,4 +1,4 @@
-// Commands that keep songs when machines go.
+// Commands that protect songs and user data from loss: pins, checks, space for copies, retiring, restores and backups.
 import { type Command, Option } from 'commander';
 import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 

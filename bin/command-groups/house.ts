@@ -1,4 +1,4 @@
-// The command `house` and those below it.
+// The `house` command and its subcommands. A house is a group of computers that share a library.
 import type { Command } from 'commander';
 import { type AllOptions, allOptions, examples } from './shared.ts';
 

@@ -1,4 +1,4 @@
-// The command `user` and those below it.
+// The `user` command and its subcommands, which manage accounts, invitations and the passwords of music apps.
 import { Argument, type Command, Option } from 'commander';
 import { type AllOptions, allOptions, examples } from './shared.ts';
 

@@ -1,4 +1,4 @@
-// Commands for the profile, stars, ratings, hidden songs, private listening and corrected tags.
+// Commands for the profile, likes, ratings, hidden songs, listening settings, edited tags, imports and the wishlist.
 import { Argument, type Command } from 'commander';
 import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 

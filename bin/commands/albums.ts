@@ -57,6 +57,7 @@ export async function albums(words: readonly string[], options: AlbumsOptions): 
 async function computerId(client: Client, name: string | undefined): Promise<PeerId | undefined> {
   if (name === undefined) return undefined;
   const { id, forgotten, replacedBy } = await findComputer(client, name, [(computer) => !computer.forgotten]);
+  // Releases up to 0.6 don't send `replacedBy`. Later ones send null for a computer that wasn't replaced.
   if (replacedBy === undefined)
     throw new PeerError('UNSUPPORTED', 'the running spotify-peer is too old for --computer; update and restart it');
   if (forgotten && !replacedBy)
@@ -64,6 +65,7 @@ async function computerId(client: Client, name: string | undefined): Promise<Pee
   return id as PeerId;
 }
 
+/** Turns --artist, --genre and --computer into the IDs that filter the list of albums. */
 async function narrowed(client: Client, { artist, genre, computer }: AlbumsOptions): Promise<Query<'albums'>> {
   return {
     computer: await computerId(client, computer),

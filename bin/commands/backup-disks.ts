@@ -49,9 +49,10 @@ export async function list(options: Options): Promise<void> {
   await printDisks(client, disks);
 }
 
-/** The house's disk whose backup is in this folder. A clone has the same ID, but becomes a new disk when it is added. */
+/** Finds the known backup disk whose backup is in this folder. An unrecognised disk, such as a clone, doesn't count: a
+ *  clone has its original's ID, but becomes a new disk when it is added. */
 async function diskIn(folder: string, disks: readonly DiskJson[]): Promise<DiskJson | undefined> {
-  // The peer explains a folder that can't be read.
+  // An unreadable folder is ignored here, because the peer reports it when the disk is added.
   const roots = await backupRootsIn(folder).catch(() => []);
   const identities = await Promise.all(roots.map((root) => readIdentity(root).catch(() => undefined)));
   return disks.find(({ id, state }) => state !== 'unrecognised' && identities.some((identity) => identity?.id === id));
@@ -99,6 +100,7 @@ export async function forget(name: readonly string[], options: Options): Promise
   if (options.json) print(JSON.stringify(await fetchDisks(client)));
 }
 
+/** Adds a backup disk. If the folder holds another library's backup, a second one is started only with consent. */
 export async function addDisk(client: Client, folder: string, { withData, yes }: Answers): Promise<DiskJson> {
   try {
     return await client.api('POST /api/storage/disks', { body: { folder, withData } });
@@ -141,10 +143,10 @@ export async function confirmSeparate(client: Client, asked: string): Promise<vo
   await client.api('POST /api/storage/disks/separate', { body: { id } });
 }
 
-/** Names the user data on a disk. @returns whether a person chose to delete it */
+/** Says which playlists, likes and history a disk holds. @returns whether the user chose to delete them */
 async function askAboutData(client: Client, { id, name }: DiskJson, { yes }: Answers): Promise<boolean> {
   const what = 'unencrypted playlists, likes and history';
-  // A broken disk can be forgotten too, and a running release 0.6 lacks the route.
+  // A failure is ignored, because a broken disk can be forgotten too, and a running release 0.6 lacks the route.
   const data = await client.api('GET /api/storage/disks/data', { query: { id } }).catch(() => null);
   if (!data) {
     note(

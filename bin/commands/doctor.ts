@@ -52,6 +52,7 @@ export async function doctor({ json, long, report, ...options }: DoctorOptions):
   const localPeer = await contactLocalPeer(folder, { isForReport: reportFile !== undefined });
   const { client, status, busyNotice } = localPeer;
 
+  // Only an open house depends on whether the LAN is trusted.
   const usesTrust = network.open && interfaces.some(({ loopback }) => !loopback);
   const lans = usesTrust ? await currentLans(settings?.lans, names) : [];
   const { findings, mesh } = await examine({
@@ -150,7 +151,7 @@ function savedReportLines(reportFile: string, { client, busyNotice }: LocalPeer)
   return lines;
 }
 
-/** The current LANs, without VPNs. Nothing is saved. */
+/** Lists the LANs that this computer is on, without VPNs, and whether each is trusted. Nothing is saved. */
 async function currentLans(
   stored: readonly StoredLan[] | undefined,
   interfaces: readonly string[],

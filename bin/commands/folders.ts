@@ -80,6 +80,7 @@ export async function rescan(options: FolderOptions): Promise<void> {
   print(`Checked the music folders. ${SCANNING}`);
 }
 
+/** Stops sharing the held songs: those that match an ignore file, but stay shared until the user confirms that. */
 export async function applyIgnore(options: FolderOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   const songs = heldSongsIn(await client.api('GET /api/folders'));

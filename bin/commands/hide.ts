@@ -98,6 +98,7 @@ function list(hidden: readonly Hidden[], profile: string, { json }: ProfileOptio
     { name: 'TYPE', share: 0 },
     { name: 'ID', share: 0, paint: look.colors.dim },
   ];
+  // Album, artist and genre IDs start with a prefix such as `al-`, so 11 characters show eight of their digits.
   const rows = hidden.map((thing) => [
     nameOf(thing),
     thing.what,

@@ -17,9 +17,10 @@ type InviteOptions = AddOptions & { readonly yes?: boolean };
 
 const dayOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
 
+/** Warns and asks if the invited person would get the playlists, likes and history that the name already has. */
 async function confirmExistingData(client: Client, name: string, options: InviteOptions): Promise<void> {
   const known = findProfile(await client.api('GET /api/profiles'), name);
-  // The invitation is refused for a former name, and for someone who can already log in.
+  // A former name, or someone who can already log in, needs no warning, because the peer refuses that invitation.
   if (known === undefined || comparable(known.name) !== comparable(folded(name))) return;
   if ((await client.api('GET /api/users')).some((user) => user.name === known.name)) return;
   process.stderr.write(

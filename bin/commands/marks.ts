@@ -27,7 +27,7 @@ export async function star(words: readonly string[], options: ProfileOptions): P
   tellWritten(options, { ...starred, songs }, `Liked ${found.map(titleOf).join(', ')}`);
 }
 
-/** Removes stars. Words are looked for among the starred songs. */
+/** Removes stars. The search terms are matched against the starred songs. */
 export async function unstar(words: readonly string[], options: ProfileOptions): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
@@ -106,8 +106,8 @@ async function listRatings(client: Client, profile: string, { json }: ProfileOpt
 const titlesOf = (marks: readonly Pick<StarJson, 'song' | 'songId' | 'missing'>[]): string =>
   marks.map(({ song, songId, missing }) => titleOrId(song ?? missing, songId)).join(', ');
 
-/** Finds the marks of the songs that somebody names. Ids are compared first, because a song that no machine has any more
- *  has no title. */
+/** Picks the stars or ratings of the songs that `words` name. IDs are compared first, because a song that no computer
+ *  has any more has no title to search for. */
 async function findMarked<Mark extends StarJson | RatingJson>(
   client: Client,
   words: readonly string[],

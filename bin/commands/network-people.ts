@@ -1,4 +1,6 @@
-// The questions about people that come before a change of networks. Scripts get the answers that expose the least.
+// Asks about people's data when this computer changes houses (networks, in the code): whose data to bring along,
+// whether private data may enter an open house, and whether a person is the same as their namesake, someone in the
+// other house who has the same name. Scripts are not asked, and get the answers that expose the least.
 import type { MovePreviewJson, NamesakeJson, NetworkJson } from '../../lib/api/network.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
@@ -23,7 +25,8 @@ export interface BringOptions extends MoveOptions {
 const NETWORK_ID = /^[0-9a-f]{8,32}$/i;
 
 const mayAsk = ({ yes }: MoveOptions): boolean => process.stdin.isTTY && !yes;
-/** The default profile may be a previous owner's, so a terminal asks about that person too. */
+/** Names the person whose private data enters an open house without a question. If the user can be asked, only
+ *  --profile names one, because the default profile may belong to the computer's previous owner. */
 const selfOf = (options: MoveOptions): string | undefined => (mayAsk(options) ? options.profile : profileOf(options));
 const listed = (names: readonly string[]): string => printable(names.join(', '));
 const isSameName = (a: string, b: string): boolean => comparable(folded(a)) === comparable(folded(b));
@@ -39,6 +42,7 @@ async function ask(question: string): Promise<string> {
   }
 }
 
+/** @returns whether the private data of these people may be copied into an open house, where anyone can see it */
 async function exposesOthers(names: readonly string[], options: MoveOptions): Promise<boolean> {
   if (!mayAsk(options) || names.length === 0) return options.yes === true;
   process.stderr.write(
@@ -59,7 +63,8 @@ export async function chooseExposure(client: Client, action: 'open' | 'back', op
   return { self, exposeOthers: await exposesOthers(othersPrivate, options) };
 }
 
-/** Lists whom a merge would bring along and unite, if `code` is the ID of a network. @throws PeerError CANCELLED */
+/** Asks before two houses are merged, which is what joining by a network's ID does without --alone. It lists who would
+ *  come along, and the names that both houses have. @throws PeerError CANCELLED */
 export async function confirmMerge(client: Client, code: string, options: BringOptions): Promise<void> {
   if (!NETWORK_ID.test(code) || options.alone) return;
   const { people, namesKnown, coming } = await client.api('GET /api/network/preview', {
@@ -89,7 +94,8 @@ export async function chooseWhoseData(client: Client, options: MoveOptions): Pro
   return chosen;
 }
 
-/** A shared name comes before a restored backup, which may be forged. */
+/** Finds the namesake that a --same name refers to. A `restored` one has another name, but got a backup that may be
+ *  this person's. Backups can be forged, so a namesake who really shares the name is preferred. */
 function meantBy(name: string, namesakes: readonly NamesakeJson[]): NamesakeJson | undefined {
   const named = namesakes.filter(
     (one) => isSameName(one.namesake, name) || (!one.restored && isSameName(one.name, name)),
@@ -97,6 +103,8 @@ function meantBy(name: string, namesakes: readonly NamesakeJson[]): NamesakeJson
   return named.find(({ restored }) => !restored) ?? (named.length === 1 ? named[0] : undefined);
 }
 
+/** Lists the people who are the same as their namesakes, according to --same and the user's answers. A namesake with an
+ *  active account has to consent, so their password is asked for. */
 async function chooseSame(namesakes: readonly NamesakeJson[], options: BringOptions) {
   const chosen = (options.same ?? []).map((name) => ({ name, other: meantBy(name, namesakes) }));
   if (mayAsk(options)) {
@@ -142,7 +150,7 @@ async function confirmCopy({ namesKnown, people, unprotected }: MovePreviewJson)
   if (!/^y(es)?$/.test(await ask('Copy now? [y/N] '))) throw new PeerError('CANCELLED', 'nothing was copied');
 }
 
-/** Joins without copying first, because only members can learn a household's names. */
+/** Joins the house first, and asks and copies afterwards, because only its members can learn its people's names. */
 async function askAndBring(client: Client, code: string | undefined, options: BringOptions): Promise<NetworkJson> {
   if (code !== undefined) {
     await client.api('POST /api/network/join', { body: { code, alone: options.alone } });
@@ -156,15 +164,16 @@ async function askAndBring(client: Client, code: string | undefined, options: Br
   return client.api('POST /api/network/join', { body: { bring: true, ...who, exposeOthers, same } });
 }
 
+/** Carries out `house join --bring`, which copies user data from the previous house. */
 export async function bringData(client: Client, code: string | undefined, options: BringOptions): Promise<NetworkJson> {
   const { profile, alone, ...defaults } = options;
   const body = { code, alone, bring: true, profile, self: profileOf(options), exposeOthers: options.yes };
-  // A merge has no questions left, and must be refused before it happens if a profile is given.
+  // A merge goes in one request: it has no questions left, and with --profile it must be refused before it happens.
   const hasQuestions = (mayAsk(options) || options.same) && (alone || !NETWORK_ID.test(code ?? ''));
   const network = await (hasQuestions
     ? askAndBring(client, code, options)
     : client.api('POST /api/network/join', { body }));
-  // Later commands would otherwise act as the namesake.
+  // If the user was copied under a new name, that name is remembered, or later commands would act as their namesake.
   const own = network.namesakes?.find(({ name }) => isSameName(name, profileOf(defaults)));
   if (own) await rememberMovedProfile(own, options);
   return network;

@@ -1,4 +1,4 @@
-// Machines that this one met in earlier runs, from its data folder while no peer runs on it.
+// Reads from the database which computers this one met in earlier runs, for commands that work without a running peer.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { AddressBook } from '../../discovery/address-book.ts';
@@ -7,7 +7,7 @@ import { hex, type PeerId } from '../../lib/ids.ts';
 import { Known, type KnownMachine } from '../../peer/transport/known-peers.ts';
 import { openDatabase } from '../../storage/database.ts';
 
-/** @returns a row for each address; none where the folder is in use, or missing */
+/** @returns a row for each address; no rows if the database is missing or can't be opened, as when a peer uses it */
 export async function rememberedMachines(
   folder: string,
   { network, self }: { readonly network: Network; readonly self: PeerId },

@@ -9,7 +9,7 @@ import { Client, failIfStarting } from '../client.ts';
 import { isAlive } from '../is-alive.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 
-/** A peer gives up on a clean shutdown after six seconds. */
+/** The wait for the process to exit. This is ample, since a peer gives up on a clean shutdown after six seconds. */
 const EXIT_WAIT_MS: Millis = 30_000;
 const ANSWER_WAIT_MS: Millis = 15_000;
 const POLL_MS: Millis = 50;

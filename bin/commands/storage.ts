@@ -1,4 +1,5 @@
-// Shows and changes this computer's space for copies. It also has the earlier spellings of `backup-disk`.
+// Shows and changes this computer's space for copies. It also has the earlier spellings of `backup-disk`. When the
+// peer's answer has a `diskId`, its folder and usage are those of that backup disk.
 import { resolve } from 'node:path';
 import type { DataOnDiskJson } from '../../lib/api/backups.ts';
 import type { OffsiteJson, StorageJson } from '../../lib/api/copies.ts';
@@ -106,7 +107,7 @@ async function moveCopies(client: Client, current: StorageJson, options: Storage
   if (isCache && current.isFolderMissing) await confirm('Switch to another folder without it?', options);
 
   const before = current.isFolderChosen ? await dataOnDisk(client) : undefined;
-  // With full copy still on, the folder would become a backup disk.
+  // Full copy is turned off before the move, or the new folder would become a backup disk.
   if (folder && fullCopy === false && current.backupDisks)
     await client.api('POST /api/storage', { body: { fullCopy, cacheBytes: typedLimit(current, options.cache) } });
   if (isCache && !json && current.usedBytes > 0)
@@ -119,10 +120,11 @@ async function moveCopies(client: Client, current: StorageJson, options: Storage
 const typedLimit = ({ freeBytes }: StorageJson, cache: string | undefined): number | undefined =>
   cache === undefined ? undefined : parseSize(cache, freeBytes);
 
+/** Whether the options leave less room for copies, so that those of songs in the trash may be removed. */
 function mayEvictTrash(current: StorageJson, { cache, fullCopy }: StorageOptions): boolean {
   const limitBytes = typedLimit(current, cache) ?? current.cacheBytes;
   if (current.trashBytes === 0) return false;
-  // `usedBytes` is then the backup disk's, which has no limit.
+  // With a backup disk, `usedBytes` describes that disk, which has no limit, so the old and new limits are compared.
   if (current.diskId) return limitBytes < current.cacheBytes;
   const isChanged = cache !== undefined || fullCopy === false;
   return isChanged && !(fullCopy ?? current.fullCopy) && limitBytes < current.usedBytes;
@@ -145,7 +147,7 @@ export async function storage(options: StorageOptions): Promise<void> {
     await confirm('This may permanently remove the last copies of songs in the trash. Continue?', options);
 
   if (forgetDisk !== undefined) await forgetDiskNamed(client, forgetDisk, options);
-  // Release 0.5 and earlier make a backup disk by moving the copies.
+  // Release 0.5 and earlier report no `backupDisks`, and make a backup disk by moving the copies.
   const isAddingDisk = folder && (fullCopy ?? current.fullCopy) && current.backupDisks;
   if (isAddingDisk) await addDisk(client, resolve(folder), options);
   else if (folder !== undefined) current = await moveCopies(client, current, options);

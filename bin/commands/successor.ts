@@ -20,6 +20,7 @@ export const findSuccessor = (client: Client, name: string): Promise<ComputerJso
 export async function askForSuccessor(client: Client): Promise<string> {
   const { peer, members } = await client.status();
   const people = await peopleResetOn(client, peer.id);
+  // A member with `apart` belongs to a separate house of the same name.
   const staying = members.filter(({ apart, leaving }) => apart == null && !leaving);
   if (people === '' || staying.length === 0) return '';
   const names = printable(staying.map(({ id, name }) => name || shortId(id)).join(', '));

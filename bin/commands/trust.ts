@@ -1,4 +1,4 @@
-// `house trust` and `house untrust`: whether the LAN that this computer is on is a home.
+// `house trust` and `house untrust`, which set whether devices on this computer's current LAN may use an open house.
 import type { LanJson, NetworkJson } from '../../lib/api/network.ts';
 import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
@@ -12,6 +12,7 @@ export interface TrustOptions extends DataOptions {
   readonly json?: boolean;
 }
 
+/** The LANs that the command applies to: those on the interface that --interface names, or else all but VPNs. */
 const chosen = ({ lans = [] }: NetworkJson, { interface: name }: TrustOptions): readonly LanJson[] =>
   lans.filter((lan) => (name === undefined ? !lan.vpn : lan.interface === name));
 

@@ -1,4 +1,4 @@
-// People of a closed network: their accounts, and the passwords of their music apps.
+// Manages the people of a private house: their accounts, and the passwords of their music apps.
 import type { UserJson } from '../../lib/api/users.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
@@ -14,7 +14,7 @@ import { program } from '../program.ts';
 export interface UserOptions extends DataOptions {
   readonly json?: boolean;
   readonly passwordStdin?: boolean;
-  /** Name of the person who gives the command. Default: nobody, but the machine. */
+  /** The person to log in as. Without one, the command uses this computer's own login. */
   readonly as?: string;
 }
 
@@ -26,7 +26,8 @@ export interface AddOptions extends UserOptions {
 
 const WHOLE = /^[1-9]\d{0,3}$/;
 
-/** Logs in for one command, if a person gives it. Only this process ever has the login. */
+/** Runs `work` with a client that is logged in as the --as person, or else as this computer. The person's login is only
+ *  kept in this process. */
 export async function asked<T>(
   { as, passwordStdin = false, ...options }: UserOptions,
   work: (client: Client, passwords: Passwords) => Promise<T>,
@@ -153,7 +154,8 @@ export async function appRemove(name: string, app: string, options: UserOptions)
   tellWritten(options, written, printable(`Revoked the password for ${app}, a music app of ${name}`));
 }
 
-/** Asks whoever closed a network for the name and password of its first owner. Scripts are only told the command. */
+/** Asks for the name and password of the first owner, after a house was made private. Without a terminal, it only
+ *  prints the command that adds one. */
 export async function makeFirstOwner(options: DataOptions & { readonly profile: string }): Promise<void> {
   const client = await Client.local(dataFolder(options));
   const users = await client.api('GET /api/users');

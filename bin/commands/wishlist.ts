@@ -61,6 +61,7 @@ export async function dismiss(
   const choices = artist
     ? artistsOf(undo ? albums.filter(({ wholeArtist }) => wholeArtist) : [...albums, ...(await listed(true))])
     : albums;
+  // A row that joins several albums, such as a compilation, has further IDs, and the user may have typed one of those.
   const rows = choices.map((row) => ({
     ...row,
     id: row.otherIds?.find((id) => id.startsWith(asked)) ?? row.id,

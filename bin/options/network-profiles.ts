@@ -1,4 +1,5 @@
-// A person who was copied to another household as Anna-2 is still Anna at home, so the remembered profile follows.
+// Keeps the profile that commands act as up to date when this computer changes houses. A person who was copied to
+// another house as Anna-2, because it already had an Anna, is still Anna in their own house.
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { NamesakeJson } from '../../lib/api/network.ts';
@@ -7,7 +8,7 @@ import type { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from './data-folder.ts';
 import { rememberedProfile, rememberProfile } from './profile.ts';
 
-/** Has one name on each line, starting with the new one. */
+/** The file has the person's new name on its first line, and their old name on the second. */
 const fileOf = (options: DataOptions): string => join(dataFolder(options), 'profile-moved');
 
 export async function rememberMovedProfile({ name, newName }: NamesakeJson, options: DataOptions): Promise<void> {

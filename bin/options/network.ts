@@ -1,4 +1,5 @@
-// The groups and interfaces at which this machine listens: as the options say, else as its running peer was started.
+// Chooses the multicast group and the interfaces for `doctor` and `monitor`: those that the options name, or else those
+// that the running peer was started with.
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -15,11 +16,11 @@ export interface ListenOptions {
   readonly interface?: readonly string[];
 }
 
-/** Settings of this machine. One that has never started spotify-peer has none, and stays as it is. */
+/** Opens this computer's settings, unless it has no data folder yet, which opening them would create. */
 export const existingSettings = async (folder: string): Promise<Settings | undefined> =>
   existsSync(folder) ? Settings.open(folder) : undefined;
 
-/** @returns names of the interfaces that were chosen, and those that are there
+/** @returns the group, the chosen interface names (empty for all), and the existing interfaces that they select
  *  @throws PeerError BAD_USAGE for names that no interface has */
 export async function listeningOf(
   folder: string,

@@ -1,5 +1,5 @@
-// Passwords that people type, without showing them, or that scripts send by stdin. Arguments never hold one: `ps`
-// shows these to everybody on the machine.
+// Reads passwords from a terminal without showing them, or from a script's stdin. They are never taken as arguments,
+// because `ps` shows those to everybody on the computer.
 import { createInterface, type Interface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { PeerError } from '../../lib/errors.ts';
@@ -25,7 +25,7 @@ export class Passwords {
     this.#fromStdin = fromStdin;
   }
 
-  /** A password that somebody has already. */
+  /** Reads a person's existing password. */
   async known(name: string): Promise<string> {
     return this.#fromStdin ? this.#next() : this.#ask(`Password for ${printable(name)}: `, { isHidden: true });
   }
@@ -46,7 +46,7 @@ export class Passwords {
     return this.#ask(question, { isHidden: true });
   }
 
-  /** Something that is no secret. */
+  /** Asks a question whose answer is shown as it is typed. */
   text(question: string): Promise<string> {
     return this.#ask(question, { isHidden: false });
   }
@@ -76,7 +76,7 @@ export class Passwords {
     return value;
   }
 
-  /** One reader for all questions, since it may have read more than one line. */
+  /** All questions share one reader, because it may already have buffered the lines that answer later ones. */
   #open(): Reader {
     if (this.#reader) return this.#reader;
     const output = new Writable({

@@ -68,7 +68,7 @@ export async function parseStart(
   };
 }
 
-/** This setting isn't part of the start plan. Resetting it is the same as setting it to `auto`. */
+/** This setting isn't among those that the peer resets (`RESET_WORDS`). Resetting it means setting it to `auto`. */
 const TAG_ENCODING = 'tag-encoding';
 
 /** @returns the words of `--reset`, with `all` written out */
@@ -100,7 +100,7 @@ async function networkKey(file: string | undefined): Promise<string | Uint8Array
   }
 }
 
-/** All of it from a pipe, one line from a person. */
+/** Reads the join code: the whole input from a pipe, or one line from a terminal. */
 async function fromStdin(): Promise<string | Uint8Array> {
   if (!process.stdin.isTTY) return readAll(process.stdin);
   const terminal = createInterface({ input: process.stdin, output: process.stderr });

@@ -8,9 +8,9 @@ import { pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { entriesOf } from '../../../storage/gate/entries.ts';
 import { formatBytes, plural } from '../../output/text.ts';
 
-/** The contents decide what a file is. This only avoids uploading music, pictures and documents. */
+/** A file's format is detected from its contents. The extension only keeps out music, pictures and documents. */
 const MAY_BE_EXPORT = /\.(?:csv|json|jsonl|log|m3u8?|ndjson|pls|tsv|txt|wpl|xml|xspf|zip|zpl)$/i;
-/** Rockbox's log is the only export with a hidden name. */
+/** Hidden names are skipped, except for Rockbox's `.scrobbler.log`, which is the only export that has one. */
 const HIDDEN = /^(?:\.(?!scrobbler\.log$)|__MACOSX$)/;
 
 export function unreadable(path: string, cause: unknown): PeerError {

@@ -12,7 +12,10 @@ export interface FolderOptions {
 /** Errors that are about the file, rather than the peer or the connection. */
 const REFUSALS: readonly string[] = ['BAD_FILE', 'TOO_LARGE', 'UNSUPPORTED'];
 
-/** @throws PeerError UNSUPPORTED if it has no exports; the error of a refused file that is not a table */
+/** Adds a folder's files to an import. A table is a file of rows, such as a CSV file, and a plain table is one that
+ *  resembles no known export.
+ *  @returns the files that were skipped or refused
+ *  @throws PeerError UNSUPPORTED if the folder has no exports; the error of a refused file that is not a table */
 export async function addFolder(
   folder: { readonly path: string; readonly files: readonly string[] },
   { addFile, givenFiles }: FolderOptions,
@@ -26,7 +29,7 @@ export async function addFolder(
   const omitted: OmittedFiles = { unknown: [], tables: [], refused: [] };
   for (const { path, isTable, isPlainTable } of files) {
     if (givenFiles.has(resolve(path))) continue;
-    // Tables beside a service's export are usually made from it.
+    // A plain table beside the export of a service, such as Spotify, was usually made from that export.
     if (isPlainTable && hasServiceExport) {
       omitted.tables.push(path);
       continue;

@@ -24,6 +24,7 @@ export interface ImportOptions extends ProfileOptions, LoginOptions {
   readonly yes?: boolean;
 }
 
+/** The open import on the peer, to which the sources are added. */
 interface Target {
   readonly client: Client;
   readonly params: { readonly id: string };
@@ -54,7 +55,7 @@ async function add(source: Exclude<Source, { type: 'folder' }>, target: Target):
       const lines = await readServer(source.login, progress);
       await upload(lines).catch(async (error: unknown) => {
         if (codeOf(error) !== 'BAD_FILE') throw error;
-        // Release 0.6 refuses a file with these records.
+        // Release 0.6 refuses a file that has `dateAdded` or `rateAlbum` records, so it is sent again without them.
         await upload(lines.filter((line) => !/^\{"type":"(?:dateAdded|rateAlbum)"/.test(line)));
         progress.clear();
         process.stderr.write('To import dates added and album ratings too, update and restart spotify-peer.\n');
@@ -72,7 +73,7 @@ async function addAll(sources: readonly Source[], target: Target): Promise<Omitt
     else omitted.push(await addFolder(source, { givenFiles, addFile: (path) => addFile(path, target) }));
   }
 
-  // If refused tables were all there was, the import has failed.
+  // A folder's refused tables (such as CSV files) only fail the import if no other file was accepted.
   const errors = omitted.flatMap(({ refused }) => refused.map(({ error }) => error));
   const { files } = await target.client.api('GET /api/imports/:id', { params: target.params });
   if (errors[0] && files.length === 0)
@@ -90,6 +91,7 @@ function omittedJson(omitted: readonly OmittedFiles[]): object {
   return { skipped, skippedTables, refusedTables };
 }
 
+/** Shows the progress of an import or its preview until it has ended. */
 async function finished(started: ImportJson, { client, params, progress }: Target): Promise<ImportJson> {
   let status = started;
   while (status.state === 'matching' || status.state === 'writing') {

@@ -10,7 +10,7 @@ import { filesText, pastImportsText, undoneText } from '../../output/import.ts';
 import { printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
 
-/** A shorter beginning of an ID could be a slip, or a position in the list. */
+/** A shorter ID prefix is refused, because it could be a typo, or be meant as a position in the list. */
 const ID_CHARACTERS_MIN = 4;
 
 const pastImports = (client: Client, { profile }: ProfileOptions): Promise<readonly PastImportJson[]> =>

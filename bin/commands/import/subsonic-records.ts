@@ -22,7 +22,7 @@ const textOf = (value: unknown): string => (typeof value === 'string' || typeof 
 const countOf = (value: unknown): number =>
   Number.isSafeInteger(Math.round(Number(value))) ? Math.max(0, Math.round(Number(value))) : 0;
 
-/** Supysonic gives its local time without a zone, which is read in this computer's. */
+/** Supysonic sends its local time without a time zone. Such a time is read in this computer's zone. */
 function timeOf(value: unknown): number | undefined {
   const time = Date.parse(textOf(value));
   return time > 0 ? time : undefined;
@@ -42,7 +42,8 @@ function checkCount(count: number, most: number, what: string): void {
   if (count > most) throw new PeerError('TOO_LARGE', `the server lists more than ${plural(most, what)}`);
 }
 
-/** Ends at the first page with nothing new, since servers may shorten pages or ignore the offset. */
+/** Yields each item of a paged list once. It stops at the first page with nothing new, since servers may shorten pages
+ *  or ignore the offset. */
 async function* paged(page: (offset: string) => Promise<Fields[]>): AsyncGenerator<Fields> {
   const seen = new Set<string>();
   for (let offset = 0, before = -1; seen.size > before;) {

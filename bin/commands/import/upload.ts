@@ -1,4 +1,5 @@
-// Uploads files and folders to an inbox, and waits until they are verified in two places.
+// Uploads files and folders to an inbox (a music folder that accepts uploads), and waits until they are verified in two
+// places.
 import { createReadStream } from 'node:fs';
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -17,6 +18,7 @@ import { resultLines, safetyLines } from '../../output/upload.ts';
 import { listUploads, undo } from './recent-uploads.ts';
 
 const POLL_MS = 500;
+/** How long an upload keeps trying to reconnect before it fails. */
 const PATIENCE_MS = 120_000;
 
 interface UploadOptions extends ProfileOptions {
@@ -31,6 +33,7 @@ interface LocalFile extends OfferedFile {
   readonly onDisk: string;
 }
 
+/** Lists the given files and those in the given folders. A file that links lead to twice is listed once. */
 async function filesOf(typed: readonly string[]): Promise<LocalFile[]> {
   if (typed.includes('')) throw new PeerError('BAD_USAGE', 'a path is empty; check that any variable you used is set');
 
@@ -61,6 +64,7 @@ async function filesOf(typed: readonly string[]): Promise<LocalFile[]> {
   return files;
 }
 
+/** Sends the requests of an upload. Sending a piece of a file fails if the file has changed since it was listed. */
 const transportOf =
   (client: Client): UploadTransport<LocalFile> =>
   async ({ method, path, json, piece }) => {

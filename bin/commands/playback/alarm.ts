@@ -32,6 +32,8 @@ const usage = (message: string): PeerError => new PeerError('BAD_USAGE', printab
 const when = (at: number, { timeZone }: AlarmJson): string =>
   new Date(at).toLocaleString('en-GB', { timeZone, dateStyle: 'medium', timeStyle: 'short' });
 
+/** Parses days such as `mon-fri,sun` into numbers, with 1 for Monday. A name needs two letters, and a range may wrap
+ *  around the end of the week. */
 function parseDays(text: string): number[] {
   const ranges = text.toLowerCase().replace('daily', 'mon-sun').split(',');
   const days = ranges.flatMap((range) => {
@@ -128,6 +130,7 @@ export async function list(options: ProfileOptions): Promise<void> {
 export async function remove(asked: string | undefined, options: ProfileOptions): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
+  // `asked[3]` requires at least four characters, as in 7:00.
   const [alarm, another] = (await client.api('GET /api/alarms', { query: { profile } })).filter(
     ({ id, time }) => asked === undefined || (asked[3] && (time === asked.padStart(5, '0') || id.startsWith(asked))),
   );
@@ -141,8 +144,9 @@ export async function remove(asked: string | undefined, options: ProfileOptions)
 export async function silence(action: 'snooze' | 'stop', options: ProfileOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
   const all = await client.api('GET /api/alarms/ringing', { query: { profile: profileOf(options) } });
+  // Other people's ringing alarms count too. A snoozed alarm only counts for `stop`, and if it is the person's own.
   const possible = all.filter(({ isOwn, snoozedUntilMs }) => !snoozedUntilMs || (isOwn && action === 'stop'));
-  // Someone else may still need an alarm that is ringing at the same time.
+  // If the person has alarms of their own among these, the others are left alone, since someone may still need them.
   const rings = possible.some(({ isOwn }) => isOwn) ? possible.filter(({ isOwn }) => isOwn) : possible;
   if (rings.length === 0) throw new PeerError('NOT_FOUND', 'no alarm is ringing');
 

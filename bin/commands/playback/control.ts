@@ -22,7 +22,7 @@ interface Target {
   readonly queue: QueueJson | undefined;
 }
 
-/** The device that is named, else the only one that has music. */
+/** Finds the device that --on names, by default the only one that is playing, or else the only one with a queue. */
 async function find({ on, ...options }: ControlOptions): Promise<Target> {
   const client = await Client.any(dataFolder(options));
   const queues = await client.api('GET /api/queues');

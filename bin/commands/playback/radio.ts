@@ -1,5 +1,5 @@
-// Plays songs that fit a song, album, artist, genre or playlist, without an end. Skips teach it. Lists them instead
-// when a number or JSON is asked for, or a way to another song.
+// Plays an endless mix based on a song, album, artist, genre or playlist. Skipped songs influence what comes next. With
+// --limit or --json it lists the songs instead, and with --to it lists songs that lead gradually to another one.
 import type { SuggestionJson } from '../../../lib/api/recommendations.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -29,10 +29,11 @@ export interface RadioOptions extends DataOptions, DeviceOptions {
   readonly json?: boolean;
 }
 
+/** The number of songs that are listed without --limit. */
 const LISTED = 20;
-/** Songs asked for at a time, so that a skip changes what comes soon. */
+/** The number of songs in one request. It is small, so that a skip soon affects the mix. */
 const AHEAD = 3;
-/** Songs that the radio remembers having played. */
+/** A request reports up to this many of the latest played songs, and as many skipped ones. */
 const HEARD_MAX = 400;
 
 export async function radio(words: readonly string[], options: RadioOptions): Promise<void> {
@@ -102,6 +103,7 @@ async function pathTo(
     profile,
   }: { readonly from: string; readonly to: string; readonly count: number; readonly profile: string },
 ): Promise<readonly SuggestionJson[]> {
+  // Song IDs are plain hex. The other kinds have a prefix, such as `al-` or `pl-`.
   if (from.includes('-'))
     throw new PeerError('BAD_USAGE', '--to needs a song to start from, not an album, artist, genre or playlist');
   return client.api('GET /api/songs/:id/path', {

@@ -24,7 +24,7 @@ import { program } from '../../program.ts';
 
 export interface BackupOptions extends DataOptions, Selection {
   readonly list?: boolean;
-  /** Only ever the option itself: a remembered profile must not shrink a scheduled backup. */
+  /** The value of --profile. The remembered profile isn't used, or it would limit a scheduled backup to one person. */
   readonly profile?: string;
   readonly yes?: boolean;
   readonly json?: boolean;
@@ -78,7 +78,7 @@ async function download(client: Client, { profile }: BackupOptions): Promise<Inc
   }
 }
 
-/** An earlier file is only replaced by a complete one. @returns its size */
+/** Saves the download, and replaces an earlier file only once the new one is complete. @returns the size in bytes */
 async function save(response: IncomingMessage, path: string): Promise<number> {
   try {
     await saveFile(path, response, { temporary: `${path}.${process.pid}.part` });
@@ -134,7 +134,7 @@ async function listAutomatic(client: Client, { json }: BackupOptions): Promise<v
   print(`To save a backup now, run: ${program} backup FILE`);
 }
 
-/** After an upgrade, the running peer may still be a release that lacks the route. */
+/** Turns "not found" into advice to restart, because after an upgrade the running peer may still lack the route. */
 export const needsNewRoute = <T>(request: Promise<T>): Promise<T> =>
   request.catch((cause: unknown) => {
     if (messageOf(cause) !== 'not found') throw cause;
@@ -154,13 +154,15 @@ async function upload(client: Client, path: string, query: RestoreChoices): Prom
   }
 }
 
+/** Restores a backup through `send`. In a terminal, the peer may first write nothing and return a question, if data
+ *  could reach the wrong people. Unless the user cancels, the backup is then sent a second time. */
 export async function mergeAfterAsking(
   send: (choices: RestoreChoices) => Promise<MergedJson>,
   { profile, only, playlist, yes }: BackupOptions,
 ): Promise<MergedJson> {
   const merged = await send({ profile, only, playlist, ask: process.stdin.isTTY && !yes });
   if (!merged.question) return merged;
-  // Only --profile can say whose backup it is, and the peer's refusal explains that.
+  // Only --profile can say whose backup it is. That question isn't asked: the peer refuses the retry and explains why.
   if (merged.question !== 'profile') await confirm(restoreQuestion(merged), { yes });
   return send({ profile, only, playlist });
 }
@@ -174,6 +176,7 @@ export async function restoreBackup(file: string, options: BackupOptions): Promi
   }
 
   const client = await Client.local(dataFolder(options));
+  // A pipe can only be read once, so it can't be sent again after a question.
   const merged = await mergeAfterAsking((choices) => upload(client, path, choices), {
     ...options,
     yes: options.yes || isPipe,

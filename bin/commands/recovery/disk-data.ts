@@ -20,7 +20,8 @@ export const USER_DATA_QUESTION =
 
 const warn = (text: string): void => void process.stderr.write(`${printable(text)}\n`);
 
-/** @returns undefined if the running release is too old, and nothing was asked of it */
+/** Sets whether user data is saved on the disk too, and returns the setting. Without `withData`, it may ask the user.
+ *  @returns undefined if the running release is too old and `withData` wasn't given */
 export async function chooseDataOnDisk(
   client: Client,
   { withData, mayAsk }: { readonly withData: boolean | undefined; readonly mayAsk: boolean },
@@ -45,6 +46,8 @@ export const dataOnDisk = (client: Client): Promise<DataOnDiskJson | undefined> 
 export const warnAboutEarlierBackups = ({ folder }: DataOnDiskJson): void =>
   warn(`Any earlier backups stay in ${folder} until you delete them.`);
 
+/** Carries out `restore --from`. Without --with-data, it lists or restores the music, and may point out user data on
+ *  the disk. With it, it restores the user data, and then the music if --to is given. */
 export async function restoreDisk(
   typed: string,
   options: BackupOptions & RestoreFromOptions & { readonly withData?: boolean },
@@ -55,7 +58,8 @@ export async function restoreDisk(
   if (!withData && (json || onlyMissing)) return;
 
   const { backups, unreadable } = await readBackupDisk(from);
-  // After a conversion, only the names of its series still have a library's old id.
+  // --house may be the ID that a library had before its copies were converted into a backup. Its backups of user data
+  // still have that ID in the name of their folder.
   const named =
     backups.find((one) => one.house === house) ??
     backups.find(({ path }) => basename(dirname(path)).startsWith(`${house}-`));
@@ -81,7 +85,8 @@ export async function restoreDisk(
   );
 
   if (!json) {
-    // Songs get their data as they return, and the music's own report follows.
+    // If the disk has the music, unknown songs aren't reported here: they get their data once they are restored, and
+    // the output about the music follows.
     print(mergedText(backup.hasMusic ? { ...data, unknownSongs: 0 } : data));
     for (const other of backups.filter((one) => one.path !== body.backup))
       print(

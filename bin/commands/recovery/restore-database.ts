@@ -26,6 +26,8 @@ interface Options extends DataOptions {
   readonly json?: boolean;
 }
 
+/** Starts a temporary peer, which recovers the database as it starts. An unfinished recovery, which has left a request
+ *  or a note behind, is resumed. @throws PeerError if there is nothing to recover */
 async function startForRecovery(data: string): Promise<Peer> {
   if (!(await isRecoveryRequested(data))) {
     if (!(await exists(join(data, 'db')))) throw new PeerError('NOT_FOUND', `there is no database in ${data}`);
@@ -38,7 +40,7 @@ async function startForRecovery(data: string): Promise<Peer> {
   }
 
   useIncludedTools();
-  // The addresses that this computer usually listens on aren't remembered, so this peer keeps to itself.
+  // The addresses that this computer usually listens on aren't remembered, so this peer only uses loopback.
   const loopback = Object.entries(networkInterfaces()).flatMap(([name, all]) => (all?.[0]?.internal ? name : []));
   const local = { interfaces: loopback, port: 0, http: { host: '127.0.0.1', port: 0 }, roles: [] };
   const discovery = { group: { host: '239.255.83.90', port: randomInt(49_152, 65_536) }, join: [], advertise: [] };

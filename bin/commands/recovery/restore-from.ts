@@ -1,4 +1,5 @@
-// Lists or restores the music on a backup disk, without a running peer.
+// Lists or restores the music on a backup disk. Only --only-missing needs a running peer. The disk is read through a
+// gate (storage/gate), which gives up on file calls that get no answer.
 import { resolve } from 'node:path';
 import { displayPath } from '../../../lib/system/path-bytes.ts';
 import { inhibitSleep } from '../../../lib/system/stay-awake.ts';
@@ -30,6 +31,7 @@ function houseText({ computers, usedAtMs }: DiskHouse): string {
   return printable(`from ${computers.join(', ') || 'one computer'}, last used on ${date}`);
 }
 
+/** Mentions what else the disk has: deleted songs, and the libraries of other houses. */
 async function printLeftOut(disk: string, chosen: DiskHouse, deleted: number): Promise<void> {
   if (deleted > 0)
     print(
@@ -75,6 +77,7 @@ export async function restoreFrom(typed: string, options: RestoreFromOptions, mo
   const plan = await planDiskRestore({ from, to: resolve(to), house, withDeleted: deleted }, []);
   const disk = new DiskRestore(plan, dataFolder(options));
   const job = new RestoreJob(disk);
+  // `inhibitSleep()` keeps the computer awake from here on, and returns the function that ends this.
   void job.finished.then(inhibitSleep());
 
   const result = await followJob(job.progress, {

@@ -72,7 +72,8 @@ async function cancelRestore(client: Client, { json }: RestoreOptions): Promise<
 }
 
 async function restoreComputer(client: Client, name: string, options: RestoreOptions): Promise<void> {
-  // A computer that was set up again has its predecessor's name. The lost one has files, and is probably offline.
+  // A computer that was set up again has its predecessor's name. To pick the lost one, prefer a computer that has
+  // files, and then one that is offline.
   const lost = await findComputer(client, name, [({ files }) => files > 0, ({ online }) => !online]);
 
   await runRestore(client, { machine: lost.id }, options, (result, { peer, trash }) => {
@@ -130,7 +131,7 @@ async function listDeleted(client: Client, words: readonly string[], { json }: R
 }
 
 /** Restores songs from their copies, waits for the end and prints the result.
- *  @param adviceFor gives a last paragraph for people, if the mode has one for this result */
+ *  @param adviceFor may return advice to print after the result; not called with --json */
 async function runRestore(
   client: Client,
   selection: Selection,

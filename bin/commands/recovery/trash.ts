@@ -12,7 +12,8 @@ import { plural, printable } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
 import { program } from '../../program.ts';
 
-/** Searches here, because after an upgrade the running peer may still be a release that can't search its trash.
+/** Lists the songs in the trash that match `words`. The search runs in this process, because after an upgrade the
+ *  running peer may still be a release that can't search its trash.
  *  @throws PeerError NOT_FOUND if there are words and no song matches them */
 export async function deletedSongs(client: Client, words: readonly string[]): Promise<readonly DeletedSongJson[]> {
   const all = await readTrash(client);
@@ -33,7 +34,7 @@ export async function emptyTrash(
   const client = await Client.local(dataFolder(options));
   const songs = await deletedSongs(client, words);
   const disks = (await client.api('GET /api/storage')).backupDisks ?? [];
-  // A disk keeps a mass deletion after the trash has stopped listing it.
+  // A backup disk holds on to the songs of a mass deletion, even after the trash has stopped listing them.
   const held = words.length > 0 ? 0 : Math.max(0, ...disks.map(({ heldSongs }) => heldSongs));
   const heldText = plural(held, 'deleted song');
 

@@ -76,8 +76,9 @@ export async function install(given: readonly string[], options: InstallOptions)
   report(`To open the web app, run: ${program} open`);
 }
 
-/** The first start had this terminal's permissions, so only the service can say what it is allowed to do. It is left
- *  running on failure, so that the user can grant what it has asked for. */
+/** Asks the running service whether it has the access that it needs. The trial run (`firstStart`) can't show that,
+ *  because it had this terminal's permissions. On failure the service is left running, so that the user can grant what
+ *  it has asked for. */
 async function verifyAccess(client: Client, { title }: Service): Promise<void> {
   const access = await client.api('POST /api/diagnostics/access');
   if (access.sends.length === 0)
@@ -92,7 +93,7 @@ async function verifyAccess(client: Client, { title }: Service): Promise<void> {
   throw new PeerError('FORBIDDEN', message);
 }
 
-/** @returns whether it was running */
+/** Stops the service that is already installed, if there is one. @returns whether it was running */
 async function stopEarlier(earlier: Installed | undefined): Promise<boolean> {
   if (!earlier) return false;
   const { running } = await earlier.service.activity(earlier.installation);

@@ -19,6 +19,7 @@ export async function run(args: readonly string[], options: RunOptions): Promise
   const stop = new AbortController();
   onStopSignal(() => stop.abort());
   if (options.once) process.exit(await runPeer(job, stop.signal));
+  // Windows has no service manager for this, so a named pipe keeps a data folder from getting a second supervisor.
   if (process.platform !== 'win32' || (await claimPipe(job.data, () => stop.abort())))
     await supervise(job, stop.signal);
   // After any other exit code, launchd would start the supervisor again.

@@ -1,14 +1,14 @@
-// Operations in the order that all machines agree on, with the order in which they arrived here.
+// Sorts received operations (replicated changes) into the order that all peers agree on, and numbers them by arrival.
 import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
 
-/** Operations remembered; the first that arrived make room. */
+/** The number of operations that are listed. The earliest arrivals are dropped first. */
 const OPERATIONS_MAX = 200;
 
 export interface Arrival {
-  /** Counts the operations that arrived, from 1. */
+  /** The operation's position in the order of arrival, from 1. */
   readonly number: number;
   readonly operation: Operation;
-  /** Earlier arrivals that come after it in the order of all machines. */
+  /** The number of operations that arrived before this one, but come after it in the agreed order. */
   readonly overtaken: number;
 }
 
@@ -16,7 +16,7 @@ export class Arrivals {
   #count = 0;
   #inOrder: Arrival[] = [];
 
-  /** By Lamport time, then by origin. */
+  /** The latest arrivals, sorted by Lamport time and then by origin. */
   get inOrder(): readonly Arrival[] {
     return this.#latest();
   }
@@ -29,7 +29,7 @@ export class Arrivals {
     this.#count += 1;
     const arrival = { number: this.#count, operation, overtaken: this.#inOrder.length - place };
     this.#inOrder.splice(place, 0, arrival);
-    // Old ones go many at a time, which costs less.
+    // Old arrivals are dropped in batches, which is cheaper.
     if (this.#inOrder.length >= 2 * OPERATIONS_MAX) this.#inOrder = this.#latest();
     return arrival;
   }
@@ -39,7 +39,7 @@ export class Arrivals {
     return this.#inOrder.filter(({ number }) => number > oldest);
   }
 
-  /** Index of the first that does not come before it. */
+  /** Finds the index of the first stored operation that doesn't sort before this one. */
   #placeOf(operation: Operation): number {
     let low = 0;
     let high = this.#inOrder.length;

@@ -1,4 +1,4 @@
-// Packets out of the files that Wireshark, dumpcap and tcpdump write: pcapng and the older pcap, of both byte orders.
+// Reads the packets in a capture from Wireshark, dumpcap or tcpdump: pcapng or the older pcap, in either byte order.
 import { PeerError } from '../../lib/errors.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { FileBytes } from './file-bytes.ts';
@@ -6,16 +6,16 @@ import { BYTE_ORDER, INTERFACE, PACKET, SECTION } from './recording.ts';
 
 export interface Packet {
   readonly at: WallClock;
-  /** Number of the link type: where the IP header begins. */
+  /** The link type, such as 1 for Ethernet, which determines where the IP header begins. */
   readonly link: number;
   readonly bytes: Buffer;
 }
 
-/** Longest block or packet, as Wireshark has it: a damaged length takes no memory. */
+/** The longest block or packet, as in Wireshark. The limit keeps a damaged length from using up memory. */
 const BLOCK_BYTES_MAX = 16 * 1024 * 1024;
-/** Interfaces of one section; a computer has some dozens. */
+/** A limit on the network interfaces ("devices") in one pcapng section. A computer has a few dozen. */
 const DEVICES_MAX = 1_000;
-/** Type, length, and length again. */
+/** The size of an empty block, which has its type and two copies of its length. */
 const BLOCK_BYTES_LEAST = 12;
 /** Latest time that a Date can show in every zone. */
 const TIME_MAX: WallClock = 8.64e15 - 86_400_000;
@@ -42,7 +42,7 @@ export function* packetsOf(file: FileBytes): Generator<Packet> {
   throw new PeerError('BAD_FILE', 'not a capture file; use one from monitor --record, Wireshark or tcpdump');
 }
 
-/** Magic number of pcap, and ticks of its clock in a millisecond. */
+/** Maps pcap's magic numbers to timestamp ticks per millisecond: files count in microseconds or nanoseconds. */
 const PCAP_TICKS: ReadonlyMap<number, number> = new Map([
   [0xa1b2c3d4, 1e3],
   [0xa1b23c4d, 1e6],
@@ -104,9 +104,10 @@ function damaged(file: FileBytes): never {
   throw new PeerError('BAD_FILE', `the file is corrupt at byte ${file.offset.toLocaleString('en')}`);
 }
 
+/** The code of the option `if_tsresol`. A tick lasts 10^-value seconds, or 2^-value if the value's top bit is set. */
 const RESOLUTION = 9;
 
-/** Interfaces count in microseconds unless an option says otherwise. */
+/** Parses an interface description block. Its timestamps are in microseconds unless an option says otherwise. */
 function deviceOf(body: Buffer, { u16 }: Numbers, file: FileBytes): Device {
   if (body.byteLength < 8) damaged(file);
   let ticks = 1e3;
@@ -117,6 +118,7 @@ function deviceOf(body: Buffer, { u16 }: Numbers, file: FileBytes): Device {
   return { link: u16(body, 0), ticks };
 }
 
+/** Parses an enhanced packet block. Its 20-byte header has the interface, the time in two halves, and two lengths. */
 function packetOf(
   body: Buffer,
   { numbers: { u32 }, devices }: { readonly numbers: Numbers; readonly devices: readonly Device[] },

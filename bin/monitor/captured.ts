@@ -1,11 +1,11 @@
-// UDP datagrams out of a capture. Fragments and IPv6 are left out: peers send neither.
+// Extracts the UDP datagrams from a capture file. Fragments and IPv6 are skipped, because peers send neither.
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { type Packet, packetsOf } from './capture.ts';
 import { FileBytes } from './file-bytes.ts';
 import type { Datagram } from './datagram-decoder.ts';
 import { RAW, UDP } from './recording.ts';
 
-/** Bytes before the IP header, and where among them its protocol stands. */
+/** For each link type: the length of the header before the IP packet, and the offset of its protocol field. */
 const LINKS: ReadonlyMap<number, { readonly bytes: number; readonly protocolAt?: number }> = new Map([
   [0, { bytes: 4 }], // loopback of macOS
   [1, { bytes: 14, protocolAt: 12 }], // Ethernet, and what Wi-Fi is shown as
@@ -16,7 +16,7 @@ const LINKS: ReadonlyMap<number, { readonly bytes: number; readonly protocolAt?:
 const IPV4 = 0x0800;
 const VLAN = 0x8100;
 const VLAN_BYTES = 4;
-/** More fragments follow, or this is not the first one. */
+/** The bits of the IPv4 header that mark a fragment: the "more fragments" flag and the fragment offset. */
 const FRAGMENT = 0x3fff;
 
 /** @throws PeerError BAD_FILE with one line that says why the file cannot be shown */

@@ -18,10 +18,11 @@ export interface Datagram {
   readonly bytes: Uint8Array;
 }
 
+/** A place is the channel that a datagram was sent on: one of the peers' multicast groups, or mDNS (`names`). */
 export const LIVE_PLACES = ['members', 'catalog', 'names'] as const;
 /**
- * The last two only occur in captures made by other programs. The monitor receives no unicast, and doesn't join the
- * group of `doctor`, which measures how switches treat that group.
+ * `checks` and `unicast` only occur in captures made by other programs. The monitor receives no unicast, and doesn't
+ * join `checks`, because `doctor` measures how network switches treat that group.
  */
 export const PLACES = [...LIVE_PLACES, 'checks', 'unicast'] as const;
 export type Place = (typeof PLACES)[number];

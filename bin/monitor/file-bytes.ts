@@ -1,4 +1,4 @@
-// Reads a file from its begin to its end, some bytes at a time.
+// Reads a file sequentially, in pieces of the sizes that the caller asks for.
 import { closeSync, openSync, readSync } from 'node:fs';
 
 const READ_BYTES = 256 * 1024;
@@ -13,7 +13,7 @@ export class FileBytes {
     this.#file = openSync(path, 'r');
   }
 
-  /** @returns undefined if the file has fewer */
+  /** @returns the next `count` bytes, or undefined if fewer are left */
   take(count: number): Buffer | undefined {
     while (this.#rest.byteLength < count) {
       const chunk = Buffer.allocUnsafe(READ_BYTES);

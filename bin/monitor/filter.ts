@@ -1,4 +1,4 @@
-// Choice of datagrams, by machine, place and kind.
+// Filters the monitor's datagrams by computer (--computer), channel (--in) and message type (--kind).
 import { PeerError } from '../../lib/errors.ts';
 import type { Message } from '../../lib/protocol/messages.ts';
 import { isMeant } from '../resolve/peer.ts';
@@ -11,11 +11,11 @@ export interface FilterOptions {
   readonly machine?: readonly string[];
   readonly in?: readonly string[];
   readonly kind?: readonly string[];
-  /** A recording, which may have more than the groups. */
+  /** The path of a capture file. With one, --in also accepts the channels that the live monitor doesn't receive. */
   readonly replay?: string;
 }
 
-/** Kinds that `--kind` takes. */
+/** The values of `--kind`. They are the keys of a record, so that the compiler notices a missing one. */
 const KINDS: Readonly<
   Record<Message['kind'] | NamesPacket['kind'] | Exclude<DatagramContent['kind'], 'message' | 'names'>, true>
 > = {
@@ -31,13 +31,13 @@ function checkWords(option: string, words: readonly string[], known: readonly st
     throw new PeerError('BAD_USAGE', `invalid value '${wrong}' for ${option}; choose from ${known.join(', ')}`);
 }
 
-/** Records of mDNS have no sealed sender, and name machines in their text. */
+/** An mDNS packet has no authenticated sender, so its text is searched for the computers' names. */
 function isNamed(packet: NamesPacket, machines: readonly string[]): boolean {
   const text = namesText(packet).toLowerCase();
   return machines.some((asked) => text.includes(asked.toLowerCase()));
 }
 
-/** Each option that is given has to hold; one of its values is enough.
+/** Builds the filter. A datagram has to match every option that is given, by any one of that option's values.
  *  @throws PeerError BAD_USAGE for an unknown word */
 export function filterOf(
   { machine = [], in: places = [], kind: kinds = [], replay }: FilterOptions,

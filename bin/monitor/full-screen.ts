@@ -1,4 +1,4 @@
-// The monitor on a whole terminal: paints some times a second, and takes keys until somebody quits.
+// Runs the monitor in full screen: repaints it several times a second, and handles keys until the user quits.
 import type { Millis, WallClock } from '../../lib/time.ts';
 import { colorsFor } from '../output/table.ts';
 import type { TrafficLog } from './traffic-log.ts';
@@ -7,7 +7,7 @@ import { Terminal } from './terminal.ts';
 import type { Key, View } from './view.ts';
 
 const PAINT_EVERY_MS: Millis = 250;
-/** Paintings that the rate of datagrams is about. */
+/** The rate of datagrams is averaged over this many samples, one for each timed repaint. */
 const SAMPLES = 8;
 
 export interface FullScreenOptions {

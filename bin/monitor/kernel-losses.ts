@@ -1,9 +1,9 @@
-// Datagrams that the kernel threw away because this process was too slow to take them. Only Linux tells.
+// Counts the datagrams that the kernel dropped because this process read them too slowly. Only Linux reports that.
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { socketDropsIn } from '../../discovery/kernel-drops.ts';
 import type { Millis } from '../../lib/time.ts';
 
-/** Time between two questions. */
+/** The interval at which the monitor reads the count. */
 export const LOSS_POLL_MS: Millis = 1_000;
 
 /** Inodes of this process's sockets. */
@@ -18,7 +18,7 @@ function ownSockets(): ReadonlySet<string> {
   return new Set(inodes);
 }
 
-/** Losses of all sockets of this process since they were opened; 0 where the system does not tell. */
+/** The drops on this process's UDP sockets since they were opened; 0 if the system doesn't report them. */
 export function kernelLosses(): number {
   try {
     const own = ownSockets();

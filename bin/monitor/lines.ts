@@ -18,8 +18,8 @@ export const jsonLine: ToLines = (entry, missed) => {
 const PLACE_COLUMNS = 8;
 const WHO_COLUMNS = 12;
 
-/** Writes a line for each datagram. Elections, hand-overs and losses have their own, which begin with a star.
- *  @param copies whether datagrams that came twice get two lines, as on machines with several interfaces */
+/** Formats a line for each datagram. Elections, hand-overs and losses get extra lines, which begin with a star.
+ *  @param copies whether to show duplicate datagrams, which a computer with several interfaces receives */
 export const linesFor =
   (nameOf: NameOf, { copies = false, isTerminal = false } = {}): ToLines =>
   (entry, missed) => {
@@ -34,17 +34,17 @@ export const linesFor =
     return lines.map((line) => `${time} ${printable(line)}\n`).join('');
   };
 
-/** Output that a slow reader has not taken yet. */
+/** Lines are dropped while more output than this is waiting for a slow reader. */
 const WAITING_BYTES_MAX = 4 * 1024 * 1024;
 
-/** Text that is written at once. */
+/** A batch of lines is written early once it is longer than this. */
 const PORTION_CHARACTERS = 64 * 1024;
 
-/** Writes lines, some at a time, and leaves some out where their reader is too slow. */
+/** Writes lines in batches, and drops them while the program that reads the output is too slow. */
 export class LineWriter {
   readonly #output: Pick<Writable, 'write' | 'writableLength'>;
   readonly #toLines: ToLines;
-  /** All datagrams that no line tells of. */
+  /** The total number of datagrams that were lost or dropped, and so got no line. */
   missedInAll = 0;
   #missed = 0;
   #text = '';
@@ -54,7 +54,7 @@ export class LineWriter {
     this.#toLines = toLines;
   }
 
-  /** The next line tells of them. */
+  /** Counts lost datagrams, which are reported with the next line. */
   missed(count: number): void {
     this.#missed += count;
     this.missedInAll += count;

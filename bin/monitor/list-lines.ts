@@ -1,4 +1,4 @@
-// The lower half of the screen: one of four lists, the newest at its end.
+// Renders the lower half of the monitor's screen: the list of the selected tab, with the newest entries at the bottom.
 import { type Look, table } from '../output/table.ts';
 import { fit } from '../output/text.ts';
 import { clockText, entryText, clusterEventText, senderName } from './entry-text.ts';
@@ -15,12 +15,12 @@ export interface ListOptions {
   readonly rows: number;
 }
 
-/** Lines of one message; a long one is cut. */
+/** The most lines that one message may take. The rest of it is cut off. */
 const WRAPPED_MAX = 4;
 const WHO_COLUMNS = 10;
 const WIDE = 64;
 
-/** Scrolls no further than to the first line. */
+/** Renders the visible part of the list. This also lowers `view.scroll` if it points above the first line. */
 export function listLines(view: View, options: ListOptions): readonly string[] {
   const { rows, look } = options;
   if (view.tab === 'order' || view.tab === 'trouble') {
@@ -65,7 +65,7 @@ function entryLines(
   { heard: { names }, look: { width, colors } }: ListOptions,
 ): readonly string[] {
   const who = senderName(entry, names.of);
-  // News stand for the beat that brought them.
+  // A new coordinator or role holder is shown instead of the heartbeat that announced it.
   const news = entry.news.map((one) => clusterEventText(one, names.of)).join('; ');
   const text = news || entryText(entry, names.of, true);
   if (!has(`${who} ${text}`, view)) return [];
@@ -82,14 +82,15 @@ function entryLines(
         ? colors.yellow
         : String;
 
-  // Beats come too fast to be read whole, unless the list stands still.
+  // Heartbeats arrive too fast to be read in full, so while they are shown, each entry gets one line unless paused.
   const most = view.all && !view.frozen ? 1 : WRAPPED_MAX;
   const lines = wrap(text, { width: width - (isWide ? indent : 2), most });
   if (!isWide) return [head.trimEnd(), ...lines.map((line) => `  ${paint(line)}`)];
   return lines.map((line, i) => (i === 0 ? head : ' '.repeat(indent)) + paint(line));
 }
 
-/** Sorted by Lamport time, beside the number of the arrival. A late one stands among smaller numbers. */
+/** Lists operations by Lamport time, each with its number in the order of arrival. An operation is late if it arrived
+ *  after one that it sorts before. */
 function orderLines(view: View, { heard: { names }, look }: ListOptions): readonly string[] {
   const { colors } = look;
   const rows = view.lists.arrivals

@@ -1,4 +1,4 @@
-// Hears the groups of peers and mDNS on all interfaces, also those that come later. Sends nothing.
+// Listens to the peers' multicast groups and to mDNS, also on interfaces that appear later. It sends nothing.
 import { Group, groupAddress } from '../../discovery/group.ts';
 import { InterfaceWatcher, interfaceTowards } from '../../discovery/interfaces.ts';
 import { MDNS_ADDRESS, MDNS_PORT } from '../../discovery/mdns-socket.ts';
@@ -8,15 +8,15 @@ import type { Datagram } from './datagram-decoder.ts';
 
 export interface ListenOptions {
   readonly group: { readonly host: string; readonly port: number };
-  /** Names of interfaces; none for all. */
+  /** The names of the interfaces to listen on. An empty list means all of them. */
   readonly interfaces: readonly string[];
   readonly hear: (datagram: Datagram) => void;
-  /** Tells how many datagrams were lost here since the last time. */
+  /** Called with the number of datagrams that the kernel has dropped since the previous call. */
   readonly missed: (count: number) => void;
 }
 
 export interface Listening {
-  /** Interfaces now, and addresses that it cannot hear. */
+  /** Describes the current interfaces, and any multicast addresses on which listening has failed. */
   where(): string;
   close(): Promise<void>;
 }
@@ -34,12 +34,13 @@ export async function listen({
     toPort: port,
     socket: new Group({ name, base: host, port, interfaces }),
   }));
-  // With `own`, nothing but the receiver is bound to the port that other programs need.
+  // With `sendFrom: 'own'`, only the receiving socket is bound to the mDNS port, which other programs need too.
   const options = { address: MDNS_ADDRESS, port: MDNS_PORT, sendFrom: 'own', ttl: 1, interfaces } as const;
   const all = [...groups, { to: MDNS_ADDRESS, toPort: MDNS_PORT, socket: new MulticastSocket(options) }];
   for (const { to, toPort, socket } of all) {
     socket.on('message', (bytes, { address, port: fromPort }) => {
-      // The system passes on what other programs here have joined, by any interface. No message crosses a router.
+      // The system also delivers datagrams from interfaces on which only other programs have joined the group. These
+      // datagrams never cross a router, so the sender's address shows whether one came in on a chosen interface.
       if (names.length > 0 && !interfaceTowards(watcher.interfaces, address)) return;
       hear({ at: Date.now(), from: address, fromPort, to, toPort, bytes });
     });

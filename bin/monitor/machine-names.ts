@@ -1,4 +1,4 @@
-// Names of machines: what the peer of this machine knows, and what mDNS says. Nothing proves the latter.
+// Maps peer IDs to computer names, which come from this computer's peer and from mDNS. mDNS names are unauthenticated.
 import { LRUCache } from 'lru-cache';
 import { SERVICE_NAME } from '../../discovery/instance.ts';
 import { isId, shortId } from '../../lib/ids.ts';
@@ -7,7 +7,7 @@ import type { NamesPacket } from './names-text.ts';
 const NAMES_MAX = 1_024;
 
 export class MachineNames {
-  /** By short id, which beats name machines by too. */
+  /** The key is the short ID, because heartbeats refer to other computers by that. */
   readonly #names = new LRUCache<string, string>({ max: NAMES_MAX });
 
   /** @param known pairs of id and name */
@@ -15,7 +15,7 @@ export class MachineNames {
     for (const [peer, name] of known) if (name) this.#names.set(shortId(peer), name);
   }
 
-  /** Takes the names of peers out of their instances, `<nick>-<8 digits of the id>._spotify-peer._tcp.local`. */
+  /** Learns names from the peers' mDNS instance names, `<nick>-<8 digits of the id>._spotify-peer._tcp.local`. */
   learn({ records }: NamesPacket): void {
     for (const { type, name, data, ttl } of records) {
       const id = /(?:^| )id=([0-9a-f]{32})(?: |$)/.exec(data)?.[1];

@@ -1,7 +1,8 @@
-// Machines as the monitor hears them: loss, lateness, and what they do for all.
+// Tracks each computer that the monitor hears: its packet loss, jitter and roles.
 //
-// Each pulse of a boot has a number, also within beats. Some numbers go to a single machine, and are not heard here.
-// So a missing number counts as lost only if the silence around it was as long as if a datagram were missing.
+// A beat is a full heartbeat. A pulse is the short one for coordination, and each beat contains one too. A peer numbers
+// its pulses from the time it starts, but sends some to a single computer, so the monitor doesn't hear them. A skipped
+// number therefore counts as lost only if the silence was also long enough for a datagram to be missing.
 import { LRUCache } from 'lru-cache';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
@@ -11,14 +12,15 @@ import type { Role, Term } from '../../lib/protocol/roles.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Sender } from './datagram-decoder.ts';
 
-/** Machines remembered; those that were silent for longest make room. */
+/** The number of computers that are tracked. The one that has been silent longest is dropped first. */
 const MACHINES_MAX = 256;
-/** Latest pulses that loss and jitter are about: from half a minute for a role's holder to seven minutes at rest. */
+/** Loss and jitter cover this many of the latest pulses: from half a minute for a role's holder to seven minutes on a
+ *  resting LAN, where heartbeats are slower. */
 const PULSES_MAX = 100;
 /** Peers wait up to a tenth longer than a period on purpose, so that they drift apart. */
 const DRIFT = 1.1;
 
-/** A change that people want to see at once. */
+/** A change that the monitor highlights: a new coordinator, or a role's new holder. */
 export type ClusterEvent =
   | { readonly kind: 'coordinates'; readonly peer: PeerId; readonly term: Term }
   | { readonly kind: 'holds'; readonly role: Role; readonly peer: PeerId; readonly from: PeerId | undefined };
@@ -74,7 +76,7 @@ export class Machine {
     return this.#lost.length > 0 ? lost / (lost + this.#lost.length) : undefined;
   }
 
-  /** Lateness of the latest pulses by their sender's own period, in the worst case. */
+  /** The longest time by which one of the latest pulses was late, given the period that its sender announced. */
   get jitterMs(): Millis | undefined {
     return this.#lateMs.length > 0 ? Math.max(...this.#lateMs) : undefined;
   }
@@ -100,7 +102,7 @@ export class Machines {
     return [...this.#known.values()];
   }
 
-  /** @returns what changed with it */
+  /** Records a message. @returns the changes of coordinator and roles that it reveals */
   hear(
     message: Message,
     { sender, from, at }: { readonly sender: Sender; readonly from: string; readonly at: WallClock },
@@ -127,7 +129,9 @@ export class Machines {
     return this.#newsOf(machine, last);
   }
 
-  /** @param last an earlier pulse of that machine; without one, nobody knows since when it does what it does */
+  /** Compares a computer's latest pulse with the one before.
+   *  @param last the previous pulse. Without one, the computer may have had its roles for long, so a role is only
+   *  reported if another computer was seen holding it. */
   #newsOf({ peer, pulse, coordinates, roles }: Machine, last: Pulse | undefined): readonly ClusterEvent[] {
     if (!pulse || pulse === last) return [];
     const isNew = coordinates && last !== undefined && (last.coordinator !== peer || last.term !== pulse.term);

@@ -85,7 +85,7 @@ function beatText(beat: Beat, sender: PeerId, nameOf: NameOf, timeLabel: string)
 function paceText({ pulse, activeForMs }: Beat): string {
   if (activeForMs === undefined) return 'always active';
   if (pulse.resting) return 'resting';
-  // A computer that only stays active because of an older one has no time of its own.
+  // A computer that is only active because another one runs an older release, which can't rest, has no time to show.
   return activeForMs > 0 ? `active for another ${Math.ceil(activeForMs / 1_000)} s` : 'active';
 }
 

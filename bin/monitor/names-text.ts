@@ -1,12 +1,12 @@
-// Datagrams of mDNS, by which machines find each other's names (RFC 6762), in words and for programs.
+// Decodes mDNS packets (RFC 6762), by which computers find each other's names, and formats them as text and as JSON.
 import { type Answer, decode, type Packet } from 'dns-packet';
 import type { JsonFields } from './message-text.ts';
 
 /** Longest datagram that RFC 6762 allows (section 17). */
 const BYTES_MAX = 9_000;
-/** Records of one datagram that are told; a printer sends a dozen. */
+/** The most records, and the most questions, that are kept from one packet. A printer sends a dozen records. */
 const RECORDS_MAX = 32;
-/** Records that one line names. */
+/** The most questions and records that one line lists. */
 const NAMED_MAX = 6;
 /** Longest text of one record. */
 const TEXT_MAX = 100;
@@ -14,7 +14,7 @@ const TEXT_MAX = 100;
 export interface NamesRecord {
   readonly type: string;
   readonly name: string;
-  /** Seconds that the record holds. 0 takes it back. */
+  /** The seconds for which the record is valid. 0 withdraws it. */
   readonly ttl: number;
   readonly data: string;
 }
@@ -25,7 +25,7 @@ export interface NamesPacket {
   readonly questions: readonly Pick<NamesRecord, 'type' | 'name'>[];
   /** Answers, then additional records. In a query, names that its sender would like to take. */
   readonly records: readonly NamesRecord[];
-  /** Records beyond those that are told. */
+  /** The number of records and questions that were cut off by `RECORDS_MAX`. */
   readonly more: number;
 }
 
@@ -71,7 +71,7 @@ export const namesJson = ({ kind, questions, records, more }: NamesPacket): Json
 });
 
 const short = (name: string): string => name.replace(/\.local(?=$|:)/, '');
-/** First label of an instance, which people chose. */
+/** The part of a service instance's name that people chose, which comes before the service type. */
 const labelOf = (name: string): string => name.replace(/\._.*$/, '');
 
 const asked = ({ type, name }: Pick<NamesRecord, 'type' | 'name'>): string =>
@@ -87,7 +87,7 @@ function told({ type, name, ttl, data }: NamesRecord): string {
 }
 
 export function namesText({ kind, questions, records, more }: NamesPacket): string {
-  // Details of a service say little in a line that says where it is.
+  // TXT records add little to a line that says where a service is, so they are only shown if there are no others.
   const main = records.filter(({ type }) => type !== 'TXT');
   const parts = [...(kind === 'query' ? questions.map(asked) : []), ...(main.length > 0 ? main : records).map(told)];
   const left = parts.length - NAMED_MAX + more;

@@ -1,11 +1,12 @@
-// Writes what was heard into a file for Wireshark: pcapng (draft-ietf-opsawg-pcapng) with packets that begin with IPv4.
-// Sockets give no headers, so these are made here. The sealed bytes stay as they came.
+// Writes received datagrams to a file for Wireshark: pcapng (draft-ietf-opsawg-pcapng) with raw IPv4 packets. Sockets
+// don't deliver the IP and UDP headers, so those are reconstructed here. Encrypted payloads stay encrypted.
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { MDNS_ADDRESS } from '../../discovery/mdns-socket.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import type { Datagram } from './datagram-decoder.ts';
 
+// pcapng's block types for a section header, an interface and a packet, and its byte-order mark.
 export const SECTION = 0x0a0d0d0a;
 export const BYTE_ORDER = 0x1a2b3c4d;
 export const INTERFACE = 1;
@@ -16,9 +17,9 @@ export const RAW = 101;
 const IPV4_BYTES = 20;
 const UDP_BYTES = 8;
 export const UDP = 17;
-/** Groups of peers cross no router. */
+/** The peers' multicast is sent with a TTL of 1, so that it crosses no router. */
 const TTL = 1;
-/** mDNS says 255, which shows the same (RFC 6762, section 11). */
+/** mDNS is sent with a TTL of 255, which shows the receiver that it crossed no router (RFC 6762, section 11). */
 const MDNS_TTL = 255;
 
 /** A block: type, length, body padded to 32 bits, length again. All numbers are little-endian. */
@@ -82,7 +83,7 @@ function writePacket(packet: Buffer, { from, fromPort, to, toPort, bytes }: Data
   packet.writeUInt16BE(toPort, IPV4_BYTES + 2);
   packet.writeUInt16BE(udpBytes, IPV4_BYTES + 4);
   packet.set(bytes, IPV4_BYTES + UDP_BYTES);
-  // The sum covers both addresses, the protocol and the length too. 0 would say that there is none.
+  // UDP's checksum also covers both addresses, the protocol and the length. 0 means "no checksum", hence 0xffff.
   packet.writeUInt16BE(checksum(packet.subarray(12), UDP + udpBytes) || 0xffff, IPV4_BYTES + 6);
 }
 
@@ -96,7 +97,7 @@ function checksum(bytes: Buffer, start = 0): number {
 
 /** Time that datagrams wait to be written together. */
 const WRITE_EVERY_MS = 100;
-/** Bytes that a slow disk has not taken yet. */
+/** Datagrams are dropped while more bytes than this are waiting for a slow disk. */
 const WAITING_BYTES_MAX = 16 * 1024 * 1024;
 
 export class Recording {
@@ -114,7 +115,7 @@ export class Recording {
     this.#path = path;
     this.#file = createWriteStream(path);
     this.failed = new Promise((_, reject) => this.#file.once('error', (error) => reject(this.#refusal(error))));
-    this.failed.catch(() => undefined); // whoever waits for it hears of it
+    this.failed.catch(() => undefined); // avoids an unhandled rejection; callers that await it still get the error
     this.#file.write(recordingHead());
   }
 

@@ -1,4 +1,5 @@
-// A recording in place of live datagrams, read at once. On a screen, people scroll back in it.
+// Shows a capture file instead of live traffic. The file is read at full speed, and in full screen the user can scroll
+// back through it.
 import { once } from 'node:events';
 import { basename } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
@@ -10,7 +11,7 @@ import type { TrafficLog } from './traffic-log.ts';
 import { LineWriter, type ToLines } from './lines.ts';
 import type { View } from './view.ts';
 
-/** Datagrams that are read before keys are looked at. */
+/** After this many datagrams, reading yields to the event loop, so that key presses are handled. */
 const AT_ONCE = 500;
 
 export interface ReplayOptions {
@@ -21,7 +22,7 @@ export interface ReplayOptions {
   readonly path: string;
 }
 
-/** @throws PeerError BAD_FILE, NOT_FOUND if the file has nothing of peers */
+/** @throws PeerError BAD_FILE, NOT_FOUND if the file has no datagram from a peer or of mDNS */
 export async function replay({ heard, view, json, toLines, path }: ReplayOptions): Promise<void> {
   if (json || !supportsFullScreen()) {
     const lines = new LineWriter(process.stdout, toLines);

@@ -1,4 +1,5 @@
-// The full-screen view as lines of text: machines above, one list below. Pure, so tests read it as a person does.
+// Renders the monitor's full-screen view as lines of text: a table of computers above, and one list below. It does no
+// I/O, so tests can read the screen as a person does.
 import type { WallClock } from '../../lib/time.ts';
 import { type Column, type Look, table } from '../output/table.ts';
 import { fit, formatAge, formatSpan, plural, widthOf } from '../output/text.ts';
@@ -9,7 +10,7 @@ import { TABS, type View } from './view.ts';
 
 export interface ScreenOptions extends Look {
   readonly height: number;
-  /** Time by which ages are told: that of the recording in a replay. */
+  /** The time from which ages are calculated. In a replay, it is the recording's time. */
   readonly now: WallClock;
   /** Left and right part of the first line. */
   readonly title: string;
@@ -20,11 +21,11 @@ export interface ScreenOptions extends Look {
 const FRAME_LINES = 5;
 /** Width from which there is room for addresses and jitter. */
 const WIDE = 76;
-/** Width from which there is room for the pace. */
+/** Width from which there is room for the pace: whether a computer is active, or resting with slower heartbeats. */
 const PACE_WIDTH = 50;
 /** Names of up to this width are shown whole on a wide screen, and leave the rest of it to the roles. */
 const SHORT_NAME = 12;
-/** Peers begin to doubt each other then. */
+/** A computer is shown as silent after this many heartbeat periods, when peers begin to suspect that it has failed. */
 const SILENT_PERIODS = 4;
 const RECENT_MS = 2_000;
 

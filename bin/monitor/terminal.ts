@@ -1,5 +1,5 @@
-// The terminal as a screen that is painted anew. Only changed lines are written, so nothing flickers. At the
-// end the terminal is as it was before, also after an error of our own: the event `exit` comes in any case.
+// Uses the terminal as a full screen that is repainted. Only changed lines are written, so nothing flickers. The
+// terminal is restored on closing, and also on the process's `exit` event, which follows an uncaught error too.
 import { emitKeypressEvents } from 'node:readline';
 import type { ReadStream, WriteStream } from 'node:tty';
 import type { Key } from './view.ts';
@@ -46,7 +46,7 @@ export class Terminal {
 
   paint(lines: readonly string[]): void {
     const { output } = this.#options;
-    // A slow line, such as a distant login, gets fewer pictures.
+    // This frame is skipped if earlier output is still waiting, as on a slow remote login.
     if (output.writableLength > 0) return;
     const changed = lines
       .map((line, i) => (line === this.#painted[i] ? '' : `\x1b[${i + 1};1H\x1b[2K${line}`))

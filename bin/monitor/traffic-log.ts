@@ -13,6 +13,7 @@ const ENTRIES_MAX = 2_000;
 
 /** A datagram with what the monitor noticed about it. */
 export interface Entry extends DecodedDatagram {
+  /** The changes of coordinator and roles that this datagram revealed. */
   readonly news: readonly ClusterEvent[];
   /** The number of operations that arrived earlier but come after this entry's first one in the total order. */
   readonly overtaken: number;
@@ -66,6 +67,7 @@ export interface Lists {
   readonly everything: readonly Entry[];
   /** Excludes background traffic. */
   readonly messages: readonly Entry[];
+  /** The entries about elections and hand-overs of roles. */
   readonly duties: readonly Entry[];
   readonly arrivals: readonly Arrival[];
   readonly rejections: readonly Rejection[];

@@ -1,4 +1,4 @@
-// Choices of a person on the screen, made by keys.
+// The state of the monitor's full-screen view (tab, pause, scrolling and search), and the keys that change it.
 import type { TrafficLog, Lists } from './traffic-log.ts';
 
 export const TABS = ['messages', 'order', 'elections', 'trouble'] as const;
@@ -16,13 +16,13 @@ export interface Key {
 
 export class View {
   tab: Tab = 'messages';
-  /** Also beats, pulses, and the names of other programs. */
+  /** Whether the messages tab includes routine traffic, such as heartbeats and other programs' mDNS. */
   all: boolean;
   /** Lists as they were when the person paused. */
   frozen: Lists | undefined;
-  /** Lines above the newest one. */
+  /** The number of lines by which the list is scrolled up from its end. */
   scroll = 0;
-  /** Only lines with this text. */
+  /** The search text. Entries that don't contain it are hidden. */
   find = '';
   isTyping = false;
   readonly #heard: TrafficLog;
@@ -70,7 +70,7 @@ export class View {
     if (isPaused) this.freeze();
   }
 
-  /** People scroll to read, so the lists stand still. */
+  /** Scrolling pauses the lists, so that they can be read. */
   #scrollBy(lines: number): void {
     if (!this.frozen) this.freeze();
     this.scroll = Math.max(0, this.scroll + lines);

@@ -1,4 +1,4 @@
-// Live datagrams, on the whole terminal or as lines, and into a recording if somebody wants one.
+// Shows live traffic in full screen or as plain lines, and with --record also saves it to a capture file.
 import type { Address } from '../../discovery/address.ts';
 import { mayWrite } from '../output/file.ts';
 import { plural, printable } from '../output/text.ts';
@@ -34,6 +34,7 @@ export async function watch({
   interfaces,
   record,
 }: WatchOptions): Promise<void> {
+  // 'evening.pcapng' is only the example in the error that appears if the path is a folder.
   if (record !== undefined && !(await mayWrite(record, async () => 'evening.pcapng'))) return;
 
   const recording = record === undefined ? undefined : new Recording(record);

@@ -18,7 +18,7 @@ const SAME_DISK =
   "The copies seem to be on the music's own disk, so they won't survive its failure. Choose another disk.";
 export const ADD_DISK = `To add a backup disk: ${program} backup-disk add DIR`;
 
-/** Another computer may run an older release, which only knows the earlier spelling. */
+/** Advice for another computer uses a command's earlier spelling, because that computer may run an older release. */
 const DISK_COMMANDS = {
   add: { current: 'backup-disk add DIR', earlier: 'storage --full-copy --folder DIR' },
   'add-with-data': { current: 'backup-disk add DIR --with-data', earlier: 'storage --with-data' },
@@ -120,6 +120,7 @@ function sharedLines({ name, computer, sharedBy = [], cannotPause }: DiskJson): 
   ].map((line) => `  ${printable(line)}`);
 }
 
+/** The slots in a disk's description. A problem's warning replaces the text that its slot has on a healthy disk. */
 type Part = 'above' | 'state' | 'data' | 'below';
 type DiskText = (disk: DiskJson, view: View) => string[];
 

@@ -4,7 +4,7 @@ import { shortId } from '../../lib/ids.ts';
 import { program } from '../program.ts';
 import { formatBytes, plural, printable } from './text.ts';
 
-/** Computers that a shortfall names. */
+/** The most computers for which a lack of space comes with advice. */
 const COMPUTERS_SHOWN = 3;
 
 function remedy({ id, name, bytes, suggestedCacheBytes, isDiskTooSmall }: ShortfallJson['computers'][number]): string {

@@ -1,4 +1,4 @@
-// Findings of `doctor`, for people.
+// Formats the results of `doctor` as text: a table of the connections to other computers, and the findings.
 import type { Finding } from '../../peer/doctor/findings.ts';
 import type { MeshJson } from '../../peer/doctor/mesh.ts';
 import { shortId } from '../../lib/ids.ts';
@@ -10,7 +10,7 @@ import { wrap } from './wrap.ts';
 const percent = (value: number | null): string => (value === null ? '-' : `${value}%`);
 const millis = (value: number | null): string => (value === null ? '-' : `${value.toFixed(1)} ms`);
 
-/** A line for each machine; nothing where there is none. */
+/** Formats the connection to each computer as a table row. Without any computers, there is no table. */
 export function meshTable(mesh: readonly MeshJson[], look: Look): string[] {
   if (mesh.length === 0) return [];
   const isWide = look.width >= 80;
@@ -43,7 +43,8 @@ export function meshTable(mesh: readonly MeshJson[], look: Look): string[] {
 const INDENT = 2;
 const WIDTH_MAX = 100;
 
-/** The verdict where no cause was found. A total loss of multicast is no finding if a router may explain it. */
+/** The verdict if there are no findings. A total loss of multicast isn't a finding if a router may explain it, so it is
+ *  mentioned here. */
 export function healthLines(mesh: readonly MeshJson[], { width, colors }: Look): string[] {
   const cutOff = mesh
     .filter(({ answers, multicastLossPercent: { there, here } }) => answers && (there === 100 || here === 100))
@@ -66,7 +67,7 @@ function healthLine(mesh: readonly MeshJson[]): string {
   return `No network problems found. ${they} (switched off, ${vpn}or not running spotify-peer).`;
 }
 
-/** Each cause with its evidence and what to do, the first to mend in front. */
+/** Lists each cause with its evidence and advice. The first finding is the one to fix first. */
 export function findingLines(findings: readonly Finding[], { width, colors }: Look): string[] {
   const columns = Math.min(width, WIDTH_MAX);
   return findings.flatMap(({ id, cause, evidence, advice }, i) => [
@@ -79,7 +80,7 @@ export function findingLines(findings: readonly Finding[], { width, colors }: Lo
   ]);
 }
 
-/** Lines of whole words. A command has a line of its own, however long it is. */
+/** Wraps text between words. An indented line is a command, which stays on one line however long it is. */
 export const wrapped = (text: string, columns: number): string[] =>
   text
     .split('\n')

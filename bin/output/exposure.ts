@@ -19,7 +19,7 @@ const nameOf = ({ peer, name }: Pick<JoiningJson, 'peer' | 'name'>): string => p
 
 export const lanText = (lan: LanJson): string => `${lan.subnet} on ${printable(lan.interface)}`;
 
-/** Says where the trust in a LAN rests on less than its router's hardware address. */
+/** Warns if a trusted LAN is recognised by weaker evidence than its router's hardware address. */
 export function recognitionNotices(lan: LanJson): Notice[] {
   if (!lan.trusted) return [];
   const notices: Notice[] = [];

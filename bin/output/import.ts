@@ -24,9 +24,9 @@ import { wishlistLines } from './wishlist.ts';
 
 /** The files of a folder that were not imported. */
 export interface OmittedFiles {
-  /** Neither exports nor tables. */
+  /** Files that are neither exports nor tables (CSV and the like). */
   readonly unknown: string[];
-  /** Tables beside a service's export. */
+  /** Tables that were skipped because they are beside a service's export, from which they were probably made. */
   readonly tables: string[];
   readonly refused: { readonly path: string; readonly error: PeerError }[];
 }
@@ -51,6 +51,7 @@ const LEFT_OUT: Record<LeftOutReason, string> = {
   future: 'Dated in the future',
 };
 
+/** Says how a file was read whose format had to be guessed. */
 function guessLine({ name, format, headings }: { name: string; format: string; headings?: TableHeadings }): string {
   if (!headings) return `${name} was read as the format that it most resembles (${format}). Check the result.`;
   const columns = Object.entries(headings).map(([field, heading]) => `${field}s from "${heading}"`);

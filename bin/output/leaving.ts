@@ -1,4 +1,4 @@
-// The last words of `retire`: whether everything was handed over, and the steps that remain.
+// The final output of `retire`: whether everything was handed over, and the steps that remain.
 import type { LeavingJson, UnreadableJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';

@@ -71,6 +71,7 @@ export function albumText({ album, tracks }: AlbumPageJson, look: Look): string 
   const head = `${look.colors.bold(printable(album.name))}, ${printable(facts.join(', '))}`;
 
   const [columnNames, ...lines] = table(columns, rows, look);
+  // The movements of a classical work are listed under the work's title.
   const works = worksOf(tracks);
   const grouped = lines.flatMap((line, i) => {
     const work = works[i] ?? '';

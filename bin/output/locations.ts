@@ -31,7 +31,7 @@ interface WebServer {
   readonly bound: string | undefined;
 }
 
-/** The web app's addresses for devices on the VPN. An open network refuses those. */
+/** The web app's addresses for devices on the VPN. An open house has none, because it refuses those devices. */
 export function vpnUrls(tunnels: readonly string[], { isOpen, port, bound = '::' }: WebServer): string[] {
   const served = tunnels.filter((address) => ['0.0.0.0', '::', address].includes(bound));
   return isOpen ? [] : served.map((address) => `http://${address}:${port}`);

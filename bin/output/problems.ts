@@ -22,12 +22,12 @@ export interface Report {
   readonly status: StatusJson;
   readonly problems: readonly Problem[];
   readonly headline: Headline;
-  /** The commands for each restore offer, by its id. */
+  /** The commands for each restore offer (a connected backup that has something the library lacks), by its id. */
   readonly commands: Readonly<Record<string, readonly string[]>>;
 }
 
 export async function fetchReport(client: Client, status: StatusJson): Promise<Report> {
-  // Only a computer's login may ask, and a running release 0.6 lacks the route.
+  // A failure is ignored, because the route needs the computer's own login, and a running release 0.6 lacks it.
   const backups = await client.api('GET /api/restore/disks', { query: {} }).catch(() => undefined);
   const profiles = await client.api('GET /api/profiles').catch(() => []);
   const commands = await restoreCommands(client, backups);

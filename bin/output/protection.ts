@@ -1,4 +1,4 @@
-// How many songs are protected, and what stands in the way of the others.
+// Describes how many songs are safe, and why the others aren't.
 import type { ProtectionJson } from '../../lib/api/protection.ts';
 import { shortId } from '../../lib/ids.ts';
 import { ADD_DISK, backupDiskLines, dateOf } from './backup-disks.ts';
@@ -19,6 +19,7 @@ export function protectionLines(report: Report, colors?: Colors): string[] {
   if (total === 0) return backupDiskLines(protection, status.peer.id, colors?.yellow, problems);
 
   const needsOtherDisk = problems.some(({ kind }) => kind === 'disk-full' || kind === 'disk-not-separate');
+  // The total may be too low while a restore is pending or a scan is running, so "N of N safe" would mislead.
   const isPartial = headline === 'not-restored' || (headline === 'counting' && songs === total);
   const count = isPartial
     ? `${plural(songs, 'song')} backed up among those here so far`

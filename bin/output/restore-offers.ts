@@ -16,7 +16,8 @@ export function missingText(missing: RestoreDiskJson['missing']): string {
   return new Intl.ListFormat('en-GB').format(phrases);
 }
 
-/** Without their accounts, people's private playlists would be open to the whole house. */
+/** Lists the commands that make the house private and add the backup's accounts, which must run before a private backup
+ *  is restored. Without their accounts, people's private playlists would be open to the whole house. */
 async function privacyCommands(client: Client, from: string, house: string): Promise<string[]> {
   const { open, appPassword } = (await client.status()).network;
   const hasAccounts = !open && appPassword === null;

@@ -19,6 +19,7 @@ export function resultLines({ results, inbox }: UploadJson): string[] {
   return added > 0 ? [...lines, `Stored ${plural(added, 'file')} on ${inbox.name}.`] : lines;
 }
 
+/** Says whether the user can delete their own copies of the uploaded files. */
 export function safetyLines({ mayDelete, holders, songs, results }: UploadJson): string[] {
   if (songs === 0) return [];
   if (results.some(({ isLibraryFile }) => isLibraryFile))

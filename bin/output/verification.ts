@@ -8,6 +8,7 @@ import { formatAge, formatBytes, plural, printable } from './text.ts';
 
 const FILES_SHOWN = 20;
 
+/** A damaged or unreadable file. `path` is null for a copy, and `reason` says why a repair failed, if any. */
 type Problem = VerifyJson['damagedFiles'][number];
 
 export const nameOf = ({ title, artist }: Pick<Problem, 'artist' | 'title'>): string =>

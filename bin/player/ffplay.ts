@@ -1,13 +1,13 @@
-// Reads what ffplay says: it ends with 0 whether it played a song or not.
+// Detects failures in ffplay's stderr, because ffplay exits with 0 whether it played a song or not.
 import type { Readable } from 'node:stream';
 
-/** Its clock, once sound came out: '   1.83 M-A: …'. Before that the clock is 'nan'. */
+/** Matches ffplay's status line once sound has played: '   1.83 M-A: …'. Before that, the time in it is 'nan'. */
 const CLOCK = /^\s*-?\d+\.\d+ +[AMV-]+:/;
-/** Its clock in any state. */
+/** Matches the status line whether or not sound has played. */
 const STATISTICS = /^\s*\S+ .*\baq= /;
 const BROKEN_OFF = 'ends prematurely';
 
-/** Passes all of it on to our own stderr.
+/** Reads ffplay's stderr to its end, and copies it to our own.
  *  @returns what went wrong, if the song could not be played or broke off */
 export async function ffplayFailure(stderr: Readable): Promise<string | undefined> {
   let hasSounded = false;

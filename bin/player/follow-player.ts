@@ -1,4 +1,4 @@
-// Follows one player from its start to its end, so that `listening` knows how long its song plays.
+// Follows one player process from start to exit, and reports to `listening`, which measures how long a song is heard.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
 import { type Progress, TICK_MS } from '../../lib/music/play-time.ts';
@@ -8,20 +8,20 @@ import type { FindNext } from './mpv-playlist.ts';
 import type { PlayerName } from './player-names.ts';
 
 export interface Following {
-  /** Where mpv is to open its socket; undefined for players that tell nothing. */
+  /** The path at which mpv should open its IPC socket; undefined if the player won't report its state. */
   readonly socket: string | undefined;
-  /** For the moment when the player has ended. */
+  /** Call this once the player has exited. */
   end(): Promise<void>;
 }
 
-/** What a player said before its end has arrived by then. */
+/** The longest wait, after mpv has exited, for the last messages that it sent. */
 const LAST_WORDS_MS: Millis = 50;
 
 export async function followPlayer(name: PlayerName, listening: Progress, findNext?: FindNext): Promise<Following> {
   const place = name === 'mpv' ? await placeForSocket() : undefined;
   const ended = new AbortController();
   const ticks = setInterval(() => listening.tick(), TICK_MS);
-  // What goes wrong with the socket leaves the clock to count.
+  // If the socket fails, the listening time is measured by the clock alone.
   const told = place && followMpv(place.path, listening, ended.signal, findNext).catch(() => undefined);
   return {
     socket: place?.path,

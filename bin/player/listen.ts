@@ -1,4 +1,4 @@
-// Plays songs for a person: without those that they hide, in order or shuffled, and what they hear is recorded.
+// Plays songs for a person in the terminal, in order or shuffled. It skips their hidden songs, and records their plays.
 import type { HiddenJson } from '../../lib/api/hidden.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
@@ -15,11 +15,11 @@ import { PlayRecorder } from './record-plays.ts';
 export interface ListenOptions {
   readonly profile: string;
   readonly shuffle: boolean;
-  /** The page that the songs are from. */
+  /** The web app's page that the songs are from, such as an album's. */
   readonly source?: { readonly href: string } | undefined;
   /** Name of the player. */
   readonly player?: string | undefined;
-  /** One file of a single song. */
+  /** The ID of the file to play, for a single song that has several files. */
   readonly file?: string | undefined;
 }
 
@@ -27,7 +27,7 @@ export async function listen(client: Client, songs: readonly SongJson[], options
   const { profile, player } = options;
   const heard = await heardSongs(client, songs, options);
   const wanted = options.shuffle ? shuffle(heard) : heard;
-  // The chosen file doesn't belong to a clean version that plays instead.
+  // If a clean version has replaced an explicit song, the chosen file is ignored, because it is the explicit one.
   const file = wanted[0]?.id === songs[0]?.id ? options.file : undefined;
 
   const recorder = new PlayRecorder(client, profile);
@@ -38,7 +38,8 @@ export async function listen(client: Client, songs: readonly SongJson[], options
   }
 }
 
-/** The songs that a person does not hide. The caller shuffles them.
+/** Removes the songs that a person has hidden, and replaces or removes explicit ones if those are off for them. With
+ *  `shuffle`, it may also remove music that they keep out of shuffle. The caller does the shuffling.
  *  @throws PeerError NOT_FOUND when nothing is left to play */
 export async function heardSongs(
   client: Client,

@@ -42,7 +42,8 @@ export class MpvPlaylist {
   follow({ event, name, data, reason, playlist_entry_id: id }: MpvNews): void {
     // The first song may have started before we connected.
     const isUnderWay = this.#isFirstSong && name === 'core-idle' && data === false;
-    // Waiting for sound leaves a song that fails to start last in the playlist, so mpv exits with an error.
+    // The next song is only queued once the current one makes sound. A song that fails to start is then the last in the
+    // playlist, so mpv exits with an error.
     if (event === 'playback-restart' || isUnderWay) void this.#queueNext();
     else if (event === 'start-file' && this.#queued && this.#queued.id === id) this.#moveOn(this.#queued.song);
     else if (event === 'end-file' && reason === 'error' && this.#queued) {
@@ -51,6 +52,7 @@ export class MpvPlaylist {
     }
   }
 
+  /** Appends the next song, and replaces that entry whenever its gain changes, until the current one nearly ends. */
   async #queueNext(): Promise<void> {
     if (this.#hasAsked) return;
     this.#hasAsked = true;

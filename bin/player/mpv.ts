@@ -1,5 +1,5 @@
-// mpv prints its progress and its errors. A socket tells what it plays, in one JSON text a line. The manual of mpv
-// describes it under "JSON IPC".
+// Follows what mpv plays through its socket, which sends one JSON message per line (see "JSON IPC" in mpv's manual).
+// mpv prints its progress and its errors to the terminal by itself.
 import { type FindNext, MpvPlaylist } from './mpv-playlist.ts';
 import { connectToMpv, MpvSocket } from '../../peer/speakers/mpv/mpv-socket.ts';
 import type { Listening } from '../../lib/music/play-time.ts';

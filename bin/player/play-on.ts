@@ -66,7 +66,7 @@ export async function playOn(
   { shuffle, source, ...destination }: Destination & { readonly shuffle: boolean; readonly source: Source | undefined },
 ): Promise<void> {
   const { profile } = destination;
-  // The peer shuffles, so that it knows the original order when someone turns shuffle off.
+  // The songs are sent unshuffled, so that the peer knows the original order when someone turns shuffle off.
   const wanted = await heardSongs(client, songs, { profile, shuffle, source });
   const device = await claimDevice(client, destination);
   const ids = wanted.map(({ id }) => id);

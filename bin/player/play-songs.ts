@@ -16,13 +16,13 @@ import { Upcoming } from './upcoming.ts';
 export interface PlaySongsOptions {
   /** Name of the player. */
   readonly player?: string | undefined;
-  /** One file of a single song. */
+  /** The ID of the file to play, for a single song that has several files. */
   readonly file?: string | undefined;
   /** Is told what was played and skipped. */
   readonly recorder: Recorder;
 }
 
-/** Failures in a row after which the next song would fail too. */
+/** Playback stops after this many failures in a row, because the next song would probably fail too. */
 const FAILURES_MAX = 3;
 
 /** The state of one player process, which may play several songs. */
@@ -181,7 +181,8 @@ async function isAvailable(client: Client, { id }: SongJson): Promise<boolean> {
   }
 }
 
-/** Undefined if any machine gives the first bytes. A machine still lists the songs of a disk that was unplugged. */
+/** Finds out why a song failed by requesting its audio, since a computer still lists the songs of an unplugged disk.
+ *  @returns undefined if some computer starts sending the audio */
 async function whyUnreadable(client: Client, { id }: SongJson): Promise<string | undefined> {
   try {
     (await client.download('GET /api/songs/:id/audio', { params: { id } })).destroy();

@@ -1,4 +1,5 @@
-// The source of a queue. The web app shows the name as a link, so the paths here are those of its pages.
+// Describes where a queue's songs came from, such as an album or a search. The web app shows the name as a link, so the
+// paths here are those of its pages.
 import { QUEUE_SOURCE_HREF_CHARACTERS_MAX, QUEUE_SOURCE_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
 
 export interface Source {

@@ -1,18 +1,18 @@
-// Has the peer record what was played and skipped. Music comes first: nothing waits for this, and what fails is told in one
-// line when the music is over.
+// Sends plays and skips to the peer, which records them. Playback never waits for these requests, and failures are
+// reported in one line when it ends.
 import { randomUUID } from 'node:crypto';
 import { messageOf } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Client } from '../client.ts';
 import type { Listened } from '../../lib/music/play-time.ts';
 
-/** A peer answers within half a second; one that does not is frozen, and must not keep the command from its end. */
+/** A peer answers within half a second. One that doesn't is frozen, and must not keep the command from exiting. */
 const ANSWER_MS_MAX: Millis = 3_000;
 
 export class PlayRecorder {
   readonly #client: Client;
   readonly #profile: string;
-  /** Tells this command from others that play. */
+  /** An ID that distinguishes this command from other players. */
   readonly #player = randomUUID();
   readonly #asked: Promise<void>[] = [];
   #failure: unknown;
@@ -35,7 +35,7 @@ export class PlayRecorder {
     );
   }
 
-  /** Shows the house who listens. Release 0.1 lacks this route. */
+  /** Reports what this person is playing, for others to see. Errors are ignored, as release 0.1 lacks the route. */
   tell(song: string, state: 'playing' | 'stopped'): void {
     const answer = this.#client.api('POST /api/playing', {
       body: { player: this.#player, profile: this.#profile, song, state, positionMs: 0 },

@@ -10,9 +10,10 @@ import { crc32 } from 'node:zlib';
 
 const CHECKSUM_BYTES = 4;
 const WRITABLE_BY_OTHERS = 0o022;
-/** The last space on a disk is left to the database. */
+/** The cache isn't written if the disk has less free space than this, which is left to the database. */
 const FREE_BYTES_MIN = 256 * 2 ** 20;
-/** V8 would crash on damaged bytecode, and doesn't notice every difference between two builds of Node. */
+/** The checksum covers the bytecode and the build of Node, because V8 would crash on damaged bytecode, and doesn't
+ *  notice every difference between two builds. */
 const checksumOf = (bytes: Uint8Array): number => crc32(bytes, crc32(JSON.stringify([process.versions, process.arch])));
 
 /** Returns the bytecode of each script, or nothing if the file is missing or can't be trusted. */
@@ -68,7 +69,7 @@ export class CodeCache {
 
   #compile(filename: string): Script {
     const source = readFileSync(filename);
-    // V8 compares only the length of the source.
+    // The key includes a checksum, because V8 accepts the bytecode of any source that has the same length.
     const key = `${filename} ${crc32(source)}`;
     const text = source.toString(isAscii(source) ? 'latin1' : 'utf8');
     const script = new Script(text, { filename, cachedData: this.#saved.get(key) });

@@ -67,7 +67,7 @@ export function createCommandLine(): Command {
   for (const parent of program.commands.filter(({ commands }) => commands.length > 0)) {
     parent.helpCommand('help [command]', 'Show help for a command');
     parent.hook('preSubcommand', ({ args: [word], commands }, subcommand) => {
-      // Commander gives an unknown word to the default subcommand.
+      // Commander would pass an unknown word to the default subcommand as an argument, so it is refused here.
       if (word === undefined || word.startsWith('-') || word === subcommand.name()) return;
       const known = commands.map((command) => command.name()).join(', ');
       parent.error(`error: unknown command '${word}' for '${parent.name()}'; choose from ${known}`);

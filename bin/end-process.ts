@@ -1,4 +1,5 @@
-// Ends this process even while a share hangs. process.exit waits for every thread, so only a signal can end it then.
+// Ends this process even while a file call hangs, as on a network share that doesn't respond. process.exit waits for
+// every thread, so only a signal can end the process then.
 import { writeSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
@@ -25,8 +26,8 @@ function endBySignal(code: number): void {
   process.removeAllListeners('SIGTERM').kill(process.pid, isRequested ? 'SIGTERM' : 'SIGKILL');
 }
 
-/** Since Node 24, process.exit can deadlock with two compilers that work in the background (nodejs/node #64274). Call this
- *  well before, but after saving the code cache, which V8 rejects if the flags differ. */
+/** Since Node 24, process.exit can deadlock with two compilers that work in the background (nodejs/node #64274). Call
+ *  this well before exiting, but after saving the code cache, which V8 rejects if the flags differ. */
 export const stopBackgroundCompilers = (): void => setFlagsFromString('--no-maglev --no-concurrent-sparkplug');
 
 /** Exits with `code`, or by a signal if some thread is still busy after `graceMs`. */

@@ -32,7 +32,8 @@ function shortHelp(program: Command, helper: Help): string {
   return `${wrap(lines.join('\n'), helper.helpWidth ?? 80)}\n`;
 }
 
-/** Help shows one spelling of each command and option. The command reference lists the others. */
+/** Help shows one spelling of each command and option, so the patterns here remove a command's `|alias` and an option's
+ *  second long name. The command reference lists the other spellings. */
 export const HELP_LAYOUT: HelpConfiguration = {
   showGlobalOptions: true,
   minWidthToWrap: 20,

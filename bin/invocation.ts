@@ -50,7 +50,8 @@ function quoteForShell(path: string, home?: string): string {
   return /^[\p{L}\p{N}_./+@-]+$/u.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
 }
 
-/** PowerShell treats a quoted path as a string, and the Command Prompt rejects its call operator. Both accept this. */
+/** PowerShell treats a quoted path as a string, and the Command Prompt rejects PowerShell's call operator (`&`). Both
+ *  accept `cmd /c call`. */
 function quoteForWindows(path: string): string {
   return /^[\p{L}\p{N}_.:\\-]+$/u.test(path) ? path : `cmd /c call "${path}"`;
 }

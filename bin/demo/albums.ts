@@ -18,6 +18,7 @@ interface DemoAlbum {
   readonly songs: readonly (string | readonly [title: string, artist: string])[];
 }
 
+// Each instrument is given by the strengths of its overtones, the fundamental first.
 const GUITAR = [1, 0.5, 0.28, 0.14, 0.07];
 const PIANO = [1, 0.32, 0.1, 0.04];
 const ORGAN = [1, 0.12, 0.3, 0.03, 0.12];

@@ -55,6 +55,7 @@ interface House {
   readonly songs: readonly SongJson[];
 }
 
+/** Creates one person's playlist, likes and plays. */
 async function live(
   { name: profile, playlist, songs: titles, album }: Person,
   { client, songs }: House,

@@ -9,7 +9,7 @@ export interface Switchable {
   readonly isOn: boolean;
   start(): Promise<void>;
   cutPower(): Promise<void>;
-  /** Whether this computer knows that every song would still play without the other one. */
+  /** Whether this computer knows that every song would still play without the computer that has this ID. */
   canSpare(id: string): Promise<boolean>;
 }
 

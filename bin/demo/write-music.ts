@@ -18,7 +18,7 @@ export async function writeMusic(folder: string, songs: readonly DemoSong[]): Pr
   }
 }
 
-/** Lyrics in the LRC format. Each line has the same time. */
+/** Formats the lyrics as LRC, with the lines spread evenly over the song. */
 function lrcOf({ words, seconds }: DemoSong): string {
   const lineSeconds = seconds / (words.length + 0.5);
   return words.map((line, i) => `[00:${((i + 0.5) * lineSeconds).toFixed(2).padStart(5, '0')}]${line}\n`).join('');

@@ -16,7 +16,7 @@ import type { Change } from '../../replication/transaction.ts';
 import { aliasChange } from '../base/aliases.ts';
 import { type NamedProfile, type Profile, profileNamed } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
-import { accountNames, firstAccountName, numbered } from './account-names.ts';
+import { accountNames, firstAccountName } from './account-names.ts';
 import {
   ACCOUNT,
   ACCOUNT_KEY,
@@ -41,6 +41,7 @@ import {
   RESETS_ON_KEY,
   type ResetsOn,
 } from './account-records.ts';
+import { currentNameOf, nameMadeUnique, nameToStore } from './current-names.ts';
 import type { InvitationRecord } from './invitation-records.ts';
 import { bindingOf, type JoinRecord, newJoinRecord } from './join-records.ts';
 import { lockedAccounts } from './locked-accounts.ts';
@@ -160,11 +161,8 @@ export class Accounts {
     const { directory } = this.#writer;
     return [...accountNames(this.#shown())].flatMap(([id, firstName]) => {
       if (removed.has(id)) return [];
-      const { name: requested, rank, createdAt, endsAt, madeOn } = all.get(id) as StoredAccount;
-      const { profile } = profileNamed(firstName);
-      const name = directory.laterNamesOf(profile).at(-1) ?? firstName;
-      const isNumberedNamesake = name === firstName && name !== requested;
-      const wanted = directory.wantedBy(profile) ?? (isNumberedNamesake ? requested : undefined);
+      const { name: storedName, rank, createdAt, endsAt, madeOn } = all.get(id) as StoredAccount;
+      const { profile, name, wanted } = currentNameOf(directory, { storedName, firstName });
       return {
         id,
         name,
@@ -252,38 +250,38 @@ export class Accounts {
    *  @param admit may refuse the account just before it is written, and returns changes to write with it
    *  @throws PeerError BAD_USAGE, EXISTS */
   async add(
-    { name: typed, rank, password, endsAt = 0, invitation, mayHaveNamesake }: NewAccount,
+    { name, rank, password, endsAt = 0, invitation, mayHaveNamesake }: NewAccount,
     admit?: (id: AccountId) => Promise<readonly Change[]>,
   ): Promise<Account> {
-    const wanted = profileNamed(typed);
+    const wanted = profileNamed(name);
     const hash = await hashPassword(password);
     const id = randomHalfId<AccountId>();
     const joining = await this.#joinChanges({ id, rank }, password, hash);
 
     await this.#writer.inTurn('accounts', async () => {
       const more = (await admit?.(id)) ?? [];
-      this.checkFree(typed);
+      this.checkFree(name);
 
-      const requested = this.#nameToStore(wanted);
-      const name = mayHaveNamesake ? numbered(requested, Number.parseInt(id.slice(0, 6), 16)) : requested;
-      const holder = await this.#writer.takeName(requested, id);
+      const claimedName = nameToStore(this.#writer.directory, wanted);
+      const storedName = mayHaveNamesake ? nameMadeUnique(claimedName, id) : claimedName;
+      const holder = await this.#writer.takeName(claimedName, id);
       // An account that has the name and is unknown here was made on another machine a moment ago.
       const isTakenElsewhere = holder !== id && !this.#shown().accounts.has(holder as AccountId);
       if (isTakenElsewhere) throw nameTaken(wanted.name);
 
       // Another computer's account may have arrived while the role was being asked.
       await this.#writer.settled();
-      this.checkFree(typed);
+      this.checkFree(name);
 
-      const record = { name, rank, born: this.#writer.lamport(), createdAt: this.#writer.wall(), endsAt, invitation };
+      const born = this.#writer.lamport();
+      const record = { name: storedName, rank, born, createdAt: this.#writer.wall(), endsAt, invitation };
+      const person = profileNamed(storedName);
       return this.#writer.write([
-        ...this.#writer.introduce(profileNamed(name)),
-        ...(mayHaveNamesake
-          ? [aliasChange(profileNamed(name).profile, { name: requested, claimedAt: record.born })]
-          : []),
-        ...this.removalsOfUnusable(profileNamed(name).profile),
+        ...this.#writer.introduce(person),
+        ...(mayHaveNamesake ? [aliasChange(person.profile, { name: claimedName, claimedAt: born })] : []),
+        ...this.removalsOfUnusable(person.profile),
         { key: ACCOUNT_KEY.of({ account: id }), value: ACCOUNT.encode(record) },
-        { key: PASSWORD_KEY.of({ account: id }), value: ACCOUNT_PASSWORD.encode({ hash, name }) },
+        { key: PASSWORD_KEY.of({ account: id }), value: ACCOUNT_PASSWORD.encode({ hash, name: storedName }) },
         ...joining,
         ...more,
       ]);
@@ -298,20 +296,7 @@ export class Accounts {
   checkFree(typed: string): void {
     const wanted = profileNamed(typed);
     this.#writer.directory.checkDistinct(wanted.profile);
-    if (this.named(this.#nameToStore(wanted))) throw nameTaken(wanted.name);
-  }
-
-  /** The stored name determines an account's profile in every release, so a renamed person's is their first name.
-   *  @throws PeerError EXISTS for a former name, since the account would get that person's data */
-  #nameToStore(wanted: NamedProfile): string {
-    const { directory } = this.#writer;
-    const { profile, name } = directory.named(wanted.name);
-    if (comparable(name) !== wanted.profile)
-      throw new PeerError(
-        'EXISTS',
-        `${wanted.name} is a former name of ${name}; use ${name} for the same person, or choose another name`,
-      );
-    return profile === wanted.profile ? wanted.name : (directory.firstNameOf(profile) ?? profile);
+    if (this.named(nameToStore(this.#writer.directory, wanted))) throw nameTaken(wanted.name);
   }
 
   /** The changes that remove a profile's expired and locked accounts, which would otherwise keep its name. */

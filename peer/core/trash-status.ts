@@ -1,0 +1,45 @@
+// The part of `status` that describes the trash, which holds deleted songs and the songs of undone uploads.
+import type { StatusJson } from '../../lib/api/status.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import type { Clock } from '../../lib/time.ts';
+import { isLastCopier } from '../copies/protection/copy-only.ts';
+import { leftOutIn, massDeletionIn } from '../copies/trash/mass-deletions.ts';
+import type { UploadsInTrash } from '../recovery/undone-uploads.ts';
+import type { Session } from './session/session.ts';
+
+type TrashedUploads = Awaited<ReturnType<UploadsInTrash['trashed']['known']>>;
+
+interface TrashContents {
+  /** The deleted songs, without those of undone uploads. */
+  readonly deleted: Session['trash']['songs'];
+  /** The computer that keeps each song of an undone upload, by the song's id. */
+  readonly undoneUploads: ReadonlyMap<string, PeerId>;
+  /** The trash's own finding, which takes undone uploads for deletions. */
+  readonly massDeletion: Session['trash']['massDeletion'];
+  readonly leftOut: ReturnType<typeof leftOutIn>;
+}
+
+export function trashContentsOf({ trash }: Session, uploads: TrashedUploads, clock: Clock): TrashContents {
+  const undoneUploads = new Map(uploads.map(({ id, computer }) => [id, computer]));
+  const { massDeletion } = trash;
+  const deleted = trash.songs.filter(({ id }) => !undoneUploads.has(id));
+  return { deleted, undoneUploads, massDeletion, leftOut: leftOutIn(deleted, clock.wall()) };
+}
+
+export function trashStatus(
+  { deleted, undoneUploads, massDeletion, leftOut }: TrashContents,
+  { self, catalog, clock }: { readonly self: PeerId; readonly catalog: Session['catalog']; readonly clock: Clock },
+): StatusJson['trash'] {
+  const deletedOnlyHere = deleted.filter(({ copiers }) => isLastCopier(self, copiers, catalog));
+  const uploadsOnlyHere = [...undoneUploads.values()].filter((computer) => computer === self);
+  // Undone uploads are in the trash on purpose, so they don't count as a mass deletion.
+  const mayCountUploads = massDeletion && undoneUploads.size > 0;
+
+  return {
+    songs: deleted.length + undoneUploads.size,
+    onlyHere: deletedOnlyHere.length + uploadsOnlyHere.length,
+    wipedTags: deleted.filter(({ wipedTags }) => wipedTags).length,
+    massDeletion: (mayCountUploads ? massDeletionIn(deleted, clock.wall()) : massDeletion) ?? null,
+    ...(leftOut && { leftOut }),
+  };
+}

@@ -80,11 +80,12 @@ function failureText(error: unknown, path: string): string {
 }
 
 function describe(
-  { name, songs, missing, streams, usesTagPath, isConverted }: ImportedJson,
+  { name, songs, missing, streams, usesTagPath, isConverted: isExistingPlaylist }: ImportedJson,
   { follow = false, source = 'file' },
 ): string {
   const count = plural(songs, 'song');
-  const lines = [isConverted ? `Updated ${name}, which now has ${count}` : `Imported ${name} with ${count}`];
+  // With --follow, a playlist that already exists may follow the file, in place of a new one.
+  const lines = [isExistingPlaylist ? `Updated ${name}, which now has ${count}` : `Imported ${name} with ${count}`];
   if (follow)
     lines.push(`It follows its ${source}. To edit its songs here, run: ${program} playlist detach ${quoted(name)}`);
 

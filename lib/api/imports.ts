@@ -97,7 +97,8 @@ const UndoneImportSchema = object({
 });
 export type UndoneImportJson = Infer<typeof UndoneImportSchema>;
 
-const one = { audience: 'member', params: input({ id }), response: ImportSchema } as const;
+/** The fields that the routes for a single import share. */
+const singleImport = { audience: 'member', params: input({ id }), response: ImportSchema } as const;
 
 export const importRoutes = {
   'POST /api/imports': {
@@ -107,7 +108,7 @@ export const importRoutes = {
     response: ImportSchema,
   },
   'POST /api/imports/:id/files': {
-    ...one,
+    ...singleImport,
     summary:
       'Add an export, sent as the body with the type application/octet-stream. A file that is refused changes nothing.',
     query: input({ name: string({ minLength: 1, maxLength: PATH_CHARACTERS_MAX, description: 'Name of the file' }) }),
@@ -115,13 +116,13 @@ export const importRoutes = {
     uncounted: true,
   },
   'POST /api/imports/:id/folders': {
-    ...one,
+    ...singleImport,
     summary: "Add the playlists and rating tags in this computer's music folders",
     audience: 'owner',
   },
-  'POST /api/imports/:id/preview': { ...one, summary: 'Start working out what the import would add' },
+  'POST /api/imports/:id/preview': { ...singleImport, summary: 'Start working out what the import would add' },
   'POST /api/imports/:id/apply': {
-    ...one,
+    ...singleImport,
     summary: 'Start adding it to the library',
     query: input(
       {},
@@ -133,7 +134,7 @@ export const importRoutes = {
       },
     ),
   },
-  'GET /api/imports/:id': { ...one, summary: "Show an import's progress and summary" },
+  'GET /api/imports/:id': { ...singleImport, summary: "Show an import's progress and summary" },
   'GET /api/imports': {
     summary: 'List past imports, newest first. An account sees only its own.',
     audience: 'member',
@@ -141,7 +142,7 @@ export const importRoutes = {
     response: array(PastImportSchema),
   },
   'POST /api/imports/:id/undo': {
-    ...one,
+    ...singleImport,
     summary: 'Remove what an import added, except what was changed since or is also in another import',
     query: input({}, { profile }),
     response: UndoneImportSchema,

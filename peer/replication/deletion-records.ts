@@ -79,7 +79,9 @@ async function cancellationOf(key: string, description: Value, store: OperationS
   for await (const operations of store.registers(`holding/${kept.song}/`)) {
     for (const operation of operations) {
       const file = operation.value && descriptionIn(operation.key, operation.value);
-      if (file?.goneAtMs !== undefined && !file.excerpt && !file.hasGrown) times.push(file.goneAtMs);
+      if (file?.goneAtMs === undefined) continue;
+      // The record of a cue track (an excerpt) or of a file that grew doesn't say that a file was deleted.
+      if (!file.excerpt && !file.hasGrown) times.push(file.goneAtMs);
     }
   }
   return times.length > 0 ? recordOf(key, description, Math.max(...times), { isKept: true }) : undefined;

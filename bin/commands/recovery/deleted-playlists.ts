@@ -11,6 +11,9 @@ import { tellWritten } from '../../output/user-data.ts';
 import { program } from '../../program.ts';
 import { nameAndId } from '../../resolve/playlist.ts';
 
+/** The start of an id must be this long to name a playlist. */
+const ID_CHARACTERS_MIN = 4;
+
 export async function list(options: ProfileOptions): Promise<void> {
   const playlists = await (await Client.any(dataFolder(options))).api('GET /api/playlists/deleted');
   if (options.json) return void process.stdout.write(`${JSON.stringify(playlists)}\n`);
@@ -40,10 +43,11 @@ export async function restore(words: readonly string[], options: ProfileOptions)
   const client = await Client.any(dataFolder(options));
   const asked = words.join(' ');
   const profile = comparable(await currentName(client, profileOf(options)));
-  const found = (await client.api('GET /api/playlists/deleted')).filter(
-    ({ id, name }) =>
-      comparable(name) === comparable(folded(asked)) || (asked.length >= 4 && id.startsWith(asked.toLowerCase())),
-  );
+
+  const hasName = (name: string): boolean => comparable(name) === comparable(folded(asked));
+  const hasIdStart = (id: string): boolean => asked.length >= ID_CHARACTERS_MIN && id.startsWith(asked.toLowerCase());
+  const deleted = await client.api('GET /api/playlists/deleted');
+  const found = deleted.filter(({ id, name }) => hasName(name) || hasIdStart(id));
   const playlist = found.find(({ owner }) => comparable(owner) === profile) ?? found[0];
   if (!playlist)
     throw new PeerError(

@@ -8,7 +8,16 @@
 import type { PeerId } from '../../../lib/ids.ts';
 import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
 
-export type Lan = Readonly<Record<'isDistant' | 'leaves' | 'lives', (peer: PeerId) => boolean>>;
+/** The other computers, as seen from this LAN. */
+export interface Lan {
+  /** Whether a computer is on another LAN. One that has been offline since this peer started counts as being on this
+   *  LAN, which can cause spare copies here, but never a download from another LAN. */
+  readonly isDistant: (peer: PeerId) => boolean;
+  /** Whether a computer has announced that it is leaving the network. */
+  readonly leaves: (peer: PeerId) => boolean;
+  /** Whether a computer is online. */
+  readonly lives: (peer: PeerId) => boolean;
+}
 
 /** Whether all original files of a song are on other LANs. A cached copy here doesn't change that. */
 export const isForeign = ({ owners }: Holders, { isDistant }: Pick<Lan, 'isDistant'>): boolean =>

@@ -35,6 +35,11 @@ const REST_MS_PER_FILE: Millis = 0.05;
 /** The pause after a failure, such as a full disk. */
 const RETRY_MS: Millis = 60_000;
 
+/** Identifies a set of folders, to tell whether it has changed. */
+const keyOfFolders = (folders: Iterable<string>): string => JSON.stringify([...folders].sort());
+/** No set of folders has this key, so the next update looks at all files again. */
+const UNKNOWN_FOLDERS = '';
+
 export interface UnreadableFilesOptions {
   readonly tasks: Tasks;
   readonly replica: Pick<Replica, 'listen' | 'self' | 'write'>;
@@ -58,7 +63,7 @@ function isInside(path: string, folders: ReadonlySet<string>): boolean {
 export class UnreadableFiles {
   readonly #options: UnreadableFilesOptions;
   /** The files that have only stubs and paths in unreadable folders, and the folders that this was worked out for. */
-  #away = { folders: '[]', files: new Map<FileId, SongId>() };
+  #away = { folders: keyOfFolders([]), files: new Map<FileId, SongId>() };
   /** The stubs that it was worked out for. */
   #stubs: ReadonlySet<string> = new Set();
   /** Files that have gained or lost a path since. */
@@ -143,7 +148,7 @@ export class UnreadableFiles {
 
     const moved = this.#moved;
     this.#moved = new Map();
-    const key = JSON.stringify([...folders].sort());
+    const key = keyOfFolders(folders);
     if (key !== this.#away.folders) {
       this.#away = { folders: key, files: await this.#filesOnlyIn(folders) };
       this.#stubs = new Set();
@@ -151,7 +156,10 @@ export class UnreadableFiles {
 
     for await (const { file, song } of this.#updateStubs()) moved.set(file, song);
     const isAway = (path: string): boolean => this.#stubs.has(path) || isInside(path, folders);
-    for (const [file, song] of folders.size + this.#stubs.size + this.#away.files.size > 0 ? moved : []) {
+    // Usually nothing is away and nothing was, so a scan's files needn't be looked up.
+    const isOrWasAnyAway = folders.size + this.#stubs.size + this.#away.files.size > 0;
+    const toCheck = isOrWasAnyAway ? moved : [];
+    for (const [file, song] of toCheck) {
       if (this.#task.isStopped) break;
       if (await isEvery(file, isAway)) this.#away.files.set(file, song);
       else this.#away.files.delete(file);
@@ -216,6 +224,6 @@ export class UnreadableFiles {
   #failed(error: unknown): void {
     this.#options.trouble("cannot tell the other computers which files can't be read")(error);
     this.#announced = undefined;
-    this.#away = { folders: '', files: new Map() };
+    this.#away = { folders: UNKNOWN_FOLDERS, files: new Map() };
   }
 }

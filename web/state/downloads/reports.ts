@@ -86,7 +86,8 @@ export const sendWaiting = oneAtATime(async () => {
   if (!who || waitingOf(who).length === 0 || !isConnected.peek() || !(await canSend(who))) return;
 
   const waiting = waitingOf(who);
-  const tooEarly = postponed;
+  // If the house changes during this round, `postponed` is replaced. What this round postpones is then tried again.
+  const postponedAtStart = postponed;
   const unsupported = new Set<Report['kind']>();
   const refusedPlaylists = new Set<string>();
   const created: Report[] = [];
@@ -100,7 +101,7 @@ export const sendWaiting = oneAtATime(async () => {
     try {
       const ready = report.isTakenOver ? await forRebuiltHouse(report) : report;
       if (!ready || owner.peek() !== who) {
-        tooEarly.add(JSON.stringify(report));
+        postponedAtStart.add(JSON.stringify(report));
         continue;
       }
       await send(ready, who, true);
@@ -115,7 +116,7 @@ export const sendWaiting = oneAtATime(async () => {
       // What the right network refuses, such as a like of a deleted song, must not hold up the rest.
       const isRefused = error instanceof ApiError && error.status < TOO_MANY_REQUESTS;
       if (isRefused && report.isTakenOver && (!isEdit || isNotFound(error))) {
-        tooEarly.add(JSON.stringify(report));
+        postponedAtStart.add(JSON.stringify(report));
         continue;
       }
 

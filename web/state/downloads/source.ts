@@ -13,8 +13,8 @@ import type { Owner } from './owner.ts';
 
 const NOT_DOWNLOADED = { error: { code: 'NOT_DOWNLOADED', message: 'this is not downloaded' } };
 
-/** Home's shelf of downloads names no songs, so it needn't wait until they can play. */
-const FIRST_SHELF = '/api/history/recent';
+/** This request fills Home's shelf of downloads. Its answer names no songs, so it needn't wait until they can play. */
+const HOME_SHELF_PATH = '/api/history/recent';
 
 async function respond(path: string, { store, outbox }: Owner, library: StoredLibrary): Promise<Response | undefined> {
   const [, cover, song] = /^\/api\/(?:covers\/([^/?]+)|songs\/(\w+)\/lyrics)/.exec(path) ?? [];
@@ -53,7 +53,7 @@ export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): v
 
   offline.respond = async (path) => {
     const active = downloader.peek();
-    await (path.startsWith(FIRST_SHELF) ? active?.listed : active?.ready);
+    await (path.startsWith(HOME_SHELF_PATH) ? active?.listed : active?.ready);
     const response = active && (await respond(path, active.owner, library.peek()).catch(console.warn));
     return response && active === downloader.peek() ? response : undefined;
   };
@@ -83,8 +83,8 @@ export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): v
   });
 
   effect(() => {
-    const isRead = downloader.value?.lists.value !== undefined;
-    downloaded.value = isRead ? library.value : { songs: new Map(), pages: library.value.pages };
+    const canSongsPlay = downloader.value?.lists.value !== undefined;
+    downloaded.value = canSongsPlay ? library.value : { songs: new Map(), pages: library.value.pages };
   });
 
   effect(() => {

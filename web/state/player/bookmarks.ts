@@ -117,12 +117,12 @@ export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds
 /** Sends the places that were heard away from home, and then reads what the peers have. */
 export async function syncBookmarks(): Promise<void> {
   if (!isConnected.peek()) return;
-  const areJudged = await offline.places?.send();
+  const areAllSent = await offline.places?.send();
   try {
     const { bookmarks: all, finished } = await api('GET /api/bookmarks', { query: { profile: profile.peek() } });
     const known = byId([...(finished ?? []), ...all]);
     const isWaiting = (entry: Bookmark | Finished): boolean =>
-      !areJudged && entry.isLocal === true && timeOf(entry) > timeOf(known.get(entry.songIds[0] ?? ''));
+      !areAllSent && entry.isLocal === true && timeOf(entry) > timeOf(known.get(entry.songIds[0] ?? ''));
 
     const local = own.peek().all.filter(isWaiting);
     const localFinished = own.peek().finished.filter(isWaiting);

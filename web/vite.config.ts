@@ -1,5 +1,11 @@
 // Builds the web app into build/web, from where every peer serves it. For work on the app, `npm run web` serves it with
 // live reloading and asks the peer on this machine.
+//
+// The app is built in two forms:
+// - The served app comes in three chunks. `boot` loads the language, `first` has the home and login pages, and `rest`
+//   has all other pages.
+// - The stored app (stored-app.ts) is the whole app in one script. A browser keeps it in its storage, to play downloads
+//   when no computer is in reach.
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
@@ -39,11 +45,14 @@ async function standalone(name: string, define: Record<string, string> = {}): Pr
   return output[0].code;
 }
 
+/** Adds the files that open the app offline: the stored app, the launcher page that runs it, and the service worker
+ *  that shows the launcher when a page can't be loaded. */
 const offlineFiles: Plugin = {
   name: 'offline-files',
   enforce: 'post',
   async generateBundle(_options, bundle) {
-    // The stored app gets the page's own style sheets, `first` before `rest`, so that the same rules win.
+    // The stored app gets the served app's style sheets. Sorting by name puts that of the chunk `first` before that of
+    // `rest`, so that the same rules win in both apps.
     const style = Object.values(bundle)
       .flatMap((file) => (file.type === 'asset' && file.fileName.endsWith('.css') ? file : []))
       .sort((a, b) => a.fileName.localeCompare(b.fileName))
@@ -53,6 +62,7 @@ const offlineFiles: Plugin = {
     const launcher = `<script type="module">${await standalone('offline/launcher.ts')}</script>`;
     const files = {
       'launcher.html': page.replace(/<script.*<\/script>/, () => launcher),
+      // A browser only stores a script that ends with APP_END, so that it never keeps a truncated one.
       'offline-player.js': `${await standalone('stored-app.ts', { APP_STYLE: JSON.stringify(style) })}\n${APP_END}`,
       'service-worker.js': await standalone('offline/service-worker.ts'),
     };
@@ -94,13 +104,13 @@ export default defineConfig({
     outDir: '../build/web',
     emptyOutDir: true,
     ...TARGETS,
-    // The policy of the page allows no `data:` addresses.
+    // The page's content security policy allows no `data:` URLs.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     // All later pages are one script on purpose. test/smoke/web-weight.ts limits what the first page waits for.
     chunkSizeWarningLimit: 700,
-    // Pages come in two files: first that of the house and its door, and soon after all others. A request costs a phone
-    // more than the few kilobytes of a page.
+    // Pages are split into only two chunks, `first` and `rest`, because a request costs a phone more than the few
+    // kilobytes of a page.
     rolldownOptions: {
       output: {
         postBanner: '/*! Third-party licences: /LICENSES.txt */',

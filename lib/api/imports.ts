@@ -113,6 +113,7 @@ export const importRoutes = {
       'Add an export, sent as the body with the type application/octet-stream. A file that is refused changes nothing.',
     query: input({ name: string({ minLength: 1, maxLength: PATH_CHARACTERS_MAX, description: 'Name of the file' }) }),
     upload: true,
+    // Adding a file doesn't count towards the rate limit on changes.
     uncounted: true,
   },
   'POST /api/imports/:id/folders': {
@@ -153,6 +154,7 @@ export const importRoutes = {
 
 const path = string({ minLength: 1, maxLength: PATH_CHARACTERS_MAX });
 
+/** The limit leaves room for names that get shorter when they are tidied. */
 const name = string({ minLength: 1, maxLength: 4 * PLAYLIST_NAME_CHARACTERS_MAX });
 
 const FilesSchema = array(text, { description: 'Paths on this computer' });
@@ -216,6 +218,7 @@ export const playlistFileRoutes = {
         name: { ...name, description: 'Name of the new playlist. Default: the name in the file.' },
       },
     ),
+    // Base64 takes four bytes for every three of the file, and a character of the path takes up to four in UTF-8.
     bodyBytesMax: Math.ceil((PLAYLIST_FILE_BYTES_MAX * 4) / 3) + 4 * PATH_CHARACTERS_MAX,
     response: ImportedSchema,
   },

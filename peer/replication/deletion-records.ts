@@ -1,21 +1,24 @@
 // Records of deleted files. When a description is withdrawn because its file or cue track is gone, the description is
 // kept under `.../gone`, so that user data can pass to a replacement and playlists can still name the song.
 //
-// The owner's record is written in the same batch that removes the holding, and stays until that file or track returns.
-// A file that was left out rather than deleted raises no warning about deleted songs. Other peers write a record when
-// release 0.1 or 0.2 deletes a file, and when they have a copy of a retagged file and can't get the new tags
-// (peer/copies/trash/outdated-copies.ts). Records from all origins move with the user data when a peer changes networks.
+// This file writes the owner's record, in the same batch that removes the holding, and removes it when that file or
+// track returns. A record's flags say how the file went:
+// - `isLeftOut`: the file is still on disk, but a rule of the scanner excludes it. No warning is shown for it.
+// - `isKept`: the file is still in a backup (see KEPT).
+// - `wasPart`: the file was one of several songs with the same tags and length, such as the parts of an audiobook.
+//   Without the flag, the last remaining part would pass for its replacement.
+// - `hasGrown`: the file was unfinished, and more audio was appended. The record names the longer song, and doesn't
+//   count as a deletion. own-registers.ts writes these records.
 //
-// Moving or retagging a file leaves no record, unless it loses its title tag. A file counts as retagged if its path now
-// has the same audio, or if a new file with that audio is found by a scan that began no more than a minute after the
-// deletion. In the second case, the record exists until the new file has been read.
-//
-// The record of a part says that it was one. Otherwise the last remaining part would pass for its replacement.
-//
-// The record of a file that grew names the longer song, and doesn't count as a deletion.
-//
-// After a downgrade, release 0.2 leaves its own records and cue tracks untouched, even if the file is deleted later,
-// and release 0.1 removes them.
+// Related rules, which other files implement:
+// - Moving or retagging a file leaves no record, unless it loses its title tag. A file counts as retagged if its path
+//   now has the same audio, or if a new file with that audio is found by a scan that began no more than a minute after
+//   the deletion. In the second case, the record exists until the new file has been read.
+// - Other peers write a record when release 0.1 or 0.2 deletes a file, and when they have a copy of a retagged file and
+//   can't get the new tags (peer/copies/trash/outdated-copies.ts).
+// - Records from all origins move with the user data when a peer changes networks.
+// - After a downgrade, release 0.2 leaves its own records and cue tracks untouched, even if the file is deleted later,
+//   and release 0.1 removes them.
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import {
@@ -34,7 +37,8 @@ import type { Change } from './transaction.ts';
 /** Withdraws a description and keeps a record of it. Withdrawing it with `null` leaves no record. */
 export const DELETED = Symbol('deleted');
 
-/** Withdraws a file that still exists. It leaves a record only to cancel deletions of its song's other files. */
+/** Withdraws a file that has stopped being shared, but is still in its backup. If another file of its song was deleted
+ *  earlier, the song would then look deleted. Only then does it leave a record, which cancels those deletions. */
 export const KEPT = Symbol('kept');
 
 export type Update = Value | null | typeof DELETED | typeof KEPT;
@@ -45,7 +49,7 @@ interface Context {
   readonly wallMs: number;
   /** The keys of the files that were left out rather than deleted. */
   readonly leftOut: ReadonlySet<string>;
-  /** Whether the library lists a song apart from a file in its folder that has the same tags and length. */
+  /** Whether another file in the song's folder has the same tags and length, yet is listed as a different song. */
   readonly isPart: (song: SongId) => Promise<boolean>;
 }
 

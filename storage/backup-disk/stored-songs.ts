@@ -13,7 +13,8 @@ export class StoredSongs implements LocalSongs {
     this.#originals = originals;
   }
 
-  /** Without a race, a backup that is slow is skipped. */
+  /** @param race is given by a caller that tries other sources too if this one stalls (files/first-to-read.ts). Without
+   *  it, the sources are asked in turn, and a backup whose disk stalls is skipped. */
   async manifestOf(payload: PayloadId, race?: Race): Promise<Uint8Array | null> {
     if (race) return this.#fromAny(payload, race, (files) => files.manifestOf(payload));
     let manifest = await this.#originals.manifestOf(payload);
@@ -29,6 +30,7 @@ export class StoredSongs implements LocalSongs {
     return this.#fromAny(payload, race, (files, inner) => files.readBatch(payload, index, count, inner));
   }
 
+  /** Reads a damaged original as it is, for a listener. It is the last resort, as `read` has tried the backups. */
   readUnverified(payload: PayloadId, index: number): Promise<Uint8Array | null> {
     return this.#originals.readUnverified(payload, index);
   }

@@ -14,9 +14,9 @@ interface NothingProps {
   readonly title: string;
   /** Advice, in a sentence. */
   readonly text: string;
-  /** Whether it is all that the page has. */
+  /** Whether the empty state fills the page, so that its title is the main heading. */
   readonly isPage?: boolean;
-  /** Links and buttons that do it. */
+  /** Links and buttons with which to follow the advice. */
   readonly children?: ComponentChildren;
 }
 

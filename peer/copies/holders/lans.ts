@@ -1,10 +1,10 @@
 // Each LAN protects its own songs with copies on its own computers. These rules say which songs those are. Subnets with
 // a fast link between them count as one LAN here (peer/transport/distant-links.ts).
 //
-// `toDo` and the shortfall are therefore per LAN, while `protected` counts all online computers. The holders of `music`
-// in subnets with a fast link leave the planning to the one with the smallest id. Its requests carry no usable fencing
-// token, so a song may get an extra copy. An owner that has been offline since this peer started counts as being on
-// this LAN, which can cause spare copies here, but never a download from another LAN.
+// ../survey.ts uses these rules to count the copies that this LAN still has to make, although any online computer
+// counts towards a song being safe. ../director.ts uses them to plan those copies. One computer plans for all subnets
+// of a LAN. Its fencing token, which shuts out an earlier planner, is of no use across subnets, so a song may get an
+// extra copy.
 import type { PeerId } from '../../../lib/ids.ts';
 import { type Holders, machinesOf } from '../../../storage/library/song-view.ts';
 

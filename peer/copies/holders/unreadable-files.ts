@@ -62,11 +62,12 @@ function isInside(path: string, folders: ReadonlySet<string>): boolean {
 
 export class UnreadableFiles {
   readonly #options: UnreadableFilesOptions;
-  /** The files that have only stubs and paths in unreadable folders, and the folders that this was worked out for. */
+  /** The files that are away: each of their paths is a stub or in an unreadable folder. `folders` is the key of the
+   *  unreadable folders for which this was worked out. */
   #away = { folders: keyOfFolders([]), files: new Map<FileId, SongId>() };
-  /** The stubs that it was worked out for. */
+  /** The stubs for which `#away` was worked out. */
   #stubs: ReadonlySet<string> = new Set();
-  /** Files that have gained or lost a path since. */
+  /** Files that have gained or lost a path since the last update. */
   #moved = new Map<FileId, SongId>();
   /** This computer's registers; undefined until they have been read. */
   #announced: Map<string, Value> | undefined;
@@ -115,15 +116,19 @@ export class UnreadableFiles {
     // Until the first look, the registers of the previous run are the best that is known.
     if (!folders || this.#task.isStopped) return;
 
+    // The registers as they should be. `#announce` writes them in the order in which they are added here.
     const truth = new Map<string, Value>();
-    // Paths never leave a computer. The names go first, because they start the grace period for making new copies.
+    // Paths never leave a computer, so only the folders' names are announced. They go first, because they start the
+    // grace period for making new copies.
     const names = folders.map((folder) => displayPath(basename(folder) || folder));
     if (names.length > 0) truth.set(UNREADABLE_FOLDERS_KEY, UNREADABLE_FOLDERS.encode({ names }));
 
     const groups = new Map<string, string[]>();
     const wasSuspect = this.#options.suspicion.pending;
     const found = await this.#find(new Set(folders));
-    // The suspicion is announced before the first damage, and withdrawn after all that its check has found.
+    // After new damage, this computer is suspect until it has checked all of its files (verification/suspicion.ts).
+    // That must be announced before the first damaged file, and withdrawn only after the last. The check may begin or
+    // end during `#find`, so the state is read on both sides of it.
     if (wasSuspect || this.#options.suspicion.pending) truth.set(SUSPECT_KEY, SUSPECT_VALUE);
     this.#restMs = Math.floor(found.size * REST_MS_PER_FILE);
 
@@ -199,6 +204,7 @@ export class UnreadableFiles {
     return inside;
   }
 
+  /** Writes the registers that differ from `truth`, and then removes those that it lacks. */
   async #announce(truth: ReadonlyMap<string, Value>): Promise<void> {
     const { replica, store } = this.#options;
     if (!this.#announced) {

@@ -50,7 +50,8 @@ export class Favourites {
   /** The liked and listed songs that are included in the weights, each with its encoding. */
   readonly #chosen = new Map<SongId, SongId>();
   #areChoicesStale = false;
-  /** The weights can't wait for a reading, so this one is kept. It follows the background task, which reports changes. */
+  /** Matches playlist entries that were stored by name to songs. `weights` can't await `playlists.contents()`, so the
+   *  result from `load` is kept. It stays current, because a background task updates the matches that it reads. */
   #contents: PlaylistContents | undefined;
   #likedAlbums: ReadonlySet<string> = new Set();
 

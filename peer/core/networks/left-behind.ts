@@ -51,7 +51,8 @@ interface Survey {
   readonly files: readonly LeftBehindFile[];
 }
 
-/** Tags are only stored with a whole song, so this includes copies in which a chunk was found damaged. */
+/** Whether a copy is complete, or was until a chunk was found damaged. Its `edges` are the bytes before and after the
+ *  audio of each file, which hold the tags. They are only stored once the whole song is here. */
 const wasComplete = (song: CacheEntry): boolean => song.complete || song.edges.size > 0;
 
 /** The holdings of each cached payload. An Ogg payload has another id than its audio, so files are matched too. */
@@ -112,7 +113,9 @@ export class LeftBehind {
   }
 
   /** Frees the space of copies that can go, and finds those that can't. Call this while no session is running.
-   *  @param networks.left networks that lose nothing yet */
+   *  @param networks.network the current network
+   *  @param networks.left networks from whose caches nothing may be removed yet: the one that was just left, so that
+   *  the switch can be undone, and those whose music is still to be moved */
   async sweep(
     networks: { readonly network: string; readonly left: ReadonlySet<string> },
     now: WallClock,
@@ -144,6 +147,7 @@ export class LeftBehind {
     return (await this.#survey(from, to)).files.filter(({ departedOwners }) => departedOwners.length > 0);
   }
 
+  /** Decides for each copy in a former network's cache whether it can go, and lists the files of those that can't. */
   async #survey(network: string, current: string): Promise<Survey> {
     const { database } = this.#caches;
     const cache = join(cachesFolder(this.#caches), network);
@@ -155,6 +159,9 @@ export class LeftBehind {
     const departed = await departedIn(store);
     const isUnreadable = await unreadableIn(store);
     const damaged = new Set((await this.#music.originals.damaged(Infinity)).files.map(({ path }) => path));
+
+    // When this computer left the network, it noted in USED_FILE which computers confirmed that they could read their
+    // music folders. Only their originals make a copy dispensable.
     const used = await fileSystem.readFile(join(cache, USED_FILE), 'utf8').catch(() => '');
     const confirmed = new Set(used.split('\n').filter(isId) as PeerId[]);
 
@@ -177,6 +184,8 @@ export class LeftBehind {
       // A copy with earlier tags can be restored, but not brought along, because no computer announces that file.
       const isOutdated = originals.length > 0 && !originals.some(({ description }) => song.edges.has(description.file));
       const departedOwners = !isOutdated && readable.every(({ origin }) => departed.has(origin)) ? owners : [];
+      // Earlier tags are described by deletion records, which `originals` leaves out. An excerpt describes a track of
+      // a cue sheet, not a file.
       const usable = isOutdated ? holdings.filter(({ description }) => !description.excerpt) : originals;
 
       const stored = new Map<FileId, FileDescription>(usable.map(({ description }) => [description.file, description]));
@@ -189,11 +198,13 @@ export class LeftBehind {
     return { fates, files };
   }
 
+  /** Whether this computer has the song anyway: as a readable original, or complete in the current network's cache. */
   async #isElsewhereHere(
     song: CacheEntry,
     originals: readonly Holding[],
     { current, damaged }: Here,
   ): Promise<boolean> {
+    // Disks fail as a whole, so after new damage no file here is relied on until all have been checked.
     if (this.#music.suspicion.pending) return false;
 
     for (const { description } of originals) {

@@ -39,7 +39,8 @@ export interface CopyParts {
   readonly unreadable: UnreadableFiles;
   /** Applies a new size limit to the cache. */
   readonly resizeCache: () => Promise<void>;
-  /** Records which copies are only spares. Call this before switching to another network. */
+  /** Records which computers confirm that they can read their originals, so that the copies of those can be removed
+   *  later (networks/left-behind.ts). Call this before switching to another network. */
   readonly prepareToLeave: () => Promise<void>;
 }
 

@@ -2,7 +2,12 @@
 // them, so every machine can let people in.
 //
 // After a partition, a removed account stays out, whatever the other side changed. The latest password counts. Of two
-// accounts with one name the first keeps it, and the other one is shown with a number.
+// accounts with one name the first keeps it, and the other one is shown with a number (account-names.ts and
+// current-names.ts). If one invitation was accepted on both sides and gave two accounts the same profile, both are
+// locked, because nobody can tell which is the invited person (locked-accounts.ts).
+//
+// An owner also has a join record, with which a new computer can join by that owner's password (join-records.ts). It
+// can only be made while the password is at hand: when it is set, or at a login.
 import { LABEL_CHARACTERS_MAX } from '../../../lib/api/users.ts';
 import { hashPassword, verifyPassword } from '../../../lib/crypto/passwords.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -123,6 +128,8 @@ export class Accounts {
     this.#shown = shown;
   }
 
+  // --- finding accounts
+
   /** Accounts that have neither ended nor been locked, oldest first. Every way of logging in depends on this list. */
   all(): readonly Account[] {
     const now = this.#writer.wall();
@@ -130,7 +137,8 @@ export class Accounts {
     return this.#everybody().filter(({ id, endsAt }) => !locked.has(id) && (endsAt === 0 || endsAt > now));
   }
 
-  /** People who are locked out, until an owner invites them again or removes them. */
+  /** People whose accounts were locked because their invitation was used twice. They stay locked out until an owner
+   *  invites them again or removes them. */
   lockedProfiles(): ReadonlySet<Profile> {
     const { accounts, removed } = this.#shown();
     const profiles = new Set(
@@ -194,6 +202,8 @@ export class Accounts {
     });
   }
 
+  // --- logging in
+
   /** Checks a password, and stores an owner's join record if it is missing. An unknown name takes just as long, so that
    *  the timing doesn't reveal who has an account. */
   async logIn(name: string, password: string): Promise<Account | undefined> {
@@ -210,7 +220,8 @@ export class Accounts {
     return undefined;
   }
 
-  /** An owner has none until their password is set or used under this key, on release 0.6 or later. */
+  /** The join record that fits an owner's current password and the network's current key. After either has changed,
+   *  there is none until the owner sets their password or logs in, on release 0.6 or later. */
   joinRecordOf(id: AccountId): JoinRecord | undefined {
     const network = this.#writer.privateNetwork;
     const hash = this.passwordOf(id);
@@ -220,6 +231,7 @@ export class Accounts {
       ?.find(({ binding }) => bindingOf(network, hash).equals(binding));
   }
 
+  /** The change that stores a join record for this password. Only an owner on a private network gets one. */
   async #joinChanges(
     account: Pick<Account, 'id' | 'rank'> | undefined,
     password: string,
@@ -236,7 +248,7 @@ export class Accounts {
     if (changes.length > 0) await this.#writer.write(changes);
   }
 
-  /** Changes with the password, which invalidates older logins. */
+  /** The hash of the password. It changes with the password, which invalidates older logins. */
   passwordOf(id: AccountId): Uint8Array | undefined {
     return this.#shown().passwords.get(id);
   }
@@ -245,6 +257,8 @@ export class Accounts {
   isOver(id: AccountId, login: LoginId): boolean {
     return this.#shown().logouts.get(id)?.has(login) ?? false;
   }
+
+  // --- creating, changing and removing accounts
 
   /** Creates an account. Its name is checked here, reserved with the `users` role, and checked again before the write.
    *  @param admit may refuse the account just before it is written, and returns changes to write with it
@@ -263,6 +277,7 @@ export class Accounts {
       this.checkFree(name);
 
       const claimedName = nameToStore(this.#writer.directory, wanted);
+      // A unique stored name gives the account a profile of its own. It then claims the plain name as an alias.
       const storedName = mayHaveNamesake ? nameMadeUnique(claimedName, id) : claimedName;
       const holder = await this.#writer.takeName(claimedName, id);
       // An account that has the name and is unknown here was made on another machine a moment ago.
@@ -299,7 +314,8 @@ export class Accounts {
     if (this.named(nameToStore(this.#writer.directory, wanted))) throw nameTaken(wanted.name);
   }
 
-  /** The changes that remove a profile's expired and locked accounts, which would otherwise keep its name. */
+  /** The changes that remove a profile's expired and locked accounts, which would otherwise keep its name. A locked
+   *  account may have been given a numbered name, so it also counts under the profile that it shared. */
   removalsOfUnusable(profile: Profile): readonly Change[] {
     const usable = new Set(this.all().map(({ id }) => id));
     const locked = lockedAccounts(this.#shown().accounts);
@@ -340,7 +356,7 @@ export class Accounts {
     return this.#change(id, () => [{ key: LOGOUT_KEY.of({ account: id, login }), value: TRUE }]);
   }
 
-  // --- the right to reset passwords
+  // --- the right to reset passwords, which one computer has for each account, and passes on when it is retired
 
   /** Names the successor of this computer, which is leaving. */
   nameSuccessor(successor: PeerId): Promise<void> {

@@ -1,4 +1,8 @@
 // The registers of past imports. Each holds one part of an import's record; past-imports.ts merges them.
+//
+// A record lists what an import added, so that it can be undone. It is divided into parts, because a register's size is
+// limited, and each part is written in one batch with the data that it describes. An entry whose song is missing waits
+// for it. When the song arrives, the part is rewritten with an ordinary entry in its place (part-versions.ts).
 import type { Lamport } from '../../../lib/lamport.ts';
 import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';

@@ -60,6 +60,7 @@ export function letterOfText(id: number, { texts, vocabulary }: TextSource): num
 /** Compares two texts in the order of `sortTexts`. */
 export function compareTexts(a: number, b: number, { texts, vocabulary }: TextSource): number {
   if (a === b) return 0;
+  // `sortWords` reuses one buffer, so the first result is copied before the second call overwrites it.
   const one = texts.sortWords(a).slice();
   const other = texts.sortWords(b);
   if (one.length === 0 || other.length === 0) return other.length - one.length;

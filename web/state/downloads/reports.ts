@@ -1,4 +1,9 @@
-// Sends plays, likes and playlist changes, and keeps them until a computer of their own network has them.
+// Sends plays, likes and playlist changes, and keeps them until a computer of their own network has them. Each
+// such change is a report, and waits in the browser's outbox.
+//
+// A house is rebuilt when it is set up anew and its data is restored. The person can then take over the outbox from
+// before (take-over.ts), whose reports are marked `isTakenOver`. Their songs and playlists may not have been restored
+// yet, so such a report is postponed where another would be dropped.
 import { effect, signal } from '@preact/signals';
 import { api, ApiError, askComputer, isNotFound } from '../../api/client.ts';
 import { isConnected, isUnreachable } from '../../api/connection.ts';
@@ -9,10 +14,12 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { profile, session } from '../../api/session.ts';
 import { type PlaylistChange, type Report, savedId, saveId } from '../../storage/outbox.ts';
 import { isAtHome, type Owner, owner } from './owner.ts';
+// This import sets `offline.places`, which sends the playback positions that were saved away from home.
 import './places.ts';
 import { restoredId } from './restored-playlists.ts';
 
 const RETRY_MS = 30_000;
+/** A lower status refuses the request itself. This one and the server errors above it may pass, so they are retried. */
 const TOO_MANY_REQUESTS = 429;
 
 /** The latest change that had to be dropped, for example because its playlist was deleted. */
@@ -59,7 +66,7 @@ const canSend = async (who: Owner): Promise<boolean> => (await isAtHome(who)) &&
 const sending = new Set<string>();
 let lastAttempt: Promise<unknown> = Promise.resolve();
 
-/** The reports that a rebuilt house can't take yet, as JSON. They are tried again once it has changed. */
+/** The reports that a rebuilt house can't take yet, as JSON. They are tried again once the house has changed. */
 let postponed = new Set<string>();
 effect(() => {
   void [owner.value, reconnections.value, changes.catalog.value, changes.playlists.value, changes.ownStars.value];
@@ -69,7 +76,8 @@ effect(() => {
 const waitingOf = ({ outbox }: Owner): Report[] =>
   outbox.all().filter((one) => ![sending, postponed].some((set) => set.has(JSON.stringify(one))));
 
-/** @returns the report as a rebuilt house needs it, or undefined for an unlike that a later restore would undo */
+/** Adapts a report that was taken over: a restored playlist may have a new id.
+ *  @returns undefined for an unlike whose like hasn't been restored yet. It must wait, or the restore would undo it. */
 async function forRebuiltHouse(report: Report): Promise<Report | undefined> {
   if (report.kind === 'creation') return report;
   if ('playlist' in report) {
@@ -81,6 +89,7 @@ async function forRebuiltHouse(report: Report): Promise<Report | undefined> {
   return liked[report.kind].some((id) => report.ids.includes(id)) ? report : undefined;
 }
 
+/** Sends the reports in the outbox, in order. Each is removed once it is accepted or refused for good. */
 export const sendWaiting = oneAtATime(async () => {
   const who = owner.peek();
   if (!who || waitingOf(who).length === 0 || !isConnected.peek() || !(await canSend(who))) return;
@@ -113,13 +122,14 @@ export const sendWaiting = oneAtATime(async () => {
         continue;
       }
 
-      // What the right network refuses, such as a like of a deleted song, must not hold up the rest.
       const isRefused = error instanceof ApiError && error.status < TOO_MANY_REQUESTS;
+      // The rebuilt house may yet get the song or playlist.
       if (isRefused && report.isTakenOver && (!isEdit || isNotFound(error))) {
         postponedAtStart.add(JSON.stringify(report));
         continue;
       }
 
+      // A report that its own network refuses, such as a like of a deleted song, is dropped so that the rest can go.
       if (!isRefused || !(await canSend(who))) throw error;
       if (isEdit && !refusedPlaylists.has(report.playlist.id)) {
         refusedPlaylists.add(report.playlist.id);
@@ -139,7 +149,7 @@ export const sendWaiting = oneAtATime(async () => {
   if (waiting.some((report) => 'ids' in report && !who.outbox.has(report))) changes.ownStars.value += 1;
 });
 
-/** @throws if a like is refused */
+/** Makes the first attempt to send a new play or like. @throws if a like is refused */
 async function attempt(report: Report, who: Owner): Promise<'sent' | 'later' | 'unsupported'> {
   const wouldOvertake = waitingOf(who).some((one) => !('playlist' in one) && !one.isTakenOver);
   if (owner.peek() !== who || isUnreachable.peek() || isOlderComputer() || wouldOvertake) return 'later';
@@ -154,6 +164,8 @@ async function attempt(report: Report, who: Owner): Promise<'sent' | 'later' | '
   }
 }
 
+/** Takes a new play or like. Resolves to true if it was sent or waits in the outbox, and to false if the caller has to
+ *  send it as an ordinary request, because the outbox can't be used or the computer is too old. */
 offline.report = async (report) => {
   const who = owner.peek();
   if (!who || (isConnected.peek() && isOlderComputer())) return false;
@@ -187,6 +199,8 @@ offline.report = async (report) => {
   return result;
 };
 
+// Waiting reports are sent when the listener changes or a computer reconnects. The timer retries them, and the
+// playback positions too.
 effect(() => {
   void [owner.value, reconnections.value];
   sendWaiting();

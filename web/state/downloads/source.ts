@@ -1,4 +1,8 @@
 // Makes the downloads the app's source while no computer is in reach.
+//
+// The downloader reads the browser's store in two steps, and this file serves what it has so far:
+// 1. `contents` has the downloaded lists and the ids of their audio. `listed` resolves then, and pages can be shown.
+// 2. `lists` is set once the audio has been read too. `ready` resolves then, and songs can play.
 import { batch, computed, effect, type ReadonlySignal, untracked } from '@preact/signals';
 import { filterWishlist } from '../../../lib/user-data/wishlist-filter.ts';
 import { isConnected } from '../../api/connection.ts';
@@ -16,6 +20,7 @@ const NOT_DOWNLOADED = { error: { code: 'NOT_DOWNLOADED', message: 'this is not 
 /** This request fills Home's shelf of downloads. Its answer names no songs, so it needn't wait until they can play. */
 const HOME_SHELF_PATH = '/api/history/recent';
 
+/** Answers a GET request of the API from the store. @returns undefined if only a computer can answer it */
 async function respond(path: string, { store, outbox }: Owner, library: StoredLibrary): Promise<Response | undefined> {
   const [, cover, song] = /^\/api\/(?:covers\/([^/?]+)|songs\/(\w+)\/lyrics)/.exec(path) ?? [];
   const id = cover ?? song;
@@ -41,12 +46,15 @@ async function respond(path: string, { store, outbox }: Owner, library: StoredLi
   return new Response(JSON.stringify(chapters?.length ? { ...answer, chapters } : answer));
 }
 
+/** Connects the current listener's downloads to the rest of the app. It installs the hooks of api/offline.ts,
+ *  which answer requests and apply likes, and keeps that module's signals up to date. Call it once. */
 export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): void {
   const library = computed(() => {
     const active = downloader.value;
     void active?.version.value;
     const lists = active?.lists.value;
     if (lists) return new StoredLibrary(lists, (id) => active.has(id));
+    // The audio is still being read, so the results of the first step stand in.
     const contents = active?.contents.value;
     return new StoredLibrary(contents?.lists ?? [], (id) => contents?.audioIds.has(id) ?? false);
   });
@@ -55,6 +63,7 @@ export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): v
     const active = downloader.peek();
     await (path.startsWith(HOME_SHELF_PATH) ? active?.listed : active?.ready);
     const response = active && (await respond(path, active.owner, library.peek()).catch(console.warn));
+    // The listener may have changed meanwhile, and must not see the previous one's downloads.
     return response && active === downloader.peek() ? response : undefined;
   };
 
@@ -76,17 +85,20 @@ export function serveFrom(downloader: ReadonlySignal<Downloader | undefined>): v
 
   let previous: Downloader | undefined;
   downloader.subscribe((active) => {
+    // The app may have cached answers from the previous listener's downloads, and has to drop them.
     if (previous?.hasLists.peek()) ownerChanges.value += 1;
     previous = active;
     // Likes, hidden songs and pins were requested before this store could answer.
     if (!isConnected.peek() || active?.owner.outbox.all().length) userDataChanged();
   });
 
+  // Pages are marked as downloaded after the first step, but songs only once they can play.
   effect(() => {
     const canSongsPlay = downloader.value?.lists.value !== undefined;
     downloaded.value = canSongsPlay ? library.value : { songs: new Map(), pages: library.value.pages };
   });
 
+  // Pages reload when the app switches to or from the downloads, and when those change while they are in use.
   effect(() => {
     const isUsed = !isConnected.value && library.value.lists.size > 0;
     if (!isUsed && !isFromDownloads.peek()) return;

@@ -1,5 +1,5 @@
 // This person's positions in long recordings and audiobooks, and which of them are finished. The peers save them. Away
-// from home this browser does, and sends them later.
+// from home this browser does, and sends them later. The API calls a position that is sent a "place".
 import { computed, effect, signal } from '@preact/signals';
 import type { BookmarkJson, FinishedJson } from '../../../lib/api/plays.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -16,7 +16,7 @@ const STORED = 'bookmarks';
 
 interface Entry {
   readonly songIds: readonly string[];
-  /** True if it was made away from home. It applies until a computer has judged it, or has a newer one. */
+  /** True if it was made away from home. It applies until a computer has received it, or reports a newer one. */
   readonly isLocal?: boolean;
 }
 
@@ -25,6 +25,7 @@ type Finished = Entry & Pick<FinishedJson, 'finishedAtMs'>;
 
 interface Saved {
   readonly listener: string;
+  /** All bookmarks. Browsers have stored them under this name. */
   readonly all: readonly Bookmark[];
   /** Release 0.8 didn't store these. */
   readonly finished?: readonly Finished[];
@@ -114,13 +115,14 @@ export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds
   return song && { at, seconds: resumeSeconds(song) };
 }
 
-/** Sends the places that were heard away from home, and then reads what the peers have. */
+/** Sends the positions that were saved away from home, and then reads what the peers have. */
 export async function syncBookmarks(): Promise<void> {
   if (!isConnected.peek()) return;
   const areAllSent = await offline.places?.send();
   try {
     const { bookmarks: all, finished } = await api('GET /api/bookmarks', { query: { profile: profile.peek() } });
     const known = byId([...(finished ?? []), ...all]);
+    // A local entry that hasn't been sent yet overrides the computer's, unless that is newer.
     const isWaiting = (entry: Bookmark | Finished): boolean =>
       !areAllSent && entry.isLocal === true && timeOf(entry) > timeOf(known.get(entry.songIds[0] ?? ''));
 

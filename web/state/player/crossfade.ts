@@ -27,6 +27,8 @@ const canFade = (song: SongJson): boolean => !isResumable(song);
 export function crossfadeInto(next: SongJson | undefined, queue: Queue): number {
   const song = currentOf(queue)?.song;
   if (!song || !next || song.id === next.id || playsInGroup.value || !canFade(song) || !canFade(next)) return 0;
+
+  // An album that is played in order stays gapless. In a shuffled queue, that only applies to consecutive tracks.
   const isInOrder = !queue.source.isShuffled || (next.disc === song.disc && next.track === song.track + 1);
   if (song.albumId !== null && song.albumId === next.albumId && isInOrder) return 0;
   return Math.min(crossfade.value, (SHARE_MAX * Math.min(song.durationMs, next.durationMs)) / 1000);

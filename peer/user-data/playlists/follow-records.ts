@@ -1,7 +1,8 @@
 // The registers of a playlist that follows a file. Its songs are ordinary items, so older releases show them. No value
 // holds a path: each computer recognises its own files by their hashes.
 //
-// The choice and the sources are separate, so that a computer that reads the file while it is out of reach can't undo a detachment.
+// The choice says whether following is on, and a source is the file as one computer last read it. They are separate
+// registers, so that a computer that reads the file while it is out of reach can't undo a detachment.
 import type { PeerId, PlaylistId } from '../../../lib/ids.ts';
 import { FOLLOWED_SOURCES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
@@ -57,7 +58,7 @@ const problemField = codec.checked((wire): FileProblem => FILE_PROBLEMS.find((on
 const STATUS = defineValue({ reader: hashField, problem: codec.nullable(problemField) });
 
 const SAVED_SOURCE = codec.object({
-  /** Identifies one path on one computer, which alone can work it out. */
+  /** Identifies one path on one computer. Only that computer can work out this hash. */
   reader: hashField,
   ...FILE_HASHES,
 });

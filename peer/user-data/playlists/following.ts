@@ -101,7 +101,8 @@ export class Following {
     return computers.length > 0 && computers.every((peer) => this.#isForgotten(peer));
   }
 
-  /** Whether this computer may take an exact copy for the file: after a restore, or if it replaces one that had it. */
+  /** Whether this computer may take an exact copy for the followed file: after a restore, or if the playlist is
+   *  orphaned and this computer replaces one that had the file. */
   acceptsCopy(id: PlaylistId): boolean {
     const { writer } = this.#options;
     const computers = this.#computersOf(id);
@@ -211,7 +212,8 @@ export class Following {
     return this.#itemIds(id, entries, this.#roundOf(id)).ids.map((item) => songs.get(item));
   }
 
-  /** An edit ends the search for a restored or orphaned playlist's file. @throws PeerError BAD_USAGE if it follows a file */
+  /** Call this before an edit by hand. It turns following off for a restored or orphaned playlist, which ends the
+   *  search for its file. @throws PeerError BAD_USAGE if the playlist follows a file */
   async prepareEdit({ id, shownName }: { readonly id: PlaylistId; readonly shownName: string }): Promise<void> {
     if (!this.isOn(id)) return;
     if (!this.isFollowed(id)) return void (await this.#turnOff(id));

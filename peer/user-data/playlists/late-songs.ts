@@ -53,7 +53,8 @@ export class LateSongs extends EventEmitter<{ change: [] }> {
     if (this.version !== before) this.emit('change');
   }
 
-  /** Leaves it to the background task if there are many names, or if matching would have to wait for the library. */
+  /** Like `update`, but leaves the matching to the background task if there are many names, or if it would have to wait
+   *  for the library. */
   async updateIfQuick(playlists: SomePlaylists): Promise<void> {
     if (this.#writer.isCatalogIndexing) return;
     const { size } = this.#outdated(playlists);

@@ -16,6 +16,7 @@ import { type Move, subjectOf } from '../base/move.ts';
 import { type NamedProfile, parseProfilePart, type Profile, profileField, profileInKey } from '../base/profile.ts';
 import type { Writer } from '../base/writer.ts';
 
+/** The subject of a placement: one playlist, or the playlists of all other people together. */
 export type Placed = PlaylistId | typeof OTHERS_PLAYLISTS;
 
 const PLACEMENT_KEY = defineKey('placement', { profile: profileInKey, hash: idPart() });

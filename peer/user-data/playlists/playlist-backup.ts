@@ -56,7 +56,8 @@ function lacking(items: readonly Item[], present: readonly Item[], contents: Pla
   });
 }
 
-/** A playlist never merges into someone else's. Imports derive ids from a name, so two homes can have the same id. */
+/** The id under which a saved playlist is restored, not counting the ids that deletions have given it since. A playlist
+ *  never merges into someone else's. Imports derive ids from a name, so two homes can have the same id. */
 function firstIdOf({ id, profile, formerProfile }: PlaylistLine, { playlists }: People): PlaylistId {
   const owner = (playlists.find(playlists.currentId(id)) ?? playlists.deleted(id))?.profile;
   const isOwn = owner === undefined ? formerProfile === undefined : owner === profile;

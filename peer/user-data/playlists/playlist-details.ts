@@ -36,7 +36,7 @@ type Detail = codec.Decoded<typeof DETAIL>;
 /** Entries outlive their playlist, because the event log must keep hiding a private playlist after it is deleted. */
 export type AllDetails = Readonly<Record<'comment' | 'cover', Map<PlaylistId, Detail>>> & {
   readonly visibility: Map<PlaylistId, Choices>;
-  /** For the id that a deleted playlist gets when it is restored, the one that it had. */
+  /** Maps the id that a deleted playlist gets when it is restored to the id that it had before. */
   readonly earlierIds: Map<PlaylistId, PlaylistId>;
 };
 

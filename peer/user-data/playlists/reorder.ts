@@ -69,7 +69,7 @@ function positionsOf(
   return fill(null) ? positions : undefined;
 }
 
-/** The most numbers that already stand in rising order. */
+/** The longest increasing subsequence. The items at these indexes are already in order, so they need not move. */
 function longestRising(numbers: readonly number[]): ReadonlySet<number> {
   /** Smallest last number of a rising row, by the length of the row. */
   const ends: number[] = [];

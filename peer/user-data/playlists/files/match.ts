@@ -45,8 +45,8 @@ export async function* inTurns<T>(items: Iterable<T>): AsyncGenerator<T> {
   }
 }
 
-/** Searches in one call for entries that have an artist. These only find the rare song whose files are tagged
- *  differently, and an import with thousands of missing songs must not pay for a search each. */
+/** The most searches that one call makes for entries that have an artist. Such a search only finds the rare song whose
+ *  files are tagged differently, and an import with thousands of missing songs must not pay for a search each. */
 const EXTRA_SEARCHES_MAX = 100;
 
 const ABSOLUTE = /^(?:[\\/]|[a-z]:)/i;
@@ -91,6 +91,7 @@ export async function matchEntries(
     const found = (await byTags(meaning)) ?? bySize(meaning, songs);
     return found ?? similarAmong(meaning.entry, meaning, meaning.artist ? songs.withMainTitle(meaning) : []);
   };
+  // This is for an entry with placeholders such as "[Unknown Artist]". `real` is that entry without them.
   const findUntagged = async (entry: PlaylistEntry, real: PlaylistEntry): Promise<KnownSong | undefined> => {
     const meaning = meaningOf(real, guesses);
     const sized = bySize(meaning, songs);
@@ -115,6 +116,7 @@ interface Paths {
   readonly songs: KnownSongs;
 }
 
+/** Finds the song among the files on this disk whose paths end like the entry's. A file of the entry's size wins. */
 async function amongFiles(
   { entry: written, whole: entry }: Omit<Wanted, 'here'>,
   { files, guesses, songs }: Paths,
@@ -167,6 +169,7 @@ function bySize(meaning: Meaning, songs: KnownSongs): KnownSong | undefined {
   return new Set(fitting.map(({ song }) => song)).size === 1 ? fitting[0] : undefined;
 }
 
+/** Looks up each likely pair of artist and title, and prefers songs whose explicit or clean mark fits the entry's. */
 function byName(meaning: Meaning, songs: KnownSongs): KnownSong | undefined {
   for (const reading of readingsOf(meaning)) {
     const { entry } = meaning;

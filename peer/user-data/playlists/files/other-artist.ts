@@ -1,4 +1,5 @@
-// Notices that a path ends like a file here, but names another artist: many have a "Greatest Hits/01 Stay.mp3".
+// Notices that an entry's path ends like that of a file on this computer, but names another artist. Many artists have a
+// "Greatest Hits/01 Stay.mp3".
 import { fold, keyOf } from '../../../../lib/music/fold.ts';
 import {
   isUnknownArtist,

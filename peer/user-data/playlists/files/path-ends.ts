@@ -43,6 +43,7 @@ function isTelling(path: string): boolean {
 }
 
 export class PathEnds {
+  /** The files on this disk that were found for each wanted end of a path. */
   readonly #files = new Map<string, string[]>();
 
   get isWanted(): boolean {

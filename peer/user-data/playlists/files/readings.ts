@@ -5,6 +5,7 @@ import { type Credit, SEPARATOR } from '../../../../lib/music/credit.ts';
 import type { PlaylistEntry } from '../../../../lib/music/playlist-entry.ts';
 import type { PathGuesses } from './path-guesses.ts';
 
+/** The artist and title that an entry most likely means, with the tags that were guessed from its path. */
 export interface Meaning extends Credit {
   /** The entry. If it has no album, the album comes from its path. */
   readonly entry: PlaylistEntry;

@@ -21,6 +21,7 @@ const NOTE = /[([]([^()[\]]*(?:\([^()]*\)[^()[\]]*)?)[)\]]/g;
 const DASH = / [-–—] /;
 const WITHIN_NOTE = / \/ |; | [-–—] /;
 
+/** A note that names guest artists. "With Me", "With Love" and the like are parts of a title. */
 const GUESTS = /^(?:feat|ft|featuring|duet with)\b|^with (?!(?:me|you|u|us|her|him|it|my|your|love|a|an)\b)/i;
 const TRAILING_GUESTS = /\s(?:feat|ft|featuring)\b\.?\s.*$/i;
 const FILM = /^from (?:["“]|.*\b(?:soundtrack|motion picture|film|series)\b)/i;
@@ -75,6 +76,7 @@ const ANY_NOTE = new RegExp(` ?${NOTE.source}|${DASH.source}((?:(?!${DASH.source
 const REMASTER = '(?:digital(?:ly)? )?re-?master(?:ed|izad[oa])?(?: version| edition)?';
 /** One note that a dash divides, with its year on either side. */
 const SPLIT_REMASTER = new RegExp(`(?<=[-–—] |[([])(?:\\d{4} [-–—] ${REMASTER}|${REMASTER} [-–—] \\d{4})\\b`, 'gi');
+/** Guest artists outside brackets. After a number, "ft" means feet. */
 const UNBRACKETED_GUESTS = /\s(?:feat\.?|(?<!\d\s)ft\.?|featuring)\s.*?(?= [-–—] | ?[()[\]]|$)/i;
 
 function withoutNotes(name: string, isExtra: (note: string) => boolean): string {
@@ -97,6 +99,8 @@ export const plainAlbum = (album: string): string =>
 export const isSingleOrEp = (album: string): boolean => /(?:[([]|[-–—/;] )(?:e\.?p|single)\b/i.test(album);
 
 const MOVEMENT_NUMBER = /^(?:[IVX]+|\d{1,2})\. /;
+/** Matches a note that may name another recording, such as one with a digit, a non-Latin letter or one of these
+ *  words. */
 const OTHER_RECORDING = new RegExp(
   [
     /\d|mix|versi[oó]n|vers[aã]o|instrument|ac[oú]u?sti|akusti|orchest|cap+el+a|record|session|rehears|altern/,

@@ -97,6 +97,7 @@ function sortKeyOf(field: Field): (facts: Facts) => SortKey {
   return (facts) => Number(field.of(facts)) || 0;
 }
 
+/** The sort key for a random order, which stays the same for one playlist throughout a day. */
 function chanceOf({ now, seed }: Moment): (facts: Facts) => number {
   const chance = Number.parseInt(contentId('random order', seed, String(dayOf(now))).slice(0, 8), 16);
   return ({ id, sharedRecording = id }) => mix(Number.parseInt(sharedRecording.slice(-8), 16) ^ chance);

@@ -33,6 +33,7 @@ export function differences(earlier: Listening, later: Listening): SongId[] {
   return songs;
 }
 
+/** Returns a function that gathers the facts about a song that rules can test. */
 export function factsFor(library: Library, listening: Listening, rules: Rules): (song: LibrarySong) => Facts {
   const { plays, skips, stars, ratings, playlists } = listening;
   const { recordings } = library;

@@ -21,6 +21,7 @@ export interface Search extends Moment {
   readonly rules: Rules;
 }
 
+/** The result of a search, with what the next one needs to update it. A row is a track's number in the library. */
 export interface Matches {
   readonly listening: Listening;
   /** The state of the library when the search began. */
@@ -28,7 +29,7 @@ export interface Matches {
   readonly linksVersion: number;
   /** The rows of all tracks that fit, in order, including those beyond the limit. */
   readonly rows: readonly number[];
-  /** The recordings of the rows that are on several albums. */
+  /** The recording of each row whose recording is on several albums. */
   readonly shared: ReadonlyMap<number, SongId>;
   readonly songs: readonly SongId[];
 }

@@ -15,7 +15,7 @@ export class RuleCounts {
   /** Songs that were looked at. */
   songs = 0;
   readonly #step: Step;
-  /** Which counters have counted each recording that is on several albums. */
+  /** The pairs of counter and recording that were counted, so that a recording on several albums counts once. */
   readonly #counted = new Set<string>();
 
   constructor(rules: Rule, today: number) {

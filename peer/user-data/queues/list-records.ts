@@ -24,6 +24,7 @@ export const songsPart = (page: number): string => `songs/${page}`;
 export const editsPart = (page: number): string => `edits/${page}`;
 export const isEditsPart = (part: string): boolean => /^edits\/\d+$/.test(part);
 
+/** Adds, moves or removes one entry, without storing the whole list again. */
 export interface Edit {
   readonly id: EntryId;
   readonly stamp: Lamport;

@@ -47,6 +47,7 @@ export function storedPositions(count: number): readonly Position[] {
   return knownPositions;
 }
 
+/** Whether an edit applies to this list. Removals, and entries that a listener added by hand, apply to any list. */
 export const isInEffect = ({ placed }: Edit, list: ListRef | undefined): boolean =>
   placed === undefined || placed.entry.isAdded || placed.list === list?.id;
 
@@ -109,6 +110,7 @@ export function mergeList(parts: Parts, ref: ListRef | undefined): MergedList {
   const editPages = editPagesOf(parts);
   const all = new Map(stored.map((placed) => [placed.entry.id, placed]));
   for (const { id, stamp, placed } of latestEdits(editPages, ref).values()) {
+    // An edit from before the list was stored doesn't change an entry of that list.
     if (ref && stamp < ref.stamp && all.has(id)) continue;
     if (placed === undefined) all.delete(id);
     else if (placed.list === ref?.id) all.set(id, placed);

@@ -1,4 +1,5 @@
-// Builds a queue from its session record and its list, and works out what an older computer did to the window.
+// Builds a queue from its session record and its list. The record holds a window: the part of the list that releases
+// before 0.3 take for the whole queue. This also works out what such a computer did to the window.
 import type { SongId } from '../../../lib/ids.ts';
 import { type EntryList, indexOfEntry } from '../../../lib/music/queue-edits.ts';
 import type { SongRelations } from '../base/song-relations.ts';
@@ -49,6 +50,7 @@ export function readQueue(record: SessionRecord, list: MergedList, recordings: S
   const state = { positionMs, playing, at, app, sounding };
   const window = toPickedSongs(record.songs, record.hints, recordings);
 
+  // The same checksum shows that no older computer has changed the window's songs, so the list is still the queue.
   if (cursor?.window.checksum === checksumOf(record.songs)) {
     const place = inList(list, cursor, index, window);
     const { source, isComplete } = list;

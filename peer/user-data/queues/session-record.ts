@@ -23,7 +23,8 @@ export interface ListRef {
   readonly start: Position;
 }
 
-/** Relates the window to the list. Older versions pass it on unchanged, which shows what they did to the window. */
+/** Relates the window to the list. Older versions pass the cursor on unchanged, so comparing it with the window shows
+ *  what they did. */
 export interface Cursor {
   readonly list: ListRef;
   readonly entry: EntryId;
@@ -92,7 +93,8 @@ function encodeSounding(sounding: Sounding, writtenAt: WallClock): unknown[] {
 
 const SOUNDING_TIME = codec.tuple({ writtenAt: codec.unchecked }, { least: 5 });
 
-/** An earlier version keeps the elements that it doesn't know, so they only count in a record of their own time. */
+/** Reads the devices of a record that was written at the time `at`. An earlier version keeps the elements that it
+ *  doesn't know when it rewrites a record, so they are ignored unless they carry that same time. */
 function soundingAt(at: WallClock, wire: unknown): Sounding | undefined {
   if (wire === undefined || SOUNDING_TIME.decode(wire).writtenAt !== at) return undefined;
 
@@ -217,8 +219,9 @@ function withLatestSleep(winner: SessionRecord, records: readonly SessionRecord[
   return { ...winner, sleep, sleepChanged };
 }
 
-/** The record that counts. It belongs to the latest list, because the pages of earlier lists get overwritten. Among
- *  those the latest press wins: a device that corrects its position may not have heard of that press yet. */
+/** Chooses the record that counts. It belongs to the latest list, because the pages of earlier lists get overwritten.
+ *  Among that list's records, the one with the latest press of a button wins: a device that corrects its position may
+ *  not have heard of that press yet. */
 export function mergeSessions(winners: Winners): SessionRecord | undefined {
   const records: SessionRecord[] = [];
   for (const { value } of winners.toSorted((a, b) => compareStamps(b, a))) {

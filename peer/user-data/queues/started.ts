@@ -16,6 +16,7 @@ export const START = defineValue({
 
 export type Start = codec.Decoded<typeof START>;
 
+/** The pages of the web app whose starts are stored. */
 const REMEMBERED = /^\/(liked|(playlists|albums|artists|mixes|stations)\/[a-z0-9-]{1,64})(?=\?|$)/;
 
 export const startedPathOf = (key: string): string | undefined => /^session\/[^/]+\/started(\/.+)/.exec(key)?.[1];

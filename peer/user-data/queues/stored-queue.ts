@@ -1,4 +1,6 @@
-// A queue's registers: reads the queue from them, and turns a change into the writes that it needs.
+// A queue's registers: reads the queue from them, and turns a change into the writes that it needs. The session record
+// (session-record.ts) has the playback state and a window of songs for older releases. The other registers
+// (list-records.ts) have the whole list.
 import { isDeepStrictEqual } from 'node:util';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
@@ -85,8 +87,9 @@ export class StoredQueue {
     return this.#list;
   }
 
-  /** Playing songs that an older computer chose does not store them as a list. A new list would win over a press
-   *  that the older computer makes at the same time, and the two versions would disagree about the queue. */
+  /** The session record for a change that merely plays songs that an older computer chose; undefined for other changes.
+   *  Those songs are not stored as a list. A new list would win over a button that is pressed on the older computer at
+   *  the same time, and the two versions would disagree about the queue. */
   #unlistedSessionFor(
     queue: QueueState,
     before: ReadQueue,
@@ -143,8 +146,8 @@ export class StoredQueue {
     return SESSION.encode(hinted).byteLength <= VALUE_BYTES_MAX ? hinted : record;
   }
 
-  /** An edit of the list leaves the session record alone if it can, so that it cannot undo a press on another computer.
-   *  A queue that a music app saves always gets the new time. */
+  /** Whether the session record needs no write. An edit of the list leaves it alone if it can, so that the edit cannot
+   *  undo the press of a button on another computer. A queue that a music app saves always gets the new time. */
   #isStored(record: SessionRecord): boolean {
     const stored = this.#record;
     if (stored?.sounding === undefined) return false;

@@ -112,6 +112,7 @@ export function writeEdits(
   return { ref, values: editValues(context, edits, { ref, stored }) };
 }
 
+/** Stores the entries as a new list, and deletes this computer's pages of songs that the new list doesn't need. */
 export function writeList(context: ListContext, { entries, index }: EntryList<QueueEntry>): ListWrite {
   const { parts, self, stamp } = context;
   const plain = entries.filter((entry) => !needsEdit(entry));

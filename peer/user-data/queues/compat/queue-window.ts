@@ -21,8 +21,9 @@ export function windowStart(
   return Math.min(last, fits ? before : Math.max(0, index - WINDOW_MARGIN));
 }
 
-/** An older computer saves its edits and its new queues alike, as a whole window. If most of the window is still
- *  there, it was an edit, and the songs outside the window stay. */
+/** An older computer saves its edits and its new queues alike, as a whole window. If most of the window is still there,
+ *  it was an edit, and the songs outside the window stay. @returns the entries before and after the window for an edit,
+ *  and nothing for a new queue */
 export function outsideWindow<Entry extends { readonly id: EntryId; readonly song: SongId; readonly isAdded: boolean }>(
   entries: readonly Entry[],
   cursor: { readonly entry: EntryId; readonly window: { readonly index: number; readonly length: number } },

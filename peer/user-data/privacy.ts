@@ -19,6 +19,7 @@ type ExplicitSetting = (typeof EXPLICIT_SETTINGS)[number];
 type Setting = 'listening' | ExplicitSetting;
 type Settings = Map<Profile, Map<Setting, Choices>>;
 
+/** The values of an on/off setting, from the laxest to the strictest. */
 export const SWITCH_SCALE = [false, true] as const;
 
 const LISTENING_KEY = defineKey('privacy', { profile: profileInKey });
@@ -62,7 +63,8 @@ export const privacy = defineKind({
       avoidsExplicit: (profile: Profile): boolean => avoidsExplicit(all(), profile),
       has: (profile: Profile, setting: ExplicitSetting): boolean => isSet(all(), profile, setting),
       set,
-      /** Tells older releases where a stricter choice has beaten this computer's. */
+      /** Writes a setting again if this computer's choice is the latest, but has lost to a stricter one. Releases up to
+       *  0.4.0 follow the latest write, and would show the losing choice otherwise. */
       async concede(): Promise<void> {
         for (const [profile, settings] of all()) {
           for (const setting of settings.keys()) {

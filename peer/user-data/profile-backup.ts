@@ -49,7 +49,7 @@ const PROFILE_LINE = defineLine('profile', {
 });
 
 interface ProfileRecord extends codec.Decoded<typeof PROFILE_LINE> {
-  /** Records whose backup the profile got. Never saved. */
+  /** The changes that record whose backup this profile has received. They are never saved in a backup. */
   readonly links?: readonly Change[] | undefined;
 }
 

@@ -31,7 +31,7 @@ function rename(writer: Writer, who: NamedProfile, typed: string): Promise<Ackno
       `${who.name} is shared by everyone and cannot be renamed; enter a name of your own instead`,
     );
   if (SHARED.includes(alias)) throw new PeerError('EXISTS', `the name ${name} is reserved; choose another`);
-  // New accounts take names too.
+  // A rename waits in the same queue as changes to accounts, because a new account takes a name too.
   return writer.inTurn('accounts', async () => {
     const { directory } = writer;
     if ((directory.holderOf(alias) ?? who.profile) !== who.profile)
@@ -125,6 +125,7 @@ export const profiles = defineKind({
       /** The name to show for one that was stored or sent. */
       currentName: (name: string): string => directory.laterNamesOf(idOf(name)).at(-1) ?? name,
 
+      /** The name that a person chose last, if someone else took it at the same time. */
       wantedBy: (profile: Profile): string | undefined => directory.wantedBy(profile),
 
       /** @throws PeerError BAD_USAGE, EXISTS for a new name that looks like another */

@@ -1,20 +1,22 @@
 // Recognises the people of a move or a backup among those of a network, whatever they are called there.
 //
-// A person is recognised in another household by a hash of the operation that created their profile, which is carried
-// in `profile/<profile>` and `privacy/<profile>/same/<hash>`. A hash from a backup (`restored/` or `received/` in place
-// of `same/`) is never taken as proof.
+// A person is recognised in another household by their fingerprint: a hash of the operation that created their profile,
+// which is carried in `profile/<profile>` and `privacy/<profile>/same/<hash>`. A fingerprint from a backup (`restored/`
+// or `received/` in place of `same/`) is never taken as proof.
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { NamedProfile, Profile } from './base/profile.ts';
 import { privateDataOf } from './private-data.ts';
 import type { People } from './user-data.ts';
 import { fingerprintsOf, type Identity, identityOf } from './base/identity.ts';
 
+/** A person in the other network or in the backup. */
 export interface Visitor {
   readonly profile: Profile;
   readonly identity: Identity;
   readonly hasPrivateData: boolean;
 }
 
+/** A person in the network that receives the data. */
 export interface Resident extends Visitor, NamedProfile {
   readonly hadAccount: boolean;
 }

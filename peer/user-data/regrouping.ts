@@ -1,5 +1,6 @@
 // Notices when a change of the catalog changes likes or hidden songs although nobody edited them, as when a
-// better file takes over a liked song. Pages reload all their likes when told, so other changes must not tell them.
+// better file takes over a liked song. The web app reloads all its likes when it is notified, so other changes must not
+// notify it.
 import { createHash } from 'node:crypto';
 import type { Task } from '../../lib/async/task.ts';
 import type { Tasks } from '../../lib/async/tasks.ts';
@@ -25,7 +26,7 @@ export class Regrouping {
   readonly #people: People;
   readonly #onChange: () => void;
   readonly #task: Task;
-  /** Digest of the ids that pages were last told about; undefined if likes or hidden songs have changed since. */
+  /** Digest of the ids that the web app was last notified of; undefined if likes or hidden songs have changed since. */
   #told: string | undefined;
   #seen: { readonly recordings: SongRelations; readonly version: number } | undefined;
   /** The digest of the songs alone, which most new songs leave as it is. */
@@ -64,7 +65,8 @@ export class Regrouping {
 const digestOf = (ids: readonly string[]): string =>
   ids.length === 0 ? '' : createHash('sha256').update(ids.join()).digest('hex');
 
-/** Pages that show playlists or plays already reload them after every change of the catalog. */
+/** The ids of the liked and hidden songs. Playlists and plays are not included, because the pages that show them
+ *  already reload them after every change of the catalog. */
 function songIds(people: People): readonly string[] {
   const { profiles, stars, hidden } = people;
   const marked = profiles

@@ -11,7 +11,7 @@ import type { OperationStore } from '../../storage/operation-store.ts';
 
 export interface SummaryOptions {
   readonly store: Pick<OperationStore, 'registersBeyond' | 'saveSummary' | 'summary'>;
-  /** How far the log of each machine has arrived here, and is shown. */
+  /** How much of each machine's log has arrived here and been applied to the index. */
   readonly vectors: () => ReadonlyMap<PeerId, Vector>;
 }
 

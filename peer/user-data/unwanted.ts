@@ -49,7 +49,8 @@ async function tracksIn(
   return new Set(tagged.flatMap((track) => library.recordings.tracksOf(track)));
 }
 
-/** A hidden computer may have half of the library, which is too much to look up again for every pick. */
+/** Cached lookups for one state of the library. A person can hide all music of a computer, which may be half of the
+ *  library and too much to look up again for every pick. */
 interface Lookups {
   readonly state: string;
   readonly tracksByComputers: Map<string, readonly SongId[]>;
@@ -67,7 +68,7 @@ function lookupsIn(library: Library): Lookups {
   return known;
 }
 
-/** A track that a wanted computer also has in its music folders stays wanted. */
+/** The tracks of these hidden computers, except those that another computer also has in its music folders. */
 function tracksOnlyOn(computers: readonly PeerId[], library: Library): readonly SongId[] {
   const isOnlyThere = (id: SongId): boolean => {
     const track = library.song(id);

@@ -1,6 +1,6 @@
 // The index of all user data in one network, merged over all computers and kept in memory. A start builds
-// the index from the registers. Later changes read only the changed units again (a unit is what is merged together, see
-// kind.ts). Playlists of a forgotten machine stay: `forget` hides music only.
+// the index from the registers. Later changes read only the changed units again (a unit is the registers that are
+// merged together, see kind.ts). Playlists of a forgotten machine stay: `forget` hides music only.
 import { setImmediate } from 'node:timers/promises';
 import type { UserDataChange } from '../../lib/api/events.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -66,6 +66,7 @@ export interface PeopleOptions extends Pick<
  *  catalog before a query about songs. */
 export type People = PeopleIndex & Actions;
 
+/** The merged data of each kind. A change counts as "shown" once it is in here. */
 type Shown = { [Name in KindName]: ReturnType<(typeof KINDS)[Name]['empty']> };
 
 /** With more changed units than this, a kind with a summary is read again as a whole. Its units are key ranges, and one
@@ -390,7 +391,7 @@ class PeopleIndex {
   }
 
   #enqueue(task: () => Promise<void>): Promise<void> {
-    // a failed task leaves the index as it was: the disk may be gone, or the peer stopping
+    // A task can fail because the disk is gone or the peer is stopping. The index then stays as it is.
     return this.#queue.run(task).catch((error: unknown) => this.#options.onError(error));
   }
 }

@@ -93,8 +93,9 @@ export class Viewer {
     );
   }
 
-  /** A mark on a playlist, its events and its effect on songs need access to both the playlist and the listening. The
-   *  mark is dormant while its own person can't see the playlist, or it would reveal the songs to them. */
+  /** Whether the viewer may know that a person has hidden a playlist. That mark, its events and its effect on songs
+   *  need access to both the playlist and the person's listening. The mark is dormant while that person can't see the
+   *  playlist, or it would reveal the songs to them. */
   seesHiddenPlaylist(person: string, id: string): boolean {
     const { playlists, profiles } = this.#people;
     const playlist = playlists.find(playlists.currentId(id as PlaylistId));
@@ -102,6 +103,7 @@ export class Viewer {
     return Viewer.of(this.#people, profiles.idOf(person)).seesPlaylist(playlist);
   }
 
+  /** The things that a person has hidden, as far as the viewer may know of them. */
   hiddenBy(profile: Profile, only?: HiddenThing['what']): readonly HiddenThing[] {
     const things = this.seesListeningOf(profile) ? this.#people.hidden.of(profile, only) : [];
     return things.filter(({ what, id }) => what !== 'playlist' || this.seesHiddenPlaylist(profile, id));

@@ -66,7 +66,8 @@ function hiddenSongChanges(changed: readonly string[], viewer: Viewer, { hidden,
     .map(({ profile }) => ({ kind: 'hidden', profile }));
 }
 
-/** A playlist's name depends on its namesakes, and the right to edit it on whether there are accounts. */
+/** The state of each playlist that can change without an edit to it: its shown name depends on its namesakes, and the
+ *  right to edit it on whether there are accounts. */
 const statesOf = (playlists: readonly Playlist[], viewer: Viewer): ReadonlyMap<string, string> =>
   new Map(playlists.map((one) => [one.id, `${viewer.mayEdit(one)} ${viewer.visibilityOf(one)} ${one.shownName}`]));
 

@@ -24,6 +24,7 @@ export const stationBackup: Backup<{ readonly stations: StationActions }, codec.
   merger: ({ people: { stations }, count, skip }) => {
     const redactedIds = new Set(stations.all().map((station) => redactStation(station).id));
     return (record) => {
+      // The backup disk saves addresses without their secrets. Such a record adds nothing if its station is still here.
       if (isRedacted(record) && redactedIds.has(record.id)) return [];
       // Different stations can have the same redacted address.
       const current = stations.get(record.id) ?? (isRedacted(record) ? undefined : stations.at(record.url));

@@ -6,7 +6,9 @@ const MARK = 'REDACTED';
 /** A secret can have any name, so only the parameters that usually choose a stream are kept. */
 const HARMLESS_PARAMETER =
   /^(?:(?:s?id|bitrate|br|nocache|port)=\d{1,6}|(?:aggregator|channel|codec|format|lang|mount|mp|quality|station|stream|type)=[\w./-]{1,32})$/i;
+/** Matches a run of 16 or more letters and digits with a digit in it, any run of 24, or the start of a UUID. */
 const RANDOM_TEXT = /(?=[a-z]*\d)[a-z\d]{16}|[a-z\d]{24}|[\da-f]{8}-[\da-f]{4}-/i;
+/** A part of a path that announces a secret in the next part, as in `/token/abc`. */
 const SECRET_FOLLOWS = /^(?:auth|pass(?:word)?|secret|session|(?:access|api|auth|listen)?[_-]?(?:key|token))$/i;
 /** IPTV providers use `/live/USER/PASSWORD/123.ts`. */
 const LOGIN_IN_PATH = /^\/live\/[^/]+\/[^/]+(?=\/\d+(?:\.ts|\.m3u8)?$)/;

@@ -36,7 +36,7 @@ export class CachedCopies {
     this.#options = options;
   }
 
-  /** In order. Songs that were only played in part are not copies. */
+  /** The payloads of the copies, sorted. Songs that were only played in part are not copies. */
   get payloads(): PayloadId[] {
     const { cache, disks } = this.#options;
     const cached = cache.payloads().filter((payload) => cache.complete(payload) || this.#lacksChunks(payload));
@@ -55,7 +55,8 @@ export class CachedCopies {
     return worstOf([cached, await disks.verify(payload, pace)]);
   }
 
-  /** Waits for the download, unless it has failed or is held up by playback. Then it is retried in the background. */
+  /** Waits for the download that replaces a damaged copy. If that has failed or is held up by playback, this stops
+   *  waiting, and the download is retried in the background. */
   async replace(payload: PayloadId, signal: AbortSignal): Promise<'replaced' | 'damaged' | 'absent'> {
     const { self, clock, disks, copies } = this.#options;
     const wasOnDisk = disks.filesOf(payload).length > 0;
@@ -76,7 +77,8 @@ export class CachedCopies {
     return { title, artist };
   }
 
-  /** Edges are only stored once all chunks are there, so such a copy was found damaged earlier. */
+  /** Whether a copy has lost chunks. A file's edges (the bytes before and after its audio) are only stored once all
+   *  chunks are there, so a copy with edges that is incomplete was found damaged earlier. */
   #lacksChunks(payload: PayloadId): boolean {
     const { cache } = this.#options;
     return !cache.complete(payload) && cache.filesOf(payload).length > 0;

@@ -1,5 +1,5 @@
-// Checks all files as soon as one turns out to be damaged, because disks fail as a whole. Until it ends, no cache relies
-// on this computer, so it only slows down where the monthly check would pause.
+// Checks all files as soon as one turns out to be damaged, because disks fail as a whole. No cache relies on this
+// computer until the check ends, so the check merely slows down where the monthly one would pause.
 import { type Millis, sleep } from '../../lib/time.ts';
 import { gateOf } from '../../storage/gate/gates.ts';
 import { unlessAborted } from '../sharing/waiting.ts';
@@ -9,6 +9,7 @@ import type { Suspicion } from './suspicion.ts';
 export const RETRY_MS: Millis = 60_000;
 
 export interface DamageCheckOptions extends MonthlyCheckOptions {
+  /** Remembers whether a check is pending, and how far it has come. */
   readonly suspicion: Suspicion;
   /** Awaited before each file. */
   readonly ready: () => Promise<unknown>;
@@ -42,6 +43,7 @@ export function startDamageCheck({
         return task.runWithin(RETRY_MS);
       await suspicion.passed(pending, item);
       await unlessAborted(ready(), signal);
+      // The check has been cleared meanwhile, or new damage has restarted it.
       if (suspicion.pending !== pending) return;
     }
     if (suspicion.pending === pending) await suspicion.clear();

@@ -1,5 +1,5 @@
-// Before a computer leaves, the files that will be left of its songs are read. A register only says that a file was
-// complete when it was written.
+// Before this computer leaves the house, this verifies that the other computers have intact files of its songs. Their
+// registers only say that a file was complete when it was written.
 import type { LeavingVerificationJson } from '../../lib/api/copies.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { VANISHING_SONGS_MAX } from '../../lib/limits.ts';

@@ -8,7 +8,7 @@ import type { Progress, ProgressStore } from './progress-store.ts';
 import type { Item, StoredAudio } from './stored-audio.ts';
 
 export const PERIOD_MS: Millis = 30 * 86_400_000;
-/** The time after a start, which has work of its own, and after a pause. */
+/** The check waits this long after the program starts, which has work of its own then, and after a pause. */
 export const DELAY_MS: Millis = 20 * 60_000;
 /** Timers pause while a computer sleeps, so the date is checked this often. */
 export const IDLE_MS: Millis = 6 * 3_600_000;
@@ -18,7 +18,8 @@ export const BYTES_PER_MS = 8_000;
 const BATTERY_MS: Millis = 60_000;
 /** A disk that is away gets an hour to return. Then its files are skipped, so that the others are still checked. */
 const AWAY_WAITS_MAX = 3;
-/** For this long, a first scan counts as the check of the originals. Nothing else reads copies back, so they get one. */
+/** For this long, a first scan counts as the check of the originals. Copies are still checked, because nothing else
+ *  reads them back. */
 export const FIRST_SCAN_COUNTS_MS: Millis = 7 * 86_400_000;
 
 export type PauseReason = 'music' | 'scan' | 'battery';

@@ -14,7 +14,7 @@ import {
 export class Originals {
   readonly #files: FileStore;
   readonly #scanner: Pick<Scanner, 'scanAgain' | 'setDamaged'>;
-  /** Every status request asks for these. */
+  /** The paths of the damaged files. They are cached, because every status request asks for them. */
   #paths: Promise<readonly string[]> | undefined;
 
   constructor(files: FileStore, scanner: Pick<Scanner, 'scanAgain' | 'setDamaged'>) {
@@ -33,6 +33,7 @@ export class Originals {
     const found = await verifyOriginal(file, pace);
     if (found === 'other-tags') return this.#judgeTags(file);
     const verdict = found === 'changed' && (await this.#isTruncated(file, pace)) ? 'damaged' : found;
+    // The file's mark is corrected if the verdict contradicts it.
     if (verdict === (file.isDamaged ? 'intact' : 'damaged')) await this.#scanner.setDamaged(file, !file.isDamaged);
     return verdict;
   }
@@ -61,7 +62,8 @@ export class Originals {
     return this.#scanner.scanAgain(file, { isAccepted: true });
   }
 
-  /** The scanner accepts readable tags, and marks the file as damaged otherwise. */
+  /** Decides whether changed tags are an edit or damage. The scanner accepts readable tags, and marks the file as
+   *  damaged otherwise. */
   async #judgeTags(file: Original): Promise<OriginalVerdict> {
     try {
       await this.#scanner.scanAgain(file);

@@ -18,7 +18,7 @@ const check = checker('BAD_FILE');
 export interface Progress {
   readonly finished?: { readonly atMs: WallClock; readonly skipped: number } | undefined;
   readonly current?: { readonly last: Item; readonly skipped: number } | undefined;
-  /** When this computer had no originals yet. Scans have hashed all of them since. */
+  /** A time at which this computer had no originals yet. So scans have hashed all of them since then. */
   readonly firstScanAtMs?: WallClock;
 }
 

@@ -42,6 +42,7 @@ export async function verifyRemoteFile(
   return (await isCopyIntact(link, description, signal).catch(() => false)) ? 'intact' : 'unavailable';
 }
 
+/** Downloads the audio and the edges (the bytes before and after it), and checks that they hash to the file's id. */
 async function isCopyIntact(link: ChunkLink, description: HeldFile, signal: AbortSignal): Promise<boolean> {
   const { payload, file, payloadBytes, prefixBytes, suffixBytes } = description;
   const hashes: Buffer[] = [];

@@ -16,6 +16,7 @@ const check = checker('BAD_FILE');
 
 export interface PendingCheck {
   readonly damagedPath: string;
+  /** The last item that the check has passed. */
   last?: Item | undefined;
 }
 
@@ -62,7 +63,8 @@ export class Suspicion extends EventEmitter<{ change: [] }> {
     if (this.#pending) await this.#set(undefined);
   }
 
-  /** Damage in a file that the check found intact shows that the disk is still getting worse. */
+  /** Starts a check. A running one starts again if it has already passed the damaged file, because the disk is then
+   *  still getting worse. */
   async #raise(damagedPath: string): Promise<void> {
     if (!this.#pending || hasPassed(this.#pending, damagedPath)) await this.#set({ damagedPath });
   }

@@ -18,6 +18,7 @@ export class Verification {
 
   constructor(options: VerificationOptions) {
     this.#options = options;
+    // The monthly check pauses for a `verify` job as it does for a scan.
     this.#monthly = new MonthlyCheck({
       ...options,
       busyWith: () => (this.#job?.isRunning ? 'scan' : options.busyWith()),
@@ -55,6 +56,7 @@ export class Verification {
     if (this.#job?.isRunning)
       throw new PeerError('BUSY', 'files are already being verified; wait for that, or stop it with verify --cancel');
     this.#job = new VerifyJob(audio, { items, action }, async ({ skipped, unreadable }) => {
+      // A job that has verified everything counts as the monthly check, and as the check after new damage.
       if (!items) await Promise.all([this.#monthly.finish(skipped + unreadable), suspicion.clear()]).catch(onError);
     });
     return this.#job.progress;

@@ -3,7 +3,8 @@ import type { FileId, PayloadId, SongId } from '../../lib/ids.ts';
 import { type IndexedSidecar, type IndexedSong, type IndexEntry, isTagsOnly } from './entry.ts';
 import type { IndexChange } from './index-file.ts';
 
-/** On FAT and SMB, macOS stores what Windows forbids as private characters: first the control codes, and then these. */
+/** On FAT and SMB, macOS replaces the characters that Windows forbids with private-use ones from U+F001 on: first the
+ *  control codes, and then these, in this order. */
 const MAC_REPLACED = '"*:<>?\\| .';
 
 export const fromMacSpelling = (path: string): string =>
@@ -12,7 +13,7 @@ export const fromMacSpelling = (path: string): string =>
     return MAC_REPLACED[code - 0x20] ?? String.fromCharCode(code);
   });
 
-/** The same for paths that are one file on Windows, macOS or a FAT disk. */
+/** A key that is equal for paths that name one file on Windows, macOS or a FAT disk. */
 export const foldedPath = (path: string): string => fromMacSpelling(path).normalize('NFC').toLowerCase();
 
 const idsOf = (entry: IndexEntry): Set<string> =>

@@ -30,6 +30,7 @@ export type Expected = (StoredLayout & { readonly kind: 'song' }) | Pick<Indexed
 export const expectedOf = (entry: IndexEntry): Expected =>
   entry.kind === 'song' && isTagsOnly(entry) ? { ...entry, payloadBytes: 0 } : entry;
 
+/** The entry under the path as this system spells it, which may differ in case or in its Unicode form. */
 function respelt(entry: IndexEntry, path: string): IndexEntry {
   const wantedPath = entry.wantedPath?.replace(`${posix.dirname(entry.path)}/`, () => `${posix.dirname(path)}/`);
   return { ...entry, path, wantedPath };
@@ -153,11 +154,14 @@ export class Backup {
     return changes.length > 0;
   }
 
+  /** Checks one entry against the disk. @returns its corrected form, the same object if it is right, or null if its
+   *  file is gone */
   async #find(listed: IndexEntry, locator: Locator, isThorough: boolean): Promise<IndexEntry | null> {
     const locate = (path: string) => locator.find(path).catch((error: unknown) => throwIfAway(this.root, error));
     const { path = listed.path, stats } = (await locate(listed.path)) ?? {};
     const entry = path === listed.path ? listed : respelt(listed, path);
 
+    // A move was interrupted, so the file may be at its old path, its new one, or both.
     if (entry.movingTo !== undefined) {
       const moved = { ...entry, path: (await locate(entry.movingTo))?.path ?? entry.movingTo, movingTo: undefined };
       const unmoved = { ...entry, movingTo: undefined, wantedPath: entry.wantedPath ?? entry.movingTo };
@@ -171,7 +175,7 @@ export class Backup {
     const isUntouched = stats.size === entry.bytes && stats.mtimeMs === entry.mtimeMs;
     if (isUntouched && !isThorough) return entry;
 
-    // FAT's times change with the time zone.
+    // A new time alone is no edit, because FAT's times change with the time zone.
     if (await this.isIntact(entry)) return isUntouched ? entry : { ...entry, mtimeMs: stats.mtimeMs };
     return { ...entry, fault: isUntouched ? 'damaged' : 'edited' };
   }

@@ -20,7 +20,7 @@ export interface IndexedFile {
   readonly movingTo?: string | undefined;
   /** Its old path, if an interrupted move has left it there too. */
   readonly alsoAt?: string | undefined;
-  /** The path that it takes as soon as that is free. Until then it has a number. */
+  /** The path that it takes as soon as that is free. Until then its name has a number, as in "Song (2).mp3". */
   readonly wantedPath?: string | undefined;
   /** Its true path in a music folder, without the numbers and replaced characters that `path` may have. */
   readonly name: string;
@@ -56,7 +56,7 @@ export interface IndexedSidecar extends IndexedFile {
 
 export type IndexEntry = IndexedSong | IndexedSidecar;
 
-/** Such a file holds only what came before and after the audio. Another entry with its payload has the rest. */
+/** Whether a file holds only what came before and after the audio. Another entry with its payload has the rest. */
 export const isTagsOnly = ({ path }: IndexedFile): boolean => path.startsWith(`${OLD_TAGS}/`);
 
 /** Whether it belongs in the Music folder, and in a restore without deleted songs. */

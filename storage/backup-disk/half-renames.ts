@@ -8,7 +8,8 @@ import type { Backup } from './backup.ts';
 import { isBackupPath } from './entry.ts';
 import { INCOMING, OURS } from './layout.ts';
 
-/** Its first line lists the latest renames. It is overwritten in place, because freeing blocks isn't atomic either. */
+/** The first line of this file lists the latest renames. The file is overwritten in place, because freeing blocks isn't
+ *  atomic either. */
 const RENAMES = `${OURS}/renames`;
 const TEMPORARY = new RegExp(`^${INCOMING}/\\w+$`);
 
@@ -32,7 +33,8 @@ async function readRenames(backup: Backup): Promise<Rename[]> {
   }
 }
 
-/** Removes the real names of such files, which never counted. Call this just before removing the temporary ones. */
+/** Removes the real names of files that have both names and never reached the index. Call this just before removing the
+ *  temporary names. */
 export async function undoHalfRenames(backup: Backup): Promise<void> {
   for (const [temporary = '', path] of await readRenames(backup)) {
     if (backup.index.at(path)) continue;

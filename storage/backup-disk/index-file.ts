@@ -18,7 +18,8 @@ const HEAD_BYTES_MAX = 64;
 const CHECKSUM_BYTES = 9;
 const NEWLINE = 0x0a;
 const BLANKS = Buffer.from(' \t\r');
-/** A short line of junk takes as long to read as this many bytes of a long one. */
+/** Each line that isn't valid counts as this many extra bytes of junk, because a short line takes as long to read as
+ *  that many bytes of a long one. */
 const LINE_COST_BYTES = 128;
 const LINES_PER_WRITE = 512;
 
@@ -112,7 +113,7 @@ export class IndexFile {
 
   /** Resolves when both copies have the changes on the disk. */
   async append(changes: readonly IndexChange[]): Promise<void> {
-    // The first line break ends whatever a power cut has left.
+    // The leading line break ends any half-written line that a power cut has left.
     const text = `\n${this.#textOf(changes)}`;
     for (const path of this.#paths) {
       await appendToFile(path, text);

@@ -28,7 +28,7 @@ const CONVERTED = `${OURS}/converted.json`;
 const SMALL_FILE_BYTES_MAX = 65_536;
 /** The writer's file has a fixed size, so that it can be overwritten on a full disk. */
 const WRITER_BYTES = 512;
-/** The folder that a person chose decides who has access. */
+/** These modes are permissive, so that the folder that a person chose decides who has access. */
 export const FILE_MODE = 0o666;
 export const FOLDER_MODE = 0o777;
 
@@ -118,18 +118,18 @@ export const readIdentity = async (root: string): Promise<DiskIdentity | undefin
 export const writeIdentity = (root: string, { id, library }: DiskIdentity): Promise<void> =>
   saveFile(join(root, IDENTITY), `${JSON.stringify({ id, library })}\n`, { mode: FILE_MODE });
 
-/** When the first file with the id was created, which copying a backup changes. 0 if that is unknown. */
+/** The creation time of the backup's disk.json, which tells a backup from a copy of it. 0 if it is unknown. */
 export async function birthOf(root: string): Promise<number> {
   const spare = join(root, SPARE_IDENTITY);
   const { birthMs, spareBirthMs } = await readFields(spare);
   const actualMs = spareBirthMs === undefined ? 0 : await birthTimeOf(spare);
-  // The spare file remembers that time in case the first is replaced, but a copy of the spare proves nothing.
+  // The spare file remembers that time in case disk.json is replaced. It only counts if the spare isn't a copy itself.
   const isOriginal = actualMs > 0 && Number(spareBirthMs) > 0 && !wereCreatedApart(actualMs, Number(spareBirthMs));
   if (isOriginal && Number.isSafeInteger(birthMs)) return Number(birthMs);
   return (await birthTimeOf(join(root, IDENTITY)).catch(ignoreMissing)) ?? actualMs;
 }
 
-/** Rewrites whichever of the two files lacks the id. */
+/** Rewrites whichever of disk.json and its spare lacks the id. */
 export async function repairIdentity(root: string, { id, library }: DiskIdentity): Promise<void> {
   const first = join(root, IDENTITY);
   const spare = join(root, SPARE_IDENTITY);

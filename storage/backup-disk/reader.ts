@@ -64,7 +64,7 @@ export class BackupReader {
     let verdict: CopyVerdict = 'absent';
     for (const entry of this.#withAudio(payload)) {
       if (await this.backup.isIntact(entry, pace)) verdict = 'intact';
-      // A catch-up may have moved it meanwhile.
+      // A file doesn't count as damaged if an update of the backup has moved or removed it meanwhile.
       else if (this.backup.index.entries.get(entry.key) === entry && entry.movingTo === undefined) {
         this.#onSuspect(entry);
         return 'damaged';
@@ -97,8 +97,10 @@ export class BackupReader {
     return files;
   }
 
-  /** The stored hashes only save reading the whole song before it starts. */
+  /** Reads a song's stored hashes, or else computes them. Storing them only saves reading the whole song before it
+   *  starts. */
   async #readHashes(entry: IndexedSong): Promise<SongHashes | undefined> {
+    // There is a hash for each chunk, and one each for the bytes before and after the audio.
     const length = (chunkCount(Math.min(entry.payloadBytes, entry.bytes)) + 2) * HASH_BYTES;
     const stored = await open(this.backup.pathOf(HASHES))
       .then((file) => readAt(file, entry.hashesAt, length).finally(() => file.close()))

@@ -1,11 +1,11 @@
-// Pictures and lyrics that lay beside other people's music, kept as long as a song is here that they belong to. So an
-// album keeps its cover when its machine is gone for ever.
+// Stores companions: the pictures and lyrics that were beside other computers' music. Each is kept as long as a song
+// that it belongs to is in the cache, so an album keeps its cover when its computer is gone for ever.
 //
 //     <id>.companion            the picture or the lyrics
 //     <PayloadId>.<id>.uses     empty: this song in the cache belongs to it
 //
-// A companion is written under another name first, so a kill leaves all of it or none. Nothing is synced: what a power
-// cut takes shows by its hash, and is fetched again when somebody looks at it.
+// A companion is written under another name first, so a kill leaves all of it or none. The hash shows if a power cut
+// has damaged one, and it is then fetched again when somebody looks at it.
 import { join } from 'node:path';
 import { isCompanion } from '../../lib/music/sidecars.ts';
 import { codeOf } from '../../lib/errors.ts';
@@ -51,14 +51,15 @@ export class CompanionStore {
     this.#fs = fs;
   }
 
-  /** @param cache that of the same folder: companions count towards its bound, and go with its songs */
+  /** @param cache the song cache in the same folder. Companions count towards its limit, and are removed with its
+   *  songs. */
   static async open(
     folder: string,
     cache: SongCache,
     fs: CompanionFileSystem = nodeFileSystem,
   ): Promise<CompanionStore> {
     const store = new CompanionStore(folder, cache, fs);
-    // A cache that cannot be read has said so, and holds nothing.
+    // An unreadable folder counts as empty. The song cache has already reported it.
     await store.#load().catch(() => undefined);
     cache.listen({ gone: (payload) => void store.#queue.run(() => store.#release(payload)) });
     return store;
@@ -89,7 +90,7 @@ export class CompanionStore {
     for (const [id, { songs }] of this.#kept) if (songs.size === 0) await this.#drop(id);
   }
 
-  /** Is this kept for that song? */
+  /** Whether this companion is stored for this song. */
   keeps(payload: PayloadId, id: string): boolean {
     return this.#kept.get(id)?.songs.has(payload) === true;
   }
@@ -109,8 +110,8 @@ export class CompanionStore {
   }
 
   /**
-   * Keeps what belongs to a file whose song is in the cache, as long as that song is here.
-   * @returns whether it is kept; false is no fault
+   * Stores a companion of a file whose song is in the cache, for as long as that song is here.
+   * @returns whether it is stored; false is not an error
    */
   keep(file: KeptFor, id: string, bytes: Uint8Array): Promise<boolean> {
     const { payload } = file;
@@ -134,7 +135,8 @@ export class CompanionStore {
 
   async #write(file: KeptFor, id: string, companion: Uint8Array): Promise<boolean> {
     const bytes = blockBytes(companion.byteLength);
-    // The file's own edges may still be on their way, and a song counts for more than its cover.
+    // Room is left for the file's edges (the bytes before and after its audio), which may still be on their way. A song
+    // counts for more than its cover.
     if (!(await this.#cache.takeRoom(file.payload, bytes, { spareBytes: edgesDiskBytes(file) }))) return false;
     const unfinished = `${fileName(id)}${UNFINISHED}`;
     try {
@@ -149,7 +151,7 @@ export class CompanionStore {
     return true;
   }
 
-  /** A song has gone, and with it what belonged to no other. */
+  /** Removes the companions that belonged only to this song, which has left the cache. */
   async #release(payload: PayloadId): Promise<void> {
     for (const [id, { songs }] of this.#kept) {
       if (!songs.delete(payload)) continue;
@@ -167,12 +169,12 @@ export class CompanionStore {
     this.#cache.countCompanions(-kept.bytes);
   }
 
-  /** A file that stays is met again at the next start. */
+  /** Failures are ignored, because the next start finds the file again. */
   async #remove(name: string): Promise<void> {
     await this.#fs.unlink(join(this.#folder, name)).catch(() => undefined);
   }
 
-  /** Ends when all that is under way is on the disk or gone from it. */
+  /** Waits for the writes and removals that have begun. */
   async close(): Promise<void> {
     await this.#queue.settled();
   }

@@ -31,7 +31,7 @@ const noteIn = (folder: string): Promise<string> =>
     isDiskFault(error) && codeOf(error) !== 'EIO' ? Promise.reject(error) : '',
   );
 
-/** Undefined for release 0.4, which wrote no note. */
+/** The computer that wrote a folder's note. Undefined without a note, as release 0.4 wrote none. */
 export const writerOfNote = async (folder: string): Promise<PeerId | undefined> =>
   /^Written by computer (\w{32})/m.exec(await noteIn(folder))?.[1] as PeerId | undefined;
 
@@ -46,7 +46,8 @@ export async function removeNoteIfAlone(folder: string): Promise<void> {
   if (names.length === 1) await rm(join(folder, NOTE), { force: true });
 }
 
-/** Chooses a computer's folder on a disk. That of an earlier installation may be all that is left of its music. */
+/** Chooses a computer's folder on a disk: the one whose note names it, or else an unused one. The folder of an earlier
+ *  installation is not reused, because it may be all that is left of that installation's music. */
 export async function copiesFolderIn(disk: string, { name, id }: { name: string; id: PeerId }): Promise<string> {
   const existing = (await readdir(disk)).filter((each) => COPIES_FOLDER.test(each)).sort();
   for (const each of existing) if ((await noteIn(join(disk, each))).includes(id)) return join(disk, each);

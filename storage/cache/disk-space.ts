@@ -69,7 +69,7 @@ export class DiskSpace {
   /** Records a failed write, which pauses writing for a while. */
   failed(cause: unknown): void {
     this.#stoppedAt = this.#options.clock.now();
-    // This is reported when the data folder takes over.
+    // A disk that is away is reported elsewhere, when the cache falls back to the data folder.
     if (cause instanceof DiskAway) return;
     if (isFolderFull(cause, this.#measured))
       return this.#report(new PeerError('DISK_FULL', `cannot add copies to ${this.#folder}: ${FAT_LIMIT}`));

@@ -11,6 +11,7 @@ import { readAt } from '../open-files.ts';
 const QUICK_MS: Millis = 1;
 /** The number of files that go through the thread pool after a slow read. */
 const POOLED_FILES = 32;
+/** Direct reads block the event loop, so it gets a turn once they have taken this long. */
 const TURN_MS: Millis = 10;
 
 export interface Head {
@@ -33,6 +34,7 @@ export class HeadReader {
 
   async read(path: string, length: number): Promise<Head> {
     await this.#pause;
+    // A disk behind a gate (../gate/gate.ts) may hang, so it is never read directly.
     if (this.#pooledFiles-- > 0 || gateOf(path)) return this.#readPooled(path, length);
     const startedAt = performance.now();
     try {

@@ -27,7 +27,7 @@ export interface Extras {
   drop(bytes: number): Promise<void>;
 }
 
-/** Songs that are judged before the event loop gets its turn. A smaller cache is measured anew every time. */
+/** Songs that are classified before the event loop gets its turn. A smaller cache is measured anew every time. */
 const JUDGED_PER_TURN = 2_048;
 /** The measurement of a larger cache is reused for this long, so that measuring takes less than 1% of the time. */
 const MEASURED_MS_PER_SONG: Millis = 0.2;
@@ -47,7 +47,7 @@ export class CachedSongs {
   #songBytes = 0;
   #unwrittenBytes = 0;
   judge: EvictionClassifier;
-  /** Reserved for edges that are being written. */
+  /** Space reserved for edges (the bytes before and after a file's audio) that are being written. */
   edgesBytes = 0;
   /** Disk space of pictures and lyrics that belong to songs. */
   companionBytes = 0;
@@ -171,6 +171,7 @@ export class CachedSongs {
   victimsFor(song: CacheEntry, bytes: number, evict: Evictable, check: EvictionCheck): CacheEntry[] | null {
     const { victims, missing } = this.#choose(check.judge, bytes - this.leftBytes, evict, song);
     if (missing <= 0) return ifAllowed(victims, check);
+    // Even the widest eviction frees too little, and the cache's own limit isn't the obstacle, so the disk is full.
     if (evict === 'wanted' && this.bytes + bytes - this.extras.freeBytes <= this.bytesMax) this.#disk.reportFull();
     return null;
   }

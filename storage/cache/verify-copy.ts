@@ -60,6 +60,7 @@ export async function verifyCopy(copy: CopyOnDisk, pace: Pace): Promise<CopyVerd
   return isCached() && song.complete ? 'intact' : 'absent';
 }
 
+/** Rewrites the header and the chunk hashes at the start of the audio's file, if they differ from those in memory. */
 function repairHead(
   { song, files, isCached }: CopyOnDisk,
   { head, manifest }: { readonly head: Buffer; readonly manifest: Uint8Array },
@@ -73,6 +74,7 @@ function repairHead(
   });
 }
 
+/** Whether a file's edges, the bytes before and after its audio, are intact. A wrong header of theirs is rewritten. */
 async function verifyEdges(
   { song, files, cache }: CopyOnDisk,
   { file, header }: { readonly file: FileId; readonly header: EdgesHeader },

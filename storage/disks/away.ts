@@ -8,7 +8,7 @@ import { isPresent } from '../gate/presence.ts';
 import { isShortage } from '../open-files.ts';
 import { reasonOf } from './disk-error.ts';
 
-/** Has the fields of the system's errors. */
+/** The error for a whole disk that is disconnected or doesn't respond. It has the fields of the system's errors. */
 export class DiskAway extends Error {
   readonly code: 'ETIMEDOUT' | 'ENODEV';
   readonly syscall = 'access';
@@ -22,11 +22,12 @@ export class DiskAway extends Error {
   }
 }
 
-/** The gates whose disks were found to be away. A dead mount may pass the light check that runs on a timer. */
+/** The gates (../gate/gate.ts) whose disks were found to be away. This is remembered because a dead mount may pass the
+ *  light check that runs on a timer. */
 export const interrupted = new WeakSet<Gate>();
 
 /**
- * Does nothing for the data folder, which has no gate.
+ * Throws if the whole disk of `path` is away. Does nothing for the data folder, which has no gate.
  * @param error what a call on `path` has failed with
  * @throws DiskAway
  */
@@ -34,7 +35,8 @@ export async function throwIfAway(path: string, error?: unknown): Promise<void> 
   const gate = gateOf(path);
   const code = codeOf(error);
   if (!gate || isShortage(error) || code === 'ENOSPC') return;
-  // Many files may be missing, and a large cache must not be listed for each.
+  // For a missing file its folder is checked, because many may be missing and a large cache must not be listed for
+  // each.
   const checked = code === 'ENOENT' && path !== gate.folder ? dirname(path) : path;
   if (code !== 'ETIMEDOUT' && (await isPresent(checked))) return;
   interrupted.add(gate);

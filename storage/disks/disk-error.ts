@@ -30,7 +30,7 @@ export function cannotWrite(folder: string, cause: unknown): ErrorOptions & Expl
 /** A FAT folder has 65,536 slots. The long names of one copy take 15, and 7 more with a cover file. */
 export const FAT_LIMIT = 'FAT32 holds only about 3,000 to 4,000 copies; use a disk formatted as exFAT or NTFS';
 
-/** Only Linux has a fixed number for it. */
+/** Recognises FAT by its type number, which is only fixed on Linux. */
 const isFat = ({ type }: Pick<StatsFs, 'type'>): boolean => type === 0x4d44;
 
 /** FAT reports a folder that has no slots left as a full disk. */

@@ -12,7 +12,7 @@ const NOT_A_DISK = /^(?:autofs|nsfs|overlay|squashfs|iso9660)$/;
 export const systemDrives: ListDrives = async () => {
   if (process.platform === 'win32') return [...'DEFGHIJKLMNOPQRSTUVWXYZ'].map((letter) => `${letter}:\\`);
   if (process.platform === 'darwin') {
-    // The system disk is a link there.
+    // The system disk is a link in /Volumes, so keeping only the directories leaves it out.
     const volumes = await entriesOf('/Volumes');
     return volumes.flatMap((one) => (one.isDirectory() && !one.name.startsWith('.') ? `/Volumes/${one.name}` : []));
   }

@@ -40,7 +40,8 @@ async function computerIds(): Promise<string[]> {
   return [hostname() + cards.sort().join()];
 }
 
-/** Outside Linux, each answer takes a child process. A failure is retried soon, and then ever more rarely. */
+/** Caches the answers of `ask`, because each takes a child process outside Linux. A failure is retried soon, and then
+ *  ever more rarely. */
 export function remembering(ask: DiskOf, clock: Pick<Clock, 'now'> = systemClock): DiskOf {
   const answers = new LRUCache<string, { disk: Disk; at: Millis; retryMs: Millis }>({ max: 256 });
   return async (path) => {

@@ -1,5 +1,6 @@
-// Pictures and lyrics beside one's own music, found by the music file that they belong to. They are read when somebody
-// asks: a picture that was changed since the scan is another one, and not given for the old.
+// Reads the pictures and lyrics beside the files in this computer's music folders, given the music file that they
+// belong to. They are read on request. A picture that was changed since the scan has another id, and is not returned
+// for the old one.
 import { dirname } from 'node:path';
 import { PICTURE_BYTES_MAX } from '../../lib/limits.ts';
 import { isCompanion } from '../../lib/music/sidecars.ts';
@@ -20,7 +21,7 @@ export class CompanionFiles {
     this.#index = index;
   }
 
-  /** @returns null where nothing of that id lies beside that file here */
+  /** @returns null if no picture or lyrics with this id are beside that file on this computer */
   async read(id: string, file: FileId, race?: Race): Promise<Uint8Array | null> {
     const sources = (await this.#index.pathsOfFile(file)).map(({ path }) =>
       diskSource(path, async () => {
@@ -32,7 +33,8 @@ export class CompanionFiles {
   }
 }
 
-/** The artist pictures that a song may name. Folders outside the music folders have no deadlines, and are skipped. */
+/** The artist pictures that may belong to a song. Folders outside the music folders are skipped, because calls there
+ *  have no deadline. */
 async function* artistFilesOf(song: string): AsyncGenerator<Pick<ArtistFile, 'path'>> {
   const isShared = (folder: string): boolean => !gateOf(song) || gateOf(folder) !== undefined;
   yield* artistFilesNear(song, isShared);

@@ -24,7 +24,8 @@ async function sync(path: Path, flags: string, harmless: readonly string[]): Pro
   }
 }
 
-/** Only Windows needs write access for this, which a read-only song doesn't give. */
+/** Flushes a file to the disk. It is opened for writing only on Windows, which needs that, because a read-only song
+ *  doesn't allow it. */
 export const syncFile = (path: Path): Promise<void> =>
   sync(path, process.platform === 'win32' ? 'r+' : 'r', CANNOT_SYNC);
 

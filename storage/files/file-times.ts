@@ -9,7 +9,7 @@ type Times = Pick<KnownFile, 'mtimeMs' | 'ctimeMs'>;
 
 const QUARTER_HOUR_MS: Millis = 15 * 60_000;
 const ZONES_APART_MS_MAX: Millis = 26 * 3_600_000;
-/** Linux's numbers for ext2 to ext4, XFS, Btrfs, ZFS and F2FS. */
+/** The file systems that keep a real ctime, by Linux's numbers: ext2 to ext4, XFS, Btrfs, ZFS and F2FS. */
 const KEEP_CTIME: ReadonlySet<number> = new Set([0xef53, 0x58465342, 0x9123683e, 0x2fc12fc1, 0xf2f52010]);
 
 /** FAT stores local times, which all move when the time zone changes. @returns 0 for any other difference */
@@ -30,7 +30,8 @@ export function ctimeChange(before: Times, after: Times): Millis {
   return change === zoneShift(before.mtimeMs, after.mtimeMs) ? 0 : change;
 }
 
-/** Samba and FAT report the mtime as the ctime, so such an editor leaves no trace there. */
+/** Whether a file seems to have no real ctime. Samba and FAT report the mtime as the ctime, so a tag editor that keeps
+ *  the mtime leaves no trace there. */
 export async function lacksCtime(path: string, { mtimeMs, ctimeMs }: Times): Promise<boolean> {
   if (ctimeMs !== mtimeMs) return false;
   const system = await statfs(pathOnDisk(path)).catch(() => undefined);

@@ -6,7 +6,8 @@ import type { Millis } from '../../lib/time.ts';
 import { NotResponding } from '../gate/gate.ts';
 import { gateOf } from '../gate/gates.ts';
 
-/** A copy's head start on a disk that is already slow. Without it, a read of every chunk would queue up there. */
+/** The head start that the next source gets over a disk that is already slow. Without it, a read of every chunk would
+ *  queue up on that disk. */
 const HEAD_START_MS: Millis = 50;
 
 export interface Race {

@@ -20,6 +20,7 @@ const READ_BYTES = 16 * CHUNK_BYTES;
 export const unavailable = (cause?: unknown): PeerError =>
   new PeerError('SONG_UNAVAILABLE', 'the stored copy is damaged or missing', { cause });
 
+/** Makes a file call. Any failure but that of the whole disk is reported as a damaged or missing copy. */
 const ask = <T>(path: string, call: (path: string | Buffer) => Promise<T>): Promise<T> =>
   readFromDisk(path, () => call(pathOnDisk(path))).catch((error: unknown) => {
     throw error instanceof DiskAway ? error : unavailable(error);

@@ -4,7 +4,7 @@ import { pathOnDisk } from '../../lib/system/path-bytes.ts';
 import { exists, syncName } from './durable.ts';
 import { link, open, realpath, rename, renameAtOnce, rm, stat } from '../gate/fs.ts';
 
-/** Windows can't sync a read-only file, so the song only becomes one at the end. */
+/** The owner's write permission. Windows can't sync a read-only file, so a read-only song only loses it at the end. */
 const WRITABLE = 0o200;
 
 const withEnding = (path: Buffer, ending: string): Buffer => Buffer.concat([path, Buffer.from(ending)]);

@@ -61,6 +61,7 @@ export async function verifyOriginal(
 export interface Comparison {
   readonly isPrefixIntact: boolean;
   readonly isAudioIntact: boolean;
+  /** Whether the bytes before and after the audio, such as the tags, are intact. */
   readonly areEdgesIntact: boolean;
 }
 

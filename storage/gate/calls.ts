@@ -1,4 +1,5 @@
-// The file calls that a gate can make, in a form that can be sent to another thread. Each occupies one thread.
+// The file calls that a gate (gate.ts) can make, in a form that can be sent to another thread. Each occupies one
+// thread.
 import * as fs from 'node:fs';
 import * as promises from 'node:fs/promises';
 

@@ -1,5 +1,6 @@
-// Stands in for node:fs/promises. A call on a path behind a gate passes through that gate, and may also fail with
-// NotResponding. Other paths go straight to Node. It also hides the ways in which Windows differs.
+// Stands in for node:fs/promises. A call on a path in a music folder, inbox or backup disk passes through that folder's
+// gate (gate.ts), which gives it a deadline, so it may also fail with NotResponding. Paths without a gate go straight
+// to Node. This file also hides the ways in which Windows differs.
 import type { MakeDirectoryOptions, PathLike, Stats } from 'node:fs';
 import * as direct from 'node:fs/promises';
 import { sep } from 'node:path';
@@ -35,6 +36,7 @@ export function useBlockingCalls(): void {
   routeOf = () => ({ run: async (call) => callHere(call) });
 }
 
+/** Wraps a call so that it uses the gate of its path. With `hasTarget`, the gate of the second path is preferred. */
 function gated<Name extends PathCall>(name: Name, { hasTarget = false } = {}): (typeof direct)[Name] {
   const call = (...args: PathLike[]): Promise<unknown> => {
     const gate = (hasTarget && routeOf(args[1]!)) || routeOf(args[0]!);

@@ -1,5 +1,5 @@
-// The way into one music folder, inbox or backup disk. It limits the threads that the place can block, gives up on
-// calls that get no answer, and knows whether the place is present, slow or away.
+// A gate carries the file calls for one place: a music folder, inbox or backup disk. It limits the threads that the
+// place can block, gives up on calls that get no answer, and knows whether the place is present, slow or away.
 import { displayPath } from '../../lib/system/path-bytes.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Call } from './calls.ts';
@@ -132,6 +132,7 @@ export class Gate {
 
   readonly #startWaiting = (): void => {
     for (const job of this.#waiting) {
+      // A call runs in the shared pool if that has room, or else in this gate's own thread if the pool is blocked.
       const thread = this.#pool.hasRoom ? this.#pool : !this.#thread.isBusy && this.#pool.isBlocked && this.#thread;
       if (!thread) return this.#pool.queue(this.#startWaiting);
       this.#waiting.delete(job);

@@ -1,4 +1,4 @@
-// An open file behind a gate. It holds a plain descriptor, which any thread can use.
+// An open file whose calls pass through a gate (gate.ts). It holds a plain descriptor, which any thread can use.
 import type { Stats, TimeLike } from 'node:fs';
 import type { Call } from './calls.ts';
 import type { Gate } from './gate.ts';
@@ -6,7 +6,7 @@ import type { Gate } from './gate.ts';
 /** The part of Node's FileHandle that we use. */
 export type FileHandle = Pick<GatedFile, keyof GatedFile>;
 
-/** A slow link must finish each call before the gate's deadline. */
+/** Long writes are split, so that each call meets the gate's deadline even over a slow connection. */
 const WRITE_BYTES_MAX = 1024 * 1024;
 
 export class GatedFile {

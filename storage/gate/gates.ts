@@ -1,4 +1,5 @@
-// Finds the gate of a path. There is one list for the process, because there is one thread pool.
+// Finds the gate of a path. A gate carries the file calls into one folder, and limits the threads that a hung disk or
+// share can block (gate.ts). There is one list of gates for the process, because there is one thread pool.
 import type { PathLike } from 'node:fs';
 import { resolve, sep } from 'node:path';
 import { pathFromBytes } from '../../lib/system/path-bytes.ts';
@@ -8,7 +9,9 @@ import { PoolShare } from './pool-share.ts';
 interface Entry {
   /** Ends in a separator. */
   readonly prefix: string;
+  /** Undefined for a folder that is exempt from the gates around it. */
   readonly gate: Gate | undefined;
+  /** The number of callers that have yet to release it. */
   holders: number;
 }
 

@@ -13,9 +13,10 @@ const BRIEF_MS: Millis = 2_000;
 const TICK_MS: Millis = 100;
 
 export interface LookOptions {
-  /** Gives a disk time to spin up. Otherwise, no answer says nothing about the path. */
+  /** Waits as long as the gate does, which gives a disk time to spin up. Without this, the wait ends within about
+   *  two seconds, so `NO_ANSWER` says nothing about the path. */
   readonly isPatient?: boolean;
-  /** Calls that name the same folder here share their threads. */
+  /** Calls that name the same folder here share one gate, and so its threads. Default: the path itself. */
   readonly group?: string;
 }
 

@@ -1,4 +1,5 @@
-// Ties the threads and processes that make their own blocking calls to the gates.
+// Ties the threads and processes that make their own blocking calls to the gates (gate.ts). A place is the folder
+// behind a gate, and it is away while the gate has given up on a call that hasn't returned.
 import type { Worker } from 'node:worker_threads';
 import type { Millis } from '../../lib/time.ts';
 import { NotResponding } from './gate.ts';

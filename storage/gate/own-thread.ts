@@ -36,6 +36,7 @@ export class OwnThread {
     this.#idle = setTimeout(() => this.#end(), IDLE_MS).unref();
 
     if (error) throw Object.assign(new Error(), error);
+    // A `read` has filled the thread's copy of the buffer, so its bytes are copied into the caller's.
     if (bytes) (args[1] as Uint8Array).set(bytes.subarray(0, value as number));
     return unpack(value);
   }

@@ -17,6 +17,7 @@ export class PoolShare {
     return this.#used < THREADS;
   }
 
+  /** Whether the gates' threads are all taken, and no call has started for a while. A gate then uses its own thread. */
   get isBlocked(): boolean {
     return !this.hasRoom && performance.now() - this.#lastStart > BLOCKED_MS;
   }

@@ -1,4 +1,5 @@
-// Tells a place that is away from a file that is deleted or damaged.
+// Tells a disk or share that is disconnected or hangs from a file that is deleted or damaged. A file's place is the
+// gated folder that it is in, such as a music folder or a backup disk (gates.ts).
 import { dirname, sep } from 'node:path';
 import { codeOf } from '../../lib/errors.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
@@ -60,7 +61,7 @@ export async function isPresent(path: string): Promise<boolean> {
   }
 }
 
-/** Whether a server or another program answers for this folder. Only Linux tells. */
+/** Whether a folder is on a network share or a FUSE mount. This can only be detected on Linux. */
 export async function isShare(folder: string): Promise<boolean> {
   const { type } = await statfs(pathOnDisk(folder), { bigint: true });
   if (!SHARE_TYPES.has(Number(BigInt.asUintN(32, type)))) return false;
@@ -74,5 +75,6 @@ export async function isDeadMount(place: string): Promise<boolean> {
   if (blockDevices.isListed(dev)) return false;
   if (blockDevices.seemsPulled(dev)) return true;
   if (!(await isShare(place).catch(() => false)) || (await readdir(pathOnDisk(place))).length > 0) return false;
+  // An empty share only counts at its mount point, whose parent is on another device.
   return (await stat(pathOnDisk(`${place}${sep}..`))).dev !== dev;
 }

@@ -96,6 +96,7 @@ function factsOf(songs: Iterable<LibrarySong>): AlbumFacts {
 
   for (const song of songs) {
     const [first] = albumArtistsOf(song);
+    // Of several artists with the same name, the one with the lowest id is taken, whatever the order of the songs.
     const namesake = first && artistsByName.get(first.text);
     if (first && namesake !== first.of && (!namesake || first.of.id < namesake.id))
       artistsByName.set(first.text, first.of);

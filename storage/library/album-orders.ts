@@ -6,6 +6,7 @@ import type { Album } from './album-artist-genre.ts';
 export type AlbumOrder = 'artist' | 'name' | 'newest' | 'year';
 
 function byName(a: Album, b: Album): number {
+  // `described` brings a stale row up to date, which both rows need before they are compared.
   a.table.described(a.row);
   return b.table.described(b.row).compareNames(a.row, b.row);
 }
@@ -29,7 +30,7 @@ export const ALBUM_ORDERS: Readonly<Record<AlbumOrder, (a: Album, b: Album) => n
   year: (a, b) => byDate(b, a) || byName(a, b),
 };
 
-/** More than any list has albums. A key and an index below it still fit into one number. */
+/** More than the number of albums in any list. A sort key is `hash * INDEXES + index`, which a double holds exactly. */
 const INDEXES = 2 ** 21;
 const HASHES = 2 ** 32;
 

@@ -1,4 +1,5 @@
-// Ranks the artist pictures that the files of one song name.
+// Ranks the artist pictures that the files of one song name. A picture's place is where it was found, such as the
+// artist's folder or the tags. A guest picture shows one of the song's other artists.
 import { ARTIST_PICTURE_PLACES, type ArtistPicture, type GuestPicture } from '../../lib/music/file-details.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { artistIdOf, picturedArtist } from './names.ts';

@@ -7,6 +7,7 @@ import { pictureKeyOf } from './artist-picture-rank.ts';
 import { COLUMN } from './table/columns.ts';
 import type { SongTable } from './table/song-table.ts';
 
+/** The places where a picture can be found, best first. `guest` is a picture of one of a song's further artists. */
 const PLACES = [...ARTIST_PICTURE_PLACES, 'guest'] as const;
 
 /** The picture that most songs name, among those from the best place. It only visits songs that have a picture.

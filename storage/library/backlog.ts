@@ -1,7 +1,8 @@
 // The changes that the library has yet to apply.
 import type { RegisterId } from '../operation-batch.ts';
 
-/** Changed registers by subject. A subject stays until it is applied, so readers know that the library is behind. */
+/** Changed registers by subject, such as the song that they describe. A subject stays until it is applied, so
+ *  readers know that the library is behind. */
 export class Backlog<Key> {
   readonly #entries = new Map<Key, { readonly registers: RegisterId[]; isTaken: boolean }>();
 
@@ -20,7 +21,8 @@ export class Backlog<Key> {
     this.#entries.set(key, entry);
   }
 
-  /** @param first subjects that go before the others */
+  /** Returns up to `count` subjects to apply. Each stays in the backlog until `done` is called for it.
+   *  @param first subjects that go before the others */
   take(count: number, first: Iterable<Key> = []): Map<Key, readonly RegisterId[]> {
     const taken = new Map<Key, readonly RegisterId[]>();
     for (const keys of [first, this.#entries.keys()]) {

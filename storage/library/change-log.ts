@@ -4,7 +4,7 @@
 const KEPT_MAX = 8_192;
 
 export class ChangeLog<T> {
-  /** The items, each with the version that its change ended. */
+  /** The changed items. `#versions` has, at the same index, the version that was current before each change. */
   readonly #items: T[] = [];
   readonly #versions: number[] = [];
   #version: number;
@@ -28,7 +28,7 @@ export class ChangeLog<T> {
     this.#version = version;
   }
 
-  /** Undefined if the version is too old. */
+  /** The items that have changed since a version; undefined if the log doesn't cover that version. */
   since(version: number): Set<T> | undefined {
     if (version < this.#oldest || version > this.#version) return undefined;
     return new Set(this.#items.slice(this.#versions.findLastIndex((each) => each < version) + 1));

@@ -42,12 +42,13 @@ export interface Corrections {
   settled?(): Promise<void>;
 }
 
+/** Drops the fields that have lapsed, because the tag that they replaced has been changed since (replaced-tags.ts). */
 function withoutLapsed({ replaced, ...fields }: Correction, files: readonly FileDescription[]): Correction {
   if (!replaced) return fields;
   return Object.fromEntries(Object.entries(fields).filter(([field]) => !hasLapsed(field, replaced[field], files)));
 }
 
-/** @param others the entry's further files */
+/** A file's description with a correction applied. @param others the entry's further files */
 export function corrected(
   file: FileDescription,
   correction: Correction | undefined,
@@ -107,4 +108,5 @@ export function corrected(
   };
 }
 
+/** The scope of all corrections that are stored under one id. */
 export const everythingUnder = (id: SongId): CorrectionScope => ({ ids: [id], includes: () => true });

@@ -1,5 +1,6 @@
-// Relates artists to the credits that name them, and counts the tracks of each credit. An artist is described from
-// these counts, so that takes no longer for Various Artists than for anyone else.
+// Relates artists to the credits that name them, and counts the tracks of each credit. A credit is the list of artists
+// in a song's artist or album artist tag, and is passed around as its number in the song table. An artist is described
+// from these counts, so that takes no longer for Various Artists than for anyone else.
 import type { Artist, Credited } from './album-artist-genre.ts';
 import { mostUsed, tally } from '../../lib/music/most-used.ts';
 import type { NamedTable } from './named-table.ts';
@@ -58,13 +59,14 @@ export class Credits {
     this.#recent.delete(credit);
   }
 
-  /** The links that have to change because these artists have gained or lost a namesake. */
+  /** The links that have to change because these artists have gained or lost a namesake: another artist with the
+   *  same name and a different MusicBrainz id. */
   movesFor(artists: Iterable<Artist>): Move[] {
     const names = new Set([...artists].flatMap(({ row }) => this.#namesakes.nameOf(row) ?? []));
     return [...names].flatMap((name) => this.#namesakes.movesFor(name, (artist) => this.#mentionsOf(artist)));
   }
 
-  /** No track with this credit may be listed meanwhile. */
+  /** Links one name in a credit to another artist. No track with this credit may be listed meanwhile. */
   move({ credit, position, artist, to }: Move): void {
     this.#links.add({ from: credit, to: artist }, -position);
     this.#links.add({ from: credit, to }, position);
@@ -90,6 +92,7 @@ export class Credits {
     return this.#recent.set(credit, artists);
   }
 
+  /** The credits that name an artist. */
   naming(artist: Artist): number[] {
     return this.#links.to(artist.row).map(({ row }) => row);
   }
@@ -99,6 +102,7 @@ export class Credits {
     const sorts = new Map<string, number>();
     const ids = new Map<string, number>();
     const formerIds = new Set<string>();
+    // `name` is the row for the artist's name alone. It is another row if the artist has a namesake's id.
     const name = this.#namesakes.nameOf(artist.row) ?? artist.row;
     if (name !== artist.row && !artist.isEmpty) formerIds.add(this.#artists.rows.idOf(name));
     for (const { row, value: position } of this.#links.to(artist.row)) {

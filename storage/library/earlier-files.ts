@@ -1,5 +1,6 @@
-// A copy that missed a retagging still has the song's audio, so it plays when no current file can be reached. Its computer
-// is not listed among the copiers, which is what makes it fetch the new tags once it can.
+// Lets a song play from a copy that missed a retagging. Such a copy still has the song's audio, so it plays when no
+// current file can be reached. Its computer is not listed among the song's `copiers`, which is what makes it fetch the
+// new tags once it can.
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { type Copy, type Holders, machinesOf, type Song, type SongFile } from './song-view.ts';

@@ -81,6 +81,7 @@ function unplacedEntriesOf(audio: SongId, encoding: Song | undefined, holdings: 
   return [...withIds(audio, [...live, ...deleted.map((draft) => ({ ...draft, successor }))]), ...tracks];
 }
 
+/** Sorts files by how complete their tags are. */
 const fullestFirst = (files: readonly SongFile[]): SongFile[] =>
   files.toSorted((a, b) => compareCompleteness(a.description, b.description));
 
@@ -146,6 +147,7 @@ function originalFirst(a: Draft, b: Draft): number {
   return keyOf(a) < keyOf(b) ? -1 : 1;
 }
 
+/** The first draft gets the audio's own id, and the others get ids that are derived from their albums. */
 function withIds(audio: SongId, drafts: readonly Draft[]): UnplacedEntry[] {
   const taken = new Set<number>();
   return drafts.map((draft, i) => {
@@ -176,7 +178,8 @@ function cueTracks(audio: SongId, excerpts: readonly SongFile[], image: Song | u
   return [...tracks.values()];
 }
 
-/** Releases before 0.3 listed the image itself, so apps may have stored the ids of its album and artists. */
+/** Adds the album and artists of an image to the former ids of its track. Releases before 0.3 listed the image
+ *  itself, so apps may have stored those ids. */
 function succeeding(track: FileDescription, image: FileDescription): FileDescription {
   const names = [...creditedArtists(image), image.tags.albumArtist].filter((name) => name !== '');
   const { formerAlbums, formerArtists } = image.details;

@@ -9,7 +9,8 @@ export interface FilePlaces {
   readonly folders: string;
   /** The numbers in the file's name, joined by spaces. */
   readonly nameNumbers: string;
-  /** See `FileDescription.wasPart`. */
+  /** Whether its files are deleted, and it was a different song from one in its folder with the same tags and
+   *  length. See `FileDescription.wasPart`. */
   readonly wasPart: boolean;
 }
 

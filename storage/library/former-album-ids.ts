@@ -1,4 +1,6 @@
 // The ids that an album may have had. Apps store them, and likes, ratings and pins are stored under them.
+// An edition is one of several albums with the same artist and name. Its id is made with a mark: a text, such as its
+// year, that tells it from the others.
 import { splitDisc } from '../../lib/music/names.ts';
 import { isUnknownCd } from '../scanner/tags/path-words.ts';
 import type { LibrarySong } from './album-artist-genre.ts';
@@ -8,14 +10,16 @@ import { isInMergedAlbum, versionMarksOf } from './grouping/versions.ts';
 import { type AlbumId, albumIdOf, artistIdOf, editionIdOf, otherSongsIdOf, VARIOUS_ARTISTS } from './names.ts';
 import { COLUMN } from './table/columns.ts';
 
-/** Editions with the same mark are named after their first songs. */
+/** The marks that a song's edition may have had. Editions with the same mark are named after their first songs, so a
+ *  song that may have been the first also gives marks with its id and its title. */
 function marksOf(song: LibrarySong, isFirst: boolean): string[] {
   const mark = editionMarkOf(song);
   const details = isFirst ? [song.id, song.titleHash] : [];
   return [...versionMarksOf(song).map((version) => mark + version), ...details.map((detail) => `${mark} ${detail}`)];
 }
 
-/** The first place on each disc, if there are several. They may have been editions, as "Part 1" and "Part 2" were. */
+/** The `place` (disc and track) of the first song on each disc, if there are several discs. The discs may have been
+ *  editions, as "Part 1" and "Part 2" were. */
 function discStartsOf(songs: readonly LibrarySong[]): ReadonlySet<number> {
   const starts = new Map<number, number>();
   for (const { disc, place } of songs)

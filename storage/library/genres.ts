@@ -37,7 +37,8 @@ export class Genre {
     return this.songs === 0;
   }
 
-  /** @returns whether its place in the list of genres may have changed */
+  /** Adds `by` to the songs that use this spelling. @returns whether its place in the list of genres may have
+   *  changed */
   count(text: string, by: number): boolean {
     this.songs += by;
     const name = mostUsed(this.#spellings.set(text, (this.#spellings.get(text) ?? 0) + by));

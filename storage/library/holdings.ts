@@ -1,4 +1,5 @@
 // Reads from the database what the registers say about encodings: who has which files, and who has cached them.
+// A holding is one computer's description of one of its files.
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import {
   copyKey,
@@ -29,8 +30,9 @@ export function copyIn({ origin, key, value }: Operation): CopyRegister | undefi
 
 export class Holdings {
   readonly #store: OperationStore;
-  /** Set by `readForgotten`. */
+  /** The computers that someone has said will not return. Set by `readForgotten`. */
   forgotten: readonly PeerId[] = [];
+  /** The computer that was named as the replacement of a forgotten one, if any. Set by `readForgotten`. */
   replacedBy: ReadonlyMap<PeerId, PeerId | undefined> = new Map();
 
   constructor(store: OperationStore) {
@@ -82,7 +84,8 @@ export class Holdings {
     return copies;
   }
 
-  /** P is forgotten while somebody's `forget/P` is newer than what P's own `here` answers. */
+  /** Updates `forgotten` and `replacedBy`. A computer P is forgotten while somebody's register `forget/P` is newer
+   *  than the time up to which P has answered in its own register `here`. */
   async readForgotten(): Promise<readonly PeerId[]> {
     const forgets = new Map<PeerId, Operation[]>();
     for await (const operations of this.#store.registers('forget/')) {

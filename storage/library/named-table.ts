@@ -1,5 +1,5 @@
 // All albums or all artists: their rows, a view of each row that was asked for, and their orders. A change only marks a
-// row as stale. It is described again when it is next read, or before a snapshot.
+// row as stale. It is described again, which means filled from its songs, when it is next read or before a snapshot.
 import type { Compare } from './search/lists.ts';
 import type { Archive } from './snapshot/archive.ts';
 import { SortedRows } from './sorted-rows.ts';
@@ -57,7 +57,7 @@ export class NamedTable<T extends View> {
     return heirs.sort((a, b) => a.seniority - b.seniority || (a.id < b.id ? -1 : 1))[0];
   }
 
-  /** Leaves out the ids that another album or artist has now. */
+  /** The former ids of an album or artist, except those that another one has now. */
   formerIds(id: string): string[] {
     const row = this.rows.find(id);
     const ids = this.described(row).formerIdsOf(row);

@@ -16,6 +16,7 @@ export interface Mention {
   readonly songs: number;
 }
 
+/** A mention, and the row of the artist that it should be linked to instead. */
 export type Move = Mention & { readonly to: number };
 
 export class Namesakes {
@@ -29,13 +30,14 @@ export class Namesakes {
     this.#rows = rows;
   }
 
+  /** Records a MusicBrainz id for the row of a name. A second id marks the name as one that artists may share. */
   note(name: number, musicBrainzId: string): void {
     const hash = hashOf(musicBrainzId) >>> 0 || 1;
     if (this.#firstId.get(name) === 0) this.#firstId.set(name, hash);
     else if (this.#firstId.get(name) !== hash) this.#artists.add({ from: name, to: name }, 1);
   }
 
-  /** The row of an artist's name; undefined unless that may be shared. */
+  /** The row of an artist's name; undefined unless that name has had several MusicBrainz ids. */
   nameOf(artist: number): number | undefined {
     return this.#artists.to(artist)[0]?.row;
   }

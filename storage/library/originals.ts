@@ -1,4 +1,5 @@
-// Finds the music whose originals are on a computer. Copies never count, while offline computers and disks do.
+// Finds the music whose originals, the files in music folders, are on a given computer. Cached copies never count,
+// while offline computers and disks do.
 import { LRUCache } from 'lru-cache';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import { type Album, type Artist, type LibrarySong, withVersions } from './album-artist-genre.ts';

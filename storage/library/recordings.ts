@@ -34,6 +34,7 @@ const ALBUM_ENTRIES_MAX = 512;
 const withoutAdvisory = (title: string): string =>
   plainName(title.replace(/ [([](?:clean|edited|explicit)(?: version)?[)\]]$/i, ''));
 
+/** Whether two entries are different parts of a book or series, or performances under different conductors. */
 const areKeptApart = (a: LibrarySong, b: LibrarySong): boolean => areOtherParts(a, b) || areOtherPerformances(a, b);
 
 /** Like `areKeptApart`, but by the files alone, because corrections must not decide where corrections apply. */

@@ -1,5 +1,6 @@
-// A correction lapses when someone changes the tag that it replaced. It records that tag as fingerprints, each of which
-// is the start of an encoding's id followed by a hash of the tag.
+// Decides when a correction (edited info) lapses: it stops applying when someone changes the tag that it replaced. The
+// correction records that tag as fingerprints, each of which is the start of an encoding's id followed by a hash of the
+// tag.
 import { contentId } from '../../lib/ids.ts';
 import { broaderGenres } from '../../lib/music/broader-genres.ts';
 import type { FileDescription } from '../../lib/music/song.ts';

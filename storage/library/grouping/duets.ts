@@ -4,6 +4,7 @@ import { mostUsed, tally } from '../../../lib/music/most-used.ts';
 import { plainName } from '../../../lib/music/names.ts';
 import type { Credit } from '../table/shared-tags.ts';
 
+/** One song's evidence of who the album's artist is. */
 export interface AlbumVote {
   /** The album artist that a song has so far. */
   readonly credit: Credit;
@@ -26,7 +27,7 @@ export function partnersIn(song: AlbumVote): string[] {
   return [...new Set([...leadsIn(song), ...parts].map(plainName))].filter((name) => name !== '');
 }
 
-/** The spelling that most songs use. Album artists go before artists of songs. */
+/** The spelling of the artist that most songs use. If any songs name an album artist, only those count. */
 export function nameOf(songs: readonly AlbumVote[]): Credit {
   const counts = new Map<string, number>();
   const named = songs.filter(({ namesAlbumArtist }) => namesAlbumArtist);

@@ -1,6 +1,7 @@
-// Tells apart albums that have the same artist and name, such as two self-titled albums or two concerts. Different
-// years or MusicBrainz ids alone prove little: a compilation has many years, and taggers scatter one album over several
-// pressings. So songs are first sorted into parts, and parts stay together unless their track lists contradict.
+// Tells apart albums that have the same artist and name, such as two self-titled albums or two concerts. These are
+// called editions here. Different years or MusicBrainz ids alone prove little: a compilation has many years, and
+// taggers scatter one album over several pressings. So songs are first sorted into parts, mainly by their release id or
+// year. Parts stay together unless their track lists contradict, as when they have other songs at the same positions.
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
 import { areOtherPerformances, fitSamePosition } from './same-recording.ts';
@@ -12,6 +13,7 @@ const CONTRADICTIONS_MIN = 2;
 const EDITIONS_MAX = 64;
 const COMPARED_PER_POSITION = 8;
 
+/** The songs of an edition or of a part, with the evidence by which it is compared with others. */
 class Edition<T extends Row> {
   readonly songs: T[] = [];
   readonly positions = new Map<number, T[]>();
@@ -45,7 +47,8 @@ class Edition<T extends Row> {
     if (there.length < COMPARED_PER_POSITION) this.conducted.set(key, [...there, song]);
   }
 
-  /** Whether the pieces that both have are all under different conductors. A compilation in one folder may do that. */
+  /** Whether the pieces that both have are all under different conductors. This doesn't count if they share a
+   *  folder, because a compilation may have several performances of a piece. */
   isOtherPerformanceThan(other: Edition<T>): boolean {
     if (overlap(this.folders, other.folders)) return false;
 

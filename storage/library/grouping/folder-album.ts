@@ -1,5 +1,6 @@
-// Songs of one folder that name the same album. Some of them name no album artist, and then the others show whose album
-// it is: most songs of an album are by its artist, and where nobody has most of them it is a compilation.
+// Infers the album artist for the songs of one folder that name the same album. Some of them name no album artist, and
+// then the others show whose album it is: most songs of an album are by its artist, and where nobody has most of them
+// it is a compilation. Below, a song is "named" if it has an album artist tag, and an album's "owner" is its artist.
 import { groupBy } from '../../../lib/collections/group-by.ts';
 import { mostUsed } from '../../../lib/music/most-used.ts';
 import { artistIdOf, VARIOUS_ARTISTS } from '../names.ts';
@@ -23,12 +24,13 @@ interface FolderSong extends AlbumVote {
 const ARTISTS_MIN = 3;
 /** Two artists share an album if their songs together have the numbers from 1 on. With fewer songs that is chance. */
 const SHARED_ALBUM_MIN = 4;
-/** Fewer songs on the places of others are the second disc of an album whose discs have no numbers. */
+/** A second album of the same name needs this many songs. If fewer repeat the track numbers of others, they are
+ *  taken for the second disc of an album whose discs have no numbers. */
 const SECOND_ALBUM_MIN = 3;
-/** Albums of one name that are told apart before the rest is looked at. Each takes another look at all songs. */
+/** At most this many albums of one name are split off in a folder, because each takes another pass over all songs. */
 const EQUAL_NAMES_MAX = 8;
-/** Every new song makes its folder look at all songs of the album again. The largest real compilations have some
- *  200. */
+/** With more songs than this, nothing is inferred, because every new song causes another pass over all songs of the
+ *  album. The largest real compilations have some 200. */
 const SONGS_MAX = 2_000;
 
 const VARIOUS_ID: string = artistIdOf(VARIOUS_ARTISTS);
@@ -72,6 +74,7 @@ function inferCredits<T extends Row>(rows: readonly T[]): (readonly [T, Credit])
 const singerOf = ({ singer }: FolderSong): string => singer;
 const artistsOf = ({ artists }: FolderSong): string => artists;
 
+/** The album artist for each value of `FolderSong.artists`, where one can be inferred. */
 function ownersOf<T extends FolderSong>(songs: ReadonlySet<T>): ReadonlyMap<string, Credit> {
   const named = namedAlbumsByArtist(songs);
   const byArtists = groupBy(
@@ -101,8 +104,9 @@ function ownersOf<T extends FolderSong>(songs: ReadonlySet<T>): ReadonlyMap<stri
   ]);
 }
 
-/** Albums with an album artist, by the artist of most of their songs. Their songs without one belong there too: the
- *  tag was forgotten. Two such albums of one artist do not tell, and songs on the places of others are another album. */
+/** Maps a singer to the album artists of the named album on which that singer has most songs. The singer's songs
+ *  without an album artist belong there too: the tag was forgotten. A singer is omitted who has two such albums, or
+ *  whose other songs repeat the album's track numbers and so are another album. */
 function namedAlbumsByArtist(songs: ReadonlySet<FolderSong>): ReadonlyMap<string, string> {
   const singersOf = new Map<string, Map<string, number>>();
   for (const song of songs) {
@@ -137,8 +141,9 @@ function namedAlbumsByArtist(songs: ReadonlySet<FolderSong>): ReadonlyMap<string
   return found;
 }
 
-/** "Greatest Hits" of two bands in one folder has two first tracks. The band with most songs then has an album of
- *  its own: it fills most places, and most other songs claim the same ones. */
+/** Whether the first group, which is the largest, is an album of its own. "Greatest Hits" of two bands in one folder
+ *  has two first tracks. The band with most songs then fills most track numbers, and most other songs claim the same
+ *  ones. */
 function isAnotherAlbum<T extends FolderSong>([first, ...others]: readonly Group<T>[]): boolean {
   const own = first?.[1] ?? [];
   const rest = others.flatMap(([, songs]) => songs);

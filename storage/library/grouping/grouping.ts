@@ -15,6 +15,7 @@ import { versionsOf } from './versions.ts';
 export class Grouping {
   readonly #table: SongTable;
   readonly #onTrack: (encodings: readonly LibrarySong[]) => void;
+  // These four sets hold the keys of the groups that `regroup` has yet to work on.
   readonly #folders = new Set<number>();
   /** Values of `albumAndYear`. */
   readonly #namesakes = new Set<number>();
@@ -28,6 +29,8 @@ export class Grouping {
     this.#onTrack = onTrack;
   }
 
+  /** Notes a new entry for `regroup`, unless it is the whole file of a cue sheet. An entry with no album and only
+   *  vague tags can't be grouped with others, so it becomes a track at once. */
   added(song: LibrarySong): void {
     if (song.is('image')) return;
     const hasAlbum = song.albumTags.name !== '';
@@ -36,6 +39,7 @@ export class Grouping {
     else this.#onTrack([song]);
   }
 
+  /** Marks the groups that an entry is in as changed. `added` needs the same for a new entry. */
   removing(song: LibrarySong): void {
     this.#folders.add(song.cell(COLUMN.folder));
     this.#namesakes.add(song.cell(COLUMN.albumAndYear));
@@ -96,6 +100,7 @@ export class Grouping {
     return songs.length;
   }
 
+  /** Sets a song's album artist, and marks the album that it leaves and the one that it joins as changed. */
   #credit(song: LibrarySong, credit: number): void {
     if (song.cell(COLUMN.albumKey) !== 0 && song.cell(COLUMN.albumCredit) === credit) return;
     this.#albums.add(song.cell(COLUMN.albumKey));
@@ -128,6 +133,7 @@ export class Grouping {
   }
 }
 
+/** Empties a set while yielding its keys, except for 0, which means "none". */
 function* drain(keys: Set<number>): Generator<number> {
   for (const key of keys) {
     keys.delete(key);
@@ -135,7 +141,8 @@ function* drain(keys: Set<number>): Generator<number> {
   }
 }
 
-/** An album keeps the id of its artist and name unless it has to share it. Editions of deleted files don't count. */
+/** Divides the songs with one album artist and album name into editions, each with its id. An album keeps the id of
+ *  its artist and name (`base`) unless it has to share it. Editions of deleted files don't count. */
 function withAlbumIds(base: AlbumId, all: readonly LibrarySong[]): [AlbumId, readonly LibrarySong[]][] {
   const editions = versionsOf(all).flatMap(([version, some]) =>
     editionsOf(some).map((songs) => {

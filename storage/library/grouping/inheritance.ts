@@ -3,11 +3,13 @@ import { GROUPING_FIELDS, type GroupingField, type ManualGrouping, mergeKeyOf } 
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
 
-/** The cell also names the album, which corrections change. */
+/** A song's folder. Its cell also names the album, which is cut off here because corrections change it. */
 export const folderOf = (song: Row): string | undefined =>
   song.columns.texts.at(song.cell(COLUMN.folder)).split(' ')[0];
 
-/** A merge applies to all files with the same tags. A split tells such files apart, so it stays within its folder.
+/** The splits and merges that apply to a song. A merge applies to all files with the same tags. A split tells such
+ *  files apart, so it stays within its folder.
+ *  @param twins entries whose files have the same tags
  *  @param newestOf the corrections that were made for any of these entries */
 export function groupingOf<T extends Row>(
   song: T,

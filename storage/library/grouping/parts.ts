@@ -10,7 +10,8 @@ import { areMergedSongs, areOtherVersions, isInMergedAlbum } from './versions.ts
 
 export const isPart = (song: Row): boolean => song.cell(COLUMN.part) !== 0;
 
-/** Each folder that has a file of an entry, together with its format. A high-resolution FLAC is another format. */
+/** A shelf is a folder together with a format, and an entry is on one for each folder that has a file of it. A
+ *  high-resolution FLAC is another format. */
 function shelvesOf(song: Row): string[] {
   const folders = song.columns.texts.at(song.cell(COLUMN.allFolders));
   const { codec, bitsPerSample } = song.format;
@@ -43,7 +44,8 @@ export function areNumberedAsSeries(a: Row, b: Row): boolean {
   return first.length === second.length && first.join() !== second.join();
 }
 
-/** Tags and lengths prove nothing about a part. It only matches a file elsewhere whose name has the same numbers. */
+/** Whether two entries must stay apart as different parts or episodes. Tags and lengths prove nothing about a part,
+ *  so it only matches a file elsewhere whose name has the same numbers. */
 export function areOtherParts(a: Row, b: Row): boolean {
   if (areMergedByHand(a, b)) return false;
   if (!isPart(a) && !isPart(b)) return areNumberedAsSeries(a, b);

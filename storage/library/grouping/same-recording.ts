@@ -19,6 +19,7 @@ export const CANDIDATES_MAX = 64;
 const lengthsAgree = (a: Row, b: Row, toleranceMs: number): boolean =>
   Math.abs(a.durationMs - b.durationMs) <= toleranceMs;
 
+/** Compares a 64-bit value, which takes two cells. A missing value equals nothing. */
 const haveEqual = (a: Row, b: Row, column: typeof COLUMN.match | typeof COLUMN.recording): boolean =>
   a.cell(column) !== 0 && a.cell(column) === b.cell(column) && a.cell(column, 1) === b.cell(column, 1);
 
@@ -28,13 +29,14 @@ export const hasRecordingId = (song: Row): boolean => song.cell(COLUMN.recording
 export const matchKeysOf = (song: Row): string[] =>
   hasRecordingId(song) ? [`t${bareTitleHash(song)}`, `r${song.cell(COLUMN.recording)}`] : [`t${bareTitleHash(song)}`];
 
-/** A merge by hand replaces the id, or overrules it. */
+/** Whether someone has merged the song or its album by hand, which replaces its recording id or overrules it. */
 const isMerged = (song: Row): boolean => isInMergedAlbum(song) || areMergedSongs(song, song);
 
 export const haveDifferentIds = (a: Row, b: Row): boolean =>
   hasRecordingId(a) && hasRecordingId(b) && !haveEqual(a, b, COLUMN.recording) && !isMerged(a) && !isMerged(b);
 
-/** Whether MusicBrainz ids say so. An id that was pasted onto all tracks of an album does not count. */
+/** Whether MusicBrainz ids, or a merge by hand, say that two entries are the same recording. An id that was pasted
+ *  onto all tracks of an album does not count. */
 export function haveSameId(a: Row, b: Row): boolean {
   if (!haveEqual(a, b, COLUMN.recording)) return false;
   if (areMergedSongs(a, b)) return true;
@@ -44,18 +46,21 @@ export function haveSameId(a: Row, b: Row): boolean {
   return lengthsAgree(a, b, IDENTIFIED_TOLERANCE_MS);
 }
 
+/** Whether the lengths agree and no recording ids contradict that. The audio itself isn't compared. */
 function soundAlike(a: Row, b: Row): boolean {
   const toleranceMs = a.place > 0 && b.place > 0 ? LENGTH_TOLERANCE_MS : UNNUMBERED_TOLERANCE_MS;
   return a.durationMs > 0 && lengthsAgree(a, b, toleranceMs) && !haveDifferentIds(a, b);
 }
 
-/** A recording id or a merge by hand outweighs the names, which may be in different scripts. */
+/** Whether two entries name different conductors. A recording id or a merge by hand outweighs the names, which may
+ *  be in different scripts. */
 export const areOtherPerformances = (a: Row, b: Row): boolean =>
   haveOtherConductors(a, b) && !haveSameId(a, b) && !(isInMergedAlbum(a) && isInMergedAlbum(b));
 
 /** Whether the files' own tags, before any correction, name the same artist, title, album and position. */
 export const haveSameFileTags = (a: Row, b: Row): boolean => haveEqual(a, b, COLUMN.match) && soundAlike(a, b);
 
+/** Whether both have track numbers and differ in disc or track, unless they were merged by hand. */
 export const areAtOtherPlaces = (a: Row, b: Row): boolean =>
   a.place > 0 && b.place > 0 && a.place !== b.place && !areMergedSongs(a, b);
 

@@ -8,7 +8,8 @@ import type { Row } from '../table/row.ts';
 import { type Credit, VARIOUS_CREDIT } from '../table/shared-tags.ts';
 import { type AlbumVote, hostOf, nameOf, partnersIn } from './duets.ts';
 
-/** Every new song has all songs with its album's name and year looked at again. If there are more, none are joined. */
+/** If more songs than this share an album name and a year, none are joined, because each new song causes another
+ *  pass over all of them. */
 export const NAMESAKE_SONGS_MAX = 1_000;
 
 /** Plain names that so many artists give their albums that the year and the track total may agree by chance. */

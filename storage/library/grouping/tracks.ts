@@ -16,7 +16,7 @@ import {
 } from './same-recording.ts';
 import { areMergedSongs, areOtherVersions } from './versions.ts';
 
-/** The clearest entries found the tracks, so that a vague or deleted one cannot join two of them together. */
+/** The entries with the most evidence start the tracks, so that a vague or deleted one cannot join two tracks. */
 const clearestFirst = (a: Row, b: Row): number =>
   Number(b.exists) - Number(a.exists) ||
   Number(b.place > 0) - Number(a.place > 0) ||
@@ -45,7 +45,8 @@ function keysOf(entry: Row): { readonly filed: string[]; readonly sought: string
   return { filed: [...names, ...placed, ...named], sought: [...sought, ...named] };
 }
 
-/** @param markPart stores whether an entry is a part, which the rules here and those for recordings then read
+/** @param markPart stores whether an entry is a part: a file that only looks like another song in its folder, as a
+ *  chapter of a book may (parts.ts). The rules here and those for recordings then read that.
  *  @returns the encodings of each track, the best first. The order of `entries` makes no difference. */
 export function tracksOf<T extends Row>(entries: readonly T[], markPart: (entry: T, isPart: boolean) => void): T[][] {
   const needsMatching = !areAllDifferent(entries);
@@ -62,6 +63,7 @@ export function tracksOf<T extends Row>(entries: readonly T[], markPart: (entry:
       return some && some.size <= CANDIDATES_MAX ? [...some] : [];
     });
 
+    // An entry that fits several tracks is ambiguous, so it starts its own, like one that fits none.
     const [only, ...further] = [...new Set(candidates)].filter((track) => belongsTo(entry, track));
     const track = only && further.length === 0 ? only : [];
     if (track.push(entry) === 1) tracks.push(track);

@@ -7,13 +7,15 @@ import { withoutEdition } from '../names.ts';
 import { COLUMN } from '../table/columns.ts';
 import type { Row } from '../table/row.ts';
 
-/** Undefined if the file doesn't say. An empty value is the ordinary version. */
+/** Reads one way in which versions can differ. Undefined if the file doesn't say. An empty value is the ordinary
+ *  version. */
 type Trait = (song: Row) => string | undefined;
 
 const advisory: Trait = ({ albumTags }) => albumTags.explicit;
 const surround: Trait = ({ format: { channels } }) => (channels === 0 ? undefined : channels > 2 ? 'surround' : '');
 const albumVersion: Trait = ({ albumTags: { version } }) => version && plainName(version);
-/** A deluxe edition or a remaster is another album, but has the same recordings. */
+/** The album's version, unless it is a deluxe edition or a remaster. Those are other albums with the same
+ *  recordings. */
 const mix: Trait = (song) =>
   song.albumTags.version && withoutEdition(` (${song.albumTags.version})`) !== '' ? albumVersion(song) : undefined;
 const albumSplit: Trait = ({ albumTags }) => plainName(labelOf(albumTags.edition));

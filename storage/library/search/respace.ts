@@ -1,5 +1,6 @@
-// Finds the other spacings of a query that the library really has. Nothing is stored for this: a joined word is looked
-// up in the vocabulary, and a divided one in the texts that have its rarer half. Most queries cost a few lookups.
+// Finds the other spacings of a query that the library really has, such as "sun shine" for "sunshine" or the reverse.
+// Nothing is stored for this: a joined word is looked up in the vocabulary, and a divided one in the texts that have
+// its rarer half. Most queries cost a few lookups.
 import { RESPACED_TEXTS_MAX, RESPACINGS_MAX } from '../../../lib/limits.ts';
 import { type Spacing, spacingsOf } from '../../../lib/music/spacings.ts';
 import type { Term } from './query.ts';
@@ -18,7 +19,8 @@ export interface KnownSpacing extends Spacing {
   readonly halves?: Halves;
 }
 
-/** A word that exists as typed makes an ordinary search, which shouldn't read thousands of titles for "in to". */
+/** A word that exists as typed isn't divided if that means reading more texts than this. An ordinary search for
+ *  "into" shouldn't read thousands of titles for "in to". */
 const TEXTS_FOR_KNOWN_WORD = 1_000;
 
 const text = new WordNumbers();

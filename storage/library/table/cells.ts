@@ -41,7 +41,8 @@ function cellsOf(id: string): Uint32Array {
 /** One of the cells that hold an id; by default, that of its first eight digits. */
 export const cellOf = (id: string, index = 0): number => cellsOf(id)[index] as number;
 
-/** Cells that nearly always repeat earlier cells of their row. Only the difference is stored, so set those first. */
+/** Cells from `column` on that nearly always repeat the cells from `of` on in their row. Only the difference (XOR)
+ *  is stored, so set the cells at `of` first. */
 interface Repeat {
   readonly column: number;
   readonly of: number;

@@ -37,6 +37,7 @@ const COPY_CELLS = 10;
 export class HolderTable {
   readonly #peers = new SharedValues<PeerId | ''>('');
   readonly #holdings = new Cells(HOLDING_CELLS, [{ column: HOLDING.payload, of: HOLDING.audio, cells: ID_CELLS }]);
+  /** An index skips rows whose key is 0, so here and below a cell of an id that happens to be 0 gets the key 1. */
   readonly #byAudio = new RowIndex((row) => this.#holdings.get(row, HOLDING.audio) || 1);
   /** Only for Ogg files, whose payload has another id than their audio. */
   readonly #byPayload = new RowIndex((row) => {
@@ -64,6 +65,7 @@ export class HolderTable {
       cells.removeRow(row);
     }
 
+    // A file marked `isKept` still exists, as in a backup, so the song's deletions up to its time don't count.
     const keptAtMs = Math.max(
       ...holdings.map(({ description: { isKept, goneAtMs = -1 } }) => (isKept ? goneAtMs : -1)),
     );
@@ -155,7 +157,7 @@ export class HolderTable {
     return [...new Set(matching.map((row) => this.#holdings.idAt<SongId>(row, HOLDING.audio)))];
   }
 
-  /** The audios that a mark of an unreadable file may refer to. */
+  /** The audios that a mark of an unreadable file may refer to. A mark starts with eight digits of the audio's id. */
   audiosMarked(mark: string): SongId[] {
     const rows = this.#byAudio.rowsWith(cellOf(mark) || 1);
     return [...new Set(rows.map((row) => this.#holdings.idAt<SongId>(row, HOLDING.audio)))];

@@ -18,6 +18,7 @@ export class LoudnessTable {
   /** Increases with each new measurement. */
   version = 0;
   readonly #cells = new Cells(ID_CELLS + MEASUREMENT_CELLS);
+  /** The id is in a row's first cells. An index skips rows whose key is 0, so a first cell of 0 gets the key 1. */
   readonly #byId = new RowIndex((row) => this.#cells.get(row, 0) || 1);
 
   get isEmpty(): boolean {

@@ -65,6 +65,7 @@ export class NumberColumn {
     this.#exceptions = new Map(archive.value([...this.#exceptions]));
   }
 
+  /** Sets a row beyond the packed ones. Once the exceptions cost as much as packing up to this row, they are packed. */
   #setException(row: number, value: number): void {
     const exceptions = this.#exceptions;
     if (value === 0) return void (exceptions.size > 0 && exceptions.delete(row));

@@ -68,6 +68,7 @@ export class RowIndex {
     this.#size = archive.value(this.#size);
   }
 
+  /** The row before this one in its chain, or 0 if it is the first. */
   #before(row: number, chain: number): number {
     if (this.#next.get(this.#previous.get(row)) === row) return this.#previous.get(row);
     let previous = 0;
@@ -78,6 +79,7 @@ export class RowIndex {
     return previous;
   }
 
+  /** A key whose chain doesn't exist yet belongs to the chain from which that one will be split. */
   #chainOf(key: number): number {
     const mask = -1 >>> Math.clz32(this.#chains);
     const chain = mix(key) & mask;

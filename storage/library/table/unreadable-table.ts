@@ -12,7 +12,7 @@ import {
 import type { Archive } from '../snapshot/archive.ts';
 
 export class UnreadableTable {
-  /** By origin and key. */
+  /** The marks in each register, by origin and key. A mark names a file by the starts of its song's id and its own. */
   #marks = new Map<string, readonly string[]>();
   #folders = new Map<PeerId, readonly string[]>();
 

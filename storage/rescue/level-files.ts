@@ -65,7 +65,8 @@ function unpackSnappy(input: Cursor): Buffer {
   return output;
 }
 
-/** @param handles positions and sizes of blocks @returns undefined if the block is damaged */
+/** @param handles positions and sizes of blocks, of which the first `skip` are passed over
+ *  @returns undefined if the block is damaged */
 function blockAt(table: Buffer, handles: Buffer, { skip } = { skip: 0 }): Buffer | undefined {
   try {
     const cursor = new Cursor(handles);
@@ -93,6 +94,7 @@ function* entriesOf(block: Buffer): Generator<[key: Buffer, value: Buffer]> {
 
 /** A table's data blocks, with undefined for each damaged part. */
 export function blocksOfTable(table: Buffer): (Buffer | undefined)[] {
+  // The footer has the handle of the metaindex block first, and then that of the index block.
   const index = blockAt(table, table.subarray(-FOOTER_BYTES), { skip: 1 });
   return index ? Array.from(entriesOf(index), ([, handle]) => blockAt(table, handle)) : [undefined];
 }

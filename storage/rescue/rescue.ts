@@ -92,12 +92,16 @@ function* intactFiles(rows: ReadonlyMap<string, Buffer>): Generator<FileWrite> {
   }
 }
 
-/** @param target an empty database @param network the house that this computer is in */
+/** Copies the intact rows of the database in `folder`.
+ *  @param target an empty database
+ *  @param network the house that this computer is in
+ *  @returns whether the house had logins, which are not copied */
 export async function rescue(folder: string, target: Database, network: Network): Promise<{ hadAccounts: boolean }> {
   const rows = await intactRows(folder);
   const current = rows.get(`!states!${storeOf(network)}`)?.toString() ?? storeOf(network);
   const states = new Map([[current, storedState(rows, current)]]);
-  // User data without its house's id would keep this computer apart from the others.
+  // If the house has known members but its id was lost, its registers are dropped. User data without its house's id
+  // would keep this computer apart from the others.
   const mustRejoin = states.get(current)?.network === null && rows.has(`!members!${storeOf(network)}`);
 
   await new FileStore(target).write([...intactFiles(rows)]);

@@ -1,4 +1,5 @@
 // Has the workers read batches of files, and records what each result means for the known files.
+// A look is one pass over the music folders that finds the files to read.
 import { basename, dirname, relative } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { displayPath, pathOnDisk } from '../../lib/system/path-bytes.ts';
@@ -31,11 +32,12 @@ export interface BatchReaderOptions {
   readonly onUnsettled: (folder: string) => void;
 }
 
-/** Other errors may come from a passing fault of the disk, so their files are tried again at the next full look. */
+/** Whether an error lies in the file itself. Other errors may come from a passing fault of the disk, so their files
+ *  are tried again at the next full look. */
 const isLasting = (error: unknown): boolean => ['NOT_AUDIO', 'BAD_FILE'].includes(codeOf(error) ?? '');
 
 export class BatchReader {
-  /** As of the last look. */
+  /** The pictures of guest artists, as of the last look. */
   guestFiles: GuestFiles | undefined;
   readonly #options: BatchReaderOptions;
   readonly #known: KnownFiles;
@@ -126,7 +128,8 @@ export class BatchReader {
     return this.#options.pool.close();
   }
 
-  /** A file is only blamed for an error if its place is there. To a parser, a failing disk can look like a bad file. */
+  /** Runs a batch. A file is only blamed for an error if its disk or share is present, because to a parser a failing
+   *  disk can look like a bad file. */
   async #run(requests: readonly ScanRequest[]): Promise<BatchResult> {
     const batch = await this.#options.pool.run(requests);
 

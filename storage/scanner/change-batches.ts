@@ -5,6 +5,7 @@ import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { FileStore, FileWrite, KnownFile } from './known-file.ts';
 import { BATCH_FILES_MAX } from './scan-queue.ts';
 
+/** The writes that one change needs, which depend on the file's stored record. */
 export interface Plan {
   readonly writes: readonly FileWrite[];
   /** Called once the writes have been stored. */
@@ -23,6 +24,7 @@ export type Planned = Plan & Pick<Change, 'paths'>;
 
 export interface ChangeBatchesOptions {
   readonly store: FileStore;
+  /** Called when a change has been stored and announced. */
   readonly onKept: (paths: readonly string[]) => void;
   readonly onFailed: (paths: readonly string[], error: unknown) => Promise<void>;
 }

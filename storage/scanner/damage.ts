@@ -13,6 +13,7 @@ import { isAlike } from './folders/file-index.ts';
 import type { FileStore, KnownFile } from './known-file.ts';
 
 export interface Rescan {
+  /** The stored record of the song. `after` is the result of the new scan. */
   readonly before: Original;
   readonly after: KnownFile;
   /** The chunk hashes of `after`; null if it is not a song, or its audio was not read again. */
@@ -20,6 +21,7 @@ export interface Rescan {
   readonly store: Pick<FileStore, 'manifestOf'>;
 }
 
+/** Lets a comparison read at full speed. */
 const unpaced = (): void => undefined;
 
 /** @returns the record to keep instead of the new scan; undefined if the scan counts */
@@ -52,9 +54,11 @@ async function isDamage({ before, after, manifest, store }: Rescan): Promise<boo
   const good = before.description;
   const found = after.description;
   const wasDamaged = before.isDamaged === true;
+  // The same id proves a repair only if the audio was really read again.
   if (found?.file === good.file) return wasDamaged && manifest === null;
 
   const hasSameAudio = found?.song === good.song;
+  // A change under the same size and mtime suggests damage, unless a tag editor has kept both.
   if (looksUntouched(before, after)) {
     const mayBeRetagged =
       hasSameAudio && !wasDamaged && (ctimeChange(before, after) !== 0 || (await lacksCtime(before.path, after)));
@@ -66,7 +70,8 @@ async function isDamage({ before, after, manifest, store }: Rescan): Promise<boo
   }
   if (hasSameAudio) return wasDamaged && isGarbled(good, found);
 
-  // Tags have one hash, so it can't be checked whether a file that ends within them is their beginning.
+  // A file that has no duration and is shorter than its former leading tags counts as truncated. That can't be
+  // verified, because those tags have a single hash.
   if (!found?.durationMs && after.sizeBytes < good.prefixBytes) return true;
   const oldManifest = await store.manifestOf(good.payload);
   if (!oldManifest) return false;

@@ -1,4 +1,4 @@
-// Turns what was read of a music file into the description that the house gets.
+// Turns what was read of a music file into the description that is replicated to the other computers.
 import type { Stats } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { contentId } from '../../lib/ids.ts';
@@ -32,7 +32,7 @@ export interface FileFacts {
   readonly lyricsFile: string;
 }
 
-/** A number that is no sane one is unknown, 0. */
+/** Rounds a number. A missing or implausible one becomes 0, which means unknown. */
 const sane = (value: number | undefined, max: number): number =>
   value !== undefined && value > 0 && value <= max ? Math.round(value) : 0;
 
@@ -42,7 +42,8 @@ const cameMs = ({ birthtimeMs, mtimeMs }: Stats): number => Math.round(birthtime
 /** Equal for the discs of an album, each in a folder of its own. */
 function albumFolderId(path: string, disc: number): string {
   const folder = dirname(path);
-  // A part that isn't read as that disc is an album of its own, or has several discs.
+  // A folder such as "Part 2" only counts as a disc if the song's disc number agrees. Otherwise it is an album of its
+  // own, or has several discs.
   const part = PART.exec(basename(folder))?.[1];
   const isDisc = part === undefined ? DISC.test(basename(folder)) : Number(part) === disc;
   return contentId('folder', isDisc ? dirname(folder) : folder);

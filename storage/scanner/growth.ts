@@ -13,7 +13,8 @@ export async function hasGrown({ before, after }: Readonly<Record<'before' | 'af
   const current = after.description;
   const isLonger = after.sizeBytes > before.sizeBytes || current.payloadBytes > old.payloadBytes;
   if (!isLonger || current.song === old.song) return false;
-  // New tags move the audio. A file that ended within its tags was a payload as a whole, and those bytes haven't moved.
+  // New tags move the audio, so it is sought at its new and its old offset. The old one is for a file that ended within
+  // its tags: all of it counted as audio, and those bytes haven't moved.
   const positions = new Set([current.prefixBytes, old.prefixBytes]);
   let handle: FileHandle | undefined;
   try {
@@ -27,7 +28,8 @@ export async function hasGrown({ before, after }: Readonly<Record<'before' | 'af
   return false;
 }
 
-/** The two scans' hashes can't simply be compared, because the last chunk of the earlier one was only partly filled. */
+/** Whether the earlier scan's audio is at this position. It is hashed again, because the last chunk of the earlier
+ *  scan was only partly filled, so the two scans' hashes can't be compared. */
 async function hasPayloadAt(handle: FileHandle, position: number, earlier: Original): Promise<boolean> {
   const { description, blankFrame = new Uint8Array() } = earlier;
   const firstBytes = Math.min(CHUNK_BYTES, description.payloadBytes);

@@ -1,5 +1,6 @@
 // Finds the files that take over from deleted ones. Taggers such as beets write a corrected copy of an album, and the
 // old files are deleted later. The copy then inherits their history, as if they had been retagged in place.
+// A file's history is its date added and its former album and artist ids.
 import { dirname } from 'node:path';
 import { groupBy } from '../../lib/collections/group-by.ts';
 import type { FileDescription } from '../../lib/music/song.ts';

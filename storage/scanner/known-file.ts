@@ -17,6 +17,7 @@ export interface KnownFile {
   /** 0 when it was recorded by a version that did not look at it. */
   readonly ctimeMs: number;
   readonly inode: number;
+  /** Null if the file is not a song. */
   readonly description: FileDescription | null;
   /** The version of the tag reader. A file that another version read is read again. Empty if it wasn't recorded. */
   readonly readAs: string;
@@ -26,9 +27,10 @@ export interface KnownFile {
   readonly disk: string;
   /** The state of the folder's cue sheets when the file was read. Missing if there were none. */
   readonly sheetStamp?: number | undefined;
-  /** See `SeenFile.companionStamp`. */
+  /** Identifies the names of the pictures and lyrics files beside it. See `SeenFile.companionStamp`. */
   readonly companionStamp?: number | undefined;
-  /** `GuestFiles.stamp` when the file was read. Missing if there were none. */
+  /** The state of the guest artists' pictures (`GuestFiles.stamp`) when the file was read. Missing if there were
+   *  none. */
   readonly guestStamp?: number;
   /** The pictures that were passed over, with paths relative to the file's folder. */
   readonly refusedPictures?: readonly Problem[];

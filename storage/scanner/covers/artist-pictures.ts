@@ -140,6 +140,7 @@ export class ArtistPictures {
       if (await this.#holdsOnlyArtistOf(dirname(each.path), file)) yield [each, 'album folder'];
   }
 
+  /** Whether a sample of a folder's songs shows no other lead artist than this file's. */
   async #holdsOnlyArtistOf(folder: string, { path, songs: [{ tags, details }] }: PicturedFile): Promise<boolean> {
     const leads = new Set(await this.#leadsIn(folder));
     // An album may have a stray untagged file, but untagged files alone say nothing about their folder.

@@ -34,6 +34,7 @@ import {
 
 const stemOf = (name: string): string => basename(name, extname(name)).toLowerCase();
 const isSong = (name: string): boolean => !isHidden(name) && isAudioExtension(extname(name).slice(1));
+/** Whether a folder has a name such as "Music" or "Downloads", which says nothing about an album. */
 const isGeneralFolder = (folder: string): boolean => GENERIC_FOLDERS.has(keyBeforeBrackets(basename(folder)));
 const MIXED_NAMES = new Set([...GENERIC_FOLDERS, ...MIXED_FOLDERS, ...VARIOUS, ...UNKNOWN_ALBUM, ...UNKNOWN_ARTIST]);
 

@@ -69,6 +69,7 @@ export function sheetInFlacBlock(
       continue;
     }
 
+    // Index 0 marks the pause before a track, which then starts at the next index.
     const hasPause = indexes > 1 && track.readUInt8(TRACK_BYTES + 8) === 0;
     const samples = track.readBigUInt64BE(0) + track.readBigUInt64BE(TRACK_BYTES + (hasPause ? INDEX_BYTES : 0));
     const startFrames = Math.round((Number(samples) * CUE_FRAMES_PER_SECOND) / flac.samplesPerSecond);

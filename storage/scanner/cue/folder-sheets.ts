@@ -80,6 +80,7 @@ async function readFolder(folder: string, tagEncoding: CodePage | undefined): Pr
 
   const match = (path: string, sheet: CueSheet): void => {
     const namesakes = audio.find(stemOf(basename(path)));
+    // A sheet for a single file (a CD image) falls back on the audio file that has the sheet's own name.
     const isImage = sheet.files.length === 1;
     const missing: string[] = [];
     for (const file of sheet.files) {

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import type { Stats } from 'node:fs';
 import { join } from 'node:path';
 
+/** Hidden files don't count, but a name that starts with several dots, such as "...And More.cue", isn't hidden. */
 export const isSheetName = (name: string): boolean => /\.cue$/i.test(name) && !/^\.(?!\.)/.test(name);
 
 /** The stamp of a folder without sheets. */

@@ -10,7 +10,7 @@ const PARTS = /^([ \t]*(?:REM[ \t]+)?\w+[ \t]+"?|)(.*?)("[ \t\w]*|)$/is;
 /** @param named the code page that the user chose for text whose encoding cannot be detected */
 export function decodeSheet(bytes: Buffer, named?: CodePage): string {
   if (utf16OrderOf(bytes) !== undefined || isUtf8(bytes)) return readPlainText(bytes);
-  // Only the values are judged, because the English commands would make every sheet look western.
+  // The code page is detected from the values alone, because the English commands would make every sheet look western.
   const lines = bytes
     .toString('latin1')
     .replace(/^\xef\xbb\xbf/, '')

@@ -1,4 +1,5 @@
-// Finds the artist pictures of one song by listing its folders, for callers that have no look to hand them down.
+// Finds the artist pictures of one song by listing its folders. This is for callers outside a scan of the music
+// folders, which would hand the pictures down from folder to folder (artist-files.ts).
 import { basename, dirname, join } from 'node:path';
 import { ARTIST_FOLDER_LEVELS_MAX } from '../../../lib/limits.ts';
 import { plainName } from '../../../lib/music/names.ts';

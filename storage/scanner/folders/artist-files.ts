@@ -25,6 +25,7 @@ const stampOf = (state: readonly unknown[]): number =>
 export async function artistFilesIn(folder: string, names: readonly string[], statOf: StatOf): Promise<ArtistFile[]> {
   const files: ArtistFile[] = [];
   const pictures = names.filter((name) => ARTIST_PICTURE.test(name)).sort();
+  // Beside songs or discs, a picture such as folder.jpg is the album's cover.
   if (!names.some(isPartOfAlbum)) pictures.push(...names.filter((name) => FOLDER_PICTURE.test(name)).sort());
   for (const name of pictures) {
     const path = join(folder, name);
@@ -40,7 +41,8 @@ export const withInherited = (own: readonly ArtistFile[], ofParent: readonly Art
   ...ofParent.flatMap((file) => (file.level < ARTIST_FOLDER_LEVELS_MAX ? { ...file, level: file.level + 1 } : [])),
 ];
 
-/** Hands a folder's songs its artist pictures. These change the stamp and not the ctime, so no song is hashed again. */
+/** Hands a folder's songs its artist pictures. The pictures go into each song's `companionStamp` and not its ctime,
+ *  so no song is hashed again when they change. */
 export function withArtistFiles<Song extends { readonly companionStamp?: number | undefined }>(
   songs: readonly Song[],
   artistFiles: readonly ArtistFile[],

@@ -1,4 +1,4 @@
-// Finds the music that is left out only because a name begins with a dot, as that of the band .38 Special does.
+// Finds the music that isn't shared only because a name begins with a dot, as that of the band .38 Special does.
 import { join } from 'node:path';
 import { DOT_FOLDER_LISTINGS_MAX } from '../../../lib/limits.ts';
 import { entriesOf } from '../../gate/entries.ts';

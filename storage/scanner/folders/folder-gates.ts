@@ -1,5 +1,6 @@
 // Holds the gates of the music folders. A disk that is mounted or linked inside one gets its own gate before it is
 // first touched, so that it can hang without taking the folder around it along.
+// A gate limits the threads that one folder's file calls can block (storage/gate/gate.ts).
 import { dirname, resolve } from 'node:path';
 import { pathFromBytes, pathOnDisk } from '../../../lib/system/path-bytes.ts';
 import { callInPool } from '../../gate/calls.ts';

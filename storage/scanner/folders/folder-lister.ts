@@ -1,5 +1,6 @@
-// Lists the folders of one look. A small look uses Node's thread pool. A large one moves to a worker, because a trip to
-// the pool costs several times as much CPU time as the `stat` that it makes. Neither blocks the main thread.
+// Lists the folders of one look, which is a pass over the music folders. A small look uses Node's thread pool. A large
+// one moves to a worker, because a trip to the pool costs several times as much CPU time as the `stat` that it makes.
+// Neither blocks the main thread.
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { Millis } from '../../../lib/time.ts';

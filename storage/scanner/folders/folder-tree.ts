@@ -1,4 +1,5 @@
-// The music folders and everything below them, as last seen.
+// The music folders and everything below them, as last seen. A look is one scan that compares them with the known
+// files. A place is a folder that may go and return, such as a music folder or a disk inside one.
 import { basename, dirname, resolve, sep } from 'node:path';
 import { REFUSED_FOLDERS_CHECKED_MAX } from '../../../lib/limits.ts';
 import { entriesOf } from '../../gate/entries.ts';
@@ -62,6 +63,7 @@ export class FolderTree {
     return this.#folders.unscanned;
   }
 
+  /** The path under which the last look found a folder, which may go through a link. */
   foundAs(folder: string): Promise<string | undefined> {
     return this.#stat(folder).then(
       (stats) => this.#folders.ownerOf(identityOf(stats)),
@@ -73,6 +75,7 @@ export class FolderTree {
   async look(asked?: ReadonlySet<string>): Promise<Look> {
     const { gates, roots, index } = this.#options;
     gates?.addMountsIn(roots);
+    // A full look first puts the known disks behind gates. A disk whose path ends with a separator is a link.
     const disks = asked ? [] : index.disks().filter((disk) => roots.some((root) => isBelow(disk, root)));
     await Promise.all(
       disks.map(async (disk) => (disk.endsWith(sep) ? gates?.addLink(resolve(disk)) : gates?.add(disk))),

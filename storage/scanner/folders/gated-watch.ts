@@ -1,5 +1,6 @@
-// Starting a watch is a blocking call, and Linux needs one for each folder. So each share is watched from a thread of
-// its own. Local disks don't need that memory, because the folder has just been looked up.
+// Watches folders for changes without letting a hung share block the main thread. Starting a watch is a blocking call,
+// and Linux needs one for each folder. So each share is watched from a thread of its own. Local disks are spared the
+// memory of a thread, because their folder has just been looked up.
 import { Worker } from 'node:worker_threads';
 import { codeOf } from '../../../lib/errors.ts';
 import { gateOf } from '../../gate/gates.ts';

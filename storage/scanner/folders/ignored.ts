@@ -13,7 +13,8 @@ export const ignoredReason = (path: string, by: IgnoreFile): string =>
     ? `is left out because it contains an ${by.name} file`
     : `is left out because it matches ${pathOf(by)}`;
 
-/** Moves the files that match to `leftOut`. A held song is named there too, but stays among the files. */
+/** Moves the files that match to `leftOut`, the list of what isn't shared. A held song, which stays shared until the
+ *  owner confirms (held-songs.ts), is named there too, but stays among the files. */
 export function withoutIgnored(folder: string, listing: Listing, rules: IgnoreRules, held: HeldSongs): Listing {
   if (rules.length === 0) return listing;
   const match = matcherIn(folder, rules);

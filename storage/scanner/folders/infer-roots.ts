@@ -14,6 +14,7 @@ import { deviceOf, identityOf, listFolder, type Listing, statOf } from './folder
 /** A folder with more subfolders than this is assumed to hold music, rather than searched to the end. */
 const SEARCHED_FOLDERS_MAX = 200;
 
+/** The music folders that together contain the known files below one folder. */
 interface Cover {
   readonly roots: readonly string[];
   /** Everything known below the folder is there, and nothing else below it is music. */
@@ -64,7 +65,8 @@ export async function inferRoots(withFiles: readonly string[], home: string = ho
   return roots.sort();
 }
 
-/** A share that hangs ends the start, because a guess at its music folders would be remembered for good.
+/** Reads a folder through a gate. If its share hangs, this throws and the start fails, because a guess at the music
+ *  folders would be remembered for good.
  *  @returns undefined after any other error */
 const lookAt = <T>(folder: string, read: () => Promise<T>): Promise<T | undefined> =>
   withGate(folder, async () => {

@@ -6,6 +6,7 @@ import { FolderMap } from './folder-map.ts';
 import type { IgnoreRules } from './ignore-rules.ts';
 import type { LeftOut } from './left-out.ts';
 
+/** The results of listing one folder. */
 interface Findings {
   readonly isExcluded: boolean;
   readonly leftOut: readonly LeftOut[];
@@ -26,7 +27,7 @@ export class KnownFolders {
   refused: ReadonlyMap<string, string> = new Map();
   /** Folders that are watched although their files are not shared. */
   readonly #excluded = new Set<string>();
-  /** What was left out, by the folder whose listing showed it. */
+  /** The audio that a rule keeps from being shared, by the folder whose listing showed it. */
   readonly #leftOut = new Map<string, readonly LeftOut[]>();
   /** `Listing.unscanned` of each folder. */
   readonly unscanned = new Map<string, readonly string[]>();
@@ -82,6 +83,7 @@ export class KnownFolders {
     this.#places.delete(path);
   }
 
+  /** Forgets the findings of a folder, and its claim to its identity. */
   #disown(path: string): void {
     this.#excluded.delete(path);
     this.#leftOut.delete(path);

@@ -17,6 +17,7 @@ interface Folder {
   readonly path: string;
   /** The real path, or as far as the links could be followed. */
   target: string;
+  /** `unknown` until the first answer and after a fault of the disk; `absent` after any other error. */
   state: 'unknown' | 'resolved' | 'absent';
 }
 
@@ -58,6 +59,8 @@ export class MusicRoots {
     return rest.some(({ state }) => state === 'resolved');
   }
 
+  /** The folders to scan. While an unresolved music folder might lead anywhere, known songs outside the current and
+   *  former music folders may be its songs, so their folders are kept. */
   current(index: FileIndex): Roots {
     const isCertain = ({ target, state }: Folder): boolean => state === 'resolved' || index.isPopulated(target);
     const all = [...new Set(this.#folders.map((folder) => (isCertain(folder) ? folder.target : folder.path)))];

@@ -1,4 +1,5 @@
-// Notices music folders and disks that go or return. Neither a pulled disk nor a hung share sends an event.
+// Notices places that go or return: music folders and the disks inside them. Neither a pulled disk nor a hung share
+// sends an event.
 import type { Clock, Millis } from '../../../lib/time.ts';
 import type { FolderTree } from './folder-tree.ts';
 
@@ -6,6 +7,7 @@ import type { FolderTree } from './folder-tree.ts';
 const CHECK_EVERY_MS: Millis = 15_000;
 /** Half of what a computer that is leaving waits for (peer/copies/departure.ts). */
 const ANSWER_MS: Millis = 1_000;
+/** The time for which an answer of `isAnyMissing` is reused. */
 const VALID_MS: Millis = 3_000;
 
 export interface PlaceCheckOptions {
@@ -38,7 +40,8 @@ export class PlaceCheck {
     }
   }
 
-  /** As `FolderTree.isRootMissing`, at most a few seconds ago. Nobody may rely on a folder that doesn't answer in time. */
+  /** The answer of `FolderTree.isRootMissing`, at most a few seconds old. A folder that doesn't answer in time
+   *  counts as missing, because nobody may rely on it. */
   isAnyMissing(): Promise<boolean | undefined> {
     const { tree, lookAt, clock } = this.#options;
     const now = clock.now();

@@ -1,5 +1,5 @@
-// How long a FLAC file plays whose header does not say: an encoder that writes to a pipe cannot go back to fill the length in.
-// Every frame's header (RFC 9639, section 9.1) says where the frame stands, so the last one gives the length.
+// Finds the length of a FLAC file whose header lacks it: an encoder that writes to a pipe cannot go back to fill it in.
+// Every frame's header (RFC 9639, section 9.1) has the frame's position, so the last one gives the length.
 import { FLAC_TAIL_BYTES_MAX, SCAN_BLOCK_BYTES } from '../../../lib/limits.ts';
 import { crc8 } from '../../../lib/music/crc8.ts';
 import type { ByteSource, Range } from '../byte-source.ts';
@@ -12,7 +12,7 @@ const STREAMINFO_BYTES = 34;
 const RATES = [0, 88_200, 176_400, 192_000, 8_000, 16_000, 22_050, 24_000, 32_000, 44_100, 48_000, 96_000];
 
 interface FlacFrame {
-  /** Where the frame stands: the number of its first sample when `variable`, else its own. */
+  /** The frame's position: the number of its first sample if `variable`, and otherwise the number of the frame. */
   readonly number: number;
   readonly samples: number;
   /** Whether frames of this stream differ in length. */
@@ -78,7 +78,7 @@ function lastFrame(
   const earliest = Math.max(range.start, range.end - FLAC_TAIL_BYTES_MAX);
   for (let end = range.end; end > earliest; end -= SCAN_BLOCK_BYTES) {
     const start = Math.max(earliest, end - SCAN_BLOCK_BYTES);
-    // Headers that begin in this step and end in the one before it are read whole; behind the last byte are zeros.
+    // Blocks overlap by one header, so a header that crosses the end of a block is read whole. Zeros pad the last one.
     const bytes = Buffer.alloc(end - start + FLAC_HEADER_BYTES_MAX);
     source.read(start, Math.min(bytes.byteLength, range.end - start)).copy(bytes);
     for (

@@ -41,7 +41,8 @@ const POLL_MS: Millis = 150;
 export const SETTLE_MS: Millis = 3_000;
 /** The time that each attempt allows for the URL to appear. Some devices only report it once they are playing. */
 const ATTEMPTS_MS: readonly Millis[] = [SETTLE_MS, 10_000, 10_000, RENDERER_START_MS_MAX];
-/** The interval doubles after each accepted Play, because another one may restart the device's buffering. */
+/** The interval at which a command is repeated. For Play, it doubles each time that the device accepts a repeat,
+ *  because another Play may restart the device's buffering. */
 const REPEAT_MS: Millis = 400;
 const REPEAT_MS_MAX: Millis = 8_000;
 /** A device that has requested a song, and refuses it for this long without saying that it is busy, can't play it. */
@@ -120,6 +121,7 @@ export class Startup {
         continue;
       }
 
+      // Some devices report no URL. They count as loaded if they aren't stopped, or have requested the song.
       const isLoaded = isUrlOf(media, url) || (url === '' && (state !== 'stopped' || media.wasRequested()));
       if (isLoaded && state === 'playing') return { kind: 'playing', status };
 
@@ -142,10 +144,12 @@ export class Startup {
     return CANCELLED;
   }
 
+  /** Whether the device reports a URL that is neither this song's nor one that this song replaces. */
   #isForeign(url: string): boolean {
     return url !== '' && !isUrlOf(this.#options.media, url) && !this.#options.replacedUrls.has(url);
   }
 
+  /** @returns the outcome if the device's refusal counts as final, or undefined if the command is worth repeating */
   #giveUpAfter(refusal: Problem, refusedMs: Millis): Outcome | undefined {
     if (refusal.code === 'format') return { kind: 'badSong', ...refusal };
     if (refusal.code === 'refused' && refusedMs > REFUSING_MS_MAX && this.#options.media.wasRequested())

@@ -53,7 +53,8 @@ const failureOf = (error: unknown): Partial<Facts> =>
 const repeatKey = (facts: Facts): string =>
   JSON.stringify(facts.action === 'status' ? { ...facts, seconds: Math.sign(facts.seconds ?? -1) } : facts);
 
-/** A device could repeat the name that its owner gave it. Factory names, such as "Hegel H150", have a model number. */
+/** Null if the model has unusual characters or contains the speaker's name, which its owner may have chosen. A name
+ *  with a model number, such as "Hegel H150", is taken to be the factory's, and so isn't private. */
 function modelOf({ model = '', name }: Renderer): string | null {
   const repeatsName = model.toLowerCase().includes(name.toLowerCase()) && !/[A-Z]-?\d/.test(name);
   return /^[\w .,+&()-]{1,100}$/.test(model) && !repeatsName ? model : null;
@@ -100,6 +101,7 @@ class Exchanges {
       });
   }
 
+  /** Records a call's result, and merges the call into the previous entry of its list if it only repeats that one. */
   #finish(list: Entry[], entry: Entry, result: Partial<Facts>): void {
     entry.facts = { ...entry.facts, ...result };
     entry.tookMs = Math.round(this.#clock.now() - entry.startedAt);
@@ -107,7 +109,7 @@ class Exchanges {
     const index = list.indexOf(entry);
     const previous = list[index - 1];
     if (!previous || repeatKey(previous.facts) !== repeatKey(entry.facts)) return;
-    // The first poll after a command shows its effect, even if there was none.
+    // The first poll after a command keeps its own entry, because it shows whether the command had an effect.
     const { commands } = this.#lists;
     if (list !== commands && (commands.at(-1)?.serial ?? 0) > previous.serial) return;
 

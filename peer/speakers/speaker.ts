@@ -125,7 +125,8 @@ export class Speaker<Track> {
     // After a sleep, the queue must not be taken up again.
     if (!queue || !this.#isRenewalDue() || !(await queues.playingOn(device))) return;
 
-    // An output that has just started may still report its former position, and a group follows the queue's.
+    // The queue's own position is stored the first time, when the output may still report its former position, and in a
+    // group, whose devices all follow the queue.
     const followsQueue = queue.renewedAtMs === null || queue.devices.length > 1;
     const place = followsQueue ? undefined : await this.#output?.place();
     if (!followsQueue && !place) return;
@@ -222,6 +223,7 @@ export class Speaker<Track> {
     await this.#storePosition();
   }
 
+  /** The output's position, and the one that it should have if it is loading or reports none. */
   async #measure(output: Output<Track>, playing: Playing): Promise<Partial<follower.PlayerState>> {
     const place = await output.place();
     // The output may already be in the next song. Seeking to the queue's position there would skip that song.
@@ -383,7 +385,7 @@ export class Speaker<Track> {
       await this.#updateQueue(follower.correctionOf(queue, this.#timing.anchorOf(place)));
   }
 
-  /** The queue follows the device, unless someone has just moved the queue. */
+  /** Makes the queue follow the device's position, unless someone has just moved the queue or a group is playing it. */
   async #reportDrift(): Promise<void> {
     const queue = this.#playing?.queue;
     const place = await this.#output?.place();
@@ -456,7 +458,7 @@ export class Speaker<Track> {
     listening.ended();
     this.#beginSong(queue, next.id, next);
 
-    // In a group, one device reports the new song at once. A device with a delay only does so if that one hasn't.
+    // In a group, one device reports the new song at once. The others wait, and only report it if nobody has.
     const delayMs = follower.reportDelayMs(queue.devices, this.#options.device);
     if (delayMs === 0) await this.#reportSong();
     else if (delayMs !== undefined) setTimeout(() => this.#enqueue(() => this.#reportSongIfMissed()), delayMs);

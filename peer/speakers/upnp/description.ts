@@ -93,6 +93,7 @@ function lockedSonos({ udn, location, host, localHost }: Source): Description {
 export async function fetchDescription(source: Source, signal?: AbortSignal): Promise<Description> {
   const target: Target = { name: source.host, localHost: source.localHost, signal };
   const { status, text } = await send(target, source.location);
+  // The UDN of a Sonos player begins with RINCON_.
   if (status === 403 && source.udn.startsWith('uuid:RINCON_')) return lockedSonos(source);
   if (status !== 200) throw badResponse(target, `HTTP status ${status}`);
   return readDescription(source, text);

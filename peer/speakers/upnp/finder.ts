@@ -22,12 +22,13 @@ const SILENT_AFTER_MS: Millis = 75_000;
 /** The age at which an announcement causes a description to be fetched again. Sonos groups change often. */
 const REFRESH_AFTER_MS = { failed: 3_000, sonos: 50_000, other: 300_000 } as const;
 
-/** A device at one location. Several addresses mean several entries, and the oldest is used. */
+/** A device at one location. Several addresses mean several entries, and the oldest usable one is offered. */
 interface Entry extends Source {
   heardAt: Millis;
   fetchedAt: Millis;
   fetching?: AbortController;
   description?: Description;
+  /** Set for a Sonos player that follows another one, and so isn't offered as a speaker. */
   isHidden?: boolean;
 }
 
@@ -141,7 +142,7 @@ export class SsdpFinder extends EventEmitter<{ found: [Renderer]; lost: [udn: st
     if (this.#entries.filter(({ host }) => host === source.host).length >= RENDERERS_PER_HOST_MAX) return undefined;
     if (this.#isFull()) return undefined;
     const pending = this.#entries.filter(({ description }) => description === undefined);
-    // Nothing is queued, so devices that hang can't keep a working one waiting.
+    // The oldest entry without a description makes room, so that devices that hang can't keep a working one waiting.
     if (pending.length >= RENDERERS_PENDING_MAX) this.#remove((entry) => entry === pending[0]);
     const entry = { ...source, heardAt: this.#clock.now(), fetchedAt: -Infinity };
     this.#entries.push(entry);

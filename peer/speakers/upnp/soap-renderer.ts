@@ -17,7 +17,7 @@ const STATES: ReadonlyMap<string, State> = new Map([
   ['PAUSED', 'paused'],
 ]);
 
-/** Rygel escapes URLs twice. */
+/** The URL that a device reports; empty for none. Rygel, a renderer for Linux, escapes URLs twice. */
 const urlOf = (text = ''): string => (text === 'NOT_IMPLEMENTED' ? '' : text.replaceAll('&amp;', '&'));
 
 export class SoapRenderer implements Renderer {
@@ -44,7 +44,7 @@ export class SoapRenderer implements Renderer {
     const { connections } = this.#device;
     if (this.#contentTypes !== undefined || connections === undefined) return this.#contentTypes ?? [];
     const results = await call(this.#device, connections, 'GetProtocolInfo', {}).catch(ignoreRefusal);
-    // Each entry has the form protocol:network:type:details.
+    // Each entry has the form protocol:network:type:details. The type may be any printable ASCII except a colon.
     const types = (results?.('Sink') ?? '')
       .split(',')
       .flatMap((entry) => /^http-get:[^:]*:([ -9;-~]{1,100}):/.exec(entry.trim())?.[1] ?? []);

@@ -22,6 +22,7 @@ export type Arguments = Readonly<Record<string, string | number>>;
 /** Returns an output argument by name; empty if the device left it out. */
 export type Results = (name: string) => string;
 
+/** Explanations for the listener, by UPnP error code. */
 const REASONS: Readonly<Record<string, string>> = {
   401: "it doesn't support that",
   602: "it doesn't support that",
@@ -66,6 +67,7 @@ function forbidden({ name, isSonos }: SoapTarget): PeerError {
 
 function refused(target: SoapTarget, action: string, fault: Element): PeerError {
   const code = /^\d{1,4}$/.exec(textOf(descendants(fault, 'UPnPError')[0], 'errorCode'))?.[0];
+  // UPnP error 606 is "Action not authorized".
   if (code === '606') return forbidden(target);
   const reason = REASONS[code ?? ''];
   const details = code === undefined ? action : `${action}, UPnP error ${code}`;

@@ -24,6 +24,7 @@ const RENDERER_TYPE_BYTES = Buffer.from(RENDERER_TYPE);
 /** An SSDP message has to fit into one packet. */
 const MESSAGE_BYTES_MAX = 2048;
 
+/** Whether a text is acceptable as a UDN (unique device name), the id of a UPnP device. */
 export const isUdn = (text: string): boolean => text.length <= UDN_CHARACTERS_MAX && /^[ -~]+$/.test(text);
 
 /** Reads a renderer's NOTIFY or its answer to a search. Returns undefined for any other datagram. */

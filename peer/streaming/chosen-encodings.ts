@@ -24,11 +24,11 @@ export interface StreamRequest {
 }
 
 export interface ChosenEncodingsOptions {
-  /** Whether it would have to come from another LAN. A worse format on this LAN is preferred to it. */
+  /** Whether an encoding would have to come from another LAN. A worse format on this LAN is preferred to it. */
   readonly isDistant?: (song: Song) => boolean;
-  /** Whether it would have to come from computers whose heartbeats are all overdue. */
+  /** Whether an encoding would have to come from computers whose heartbeats are all overdue. */
   readonly isOverdue?: (song: Song) => boolean;
-  /** In order of preference. */
+  /** The encodings of a song, such as its FLAC and its MP3, in order of preference. */
   readonly encodingsOf: (song: Song) => Promise<readonly Song[]>;
   /** Whether it is on this computer or a connected one, and can be decoded here. */
   readonly isPlayable: (encoding: Song) => Promise<boolean>;
@@ -142,14 +142,16 @@ export class ChosenEncodings {
     }
   }
 
-  /** The id of a deleted file resolves to its replacement, which is not what a stream of that file began with. */
+  /** Chooses the song's own encoding, for a stream that continues although its beginning isn't remembered. This fails
+   *  for a deleted file, whose id resolves to a replacement that the stream didn't begin with. */
   async #own(song: Song): Promise<Song> {
     const [first] = await this.#options.encodingsOf(song);
     if (first?.id !== song.id) throw versionGone();
     return song;
   }
 
-  /** A computer can be connected and still not deliver: it has frozen, or its disk was unplugged. */
+  /** Probes the playable encodings in order, if there are several, and chooses the first that answers in time. A
+   *  computer can be connected and still not deliver: it has frozen, or its disk was unplugged. */
   async #firstToAnswer(song: Song, signal?: AbortSignal): Promise<Song> {
     const playable = await this.playable(song);
     for (const encoding of playable.length > 1 ? playable : []) {

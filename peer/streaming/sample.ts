@@ -1,4 +1,4 @@
-// The generated sample. It lets people hear that the program works, in a house that has no music yet.
+// Offers a generated sample tune while the house has no music, so that people can hear that the program works.
 import type { StatusJson } from '../../lib/api/status.ts';
 import { everySecond } from '../../lib/clocks/every-second.ts';
 import { SAMPLE_TUNE } from '../../lib/music/wav.ts';
@@ -6,16 +6,16 @@ import type { Clock, Millis } from '../../lib/time.ts';
 import type { AudioSource } from './audio-source.ts';
 import { generatedSource } from './generated.ts';
 
-/** A machine that starts has heard the others by then. */
+/** The time that a starting computer needs to hear from the others, which may have music. */
 const FIRST_CONTACT_MS: Millis = 3_000;
 
 export interface SampleOptions {
   readonly clock: Clock;
-  /** How many songs all machines have, as far as this one knows. */
+  /** The number of songs on all computers, as far as this one knows. */
   readonly songs: () => number;
-  /** Whether a machine is here that may have songs of which this one does not know yet. */
+  /** Whether songs may still arrive, as from a computer that is online but not yet in sync. */
   readonly expectsSongs: () => boolean;
-  /** The sample is offered now, or no more. */
+  /** Called when the sample starts or stops being offered. */
   readonly onChange: () => void;
 }
 
@@ -30,7 +30,7 @@ export class Sample {
     this.#startedAt = options.clock.now();
   }
 
-  /** To be called when the music folders of this machine were read. */
+  /** Call this once this computer's music folders have been scanned. */
   start(): void {
     this.#stopLooking ??= everySecond(() => this.look());
   }
@@ -39,7 +39,7 @@ export class Sample {
     this.#stopLooking?.();
   }
 
-  /** Looks now whether there is music. */
+  /** Decides again whether to offer the sample. */
   look(): void {
     const { clock, songs, expectsSongs, onChange } = this.#options;
     const isOffered = songs() === 0 && clock.now() - this.#startedAt >= FIRST_CONTACT_MS && !expectsSongs();
@@ -48,14 +48,14 @@ export class Sample {
     onChange();
   }
 
-  /** null while there is music, or may be. */
+  /** The sample's description; null while the house has music, or may turn out to have some. */
   get offered(): StatusJson['sample'] {
     if (!this.#isOffered || this.#options.songs() > 0) return null;
     return { title: SAMPLE_TUNE.title, artist: SAMPLE_TUNE.artist, durationMs: SAMPLE_TUNE.seconds * 1_000 };
   }
 
-  /** Audio of the sample, once the folders were read and while there is no music. It stays when another machine comes:
-   *  somebody may be playing it. */
+  /** The sample's audio, from `start` on and while there is no music. Unlike the offer, it stays available while songs
+   *  are only expected, because somebody may be playing it. */
   get source(): AudioSource | null {
     return this.#stopLooking && this.#options.songs() === 0 ? generatedSource(SAMPLE_TUNE) : null;
   }

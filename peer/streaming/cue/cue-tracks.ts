@@ -1,5 +1,5 @@
-// Presents a track of a cue sheet as a WAV file of its own, decoded on demand from the image. A whole song that
-// a browser or a network speaker cannot decode is presented in the same way.
+// Presents a track of a cue sheet as a WAV file of its own, decoded on demand from the image, which is the audio file
+// that the sheet divides. A whole song that a browser or a network speaker cannot decode is presented in the same way.
 import { LRUCache } from 'lru-cache';
 import { PeerError } from '../../../lib/errors.ts';
 import type { FileId } from '../../../lib/ids.ts';
@@ -24,7 +24,7 @@ import {
 import type { Image, ImageFile } from './image.ts';
 import { wavImage } from './wav-image.ts';
 
-/** By the suffix of the file. */
+/** The decoders that need no ffmpeg, by the suffix of the file. */
 const BUILT_IN = new Map([
   ['flac', flacImage],
   ['wav', wavImage],

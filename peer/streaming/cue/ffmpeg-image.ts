@@ -1,4 +1,4 @@
-// Decodes any part of an image in a format that only ffmpeg can read, such as APE, WavPack or MP3.
+// Decodes any part of a cue sheet's audio file (its image) in a format that needs ffmpeg, such as APE, WavPack or MP3.
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';

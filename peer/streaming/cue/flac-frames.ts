@@ -16,6 +16,7 @@ const CRC_TABLE = Uint16Array.from({ length: 256 }, (_, byte) => {
 export const frameBytesMax = (samples: number, format: PcmFormat): number => 2 * samples * blockBytesOf(format) + 256;
 
 function headerAt(bytes: Buffer, at: number, format: PcmFormat): ReturnType<typeof parseFlacFrame> {
+  // A frame begins with a 15-bit sync code.
   if (bytes[at] !== 0xff || ((bytes[at + 1] ?? 0) & 0xfe) !== 0xf8) return undefined;
   // A frame of silence at the very end is shorter than the longest header.
   const padded = Buffer.alloc(FLAC_HEADER_BYTES_MAX);

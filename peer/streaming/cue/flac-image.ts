@@ -1,5 +1,5 @@
-// Decodes any part of a FLAC image. Every frame states its position, so bisection finds the place to start after
-// reading only a few chunks of the file.
+// Decodes any part of a FLAC image, the audio file that a cue sheet divides. Every frame states its position, so
+// bisection finds the place to start after reading only a few chunks of the file.
 import { setImmediate } from 'node:timers/promises';
 import type { FLACDecodedAudio } from '@wasm-audio-decoders/flac';
 import { PeerError } from '../../../lib/errors.ts';
@@ -20,6 +20,7 @@ export function flacImage(source: ImageFile, prefix: Buffer): Image | undefined 
   if (at < 0 || at + STREAMINFO_AT + STREAMINFO_BYTES > prefix.byteLength) return undefined;
 
   const info = prefix.subarray(at + STREAMINFO_AT);
+  // These 64 bits hold the sample rate (20), channels - 1 (3), bits per sample - 1 (5) and the length in samples (36).
   const fields = info.readBigUInt64BE(10);
   const bits = Number((fields >> 36n) & 31n) + 1;
   const format = {

@@ -1,4 +1,4 @@
-// A WAV image needs no decoding: a track is a range of its bytes.
+// Reads a cue sheet's audio file (its image) if that is a WAV. It needs no decoding: a track is a range of its bytes.
 import { wavFields } from '../../../storage/sound/decode-wav.ts';
 import { blockBytesOf } from './format.ts';
 import type { Image, ImageFile } from './image.ts';
@@ -15,6 +15,7 @@ export function wavImage({ file, read }: ImageFile, prefix: Buffer): Image | und
   const format = { samplesPerSecond, channels, sampleBytes: Math.ceil(bits / 8), isFloat: fields.format === FLOAT };
   const blockBytes = blockBytesOf(format);
   const bytesPerSecond = blockBytes * samplesPerSecond;
+  // A WAV header has 32 bits for the bytes per second, and 16 for the size of a block.
   if (bytesPerSecond === 0 || bytesPerSecond >= 2 ** 32 || blockBytes >= 2 ** 16) return undefined;
 
   const length = Math.floor(file.payloadBytes / blockBytes);

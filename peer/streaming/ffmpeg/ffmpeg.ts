@@ -1,4 +1,4 @@
-// Runs ffmpeg, which a machine may have or not. Its processes are few, and end with whoever reads them.
+// Runs ffmpeg, which may not be installed. The number of processes is limited, and each is killed if its reader stops.
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { availableParallelism, totalmem } from 'node:os';
@@ -10,11 +10,11 @@ import { FORMATS, type FormatName } from './formats.ts';
 import type { Capacity, Demand } from './schedule.ts';
 import { type Turn, Turns } from './turns.ts';
 
-/** Of what ffmpeg says, its progress included. */
+/** How much is kept of the end of ffmpeg's stderr, which has its errors and its progress reports. */
 const SAID_CHARACTERS = 4_096;
 const ENCODERS_TIMEOUT_MS: Millis = 10_000;
 
-/** The input is on this machine, where no proxy leads. */
+/** ffmpeg reads its input over HTTP from this computer, so it must not use a proxy. */
 const environment = (): NodeJS.ProcessEnv => ({ ...process.env, no_proxy: '*' });
 
 const cancelled = (cause?: unknown): PeerError => new PeerError('CANCELLED', 'the listener disconnected', { cause });
@@ -27,7 +27,7 @@ function affordableProcesses(): number {
 interface RunOptions {
   /** The requests that the run serves. They may change while it lasts. */
   readonly demands: Iterable<Demand>;
-  /** The output's highest average bitrate. Without it, a listener always counts as running low. */
+  /** The output's highest average bitrate. Without it, a listener always counts as about to run out of audio. */
   readonly kbps?: number | undefined;
   readonly signal: AbortSignal;
 }
@@ -46,7 +46,7 @@ export class Ffmpeg {
     this.#turns = new Turns({ cores, processes }, clock);
   }
 
-  /** Formats that it can make here; none where it is missing. Somebody may install it while we run. */
+  /** The formats that ffmpeg can encode; none if it is missing. That isn't cached, since it may be installed later. */
   async formats(): Promise<ReadonlySet<FormatName>> {
     if (this.#formats) return this.#formats;
     try {
@@ -96,7 +96,7 @@ export class Ffmpeg {
       windowsHide: true,
     });
     const ended = once(child, 'close') as Promise<[number | null]>;
-    ended.catch(() => undefined); // told below
+    ended.catch(() => undefined); // the error is thrown where `ended` is awaited
 
     const kill = (): void => void child.kill('SIGKILL');
     stop.addEventListener('abort', kill, { once: true });
@@ -115,6 +115,7 @@ export class Ffmpeg {
 
       const [code] = await ended;
       stop.throwIfAborted();
+      // Progress reports have the form key=value, so the first other line is the error message.
       if (code !== 0) throw new Error(said.split('\n').find((line) => !/^\w+=/.test(line)) || `it exited with ${code}`);
       return Number([...said.matchAll(/out_time_us=(\d+)/g)].at(-1)?.[1] ?? 0) / 1_000;
     } catch (cause) {
@@ -127,7 +128,7 @@ export class Ffmpeg {
     }
   }
 
-  /** Ends all processes, and waits for their end. Listeners may take longer to notice. */
+  /** Kills all processes, and waits until they have exited. Their readers may take longer to notice. */
   async close(): Promise<void> {
     const running = [...this.#children].filter(
       ({ pid, exitCode, signalCode }) => pid && (exitCode ?? signalCode) === null,

@@ -45,7 +45,7 @@ export interface Transcoding extends Target {
   readonly fromMs: Millis;
 }
 
-/** Every MP3 decoder knows these. Few bit rates mean that few results of each song are kept. */
+/** The bit rates on offer, which every MP3 decoder supports. A short list means few cached versions of each song. */
 const KBPS = [32, 40, 48, 56, 64, 80, 96, 112, 128, 160, 192, 224, 256, 320];
 
 /** @param kbpsMax 0 means no limit */
@@ -73,7 +73,7 @@ export function limitedBySource<T extends Target>(target: T, { codec, bitrate }:
 
 const HEADERS_BYTES = 4_096;
 
-/** Length of a result: a little more than it will have, so that nobody who relies on it loses the end of a song. */
+/** Estimates a transcoded song's size a little too high, so that a client that relies on it doesn't lose the end. */
 export function estimatedBytes({ format, kbps, metadata }: Target, durationMs: Millis): number {
   const { header, options } = tagging(format, metadata);
   const tagBytes = header?.bytes ?? Buffer.byteLength(options.join(''));
@@ -129,7 +129,8 @@ const CUT: Readonly<Record<string, readonly [muxer: string, contentType: string]
   wav: ['wav', 'audio/wav'],
 };
 
-/** The sound as it is, for a player that begins in the middle. @returns undefined where it has to be transcoded */
+/** The output that leaves a song's sound as it is, for a player that begins in the middle.
+ *  @returns undefined if the song has to be transcoded */
 export function cut(codec: string, metadata?: Metadata): Output | undefined {
   const { header, options: tags } = tagging(codec, metadata);
   // Copying FLAC would keep the whole song's length and checksum in the header. Encoding it again loses nothing.

@@ -22,6 +22,7 @@ export interface Demand {
 export interface Run {
   /** Empty if the run is only finishing for the cache. */
   readonly demands: Iterable<Demand>;
+  /** Whether the run has been started, and so counts against the limit of processes. */
   readonly hasProcess: boolean;
   /** When a player would reach the end of the output so far. Undefined before the first bytes. */
   readonly dryAt: Millis | undefined;
@@ -35,7 +36,8 @@ export interface Capacity {
   readonly processes: number;
 }
 
-/** Most urgent first. */
+/** Most urgent first. A listener's stream is `start` before its first bytes, `runningLow` with less than `LEAD_MS` in
+ *  hand, and `ahead` otherwise. `cache` is a run without requests. */
 const RANKS = ['runningLow', 'start', 'prefetchStart', 'file', 'ahead', 'prefetch', 'download', 'cache'] as const;
 type Rank = (typeof RANKS)[number];
 

@@ -1,5 +1,5 @@
-// Songs in the format and bit rate that a music app asks for. A whole one is made once, whoever waits for it, and then
-// kept beside the cache. Where there is no room for it, each listener has an ffmpeg of its own.
+// Transcodes songs into the format and bit rate that a music app asks for. Listeners of a whole song share one job,
+// whose result is kept beside the cache. If there is no room for it, each listener gets an ffmpeg process of their own.
 import { contentId, type SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { TranscodedSongs } from '../../../storage/cache/transcoded-songs.ts';
@@ -24,7 +24,7 @@ export interface Original {
   /** Names the source audio rather than the track: results made from different encodings are different files. */
   readonly song: SongId;
   readonly durationMs: Millis;
-  /** Makes an http address that ffmpeg reads it from. It has to seek: some files have their index at the end. */
+  /** Makes the URL from which ffmpeg reads the song. ffmpeg has to seek: some files have their index at the end. */
   readonly url: () => string;
   /** Waits until it can be read, so that songs on a hung disk don't occupy the few ffmpeg processes. */
   readonly ready?: (signal: AbortSignal) => Promise<void>;
@@ -66,7 +66,7 @@ export class Transcoder {
     return this.#ffmpeg.formats();
   }
 
-  /** A whole song as a file, if it is here. */
+  /** The transcoded song as a file, if it is cached. */
   file(song: SongId, target: Target): AudioSource | undefined {
     const audio = this.#cachedAudio(song, target);
     return audio && fileWithHeader(transcoded(target).header, audio);
@@ -112,14 +112,14 @@ export class Transcoder {
       if (file) return yield* file.read(given, file.bytes, signal);
     }
 
-    // the same bytes again, of which the first ones were given
+    // The cache can't supply the rest. A new run produces the same bytes, so those that were already sent are skipped.
     for await (const part of this.#run(original, { fromSeconds: 0, output: transcoded(target) }, [demand], signal)) {
       if (given < part.byteLength) yield part.subarray(given);
       given = Math.max(0, given - part.byteLength);
     }
   }
 
-  /** A whole song as a file, made first if need be. @returns undefined where there is no room to keep it
+  /** A whole song as a file, transcoded first if need be. @returns undefined if it couldn't be cached
    *  @throws PeerError BUSY, UNREADABLE */
   async whole(original: Original, target: Target, requester: Requester): Promise<AudioSource | undefined> {
     const { signal } = requester;
@@ -170,6 +170,7 @@ export class Transcoder {
 
     const open = (): TranscodeJob | undefined => (this.#jobs.get(name)?.isOpen ? this.#jobs.get(name) : undefined);
     const file = open() || this.#isClosed ? null : await this.#create(name, expectedBytes);
+    // Another request may have started the same job while the file was being created.
     const other = open();
     if (other || file === null || this.#isClosed) {
       await file?.close();

@@ -17,10 +17,10 @@ const FAST_METHOD = 'fast-link';
 /** Wi-Fi and a router answer within this at least now and then. A VPN between two routers hardly ever does. */
 const ROUND_TRIP_MS: Millis = 5;
 const ROUND_TRIPS = 20;
-/** A piece in this time is 15 Mbit/s. */
+/** A piece counts as quick if it arrives within `PIECE_MS`, which needs 15 Mbit/s. */
 const PIECE_BYTES = 65_536;
 const PIECE_MS: Millis = 35;
-/** Half of them have to be quick, because a link with a rate limit may let the first ones through at once. */
+/** Half of the pieces have to be quick, because a link with a rate limit may let the first ones through at once. */
 const PIECES = 8;
 /** A busy computer makes a link look slow, so it is measured again, at growing intervals. */
 const AGAIN_MS: Millis = 1_000;

@@ -48,7 +48,7 @@ export type PageTuple = readonly [address: string, expiresAt: WallClock];
 /** Unchanged origins are saved this often, so their expiry times are at most this stale after a crash. */
 const SAVE_INTERVAL_MS: Millis = 3_600_000;
 
-/** A typical computer has a few IP addresses and a dozen names. */
+/** Sizes the cache of origins. A typical computer has a few IP addresses and a dozen names. */
 const ADDRESSES_PER_PEER = 16;
 
 export interface WebPagesOptions {

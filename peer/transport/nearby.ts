@@ -8,7 +8,7 @@ import { PEERS_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { PACE_TIMES } from '../../lib/pace.ts';
 import type { Millis } from '../../lib/time.ts';
 
-/** The pace of another network can't be read without its key, so it may be resting. */
+/** Another network may be resting, and so send heartbeats less often. Its pace can't be read without its key. */
 const GONE_AFTER_MS: Millis = PACE_TIMES.resting.multicastSilenceMs;
 
 interface Sighting {

@@ -75,7 +75,7 @@ export interface Reach {
 
 export interface Choice {
   readonly host: string;
-  /** Whether only devices in the overlay can reach it. */
+  /** Whether only devices in the overlay, a VPN such as Tailscale, can reach the host. */
   readonly tunnel: boolean;
 }
 
@@ -85,6 +85,7 @@ export function chooseHost(
   { at, isInOverlay }: Browser,
 ): Choice | undefined {
   const { host, isOwnHost, route, distant, tunnels, isDistant } = member;
+  // A distant connection's address may be a router's. A nearby one's is out of date once the member has left this LAN.
   const isCurrent = distant ? isOwnHost : !isDistant;
   // A browser on this LAN uses the same routers as this computer, but not its tunnels.
   const sharesRoute = at === 'here' || (at === 'lan' && route !== 'tunnel');

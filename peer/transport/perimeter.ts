@@ -19,6 +19,7 @@ export interface PerimeterOptions {
   readonly connections: () => Iterable<Connection>;
 }
 
+/** Lists the untrusted LANs that this computer is on, apart from VPNs, as a text that can be compared. */
 const untrustedIn = (lans: TrustedLans): string =>
   lans.all
     .filter(({ trusted, vpn }) => !trusted && !vpn)
@@ -53,6 +54,7 @@ export class Perimeter implements DatagramGate, StreamGate {
     return !this.#options.isOpen || this.#options.lans.isCurrent;
   }
 
+  /** Whether this peer may open a connection to a host. @param peer undefined if it isn't known who is there */
   mayDial(host: string, peer: PeerId | undefined): boolean {
     const { isOpen, isKnown, lans } = this.#options;
     // A target of --join may turn out to be a known computer.
@@ -61,6 +63,7 @@ export class Perimeter implements DatagramGate, StreamGate {
     return location === 'internet' ? !lans.isAway : location !== 'untrusted';
   }
 
+  /** Whether a connection may stay open, once it is known who is at the other end. */
   admits(peer: PeerId, { local, remote }: Endpoints, { dialled }: { readonly dialled: boolean }): boolean {
     const { isOpen, isKnown, lans } = this.#options;
     if (!isOpen || isKnown(peer)) return true;

@@ -1,23 +1,23 @@
-// Answers to the questions of `doctor`, which measures the way between two machines. A question needs no proof that its
-// sender lives, so what an examination can cause here is bounded. Pure: the caller sends what is returned.
+// Answers the probes with which `doctor` tests the path between two computers. A probe's return address may be forged,
+// so answers are limited in size and rate. This class sends nothing itself: the caller sends what it returns.
 import { LRUCache } from 'lru-cache';
 import type { PeerId } from '../../lib/ids.ts';
 import { PROBES_ALOUD_PER_SECOND_MAX, PROBES_PER_SECOND_MAX } from '../../lib/limits.ts';
 import { type Probe, PROBE_PADDING_MIN, type Probed } from '../../lib/protocol/probe-messages.ts';
 import type { Millis } from '../../lib/time.ts';
 
-/** Examinations whose probes are counted: several people may look for one fault at once. */
+/** The runs of `doctor` whose probes are counted. Several people may be looking for the same fault at once. */
 const RUNS_MAX = 32;
 const NOTHING = new Uint8Array();
 
 export class ProbeAnswers {
-  /** Probes that came by multicast, by examination. */
+  /** The number of probes that came by multicast, by sender and run. */
   readonly #heard = new LRUCache<string, number>({ max: RUNS_MAX });
   #second = 0;
   #answers = 0;
   #aloud = 0;
 
-  /** @returns undefined beyond the number of answers in a second */
+  /** @returns undefined if the probe has too little padding, or a limit on answers per second has been reached */
   answer(
     sender: PeerId,
     { run, number, answer, padding }: Probe,
@@ -38,6 +38,7 @@ export class ProbeAnswers {
     };
   }
 
+  /** Counts an answer, and says whether the limits allow it. @param isAloud whether it goes to a multicast group */
   #hasLeft(isAloud: boolean, now: Millis): boolean {
     const second = Math.floor(now / 1_000);
     if (second !== this.#second) {

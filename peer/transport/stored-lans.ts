@@ -1,9 +1,11 @@
-// Recognises a LAN among those that the computer remembers. The best evidence that both sides have decides: the router's
-// hardware address, then its UPnP id, and last this computer's own lease.
+// Recognises a LAN among those that the computer remembers. The best evidence that both the LAN and the stored entry
+// have decides: the router's hardware address, then its UPnP id, and last this computer's own lease, which is its IP
+// and MAC address on that LAN.
 import type { Lan } from '../../discovery/lan-watcher.ts';
 
 export interface StoredLan {
   readonly subnet: string;
+  /** The router's hardware address. */
   readonly router?: string | undefined;
   readonly upnpIds?: readonly string[];
   /** This computer's latest leases there. Empty if the LAN has no router. Absent where the hardware address is enough,
@@ -27,6 +29,7 @@ export function identifiedBy({ router, upnpIds, hasRouter }: Lan): 'hardware' | 
 export function matches(lan: Lan, { subnet, router, upnpIds, leases = [] }: StoredLan): boolean {
   if (subnet !== lan.cidr) return false;
   if (!lan.hasRouter) return !router && leases.length === 0;
+  // Where the system reliably shows routers' hardware addresses, a missing one counts as a mismatch too.
   if (router && (lan.router !== null || lan.isArpReliable)) return router === lan.router;
   if (upnpIds && lan.router === null) return upnpIds.some((id) => lan.upnpIds.includes(id));
   return leases.includes(lan.lease);

@@ -34,6 +34,7 @@ export interface TrustedLansOptions {
 /** The location of a connection's other end: on this computer, at home, on some other LAN, or on the internet. */
 export type Location = 'here' | 'trusted' | 'untrusted' | 'internet';
 
+/** Removes an IPv6 zone, such as %eth0, and the ::ffff: in front of a mapped IPv4 address. */
 const withoutZone = (host: string): string => host.replace(/^::ffff:(?=\d+\.)|%.*$/g, '');
 
 /** Emits `change` when the computer has moved, or a LAN has gained or lost trust. */
@@ -64,7 +65,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     await this.#saves.settled();
   }
 
-  /** False for a moment after a move. Until then, nothing beyond this computer is trusted. */
+  /** False for a moment after a move. During that moment, nothing beyond this computer is trusted. */
   get isCurrent(): boolean {
     return this.#options.watcher.isCurrent;
   }
@@ -122,7 +123,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     return (this.#stored ?? []).filter(({ subnet, trust }) => subnet === cidr && trust !== 'refused');
   }
 
-  /** The stored trust, unless the LAN's identity is a guess. A guess will do here, but must not spread to others. */
+  /** The stored trust, unless the LAN's identity is a guess. This computer acts on a guess, but must not pass it on. */
   #certainTrust(lan: Lan): StoredLan['trust'] | undefined {
     const stored = this.#storedFor(lan);
     return this.isCurrent && identifiedBy(lan) !== 'address' && !stored?.assumed ? stored?.trust : undefined;

@@ -22,7 +22,7 @@ export class Changes {
     if (startedPathOf(key)?.startsWith('/playlists/'))
       return this.add({ kind: 'placements', profile: parseProfilePart(key.split('/')[1]) });
 
-    // The playlist decides who may learn that it was hidden.
+    // The change names the playlist, because who may learn that it was hidden depends on the playlist.
     const [, person, playlist] = HIDDEN_PLAYLIST.exec(key) ?? [];
     if (playlist) return this.add({ kind: 'hidden', profile: parseProfilePart(person), playlist });
 

@@ -53,7 +53,8 @@ const CORRECTION = withOmissible(BASIC_CORRECTION, {
 
 export interface CorrectionRecord extends Omit<codec.Decoded<typeof CORRECTION>, 'replacedTag'> {
   readonly value: string | number;
-  /** Fingerprints of the tag that the files had. Without them, a correction never lapses. */
+  /** Fingerprints of the tag that the files had. The correction lapses once the files have another tag, and never
+   *  without fingerprints. */
   readonly replaced?: readonly string[] | undefined;
 }
 

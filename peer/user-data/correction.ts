@@ -84,7 +84,7 @@ class CorrectionsOfPeople {
     return new Map(Array.from(tracks, ([track, records]) => [track, newestByField(records)]));
   }
 
-  /** Like `byTrack`, without the corrections that have lapsed. */
+  /** Like `byTrack`, without the corrections that have lapsed because the files were retagged since. */
   async inEffect(): Promise<ReadonlyMap<SongId, ReadonlyMap<Field, CorrectionRecord>>> {
     const tracks = new Map<SongId, ReadonlyMap<Field, CorrectionRecord>>();
     for (const [track, fields] of this.byTrack()) {

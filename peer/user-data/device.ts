@@ -24,10 +24,11 @@ const DEVICE_FIELDS = {
   name: codec.nullAsUndefined(codec.text(DEVICE_NAME_CHARACTERS_MAX)),
   /** Percent; undefined until somebody changes it. */
   volume: codec.nullAsUndefined(codec.between(0, 100)),
-  /** Time from the clock's moment to the sound. A Bluetooth speaker needs a fifth of a second. */
+  /** The delay between playing a sound and hearing it. A Bluetooth speaker needs a fifth of a second. */
   lateMs: delayField,
 };
 
+/** A mark stores `isHidden` or `hasFixedVolume` in one extra field. */
 const MARKS = { none: 0, hidden: 1, fixedVolume: 2 } as const;
 const UNMARKED_DEVICE = defineValue(DEVICE_FIELDS);
 /** Earlier versions don't write a mark, but they preserve it. */
@@ -76,7 +77,7 @@ export const devices = defineKind({
   actions: (writer, data) => ({
     get: (device: DeviceId): Device => data().get(device) ?? UNKNOWN,
 
-    /** Changes what is given. @param change.name '' takes the name back
+    /** Changes the given fields. @param change.name '' removes the name
      *  @throws PeerError BAD_USAGE */
     change: (device: DeviceId, change: Partial<Omit<Device, 'rest'>>): Promise<Acknowledgement> =>
       writer.inTurn(`device ${device}`, () => {

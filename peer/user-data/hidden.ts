@@ -1,7 +1,7 @@
 // Hidden songs and artists never play for a person. Other hidden music plays only when chosen (see unwanted.ts).
 //
-// Releases up to 0.4 ignore hidden albums and genres, and those up to 0.6 computers and playlists. Sharing the register
-// makes them guard and move those like songs.
+// Releases up to 0.4 ignore hidden albums and genres, and those up to 0.6 hidden computers and playlists. All share one
+// register, so these releases still guard them, and move them to another network, as they do hidden songs.
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';

@@ -17,7 +17,7 @@ export const HISTORY = withOmissible(
     clearedAt: codec.count,
   }),
   {
-    /** Absent if only those releases have cleared the history, or nobody has. */
+    /** Absent if only releases up to 0.3 have cleared the history, or nobody has. */
     clearing: { codec: clearingField, isPresent: Array.isArray },
   },
 );
@@ -36,6 +36,7 @@ export function mergeHistory(winners: Winners): History | undefined {
   const clearedAt = Math.max(...all.map((history) => history.clearedAt));
   const clearings = all.flatMap(({ clearing }) => clearing ?? []);
   if (clearings.length === 0) return { ...current, clearedAt };
+  // A `clearedAt` that matches no clearing was written by a release that clears by time alone.
   const byOlderReleases = all
     .filter((history) => !clearings.some(({ atMs }) => atMs === history.clearedAt))
     .map((history) => clearingByTime(history.clearedAt));

@@ -43,7 +43,7 @@ function songIn(entry: Entry): SongId | [] {
   return isMarkEntry(entry) && entry.what === 'song' ? (entry.id as SongId) : [];
 }
 
-/** The backup's imports and the library's may list the same plays. */
+/** Works out a person's imported plays again, because the backup's imports and the library's may list the same ones. */
 async function recount(profile: Profile, { people, count }: MergeContext<PlayKinds>, batches: Batches): Promise<void> {
   const plays = await ImportedPlays.read(people, profile, await people.imports.partsOf(profile));
   let total = 0;
@@ -110,7 +110,8 @@ export const importBackup: Backup<PlayKinds, ImportRecord> = {
 
 type SavedPlay = ReturnType<typeof playBackup.parsers.play>;
 
-/** Only imports delete plays, and a deleted key can't be used again. `recount` adds those that should return. */
+/** `playBackup` without restoring the plays that were deleted here. Only imports delete plays, and a deleted key can't
+ *  be used again. `recount` adds the plays that should return under new keys, and the rest are reported as skipped. */
 export const undeletedPlayBackup: Backup<PlayKinds, SavedPlay> = {
   ...playBackup,
   merger: (context) => {

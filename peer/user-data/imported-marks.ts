@@ -25,7 +25,8 @@ export async function readMarks(writer: Writer, profile: Profile, types = MARK_T
   return ({ type, what, id }) => marks.get(MARK_KEYS[type].of({ profile, what, id }));
 }
 
-/** An entry is written after its mark, so a mark that is newer was set again, even if to the same value. */
+/** Whether a mark (a like, rating or hidden flag) is still the one that an import set. The import's entry is written
+ *  after its mark, so a mark that is newer than the entry was set again, even if to the same value. */
 export function isStillOwned(entry: MarkEntry, recordedAt: Lamport, marks: StoredMarks): boolean {
   const mark = marks(entry);
   return entry.isOwned && mark?.record.number === entry.value && mark.lamport < recordedAt;

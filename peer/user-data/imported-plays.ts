@@ -28,6 +28,7 @@ export interface PlayUpdate {
 
 interface Recording {
   readonly stored: { readonly song: SongId; readonly play: PlayId; readonly at: WallClock }[];
+  /** The entries of imports that list plays of the recording. */
   readonly listed: (Listed & { readonly isCleared: boolean })[];
 }
 
@@ -56,6 +57,7 @@ export async function ownPlayTimes(people: PlayKinds, profile: Profile, song: So
   return times;
 }
 
+/** Whether the person has cleared their history since this part of an import's record was written. */
 export const hasClearedPlays = ({ profile, clearedAt }: Part, people: PlayKinds): boolean =>
   clearedAt !== people.plays.historyOf(profile).clearedAt;
 
@@ -68,7 +70,8 @@ export async function* unclearedParts(people: PlayKinds, profile: Profile): Asyn
 /** Beyond this, reading all of a person's plays is quicker than looking up each song. */
 const SONGS_LOOKED_UP_MAX = 1_000;
 
-/** A snapshot, so update each recording only once, except with `include`. */
+/** Compares a person's stored plays with those that their imports list, and works out the changes. It is a snapshot, so
+ *  update each recording only once, except with `include`. */
 export class ImportedPlays {
   readonly #people: PlayKinds;
   readonly #profile: Profile;
@@ -171,6 +174,7 @@ export class ImportedPlays {
     return recording;
   }
 
+  /** The changes that make a recording's imported plays equal to what the `kept` entries add up to. */
   #update(stored: Recording['stored'], kept: readonly Listed[], undone: readonly Listed[] = []): PlayUpdate {
     // A play whose import has no record here counts as the person's own, so nothing removes it.
     const isExplained = explainedBy([...kept, ...undone]);

@@ -117,7 +117,7 @@ export const lateLikes = defineKind({
           const changes = new Map<string, Value | null>();
           for (const { like, song } of some.filter(({ like }) => all().get(like.key))) {
             const key = MARK_KEYS.star.of({ profile, what: 'song', id: recordings.idToStore(song) });
-            // Undoing an import recognises the star by its following the deletion directly.
+            // The like must directly follow this deletion, because undoing an import recognises it by that.
             changes.set(like.key, null);
             if (!isLiked(song) && !changes.has(key)) changes.set(key, MARK.encode({ number: like.at, rest: [] }));
           }

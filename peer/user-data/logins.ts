@@ -1,5 +1,5 @@
-// Who is who on a closed network: logins of people on the web page, and of their music apps. Every machine decides by
-// itself, since all hold the network's key and everybody's accounts.
+// Issues and checks the logins of a private network: people's tokens for the web app, party passes, and the passwords
+// of music apps. Each computer checks them by itself, since all hold the network's key and everybody's accounts.
 import { randomBytes } from 'node:crypto';
 import { PeerError } from '../../lib/errors.ts';
 import { hex, randomHalfId } from '../../lib/ids.ts';
@@ -22,10 +22,10 @@ import type { AccountId, AppId, LoginId } from './accounts/account-records.ts';
 import { Invitations } from './accounts/invitations.ts';
 import type { People } from './user-data.ts';
 
-/** Six words: nobody types them twice. */
+/** This makes six words, which is acceptable because a person only types them once. */
 const APP_PASSWORD_BYTES = 12;
 
-/** A password of one music app, with whose it is. */
+/** A music app's password, and the account that it belongs to. */
 export interface AppLogin {
   readonly account: Account;
   readonly app: AppId;
@@ -43,6 +43,7 @@ export interface NewLogin {
   readonly account: Account;
 }
 
+/** Names where an app's password is stored. Its encryption is tied to this, so a copy elsewhere can't be decrypted. */
 const placeOf = (account: AccountId, app: AppId): string => `${account}/${app}`;
 
 export class Logins {
@@ -55,7 +56,7 @@ export class Logins {
   }
 
   /** Name of the cookie that holds a token. All machines of a network have the same one, because names such as
-   *  `spotify-peer.local` move between them. Other networks on one host have others. */
+   *  `spotify-peer.local` move between them. Another network on the same host has another cookie name. */
   get cookieName(): string {
     return `spotify-peer-login-${hex(deriveFrom(this.#options.network(), 'sessions', 4, Buffer.from('cookie')))}`;
   }
@@ -86,7 +87,7 @@ export class Logins {
     return new Invitations({ ...accounts.invitationStore, accounts, network: this.#options.network() });
   }
 
-  /** Whose login this is, as long as it counts. */
+  /** The account that a token logs in to. Undefined once it has expired or been logged out, or the password changes. */
   accountOf({ accounts }: People, token: string): Account | undefined {
     const login = readLogin(this.#options.network(), token);
     if (login === undefined || login.endsAt <= this.#options.wall()) return undefined;
@@ -109,12 +110,12 @@ export class Logins {
     return source && signLogin(network, { ...source, login: randomHalfId<LoginId>() });
   }
 
-  /** Token for a guest of the party, which every machine of the network takes. */
+  /** The token for a guest of the party, which every computer of the network accepts. */
   passOf(guest: PartyPass): string {
     return signPass(this.#options.network(), guest);
   }
 
-  /** Undefined for what is no pass of this network. */
+  /** Undefined unless the token is a party pass of this network. */
   readPass(token: string): PartyPass | undefined {
     return readPass(this.#options.network(), token);
   }
@@ -133,7 +134,8 @@ export class Logins {
     return password;
   }
 
-  /** Passwords of apps: of one person, or of everybody. Those made before the network got another key are over. */
+  /** The app passwords of one person, or of everybody. Those from before a change of the network's key are left out,
+   *  because they can't be decrypted. */
   apps({ accounts }: People, name?: string): readonly AppLogin[] {
     const network = this.#options.network();
     const people = name === undefined ? accounts.all() : accounts.called(name);

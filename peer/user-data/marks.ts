@@ -33,7 +33,7 @@ export type MarkedThing = Required<Thing> & Mark & { readonly lamport: Lamport }
 
 interface AllMarks {
   readonly things: Map<Profile, Map<string, MarkedThing>>;
-  /** Each computer's writes under a mark's key and that of its time, including removals. */
+  /** Each computer's writes under a mark's key, and under the key that holds the action's time, including removals. */
   readonly winners: Map<string, Winners>;
   /** The winning actions that older releases don't show, by key. */
   readonly toRewrite: Map<Profile, Map<string, Operation>>;
@@ -170,7 +170,7 @@ export class Marks {
         this.#winnersOf(MARK_KEYS[this.#kind.kind].of({ profile, what, id: each })),
         MARK.decode,
       );
-      // A like from an import or an older release has no time, but it has a date.
+      // A like from an import or an older release has no action time, so the date in its value stands in.
       const changedAt = winner?.at ?? (winner?.value ? MARK.decode(winner.value).number : 0);
       if (changedAt <= at) return false;
       const isFromWrongClock = changedAt > Math.max(at, this.#writer.wall()) + AHEAD_MS_MAX;

@@ -21,7 +21,7 @@ export const PARTY_SONG = defineValue({
   /** Name of the person who added it; empty if the house did. */
   by: nameField,
   addedAt: codec.count,
-  /** False once it had its turn, or was taken out. */
+  /** False once the song has had its turn, or was removed. */
   waits: codec.boolean,
   /** The logical time of its last turn. Votes from before that time are used up. */
   turn: codec.count,
@@ -41,12 +41,12 @@ export const VOTE_KEY = defineKey('party-vote', { song, profile: profileInKey })
 /** Only the logical time of a vote is ever read. */
 export const VOTE = defineValue({ votedAt: codec.unchecked }, { least: 1 });
 
-/** The link that lets guests in who have no account. */
+/** The link that admits guests who have no account. */
 export const PARTY_LINK_KEY = defineKey('party-link', {}, { ending: 'now' });
 export const PARTY_LINK = defineValue({
-  /** Id of the party. Passes of its guests end with it. */
+  /** The party's id. Its guests' passes stop working when it changes. */
   party: tokenField,
-  /** Text that the link holds. Another one lets nobody new in by the old link. */
+  /** The secret in the link. Once it is replaced, the old link admits nobody new. */
   key: tokenField,
   /** Name of the person who started the party; empty if an older version wrote the link. */
   startedBy: codec.withDefault(nameField, ''),
@@ -58,9 +58,9 @@ export const GUEST = defineValue(
   {
     name: nameField,
     party: tokenField,
-    /** Songs of this guest that may wait at once. */
+    /** How many songs this guest may have in the queue at a time. */
     songsMax: codec.count,
-    /** True if somebody has put this guest out. */
+    /** True if somebody has removed this guest from the party. */
     isOut: codec.flag,
   },
   { least: 4 },

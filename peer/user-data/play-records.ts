@@ -4,7 +4,8 @@
 // `play/<profile>/<song>/<play>` -> [wall ms, milliseconds listened, wall ms of a clearing or absent, …]
 // `skip/<profile>/<song>/<play>` -> the same
 //
-// The third element names a clearing that came before the play, although its time is not earlier.
+// A clearing is a person's clearing of their history. The third element is the time of a clearing that must not hide
+// the play: the play was recorded after it, although the play's own time is not later.
 import { checker } from '../../lib/check.ts';
 import { decodeTuple, encode } from '../../lib/codec.ts';
 import { isHalfId, isId, type PlayId, type SongId } from '../../lib/ids.ts';

@@ -55,6 +55,7 @@ interface Listening {
 export type Times = readonly WallClock[];
 export type TimesOfSongs = ReadonlyMap<SongId, Times>;
 type AllTimes = Map<Profile, Map<SongId, Times>>;
+/** This kind's data: the times of everybody's plays and skips, and each person's history settings. */
 type Heard = Readonly<Record<PlayOrSkip, AllTimes>> & { readonly histories: Map<Profile, History> };
 
 interface Grouped {
@@ -439,7 +440,7 @@ class Plays {
     const listening = { profile: who.profile, song: (await this.#writer.settledRecordings()).idToStore(song) };
     const play = once && at !== undefined ? playIdOf(listening, at) : randomHalfId<PlayId>();
     const key = HEARD_KEYS[what].of({ ...listening, play });
-    // Writing a repeated report again would move its play beyond the clearing.
+    // Writing a repeated report again would give its play a later logical time than the clearing, and so bring it back.
     if (once && (await this.#wasCleared(who.profile, key))) return 'replicated';
     const value = encodePlay({ at: began, listenedMs }, this.historyOf(who.profile).clearedAt);
     return this.#writer.write([...this.#writer.introduce(who), { key, value }]);

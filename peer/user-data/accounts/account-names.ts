@@ -11,7 +11,7 @@ interface AllAccounts {
   readonly removed: ReadonlyMap<AccountId, Lamport>;
 }
 
-/** `Anna-2`. A long name loses its last letters, so that the result is a name too. */
+/** Appends a number, as in `Anna-2`. A long name loses its last letters, so that the result isn't too long. */
 export function numbered(name: string, number: number): string {
   const letters = [...name];
   const withNumber = (): string => `${letters.join('')}-${number}`;
@@ -19,8 +19,9 @@ export function numbered(name: string, number: number): string {
   return withNumber();
 }
 
-/** Names of all accounts that ever were, the first one first. An account keeps its name when a namesake is removed:
- *  another name would lead to the playlists and stars of that person. Only a later account can have the free name. */
+/** The names of all accounts, including removed ones, the oldest first. A numbered account keeps its number when its
+ *  namesake is removed, because the plain name would lead to that person's playlists and likes. Only an account that is
+ *  created after the removal can have the freed name. */
 export function accountNames({ accounts: all, removed }: AllAccounts): ReadonlyMap<AccountId, string> {
   const takenUntil = new Map<string, Lamport>();
   const names = new Map<AccountId, string>();

@@ -1,7 +1,7 @@
 // The registers of accounts. They exist on closed networks only; on an open one a profile is a name and no secret.
 //
-// One machine writes `account`, once. Everything that changes has a register of its own. Names stand beside passwords
-// and removals for the event log alone.
+// One computer writes `account`, once. Everything that changes has a register of its own. Passwords and removals repeat
+// the account's name only so that the event log can show it.
 import { LABEL_CHARACTERS_MAX } from '../../../lib/api/users.ts';
 import { RANKS } from '../../../lib/user-data/ranks.ts';
 import { PASSWORD_HASH_BYTES } from '../../../lib/crypto/passwords.ts';
@@ -33,7 +33,7 @@ const loggedNameField = codec.text(PROFILE_CHARACTERS_MAX);
 
 export const ACCOUNT_KEY = defineKey('account', { account });
 export const ACCOUNT = defineValue({
-  /** As typed. Two sides of a cut network may both give out one name, which is settled when accounts are read. */
+  /** As typed. Both sides of a split network may give out the same name, which is settled when accounts are read. */
   name: accountNameField,
   rank: rankField,
   /** Logical time at which the account was made. */
@@ -67,7 +67,8 @@ export const LOGOUT_KEY = defineKey('logout', { account, login: halfIdPart<Login
 export const APP_KEY = defineKey('app', { account, part: halfIdPart<AppId>() });
 export const APP = defineValue({
   label: codec.text(LABEL_CHARACTERS_MAX),
-  /** Encrypted with the key of the network: what the apps of this protocol send can be checked only with the text. */
+  /** The password, encrypted with the network's key. It isn't hashed, because checking a Subsonic app's token needs
+   *  the password itself. */
   sealed: codec.checked((wire) => codec.check.bytes(wire, { atMost: SEALED_BYTES_MAX })),
   createdAt: codec.count,
 });
@@ -79,12 +80,12 @@ export const APP_DAY = defineValue({
   day: codec.count,
 });
 
-/** Older releases keep this prefix out of the log, and with the accounts. */
+/** This borrows the prefix `app-day`, which older releases keep out of the log and treat as part of the accounts. */
 export const RESETS_ON_KEY = defineKey('app-day', { account }, { ending: 'reset' });
 export const RESETS_ON = defineValue({
   /** The computer that can reset the account's password. */
   computer: codec.binaryId<PeerId>(),
-  /** The computer that named it as its successor, and can still cancel that. */
+  /** The computer that named `computer` as its successor, and can still cancel that. */
   leaving: codec.nullable(codec.binaryId<PeerId>()),
 });
 export type ResetsOn = codec.Decoded<typeof RESETS_ON>;

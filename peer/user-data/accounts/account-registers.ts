@@ -30,7 +30,7 @@ export const accounts = defineKind({
   registers: {
     removed: register({
       parts: REMOVAL_KEY.parse,
-      // two sides of a cut may both remove a person: the first removal frees the name
+      // Both sides of a split network may remove the same person. The first removal frees the name.
       put: ({ removed }, { account }, winners) => {
         const times = winners.map(({ value, lamport }) => (value && readable(value, REMOVAL.decode)?.at) ?? lamport);
         removed.set(account, Math.min(...times));
@@ -40,7 +40,7 @@ export const accounts = defineKind({
     }),
     account: register({
       parts: ACCOUNT_KEY.parse,
-      // the machine that made the account has written its only register
+      // Only the computer that created the account writes this key, so the one winner's origin is that computer.
       put: ({ accounts: all }, { account }, winners) => {
         const record = newest(winners, ACCOUNT.decode)?.record;
         setOrDelete(all, account, record && { ...record, madeOn: (winners[0] as Operation).origin });

@@ -87,7 +87,7 @@ export class Invitations {
       };
 
       await writer.write([
-        // Older releases don't lock accounts, so they would refuse this invitation while those hold the name.
+        // Older releases don't lock accounts, so they would refuse this invitation while a locked account has the name.
         ...accounts.removalsOfUnusable(profile),
         ...replaced.map(deletion),
         { key: INVITATION_KEY.of({ id }), value: INVITATION.encode(record) },
@@ -129,10 +129,13 @@ export class Invitations {
     const endsAt = days === 0 ? 0 : Math.floor(writer.wall() + days * DAY_MS);
 
     return accounts.add({ name, rank, password, endsAt, invitation: id, mayHaveNamesake }, async (account) => {
+      // Claiming the invitation like an account name keeps two connected computers from accepting it at the same time.
       if ((await writer.takeName(`invitation ${id}`, account, { isStrict: true })) !== account) throw notValid();
       await writer.settled();
+      // This throws if the invitation has stopped being valid in the meantime.
       this.find(secret);
-      // Otherwise the computer on which the link happened to be opened could reset the password.
+      // The computer that can reset the owner's password can also reset this one. Otherwise that right would go to
+      // the computer on which the link happened to be opened.
       return [deletion({ id }), { key: RESETS_ON_KEY.of({ account }), value: RESETS_ON.encode(owner.resetsOn) }];
     });
   }

@@ -6,6 +6,7 @@ import { defineValue } from '../../../lib/records/values.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { newest, readable, type Winners } from '../base/merge.ts';
 
+/** The order matters: of two rings with the same start, the one with the later state is further along. */
 const STATES = ['snoozed', 'starting', 'ringing', 'missed', 'stopped'] as const;
 
 export const RING = defineValue({
@@ -22,6 +23,7 @@ export const RING = defineValue({
 
 export type Ring = codec.Decoded<typeof RING>;
 
+/** Whether `a` has progressed beyond `b`. A stop counts first, then the later start, then the later state. */
 const isFurther = (a: Ring, b: Ring): boolean =>
   (Number(a.state === 'stopped') - Number(b.state === 'stopped') ||
     a.startMs - b.startMs ||

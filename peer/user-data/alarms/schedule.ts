@@ -14,7 +14,7 @@ export interface Schedule {
 const DAY_MS = 86_400_000;
 const formats = new Map<string, Intl.DateTimeFormat>();
 
-/** @throws RangeError for an unknown time zone */
+/** How many milliseconds a time zone is ahead of UTC at a moment. @throws RangeError for an unknown time zone */
 export function offsetAt(timeZone: string, at: WallClock): number {
   const key = timeZone.toLowerCase();
   const format = formats.get(key) ?? new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
@@ -31,13 +31,15 @@ export function isTimeZone(name: unknown): name is string {
   }
 }
 
-/** A repeated time means the first one, and a skipped time moves on with the clocks, as in calendars (RFC 5545). */
+/** Converts a local time, written as if it were UTC, into a moment. When the clocks change, a repeated time means the
+ *  first one, and a skipped time moves on with the clocks, as in calendars (RFC 5545). */
 function momentOf(local: number, timeZone: string): WallClock {
   const before = offsetAt(timeZone, local - DAY_MS);
   const after = offsetAt(timeZone, local + DAY_MS);
   return local - ([before, after].find((offset) => offsetAt(timeZone, local - offset) === offset) ?? before);
 }
 
+/** The first scheduled moment after `from` or, for direction -1, the last one up to and including `from`. */
 function nearest({ time, timeZone, days }: Schedule, from: WallClock, direction: 1 | -1): WallClock {
   for (let day = Math.floor((from + offsetAt(timeZone, from)) / DAY_MS) - direction; ; day += direction) {
     if (days.length > 0 && !days.includes(new Date(day * DAY_MS).getUTCDay() || 7)) continue;

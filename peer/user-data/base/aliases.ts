@@ -1,5 +1,5 @@
-// The names that people take by renaming. Keys contain a person's first name, and only their origin may rewrite them, so
-// all data stays under that profile and each later name is a claim that is resolved on reading.
+// The names that people take by renaming. Keys contain a person's original name, and only the computer that wrote a key
+// may rewrite it. So all data stays under that profile, and each later name is a claim that is resolved on reading.
 import type { Lamport } from '../../../lib/lamport.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import * as codec from '../../../lib/records/codecs.ts';

@@ -38,9 +38,10 @@ interface BackupCode<People, Saved extends { readonly type: string }, Restored> 
   /** Validates a line of the file, for each type of record. */
   readonly parsers: Readonly<Record<Saved['type'], (line: Fields) => Saved>>;
   readonly export: (source: BackupSource<People>) => Iterable<Saved> | AsyncIterable<Saved>;
-  /** Starts a restore. The result returns the changes that add a record, and none if the library has it already. The
-   *  record's own register comes last. A kind that causes a restore offer also has its merger run as a trial, whose changes
-   *  are only counted. */
+  /** Starts a restore. The returned function gives the changes that add a record, and none if the library has it
+   *  already. The record's own register comes last. A restore is offered when a backup disk has records that the house
+   *  never had. For the kinds that cause such an offer, the merger also runs as a trial, whose changes are only
+   *  counted. */
   readonly merger: (context: MergeContext<People>) => Merger<Restored>;
   /** Replaces that trial if the merger writes anything itself, or if a record holds many items. The result counts what
    *  the house never had of a record. The merger must then leave out deleted items itself, if `onlyMissing` is set. */

@@ -1,5 +1,6 @@
 // Covers that people chose for the whole network. Each picture is cut into pieces, and each piece is a register. So
-// every machine has the picture, and none has to stay on for it. The id is a hash of the picture, as for all covers.
+// every computer has the picture, and none has to stay online for it.
+// The id is a hash of the picture, as for all covers.
 import { coverId } from '../../../lib/music/sidecars.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { CHOSEN_COVER_BYTES_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';

@@ -1,7 +1,7 @@
 // Decides whom a name means, and what a person is called. A name means one person and never moves any data, so no
 // combination of renames can join two people:
 //
-// - A person's first name always means that person.
+// - A person's first name, the one with which their profile was created, always means that person.
 // - Any other name means whoever claimed it first.
 // - A person is called by the latest of their names that means them.
 import { PeerError } from '../../../lib/errors.ts';

@@ -12,13 +12,14 @@ import { MOVED_PROFILE, type NamedProfile, type Profile, PROFILE_KEY, profileInK
 export interface Identity {
   /** Sorted. There are several if computers created the profile separately, perhaps for different people. */
   readonly created: readonly string[];
+  /** Fingerprints with the link `same`. The next two fields have those with the links of their names (see `LINKS`). */
   readonly confirmed: readonly string[];
   readonly restored: readonly string[];
   readonly received: readonly string[];
 }
 
 const LINKS = [
-  // That is this person too.
+  // The person with this fingerprint was confirmed to be the same as this profile's.
   'same',
   // The profile was created for a backup with this fingerprint.
   'restored',
@@ -63,6 +64,7 @@ export async function identityOf(profile: Profile, store: Registers): Promise<Id
 export const linkChanges = (profile: Profile, link: Link, fingerprints: readonly string[]): Change[] =>
   [...new Set(fingerprints)].map((fingerprint) => ({ key: LINK_KEY.of({ profile, link, fingerprint }), value: TRUE }));
 
+/** The changes that create a profile for a person who already has an identity, so that they keep their fingerprints. */
 export function creation({ profile, name }: NamedProfile, identity: Identity): Change[] {
   const [first, ...others] = fingerprintsOf(identity);
   return [

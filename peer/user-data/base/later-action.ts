@@ -1,8 +1,9 @@
 // Merges a register so that a person's later action wins. An action replaces all those that its computer had seen, so
 // clocks only decide between actions made apart. Writes without a time, such as imports, keep their logical order.
 //
-// The time has its own register, `<key>/at`, because a removal has no value. It describes only its computer's very next
-// write. Sharing the key's beginning makes older releases guard and move it with the rest of the person's listening.
+// The time has its own register, `<key>/at`, because a removal has no value. A time describes only the very next write
+// of its computer. Since both keys begin alike, older releases keep the time as private as the rest of the person's
+// listening, and move it to another network with them.
 import type { PeerId } from '../../../lib/ids.ts';
 import { PRIVACY_WRITERS_MAX } from '../../../lib/limits.ts';
 import { compareStamps, type Operation, type Value } from '../../../lib/protocol/operation.ts';
@@ -94,7 +95,8 @@ function withTime(change: Change, { at, seen = [] }: Timing, original: Original)
   return [{ key: change.key + TIME_SUFFIX, value }, change];
 }
 
-/** The writes for a new action. If there are too many others to list, it goes without a time, and so replaces them. */
+/** The writes for a new action. If too many computers have acted to list them, the action gets no time, and so
+ *  replaces their actions by logical order. */
 export function timedChanges(change: Change, at: WallClock, winners: Winners): Change[] {
   const seen = actionsIn(winners);
   return seen.length > PRIVACY_WRITERS_MAX ? [change] : withTime(change, { at, seen }, null);

@@ -1,8 +1,9 @@
 // Merges a privacy setting so that the stricter of two choices wins unless the other was made knowing of it. Logical time
 // alone would let the busier computer win.
 //
-// Releases up to 0.4.0 write no choice, but copy that of the value they replace, so a choice only counts if its author
-// and level match. A value without one replaces all earlier ones.
+// A value's `choice` field records who chose it, and which other choices they had seen. Releases up to 0.4.0 write no
+// choice, but copy that of the value they replace, so a choice only counts if its author and level match the value's.
+// A value without a valid choice replaces all earlier values.
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { PRIVACY_WRITERS_MAX } from '../../../lib/limits.ts';
@@ -13,7 +14,7 @@ import { readable, type Winners } from './merge.ts';
 
 const CHOICE = codec.tuple({
   author: codec.binaryId<PeerId>(),
-  /** The level of the value's `setting`. It differs from the chosen level after a concession. */
+  /** The level of the value's `setting`. It differs from the chosen level after a `concession` (see below). */
   shownLevel: codec.unchecked,
   level: codec.count,
   /** The logical time of the choice, or null if that is the time of the write. */

@@ -1,5 +1,6 @@
-// The writer of all commands that people give. A command reads what is shown, decides, and writes one batch. Commands
-// about the same thing take turns. Otherwise a rename could run beside a deletion, and bring the playlist back.
+// Gives the commands on user data their way to write, and their view of the library and the network. A command reads
+// what is shown (the merged data), decides, and writes one batch. Commands about the same thing take turns. Otherwise a
+// rename could run beside a deletion, and bring the playlist back.
 import type { Network } from '../../../lib/crypto/network-key.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId, PlaylistId, SongId } from '../../../lib/ids.ts';
@@ -47,7 +48,7 @@ export interface WriterOptions {
   readonly registers: (prefix: string) => AsyncGenerator<Operation[]>;
   /** Only called once the catalog has settled. */
   readonly knowsSong: (song: SongId) => boolean;
-  /** Ids that an album had before its tags were put right. Marks may lie under these. Default: none. */
+  /** The ids that an album had before its tags were edited. Likes may be stored under these. Default: none. */
   readonly formerAlbums?: (album: string) => readonly string[];
   /** Finds an album or artist by its current id or a former one. Default: finds none. */
   readonly albumOrArtist?: (id: string) => { readonly id: string; readonly name: string } | undefined;
@@ -78,8 +79,8 @@ export interface WriterOptions {
   readonly directory: Directory;
   readonly avoidsExplicit: (profile: Profile) => boolean;
   readonly isListeningPrivate: (profile: Profile) => boolean;
-  /** Asks for the name of a new account. Throws where there are none.
-   *  @returns the account that has the name since lately, which may be unknown here. Default: the new one */
+  /** Reserves a name for a new account. Throws in an open house, which has no accounts.
+   *  @returns the account that got the name, which may be a recent one that is unknown here. Default: the new one */
   readonly takeName?: (name: string, account: string, options: NameRequest) => Promise<string>;
 }
 
@@ -233,7 +234,7 @@ export class Writer {
     return this.#options.isListeningPrivate(profile);
   }
 
-  /** The change that creates a profile if nobody has used it yet, or lists it again. The party is nobody.
+  /** The change that creates a profile if nobody has used it yet, or lists it again. The party isn't a person.
    *  @throws PeerError BAD_USAGE, EXISTS for a new name that looks like another */
   introduce({ profile, name }: NamedProfile): readonly Change[] {
     if (this.directory.isUnlisted(profile))

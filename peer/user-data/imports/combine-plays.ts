@@ -30,7 +30,8 @@ const sorted = (times: Iterable<WallClock>): WallClock[] => [...times].sort((a, 
 /** Spotify's plays are in no other program's play count, whereas a scrobble may be. */
 const isStreamed = ({ format }: History): boolean => format.startsWith('Spotify');
 
-/** Each known play stands for at most one of `times`, so a song on repeat keeps all its plays. Both are in order. */
+/** The `times` that have no `known` play within `SAME_PLAY_MS`. Each known play stands for at most one of them, so a
+ *  song on repeat keeps all its plays. Both lists are in order. */
 function timesNotIn(times: readonly WallClock[], known: readonly WallClock[]): WallClock[] {
   const offered = new Set(times);
   const exact = new Set(known);
@@ -45,6 +46,7 @@ function timesNotIn(times: readonly WallClock[], known: readonly WallClock[]): W
   });
 }
 
+/** Orders histories by what they contain, Spotify's first, so that the order of the imports doesn't matter. */
 function byContent(a: History, b: History): number {
   const differing = a.times.findIndex((at, i) => at !== b.times[i]);
   return (
@@ -93,7 +95,7 @@ function withRealStarts(times: readonly WallClock[], late: History['late']): rea
   const moved = new Map<number, WallClock>();
   const byLog = [...late].sort((a, b) => a[1] - b[1] || a[0] - b[0]);
 
-  // Many plays may have been logged at once. Those with nothing at their start choose first.
+  // Many plays may have been logged at once. Late plays that have no play near their real start are matched first.
   const lacking = new Set(timesNotIn(sorted(late.keys()), result));
   for (const isLacking of [true, false]) {
     let next = 0;

@@ -1,5 +1,6 @@
 // The entries of an import's record. They list everything that the import contained, including what the library had
-// already, because undoing another import must leave that in place.
+// already, because undoing another import must leave that in place. A waiting entry is about music that the library
+// doesn't have yet.
 import type { ItemId, PlaylistId, SongId } from '../../../lib/ids.ts';
 import { IMPORT_PLAYS_MAX } from '../../../lib/limits.ts';
 import * as codec from '../../../lib/records/codecs.ts';

@@ -1,6 +1,6 @@
-// Merges what several computers have written under the key of one part. When music arrives, a computer rewrites the
-// part with an ordinary entry in the place of each waiting one. A rewrite ranks at the logical time of its original, so
-// it can't bring back an import that was undone meanwhile.
+// Merges what several computers have written under the key of one part of an import's record. An entry waits while the
+// library lacks its music. When that arrives, a computer rewrites the part with an ordinary entry in its place. A
+// rewrite ranks at the logical time of its original, so it can't bring back an import that was undone meanwhile.
 import type { Lamport } from '../../../lib/lamport.ts';
 import { compareStamps, type Operation } from '../../../lib/protocol/operation.ts';
 import { type Entry, isMarkEntry, isPlayEntry, isWaitingEntry } from './entries.ts';

@@ -40,7 +40,7 @@ export interface CurrentPart extends StoredPart {
   readonly rank: Lamport;
 }
 
-/** A part that the resolver may have to rewrite. */
+/** A part that may need more work: it has entries that wait for their music, or a rewrite that may have lost. */
 export interface ChangingPart {
   readonly key: string;
   readonly profile: Profile;
@@ -195,7 +195,7 @@ export const pastImports = defineKind({
     /** Importing, undoing and resolving take turns, since each works from a snapshot of the person's plays. */
     inTurn: <T>(profile: Profile, work: () => Promise<T>): Promise<T> => writer.inTurn(`import ${profile}`, work),
 
-    /** Reads one part, and what this computer has resolved in it in vain. */
+    /** Reads one part. `overruled` has the entries that this computer resolved in it, but that no longer count. */
     async read(key: string): Promise<{ current?: CurrentPart; overruled?: StoredPart }> {
       const { current, rewrites } = versionsIn(await winnersUnder(writer, key));
       const merged = mergedPart(key, current);

@@ -44,6 +44,7 @@ export class DeletionWatcher {
     return this.#checks.settled();
   }
 
+  /** Records a deletion as new if it was made after this computer first heard from one of the playlist's writers. */
   async #check(playlist: PlaylistId, deletion: Operation): Promise<void> {
     const { store, seen } = this.#options;
     for await (const versions of store.registers(`${PLAYLIST_KEY.of({ playlist })}\0`)) {

@@ -71,7 +71,8 @@ export class Entries {
 export const nameOf = (file: string): string =>
   file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1).replace(/\.[^.]*$/, '');
 
-/** Names of a song that nobody has. The path is not stored, so what it says about the song is kept in the names. */
+/** The names under which an entry is stored if the library lacks its song. The path is not stored, so what it says
+ *  about the song is kept in the names. */
 export function calledBy(listed: PlaylistEntry): CalledSong {
   const real = withoutPlaceholders(listed);
   // A nameless song keeps its placeholders, or it would later match any "Track 01" of its length.

@@ -9,7 +9,7 @@ import type { PlaylistEntry } from './entries.ts';
 import type { KnownSong } from './known-songs.ts';
 import { isGenericTitle, isLiveAlbum, mainTitle, plainAlbum, plainTitle, readTitle } from './store-title.ts';
 
-/** Lengths that differ by no more are the same. Programs count the silence at both ends of a song differently. */
+/** Lengths this close count as the same, because programs count the silence at both ends of a song differently. */
 const DIFFERENCE_SECONDS = 5;
 /** Editions of an album may also fade a song out, or divide two songs, at different points. */
 const EDITION_DIFFERENCE_SECONDS = 20;

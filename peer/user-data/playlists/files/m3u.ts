@@ -32,8 +32,10 @@ function described(value: string): Description {
   return { text: tidy(text), durationMs: Math.round(Number(seconds) * 1_000) || 0 };
 }
 
-/** Tells "#1 Hits/01.flac" from an entry that was commented out. If the playlist's folder is unknown, only a number
- *  that doesn't look like a track's counts. */
+/** Whether a line is a path. One that begins with # may be a path, like "#1 Hits/01.flac", or an entry that was
+ *  commented out. As a path, it must name an audio file, and begin with one of the `neighbours`, the names in the
+ *  playlist's folder. If those are unknown, it must begin with a number that doesn't look like a track's, as in
+ *  "#9 Tram.flac" but not "#02 Bat.flac". */
 function isPath(line: string, neighbours: ReadonlySet<string> | undefined): boolean {
   if (!line.startsWith('#')) return line !== '';
   if (!isAudioExtension(line.slice(line.lastIndexOf('.') + 1))) return false;

@@ -26,6 +26,7 @@ async function start(stored: StoredPlayer): Promise<ReturnType<OpenPlayer>> {
 }
 
 const openApp: OpenPlayer = (stored) => {
+  // The launcher keeps reporting whether a computer answers. Until the app has started, the page goes straight there.
   let offer: ReturnType<OpenPlayer> = (url) => url && location.replace(url);
   void start(stored).then((offerLibrary) => (offer = offerLibrary));
   return (url) => offer(url);

@@ -1,5 +1,6 @@
-// The page's address. Plain HTTP has no service workers, so only the launcher's two addresses open without a network.
-// There the address bar shows /albums as /?app#at=/albums, and only this module knows it.
+// Reads and changes the page's address. Plain HTTP has no service workers, so only two addresses open without a
+// network: / and /?app, under which the browser caches the launcher (web/offline/launcher.ts). So over plain HTTP the
+// address bar shows /albums as /?app#at=/albums, which this module hides from the rest of the app.
 import { SECOND_ADDRESS } from '../../lib/second-address.ts';
 import { ONLINE } from './launch.ts';
 

@@ -10,7 +10,7 @@ const RESERVED_KEY = 'reserved';
 /** @param etag of the stored app
  *  @returns undefined if the stored app should stay */
 export async function fetchApp(etag: AppScript['etag']): Promise<AppScript | undefined> {
-  // A copy in the HTTP cache could push the launcher out of it.
+  // A copy in the HTTP cache could push out the launcher, the cached page that runs this script.
   const response = await fetch('/offline-player.js', {
     cache: 'no-store',
     headers: etag ? { 'if-none-match': etag } : {},

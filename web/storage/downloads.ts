@@ -16,7 +16,8 @@ export interface Download {
   readonly songs: readonly SongJson[];
   /** Set while the library no longer has it. */
   readonly isGone?: boolean;
-  /** The ids of songs from before a rebuild that the new house has yet to list here. They stay meanwhile. */
+  /** The ids of songs that the list had before the house was rebuilt from a backup, and that the new house has yet to
+   *  list in it. They stay downloaded meanwhile. */
   readonly awaited?: readonly string[];
   /** Release 0.4 stored none of the following. */
   readonly album?: AlbumJson;

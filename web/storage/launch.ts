@@ -1,10 +1,11 @@
-// The launcher's data in `localStorage`. A cached launcher may be a year old, so only add fields.
+// The data in `localStorage` for the launcher, the cached page that runs the stored app if no computer answers. A
+// cached launcher may be a year old, so only add fields.
 import type { Output } from '../../lib/api/request.ts';
 import type { ProfileJson } from '../../lib/api/users.ts';
 
 export const LAUNCH_KEY = 'launch';
 export const PLAYER_KEY = 'offline-player';
-/** With this query parameter, an address isn't the one under which the launcher is cached. */
+/** A query parameter that gets past the cached launcher, so that a computer serves the app. */
 export const ONLINE = 'online';
 /** The stored app's last line. It distinguishes a complete app from a truncated one, and from 0.4's small player. */
 export const APP_END = '/*! End of the app. Third-party licences: /LICENSES.txt */';
@@ -14,6 +15,7 @@ export interface Launch {
   readonly computers: readonly string[];
   /** The listener's name, on an open network. */
   readonly listener: string | undefined;
+  /** The text to show if no computer answers and the stored app can't run. */
   readonly unreachable: string;
 }
 
@@ -26,6 +28,7 @@ export interface Listener {
   readonly profiles: readonly ProfileJson[];
 }
 
+/** The stored app: the whole app as one script, and whose downloads it opens. */
 export interface StoredPlayer {
   /** A module whose default export is an `OpenPlayer`. */
   readonly script: string;

@@ -1,5 +1,5 @@
-// Plays, likes, places and playlist changes that no computer has confirmed yet. Each has its own key in `localStorage`,
-// which is written at once, so neither a second tab nor closing the page loses one.
+// Plays, likes, playback positions and playlist changes that no computer has confirmed yet. Each has its own key in
+// `localStorage`, which is written at once, so neither a second tab nor closing the page loses one.
 import type { Visibility } from '../../lib/api/playlists.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 
@@ -49,7 +49,8 @@ type Change =
       readonly at: number;
     };
 
-/** A report from before a rebuild is marked as taken over, and waits until its song or playlist is restored. */
+/** A change that waits in the outbox. One from before the house was rebuilt from a backup is marked as taken over, and
+ *  waits until its song or playlist is restored. */
 export type Report = Change & { readonly isTakenOver?: boolean };
 
 /** A position in a book or another long recording, or a mark that it is finished or unfinished. */
@@ -69,7 +70,7 @@ const storedUnder = <T extends { readonly at: number }>(prefixes: readonly strin
 
 export class Outbox {
   readonly #prefix: string;
-  /** Releases 0.4 and 0.5 take everything under the other prefix for a play or a like. */
+  /** Additions are kept apart, because releases 0.4 and 0.5 take everything under `#prefix` for a play or a like. */
   readonly #additionPrefix: string;
   /** Release 0.6 would drop creations, removals, and additions to a playlist that doesn't exist yet. */
   readonly #playlistPrefix: string;
@@ -152,7 +153,7 @@ export class Outbox {
     }
   }
 
-  /** A mark has its own key, because a false start that follows it doesn't undo it. */
+  /** A mark as finished or unfinished has its own key, because playing the first moments again doesn't undo it. */
   #keyOfPlace({ song, isFinished }: Place): string {
     return `${this.#placePrefix}${song}/${isFinished === undefined ? 'position' : 'mark'}`;
   }

@@ -1,4 +1,4 @@
-// The part of the queue that a phone stores, so that its music goes on outside the house.
+// Chooses the upcoming songs that a phone stores in advance, so that its music keeps playing away from home.
 import { isAndroid } from '../../components/platform.ts';
 import { deviceType } from '../../api/this-device.ts';
 import { BITRATES } from '../engine/quality.ts';

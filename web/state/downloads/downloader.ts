@@ -80,6 +80,7 @@ export class Downloader {
   /** Without downloads, only a playing queue has songs to fetch. */
   readonly #mayFetch = computed(() => Boolean(this.lists.value?.length) || isPlaying.value);
   readonly #stopTicking = effect(() => (this.#mayFetch.value ? this.#startTicking() : this.#tidyAfterChange()));
+  /** No transfer starts before this time. See `REST_MS`. */
   #restUntil = 0;
   #lyricsDueAt = 0;
   #areListsStale = true;
@@ -102,7 +103,7 @@ export class Downloader {
     for (const transfer of this.#transfers.values()) transfer.abort();
   }
 
-  /** A song that was stored for the queue at a lower bitrate doesn't count. */
+  /** Whether a song counts as downloaded. A copy that was transcoded only for the queue doesn't. */
   has(id: string): boolean {
     const audio = this.audio.get(id);
     return audio !== undefined && !(audio.isAhead && audio.kbps);
@@ -137,7 +138,7 @@ export class Downloader {
     this.#advance();
   }
 
-  /** Call it when the songs of a list may have changed. */
+  /** Marks the lists for a refresh. Call it when the songs of a list may have changed. */
   invalidate(): void {
     this.#areListsStale = true;
   }

@@ -81,8 +81,9 @@ effect(() => {
 serveFrom(downloader);
 keepWishlistStored(hasDownloads);
 
+/** Waits for a logout, and then deletes the downloads and unsent changes of the person who has logged out. */
 offline.forgetAfter = async (logout) => {
-  // The owner is gone as soon as the page hears of the logout.
+  // The owner is read first, because it is cleared as soon as the page hears of the logout.
   const who = owner.peek();
   await logout;
   owner.value = undefined;

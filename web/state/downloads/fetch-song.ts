@@ -8,7 +8,7 @@ import { BITRATES } from '../engine/quality.ts';
 import { isUnsupported } from '../engine/versions.ts';
 import { storeChapters } from './chapters.ts';
 
-/** A lost connection gives no error. */
+/** A download is aborted after this long without data, because a lost connection gives no error. */
 const SILENCE_MS = 10_000;
 /** Bytes that are collected before they go into a blob, which the browser may keep on disk. */
 const PIECE_BYTES = 4 * 2 ** 20;
@@ -17,6 +17,7 @@ export interface Wanted {
   readonly song: SongJson;
   /** Undefined for the original. */
   readonly kbpsMax: number | undefined;
+  /** Whether it is wanted only because it is coming up in the queue, and not for a downloaded list. */
   readonly isAhead: boolean;
 }
 
@@ -43,15 +44,16 @@ async function audioOf(wanted: Wanted, cancel: AbortController): Promise<StoredA
     query: kbps ? { transcode: 'mp3', kbps } : {},
   });
   try {
-    // This header makes the computer transcode for listeners first.
+    // This header marks a download, so that the computer transcodes for listeners first.
     const headers = { accept: 'application/octet-stream' };
-    // Songs in the HTTP cache would push the launcher out of it.
+    // Songs in the HTTP cache would push out the launcher, the page that opens the app offline.
     const response = await fetchAudio(path, { headers, signal: cancel.signal, cache: 'no-store' }, kbps !== undefined);
     if (!response.ok) throw await readApiError(response);
     const blob = await readAll(response, cancel);
     if (blob.size < Number(response.headers.get('content-length') ?? 1)) throw new Error('the download broke off');
     return { blob, etag: response.headers.get('etag'), kbps, isAhead };
   } catch (error) {
+    // If the song can't be transcoded, the original will do, as long as this browser can play it.
     if (error instanceof ApiError && kbps && !isUnsupported(song))
       return audioOf({ ...wanted, kbpsMax: undefined }, cancel);
     throw error;
@@ -64,6 +66,7 @@ export const picturesOf = ({ cover, artistPictures = [] }: SongJson): string[] =
   ...artistPictures.map(({ picture }) => picture),
 ];
 
+/** Returns the blob to store, if any. An empty one marks lyrics that have yet to be looked up. */
 async function contentOf(response: Response): Promise<Blob | undefined> {
   if (response.ok) return response.blob();
   return (await readApiError(response)).code === 'NOT_LOOKED_UP' ? new Blob() : undefined;

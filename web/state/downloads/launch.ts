@@ -1,4 +1,6 @@
-// Prepares this browser to open the app while its computer is out of reach.
+// Prepares this browser to open the app while its computer is out of reach. That takes two things: the stored app,
+// which is the whole app as one script in `localStorage`, and the launcher, a small cached page that runs it if no
+// computer answers (web/offline/launcher.ts).
 import { computed, effect, signal } from '@preact/signals';
 import { SECOND_ADDRESS } from '../../../lib/second-address.ts';
 import { isConnected } from '../../api/connection.ts';
@@ -15,12 +17,13 @@ import { isPortable } from './ahead.ts';
 import { knownHere, type Owner, owner } from './owner.ts';
 import './pull-to-refresh.ts';
 
-/** A cached launcher lasts a year. */
+/** A cached launcher expires after a year, so it is fetched again at this age. */
 const LAUNCHER_RENEWAL_MS = 90 * 24 * 60 * 60_000;
 const NO_LAUNCHER = 'this computer has no launcher';
 
 let hasInstallFailed = false;
 
+/** Stores what the launcher needs to look for the house's other computers. */
 export function rememberComputers(): void {
   if (!isConnected.value) return;
   const launch: Launch = {
@@ -149,7 +152,7 @@ export function prepareLaunch(who: Owner, isNeeded: boolean): void {
   if (isPortable && !isSecureContext) installLauncher().catch(console.warn);
 }
 
-/** The downloads of another network still open: a visit to a friend's house must not hide them. */
+/** Removes the stored app, unless it opens another network's downloads: a visit to a friend must not hide those. */
 export function uninstallPlayer(): void {
   const installed = storedJson<StoredPlayer>(PLAYER_KEY)?.store;
   if (knownHere().some((one) => one.store === installed)) localStorage.removeItem(PLAYER_KEY);

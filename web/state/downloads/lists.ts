@@ -45,6 +45,7 @@ async function pageOf({ href, name }: Download, offset: number): Promise<Page> {
   return { about: { name: album.name, album }, rows: tracks.slice(offset, offset + limit).map((song) => ({ song })) };
 }
 
+/** The songs that a download had before its house was rebuilt from a backup, and that the house hasn't listed again. */
 function awaitedRows({ songs, items, awaited, mix }: Download, listed: readonly Row[]): Row[] {
   // A mix has other songs every day, so it only keeps its old ones until there are new ones.
   const ids = new Set(mix && listed.length > 0 ? [] : awaited);
@@ -53,7 +54,8 @@ function awaitedRows({ songs, items, awaited, mix }: Download, listed: readonly 
   return songs.flatMap((song, i) => (isAmong(song, ids) && !isAmong(song, back) ? { song, item: items?.[i] } : []));
 }
 
-/** A stored song that has left the library stays while the list names it, because this may be its last copy. */
+/** Fetches the list as it is now, without the songs that the listener has hidden or turned off. A stored song that has
+ *  left the library stays while the list names it, because this may be its last copy. */
 export async function currentList(download: Download, hidden: HiddenJson): Promise<Download> {
   const first = await pageOf(download, 0);
   const pages = [first];
@@ -85,7 +87,8 @@ export async function currentList(download: Download, hidden: HiddenJson): Promi
   };
 }
 
-/** Stores the listener's likes, pins and the like. Older computers lack some routes, so the earlier answers stay.
+/** Stores the listener's likes, playlists and settings. Older computers lack some routes, so where an optional request
+ *  fails, the stored answer stays.
  *  @returns what the listener has hidden */
 export async function rememberListener(who: Owner): Promise<HiddenJson> {
   const query = { profile: profile.peek() };

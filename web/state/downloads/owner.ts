@@ -8,12 +8,14 @@ import { Outbox } from '../../storage/outbox.ts';
 
 const OWNERS = 'download-owners';
 
+/** Records whose downloads a store in this browser holds, and from which house. `networkTag` identifies the house. */
 interface Known {
   readonly store: string;
   readonly networkTag: string;
   readonly person: string;
 }
 
+/** One person at one house, with their downloads and their unsent changes. */
 export interface Owner {
   readonly networkTag: string;
   readonly store: DownloadStore;
@@ -27,8 +29,10 @@ export const allKnown = (): readonly Known[] => storedJson(OWNERS) ?? [];
 
 const isHere = ({ networkTag }: Known): boolean => session.peek()?.networkTags?.includes(networkTag) ?? false;
 
+/** The stores that belong to the current house. */
 export const knownHere = (): readonly Known[] => allKnown().filter(isHere);
 
+/** Finds or creates this person's store for the current house, and saves its record. */
 function recordOf(person: string, networkTag: string): Known {
   const named = (name: string): Known | undefined =>
     knownHere().find((one) => profileIdOf(one.person) === profileIdOf(name));
@@ -49,6 +53,7 @@ function chooseOwner(): void {
   const isAtOlderComputer = tag === undefined && !isAtOwnAddress.peek();
   const before = person;
   person = hasAccess.value ? permanentName.value : '';
+  // After a failover to a release that sends no network tags, the same person keeps their downloads.
   if (isAtOlderComputer && person === before) return;
   const known = person && tag ? recordOf(person, tag) : undefined;
   if (known?.store !== owner.peek()?.store.name)
@@ -67,7 +72,8 @@ export const storesElsewhere = (): string[] =>
     .filter((one) => [person, NOBODY].map(profileIdOf).includes(profileIdOf(one.person)))
     .map((one) => one.store);
 
-/** The two stores swap houses, so that whatever another tab still writes to the current one is offered later. */
+/** Makes `next` the store in use. The two stores swap houses, so that whatever another tab still writes to the current
+ *  one is later offered for a takeover (take-over.ts). */
 export function switchStore({ store: { name: current } }: Owner, next: string): void {
   const swapped = { [current]: next, [next]: current };
   const all = allKnown().map((one) => ({ ...one, store: swapped[one.store] ?? one.store }));
@@ -75,7 +81,8 @@ export function switchStore({ store: { name: current } }: Owner, next: string): 
   chooseOwner();
 }
 
-/** Asks the computer that answers now, since the phone may have been carried to another house. */
+/** Checks that the page still belongs to this person and house. It asks the computer that answers now, since the phone
+ *  may have been carried to another house. */
 export async function isAtHome(expected: Owner): Promise<boolean> {
   const hasAnswered = await openSession().then(
     () => true,

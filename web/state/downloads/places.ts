@@ -1,5 +1,6 @@
-// Sends the places that were heard away from home. They travel apart from the other reports, because a computer judges
-// them together, and because they must not hold anything up while only release 0.8 or earlier responds.
+// Sends the "places" that were saved offline: positions in audiobooks and long recordings, and marks that they are
+// finished. They are sent apart from the outbox's other reports, because a computer evaluates them together, and
+// because they must not hold those up while only release 0.8 or earlier responds.
 import { effect } from '@preact/signals';
 import { PLACES_MAX } from '../../../lib/limits.ts';
 import { api } from '../../api/client.ts';
@@ -18,7 +19,7 @@ async function send(): Promise<void> {
   await api('POST /api/bookmarks', { body });
   for (const place of places) who.outbox.removePlace(place);
 
-  // The computer announces no change if it has newer places, which this page must then adopt.
+  // A computer that already has newer places announces no change, so this makes the page fetch them.
   changes.ownBookmarks.value += 1;
 }
 

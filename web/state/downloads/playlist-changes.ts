@@ -42,7 +42,7 @@ export function editLater(
   { id, name }: PlaylistChange['playlist'],
   edits: readonly PlaylistEdit[],
 ): PlaylistChange[] {
-  // The outbox is ordered by time, so no two changes may have the same.
+  // The outbox is ordered by time, so no two changes may have the same timestamp.
   const first = Math.max(Date.now(), (who.outbox.playlistChanges().at(-1)?.at ?? 0) + 1);
   const playlist = { id: savedId(id), name, isNew: who.outbox.isUnsaved(id) };
   const changes = edits.map((edit, i) => ({ ...edit, playlist, at: first + i }));
@@ -78,7 +78,8 @@ function checkName(typed: string, known: readonly PlaylistJson[]): string {
   return name;
 }
 
-/** The playlist becomes a download, so that it is still there on the next trip. @returns its client id */
+/** Creates a playlist offline. It becomes a download, so that it is still there on the next trip.
+ *  @returns its client id, which stands for it until a computer gives it an id */
 export async function createLater(downloader: Downloader, typed: string, visibility?: Visibility): Promise<string> {
   const id = randomHex(16);
   const name = checkName(typed, await knownPlaylists(downloader.owner));

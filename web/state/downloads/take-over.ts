@@ -1,10 +1,12 @@
-// Moves a person's downloads and unsent changes to a rebuilt house. Only they can tell it from a friend's house.
+// Moves a person's downloads and unsent changes to a house that was rebuilt from a backup. To this browser, that looks
+// like a friend's house at the same address, so the person has to confirm the move.
 import { DownloadStore } from '../../storage/downloads.ts';
 import { Outbox } from '../../storage/outbox.ts';
 import { recordingOf } from '../library/marks.ts';
 import { listenerOf } from './library/listener.ts';
 import { isAtHome, type Owner, owner, storesElsewhere, switchStore } from './owner.ts';
 
+/** A store from another house at this address, which the current owner could take over. */
 export interface Offer {
   readonly to: Owner;
   readonly store: DownloadStore;
@@ -18,7 +20,8 @@ export async function offersFor(to: Owner): Promise<Offer[]> {
   return (await Promise.all(offers)).flat();
 }
 
-/** The earlier store is the one that stays in use, because a phone may have no room for a copy of it. */
+/** Merges the current store into the earlier one, and switches to that. It goes this way round because a phone may have
+ *  no room for a copy of the earlier store. */
 export async function takeOver({ to, store }: Offer): Promise<void> {
   if (!(await isAtHome(to))) return;
 

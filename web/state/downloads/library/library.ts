@@ -49,7 +49,7 @@ function albumFromTags(id: string, songs: readonly SongJson[]): AlbumJson {
 }
 
 export class StoredLibrary implements Downloaded {
-  /** By the addresses of their pages. */
+  /** The downloaded lists, by the addresses of their pages. */
   readonly lists: ReadonlyMap<string, Download>;
   readonly songs = new Map<string, SongJson>();
   #pages: Map<string, DownloadState> | undefined;
@@ -59,6 +59,7 @@ export class StoredLibrary implements Downloaded {
     for (const { songs } of lists) for (const song of songs) if (hasAudio(song.id)) this.songs.set(song.id, song);
   }
 
+  /** The download state of albums, artists and lists, by the addresses of their pages. */
   get pages(): ReadonlyMap<string, DownloadState> {
     if (this.#pages) return this.#pages;
 

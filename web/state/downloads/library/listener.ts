@@ -39,7 +39,9 @@ export function likedSongs(library: StoredLibrary, { liked, changedAt, hidden }:
   const found = new Map<string, SongJson>();
   for (const song of [...listed, ...library.songs.values()]) {
     const id = song.recordingId ?? song.id;
-    // A clean version stands in for a liked song without being liked itself. Release 0.4 didn't store that setting.
+    // With explicit songs turned off, the list holds clean versions, which stand in for liked songs without being liked
+    // themselves. Release 0.4 didn't store that setting (`hidden`). `awaited` songs were in the list before the house
+    // was rebuilt from a backup, and their likes may not be back yet.
     const mayStandIn =
       (!hidden || hidden.explicitOff || awaited.has(song.id)) && listed.has(song) && !changedAt.has(id);
     if ((liked.has(id) || mayStandIn) && !found.has(id)) found.set(id, song);

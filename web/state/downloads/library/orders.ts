@@ -35,11 +35,12 @@ export const byYear = (albums: readonly AlbumJson[]): AlbumJson[] => sortedBy(al
 export const inAlbumOrder = (songs: readonly SongJson[]): SongJson[] =>
   sortedBy(songs, (song) => [discOf(song), positionOf(song), song.title]);
 
+/** A random-looking order that is repeated for the same seed, so that the pages of a list fit together. */
 export const shuffled = <T extends { readonly id: string }>(items: readonly T[], seed: number): T[] =>
   sortedBy(items, ({ id }) => [mix(Number.parseInt(id.slice(-8), 16) ^ mix(seed))]);
 
-/** Play counts aren't stored, so that order falls back to names.
- *  @param albums by name */
+/** Play counts aren't stored, so sorting by plays leaves the albums in the order of their names.
+ *  @param albums sorted by name */
 export function sortedAlbums(albums: readonly AlbumJson[], order = 'artist', seed = Date.now()): readonly AlbumJson[] {
   if (order === 'artist') return sortedBy(albums, (album) => [sortText(album.artist), ...dateOf(album)]);
   if (order === 'newest') return sortedBy(albums, ({ addedAtMs }) => [-addedAtMs]);

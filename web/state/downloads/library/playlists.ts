@@ -23,7 +23,7 @@ export const playlistOf = ({ href, name, songs, playlist }: Download): PlaylistJ
   covers: [...new Set(songs.flatMap(({ cover }) => cover ?? []))].slice(0, COVERS),
 });
 
-/** Release 0.4 stored no items. */
+/** The playlist's items. Release 0.4 stored none, so its downloads get placeholders. */
 const itemsOf = ({ songs, items }: Download): NonNullable<Download['items']> =>
   items ?? songs.map((_, index) => ({ id: `stored-${index}`, addedAtMs: 0 }));
 

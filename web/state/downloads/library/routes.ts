@@ -34,8 +34,9 @@ interface Page {
   readonly limit?: number;
 }
 
-/** A computer counts its snapshots of the song list from 1, so it never mistakes this for one of its own. */
+/** The song list's version. A computer counts its versions from 1, so it never mistakes this for one of its own. */
 const version = 0;
+/** The number of albums, artists, genres and playlists in a search result. */
 const GROUP = { limit: 6 };
 
 const pageOf = <T>(items: readonly T[], { offset = 0, limit = 50 }: Page): T[] => items.slice(offset, offset + limit);
@@ -193,6 +194,7 @@ const handlers: Handlers = {
   },
 };
 
+/** Matches the id in a path: a hexadecimal one, or that of an album, artist or genre. */
 const ID = /\/([0-9a-f]{8,32}|(?:al|ar|ge)-[\w-]*)(?=\/|$)/;
 
 const LAST_PART = /\/([^/]+)$/;

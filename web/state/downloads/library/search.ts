@@ -8,7 +8,8 @@ const textOfSong = ({ title, artist, album, albumArtist }: SongJson): string =>
 
 export const songMatcher = (query = ''): ((song: SongJson) => boolean) => matcher(query, textOfSong, { respace: true });
 
-/** Exact matches come first, then those whose names begin with the query. Those with a space more or less come last. */
+/** Ranks the matches: exact names, names that begin with the query, other matches, and last those that only match once
+ *  a space is added or removed. */
 function bestFirst<T extends object>(
   items: readonly T[],
   query: string,

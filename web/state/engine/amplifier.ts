@@ -2,7 +2,7 @@
 import { canProcessAudio } from '../../components/platform.ts';
 import { connectEqualised, isFlat } from './equaliser.ts';
 
-/** An element that plays through Web Audio can never leave it again, so it only goes there for a song that needs it. */
+/** An element that is routed through Web Audio can't be taken out again, so that waits until a song needs it. */
 export class Amplifier {
   readonly #audio: HTMLAudioElement;
   #node: GainNode | undefined;

@@ -7,7 +7,7 @@ import type { Playable } from './types.ts';
 
 /** A song that the browser can't decode would be sent as WAV, which takes at least this for CD audio. */
 const WAV_KBPS = 1_411;
-/** Time between measurements while the bitrate is lowered. They use up data, too. */
+/** Time between measurements while the bitrate is lowered. It is long, because measurements use up data too. */
 const RECHECK_MS = 30_000;
 /** Time until a song that couldn't be transcoded is tried again: its computer may only have restarted. */
 const RETRY_MS = 30_000;
@@ -45,8 +45,9 @@ export class Bitrates {
     this.#history = [];
   }
 
-  /** Call it once a second while a song plays. A higher bitrate waits for the next song, where no seam is heard.
-   *  @returns whether the song is running out of audio and the connection was measured anew */
+  /** Watches the buffer, and measures the connection if needed. Call it once a second while a song plays. A higher
+   *  bitrate waits for the next song, where the change can't be heard.
+   *  @returns whether the song is running out of audio and the connection was measured again */
   async watch(song: Playable, { position, buffered, duration }: Progress): Promise<boolean> {
     if (this.quality !== 'automatic' || this.#isMeasuring) return false;
 

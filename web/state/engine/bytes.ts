@@ -1,5 +1,5 @@
-// Reads the bytes of a song from whatever machine answers, as fast as the engine needs them. If a machine dies or
-// falls silent, the next one goes on at the byte reached.
+// Reads the bytes of a song from whichever computer answers, as fast as the engine needs them. If a computer fails or
+// stops sending, the next one continues at the same byte.
 import { ApiError, readApiError, urlOf } from '../../api/client.ts';
 import { machines, markUnresponsive } from '../../api/machines.ts';
 import { fetchAudio, storedAudioOf } from './conversion.ts';
@@ -7,17 +7,17 @@ import { type Bytes, joined } from './cutters/cutter.ts';
 import { offline } from '../../api/offline.ts';
 import type { Playable } from './types.ts';
 
-/** Only another file or encoding of this song is left, in which the same second lies at another byte. */
+/** Thrown if reading can only continue in another file or stream, where the same second lies at another byte. */
 export class OtherFile extends Error {}
 
-/** Longest silence in the middle of an answer: a pulled cable says nothing. */
+/** The longest wait for data in the middle of a response, because a pulled cable gives no error. */
 const SILENCE_MS = 2_500;
-/** Attempts without a byte after which the song is given up, five minutes or more: a router starts within them, and
- *  the music goes on by itself. Time alone would not do: a laptop that wakes up has heard nothing for hours. */
+/** Attempts without a byte after which the song is given up. They take five minutes or more, in which a router can
+ *  restart, so the music resumes by itself. A time limit wouldn't do: it would run out while a laptop sleeps. */
 const ATTEMPTS_MAX = 600;
 const PAUSE_MS = 500;
-/** Refusals after which a song is given up that was there before. A machine that has just started may not know it
- *  yet. */
+/** Error responses after which a song that has already sent bytes is given up. A computer that has just started may not
+ *  know the song yet. */
 const REFUSALS_MAX = 20;
 /** Bytes that are read and dropped rather than skipped with a new request. */
 const SKIP_BYTES = 256 * 1024;
@@ -43,7 +43,7 @@ export class SongBytes implements Bytes {
   readonly #of: Playable | undefined;
   #blob: Blob | undefined;
   #etag: string | null = null;
-  /** Set when the machine in use would choose another file by itself. */
+  /** The id of the file to ask for. It is set once a computer has answered with another file of the same song. */
   #file = '';
   /** Bytes that were read and may be asked for again: from #start to #end. */
   #parts: Uint8Array<ArrayBuffer>[] = [];
@@ -97,7 +97,9 @@ export class SongBytes implements Bytes {
     this.#start = this.#end = start;
   }
 
-  /** Another file than the one that is being streamed would make a seam, so it waits until the stream breaks off. */
+  /** Reads the next piece from the browser's stored audio, if there is any. Switching to another file than the one
+   *  being streamed would be heard, so that waits until the stream breaks off.
+   *  @returns false if the piece has to come from a computer */
   async #moreFromStorage(): Promise<boolean> {
     const stored = this.#of && !this.#blob && storedAudioOf(this.#of);
     if (stored) {
@@ -162,7 +164,7 @@ export class SongBytes implements Bytes {
     if (isNew && this.#attempts >= machines.peek().length) await wait(PAUSE_MS);
   }
 
-  /** @returns the rest of the song, or undefined if another question has to be asked */
+  /** Requests the song from the byte reached. @returns its body, or undefined if the request has to be repeated */
   async #ask(): Promise<ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined> {
     if (this.#stream) return this.#askForStream();
 

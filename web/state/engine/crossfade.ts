@@ -5,7 +5,8 @@ import type { Speaker } from './speaker.ts';
 /** The time in which a cancelled fade returns to full volume. */
 const RESTORE_SECONDS = 0.005;
 
-/** A song's way to its speaker. Each fade has its own node, so that cancelling one leaves the other alone. */
+/** The two gain nodes between a song and its speaker: one fades in, the other out. They are separate so that cancelling
+ *  one fade leaves the other alone. */
 export class Fader {
   readonly input: GainNode;
   /** The length of the fade-in; 0 if there is none. */

@@ -1,5 +1,5 @@
-// Plays a song through an <audio> element: for formats that slices cannot play, for books at another speed, and for
-// phones that stop Web Audio when they are locked. Songs follow each other with a short gap.
+// Plays a song through an <audio> element: for formats that can't be sliced for Web Audio, for books at another speed,
+// and for phones that stop Web Audio when they are locked. Songs follow each other with a short gap.
 import { prepare } from '../../../lib/api/request.ts';
 import { ApiError, readApiError, urlOf } from '../../api/client.ts';
 import { isAtOwnAddress, isUnresponsive, markUnresponsive } from '../../api/machines.ts';
@@ -18,9 +18,9 @@ import { prepareForIos } from './ios-audio.ts';
 /** Time without progress after which another computer is asked. An element doesn't report that its server died. */
 const STALL_MS = 2_500;
 const WATCH_MS = 500;
-/** Addresses without any sound after which the song is given up. */
+/** Audio URLs that may fail without any sound, before #recover moves on to its next fallback. */
 const ATTEMPTS_MAX = 4;
-/** Addresses that stopped delivering, after which the connection is blamed. Each one gets more time than the last. */
+/** Audio URLs that may stall before the connection is blamed. Each one gets more time than the last. */
 const STALLS_MAX = 4;
 /** Unanswered requests for an address after which the song is given up. They take half a minute or more. */
 const FAILED_REQUESTS_MAX = 12;
@@ -80,7 +80,7 @@ export class ElementBackend implements Backend {
   #volume = 1;
   /** Second at which the song has to begin, until the element is there. */
   #startAt = 0;
-  /** The element is ready a moment before it says so, and is still at the start of the file then. */
+  /** False until `loadedmetadata`. The element looks ready a moment earlier, but is then at the start of the file. */
   #hasSeekedToStart = false;
   /** Set while the element plays a transcoded stream, whose time 0 is somewhere in the song. */
   #stream: Stream | undefined;
@@ -205,7 +205,8 @@ export class ElementBackend implements Backend {
     if (kbps && kbps < (this.#stream?.kbps ?? Infinity)) this.#restart(this.position);
   }
 
-  /** Keeping step with other devices takes exact jumps, which an element can only make in a file. */
+  /** The bitrate to transcode to, or undefined for the original. A group of devices plays the original, because staying
+   *  in sync takes exact seeks, which an element can only make in a file. */
   #bitrateOf(song: Playable): number | undefined {
     if (isWebKit() && song.durationMs > TRANSCODED_WHOLE_MS_MAX) return undefined;
     return this.#syncTarget() === undefined ? this.#bitrates.of(song) : undefined;

@@ -133,6 +133,7 @@ class AudioEngine implements Engine {
   }
 
   get linkKbpsMax(): number | undefined {
+    // The empty id makes this ignore whether the current song is stored, or has failed to transcode.
     return this.#song && this.#bitrates.of({ ...this.#song, id: '' });
   }
 

@@ -8,7 +8,7 @@ export type GainsDb = Readonly<Record<Band, number>>;
 
 export const BAND_DB_MAX = 9;
 const FADE_SECONDS = 0.04;
-/** This limit leaves room for rounding errors. */
+/** The highest level that the filters may reach. It is just below full scale, to leave room for rounding errors. */
 const PEAK_MAX = 0.999;
 
 function checked({ bass, middle, treble }: Partial<GainsDb> = {}): GainsDb {

@@ -14,7 +14,7 @@ import { canPlayOpus, shifted, startOf } from './transcoded.ts';
 import { idsToTry } from './versions.ts';
 
 const AHEAD_SECONDS = 20;
-/** Browsers wake hidden pages once a minute. */
+/** A hidden page schedules further ahead, because browsers may wake it only once a minute. */
 const AHEAD_HIDDEN_SECONDS = 75;
 /** A file that ends this much too early was cut off. Lengths of some formats are estimates. */
 const MISSING_SECONDS = 3;
@@ -160,7 +160,7 @@ export class WebAudioBackend implements Backend {
     return (this.#track?.pieces[0]?.sound ?? this.#track)?.conversion;
   }
 
-  /** Scheduled audio plays on, and the new stream follows it. */
+  /** Ends the download if a lower bitrate is called for. Scheduled audio plays on, and #refill adds the new stream. */
   lower(): void {
     const track = this.#following ?? this.#track;
     const kbps = track && this.#bitrates.of(track.song);
@@ -214,7 +214,7 @@ export class WebAudioBackend implements Backend {
     track.cut = undefined;
 
     try {
-      // A stream is of no use for a later seek, so its cut isn't kept.
+      // A transcoded stream can't seek, so its cut isn't kept for a later seek.
       const cut = kbps
         ? shifted(await cutSong(bytes, seconds), start)
         : (track.cut = known?.cut ?? (await cutSong(bytes, seconds)));

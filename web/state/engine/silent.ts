@@ -5,6 +5,7 @@ export class SilentBackend implements Backend {
   readonly #emit: Emit;
   #song: Playable | undefined;
   #next: Playable | undefined;
+  /** Whether the song is playing, as opposed to paused or stopped. */
   #isWanted = false;
   /** Second of the song at the last change, and the time of that change. */
   #at = 0;
@@ -61,7 +62,7 @@ export class SilentBackend implements Backend {
     return Math.min(this.#at + passed * this.#speed, this.duration || Infinity);
   }
 
-  /** Nothing is loaded, so the line under the song shows nothing of it. */
+  /** Nothing is loaded, so the seek bar shows no buffer. */
   get buffered(): number {
     return 0;
   }

@@ -1,4 +1,4 @@
-// Slices become sound: decoded, trimmed, and played to the sample where the one before them ends.
+// Chooses the cutter that divides a file into slices of a few seconds, and decodes and trims those slices.
 import { textAt, type Cut, type Cutter, NotCut, type Slice } from './cutters/cutter.ts';
 import { cutFlac } from './cutters/flac.ts';
 import { cutM4a } from './cutters/m4a.ts';
@@ -10,8 +10,8 @@ import type { Bytes } from './cutters/cutter.ts';
 /** How APE, WavPack, DSF, AIFF, Musepack and Matroska begin. Their data could be mistaken for MP3 frames. */
 const UNCUT = ['MAC ', 'wvpk', 'DSD ', 'FORM', 'MPCK', '\x1a\x45\xdf\xa3'];
 
-/** Finds the cutter for a file by its first bytes. All cutters are loaded with the page: its machine may die at any
- *  time. */
+/** Finds the cutter for a file by its first bytes. The cutters are loaded with the page and not on demand, because the
+ *  computer that serves it may fail at any time. */
 export async function cutSong(bytes: Bytes, seconds: number): Promise<Cut> {
   const head = await bytes.read(0, 12);
   if (UNCUT.includes(textAt(head, 0))) throw new NotCut('no cutter for this format');
@@ -20,7 +20,7 @@ export async function cutSong(bytes: Bytes, seconds: number): Promise<Cut> {
   try {
     return await cutter(bytes, seconds);
   } catch (error) {
-    // Numbers of a damaged file lead out of its tables.
+    // The offsets in a damaged file can point outside its tables.
     throw error instanceof RangeError ? new NotCut(error.message) : error;
   }
 }

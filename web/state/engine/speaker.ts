@@ -3,11 +3,11 @@ import { connectEqualised } from './equaliser.ts';
 
 /** Time in which the volume reaches a new level, so that no change clicks. */
 const RAMP_SECONDS = 0.005;
-/** Sound that a browser makes at a time. Some keep three such buffers, and a pause is heard after them. */
+/** The length of the output buffer. Some browsers queue three of them, and a pause is only heard after those. */
 const BUFFER_SECONDS = 0.02;
-/** Time after which nothing is heard any more of what was turned off. */
+/** After the volume is turned off, the context runs for this long, until the output is silent. */
 const SILENT_MS = 60;
-/** Time after which a browser knows how late the sound comes out. */
+/** The time that a browser needs to learn its output latency. */
 const SETTLED_MS = 100;
 
 export class Speaker {
@@ -19,21 +19,21 @@ export class Speaker {
 
   constructor(sampleRate: number) {
     this.context = new AudioContext({ sampleRate, latencyHint: BUFFER_SECONDS });
-    // Where a browser allows sound, the time would run from here on, and a paused song would silently end.
+    // If the browser allows autoplay, the clock would start at once, and a paused song would run silently to its end.
     void this.context.suspend().catch(() => undefined);
     this.input = this.context.createGain();
     this.input.gain.value = 0;
     connectEqualised(this.input);
   }
 
-  /** Lets the time of this speaker run, or stops it. */
+  /** Starts or stops this speaker's clock, and ramps its volume. */
   turn(isOn: boolean, volume: number): void {
     const { context } = this;
     const level = isOn ? volume : 0;
     if (level !== this.#level) {
       const { gain } = this.input;
       const { value } = gain;
-      // The time goes on between two looks at it.
+      // The clock is read once, because it may advance between two reads.
       const now = context.currentTime;
       gain.cancelScheduledValues(0);
       gain.setValueAtTime(value, now).linearRampToValueAtTime(level, now + RAMP_SECONDS);

@@ -1,4 +1,5 @@
-// The timeline of scheduled audio: decoded slices back to back, also across songs. It is shifted to stay in sync.
+// The timeline of scheduled audio: decoded slices of a few seconds, back to back, also across songs. It is shifted to
+// stay in sync with other devices. A piece is the part of a slice that is scheduled (see track.ts).
 import { Fader } from './crossfade.ts';
 import { EXACT_SECONDS, gainOfSlice, heardTime, JUMP_SECONDS, type Wanted } from './in-step.ts';
 import type { Speaker } from './speaker.ts';
@@ -7,10 +8,10 @@ import { endAt, FADE_SECONDS, type Piece, playedOf, type Sound, type Track } fro
 /** Time between the call that starts a sound and its first sample. On a busy computer, the audio thread can learn of
  *  the call a few buffers late, and the first slice would then be cut short. */
 const START_SECONDS = 0.04;
-/** Time until sound that is scheduled once more replaces what was scheduled. There is no hurry, and a busy page that
- *  came too late would click. */
+/** Rescheduled audio replaces the old audio this far in the future. There is no hurry, and a busy page that missed the
+ *  moment would cause a click. */
 const CHANGE_SECONDS = 0.08;
-/** Time after which it is heard. */
+/** The time after which rescheduled audio is heard, so that its offset can be measured again. */
 const CHANGED_MS = 200;
 /** With less time left than this, the next song follows without a crossfade. */
 const CROSSFADE_SECONDS_MIN = 0.2;
@@ -38,7 +39,7 @@ export class Tape {
   #lastFader: Fader | undefined;
   /** Seconds that the next pieces have to gain, because the sound is late. */
   #late = 0;
-  /** Time of the speaker at which a jump ends what sounded before. */
+  /** During a jump, the time on the speaker's clock at which the old audio ends, in samples. Otherwise 0. */
   #notBefore = 0;
   #changedAt = -CHANGED_MS;
 
@@ -56,7 +57,7 @@ export class Tape {
     return last.end / sampleRate - currentTime;
   }
 
-  /** Has the next sound follow this song, because all others were dropped. */
+  /** Makes this track the end of the tape, after the later ones were dropped. Without a track, the tape is empty. */
   endWith(track?: Track): void {
     this.#last = track?.pieces.at(-1);
     this.#lastFader = track?.fader;
@@ -81,6 +82,7 @@ export class Tape {
     const { fader } = track;
     const level = 10 ** (track.song.gainDb / 20);
 
+    // The slice is scheduled again, with twice the margin, until it starts on time.
     for (let margin = START_SECONDS; ; margin *= 2) {
       const soonest = Math.ceil((context.currentTime + margin) * rate);
       const following = this.#beginOf(sound, { skip, soonest, isCurrent });
@@ -156,7 +158,7 @@ export class Tape {
     return late;
   }
 
-  /** Schedules what is to come once more, because it has to be heard earlier or later. */
+  /** Reschedules the audio that hasn't played yet, because it has to be heard earlier or later. */
   #again(tracks: readonly [Track, ...Track[]], late: number, isJump: boolean): void {
     this.#changedAt = performance.now();
     this.#last = undefined;
@@ -198,8 +200,8 @@ export class Tape {
     this.#onChange();
   }
 
-  /** Time of the speaker at which a slice begins, and samples that it leaves out. The first one of a song that others
-   *  play too begins where they are. */
+  /** Returns the time on the speaker's clock at which a slice starts, and the samples that it skips. In a group, the
+   *  first slice begins at the position that the other devices have reached by then. */
   #beginOf(
     { speaker, at }: Sound,
     { skip, soonest, isCurrent }: { readonly skip: number; readonly soonest: number; readonly isCurrent: boolean },

@@ -24,7 +24,7 @@ export interface Piece {
   /** Time of the speaker at which it begins and ends. */
   readonly start: number;
   end: number;
-  /** Samples of the song in each sample of time. Others than 1 bring the sound in step. */
+  /** The playback rate. It differs from 1 while the piece is getting back in sync with other devices. */
   readonly speed: number;
 }
 
@@ -37,11 +37,11 @@ const DROP_SECONDS = 3 * FADE_SECONDS;
 /** A song that begins sooner than this may be heard before a new gain reaches the speaker. */
 const GAIN_CHANGE_SECONDS = 0.1;
 
-/** Samples of a slice that are over at a time of the speaker, also before and after the piece. */
+/** The position in a piece's slice at a time of the speaker, in samples. It is extrapolated outside the piece. */
 export const playedOf = ({ skip, start, speed }: Piece, time: number): number => skip + (time - start) * speed;
 
-/** Time at which a sound has to stop for the next one to begin with this sample. Browsers round it up, and one that is
- *  a trace too late doubles the sample, which ticks. */
+/** The second at which a piece has to stop for the next one to begin with this sample. It is slightly early, because
+ *  browsers round it up, and stopping a trace too late plays the sample twice, which clicks. */
 export const endAt = (sample: number, rate: number): number => (sample - 0.25) / rate;
 
 /** Time of a speaker that is heard now, in samples. */
@@ -61,7 +61,7 @@ export class Track {
   readonly from: number;
   /** Second up to which the song is scheduled. */
   ready: number;
-  /** Knowledge of the file, kept for the next search in it. */
+  /** The song's reader and its parsed layout, which are kept for the next seek. */
   bytes: SongBytes | undefined;
   cut: Cut | undefined;
   /** The format that is being downloaded, unless it is the song's own. */
@@ -69,7 +69,7 @@ export class Track {
   gain: GainNode | undefined;
   fader: Fader | undefined;
   isDropped = false;
-  /** All of it is scheduled, or no more can be. */
+  /** Whether the whole song is scheduled, or loading it has failed. */
   isOver = false;
   error: unknown;
 

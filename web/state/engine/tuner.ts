@@ -11,7 +11,7 @@ import type { Tuning } from './live.ts';
 const WATCH_MS = 200;
 /** The time that a relay has to respond once the sound has stopped. A pulled cable gives no error. */
 const PROBE_MS = 600;
-/** A relay that responds gets this long to bridge a dropout. */
+/** The time that a relay, the computer that passes the station on, gets to bridge a dropout if it still responds. */
 const STALL_MS = 10_000;
 /** At a low bitrate, a browser takes this long to fill its first buffer. */
 const START_MS = 45_000;
@@ -19,6 +19,7 @@ const RETRY_MS = 1_000;
 const RETRY_MS_MAX = 10_000;
 /** Connections that fail although the station is sending, after which its format is blamed. */
 const UNDECODED_MAX = 5;
+/** Errors after which the station is given up without a retry. */
 const FINAL_CODES = ['FORBIDDEN', 'LOCAL_ADDRESS', 'NEEDS_FFMPEG', 'UNSUPPORTED'];
 
 interface Connection {
@@ -115,6 +116,7 @@ async function listen(
     onState(stalls === 0 ? 'playing' : 'waiting');
     if (stalls === 0) onSound();
 
+    // The relay is probed as soon as the sound stalls, and again every `RETRY_MS` of the stall.
     const isProbeDue = (stalls * WATCH_MS) % RETRY_MS === WATCH_MS;
     if (isProbeDue && !(await responds(relay, seconds > 0 ? PROBE_MS : STALL_MS / 2))) break;
   }

@@ -29,7 +29,7 @@ export interface PlayOptions {
   readonly next?: Playable | undefined;
   /** Get ready, and wait for resume(). */
   readonly paused?: boolean;
-  /** The music runs already, on another device. The sound begins where that is by then. */
+  /** The music is already playing, as on another device, so it begins at the position reached after loading. */
   readonly isRunning?: boolean;
 }
 
@@ -51,7 +51,7 @@ export type EngineEvent =
   | { readonly kind: 'trouble'; readonly song: Playable; readonly code: string; readonly message: string };
 
 export interface Engine {
-  /** Call it from a press the first time: browsers start no sound without one. Else the state becomes `paused`. */
+  /** The first call must come from a tap or click. Otherwise the browser blocks it, and the state becomes `paused`. */
   play(song: Playable, options?: PlayOptions): void;
   pause(): void;
   resume(): void;
@@ -71,16 +71,17 @@ export interface Engine {
   readonly linkKbpsMax: number | undefined;
   /** True if other devices make the sound. The song goes on at the same second when this changes. */
   isSilent: boolean;
-  /** Tells the second of the current song that other devices play now. The sound keeps step with them. */
+  /** Returns the second of the current song that other devices are playing now. The engine stays in sync with it. */
   wanted: Wanted;
-  /** Moves the sound towards that second. Call it a few times in a second. */
+  /** Moves playback towards `wanted`. Call it a few times a second.
+   *  @returns the seconds by which playback is late, or undefined if it isn't being kept in sync */
   keepStep(): number | undefined;
   /** Seconds in the song that is heard. */
   readonly position: number;
   /** Seconds of the song that are ready, from its start. */
   readonly buffered: number;
   readonly duration: number;
-  /** @returns a function that ends the listening */
+  /** @returns a function that removes the listener */
   on(listener: (event: EngineEvent) => void): () => void;
 }
 

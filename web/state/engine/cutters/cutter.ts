@@ -10,20 +10,20 @@ export interface Bytes {
 }
 
 export interface Slice {
-  /** A file for decodeAudioData(), which takes it away. */
+  /** A file for decodeAudioData(), which detaches its buffer. */
   readonly file: Uint8Array<ArrayBuffer>;
   /** Place of the first kept sample in the song. */
   readonly at: number;
   /** Kept samples, counted from the end, because browsers drop different amounts at the start. */
   readonly samples: number;
-  /** Samples behind them that do not belong to the song. */
+  /** Samples after the kept ones, which are padding and not part of the song. */
   readonly after: number;
 }
 
 export interface Cut {
   readonly samplesPerSecond: number;
-  /** Slices that follow each other without a gap. The first one holds the second `from`, or ends shortly before it.
-   *  @param length asked before each slice for its seconds */
+  /** Yields slices that follow each other without a gap. The first one holds the second `from`, or ends shortly before.
+   *  @param length is called before each slice, and returns its wanted length in seconds */
   slices(bytes: Bytes, from: number, length: () => number): AsyncGenerator<Slice>;
 }
 
@@ -63,18 +63,19 @@ export interface Point {
 interface Between {
   readonly first: Point;
   readonly last: Point;
-  /** Samples before the wanted one that are near enough. */
+  /** The search ends at a point that is at most this many samples before the wanted one. */
   readonly near: number;
+  /** Finds the next point from a byte offset on. */
   readonly after: (offset: number) => Promise<Point | undefined>;
 }
 
-/** Finds a point shortly before a sample by guesses, as one opens a dictionary. */
+/** Finds a point shortly before a sample, by interpolation search. */
 export async function pointBefore(sample: number, { first, last, near, after }: Between): Promise<Point> {
   let low = first;
   let high = last;
   for (let guesses = 0; guesses < 20 && sample - low.sample > near && high.offset - low.offset > 1; guesses += 1) {
     const share = Math.max(0, sample - near / 2 - low.sample) / Math.max(1, high.sample - low.sample);
-    // Every fourth guess takes the middle, in case the rates of the song mislead.
+    // Every fourth guess bisects, in case a varying bitrate misleads the interpolation.
     const part = guesses % 4 === 3 ? 0.5 : Math.min(share, 0.99);
     const guess = low.offset + Math.max(1, Math.floor((high.offset - low.offset) * part));
     const point = await after(guess);

@@ -1,5 +1,5 @@
-// FLAC: frames that stand for themselves (RFC 9639). A frame does not say its length, so the next header has to be
-// searched for.
+// Cuts FLAC, whose frames can be decoded independently (RFC 9639). A frame doesn't state its length, so the next header
+// has to be searched for.
 import { crc8 } from '../../../../lib/music/crc8.ts';
 import {
   type Cutter,
@@ -20,12 +20,12 @@ const HEADER_BYTES_MAX = 16;
 const SLICE_BYTES_MAX = 2 ** 24;
 const BLOCKS_MAX = 1_000;
 
-/** First sample of the frame whose header is at `at`, if one is. */
+/** Returns the first sample of the frame whose header is at `at`, or undefined if there is no valid header. */
 function sampleAt(bytes: Uint8Array, at: number, blockSize: number): number | undefined {
   const [, strategy = 0, codes = 0, format = 0, first = 0] = bytes.subarray(at, at + 5);
   if ((strategy & 0xfe) !== 0xf8 || codes < 16 || (codes & 15) === 15 || (format & 1) !== 0) return undefined;
 
-  // The number is coded as UTF-8 codes characters.
+  // The frame or sample number has a variable length, and is encoded like a character in UTF-8.
   const ones = Math.clz32(~(first << 24));
   if (ones === 1 || ones > 7) return undefined;
   let number = first & (0xff >>> (ones + 1));
@@ -78,7 +78,8 @@ export const cutFlac: Cutter = async (bytes, seconds) => {
   const offset = await metadataEnd(bytes);
   const header = sliceHeaderOf(head);
 
-  /** The next frame from `from` on that begins with one of these samples. */
+  /** Finds the next frame from the byte `from` on whose first sample lies between `start` and `end`.
+   *  @param keep reads begin at this byte, so that `bytes` doesn't forget what the caller still needs */
   async function frameAfter(
     bytes: Bytes,
     from: number,

@@ -6,7 +6,7 @@ const FRAME_SAMPLES = 1024;
 /** Frames before a slice that are decoded and thrown away. One was enough in tests. */
 const LEAD_FRAMES = 2;
 const RATES = [96_000, 88_200, 64_000, 48_000, 44_100, 32_000, 24_000, 22_050, 16_000, 12_000, 11_025, 8_000];
-/** At lower rates a second layer, which only some decoders know, may double the rate. */
+/** At lower rates the file may be HE-AAC, whose extra layer doubles the rate in the decoders that support it. */
 const PLAIN_RATE_MIN = 32_000;
 const TABLES_BYTES_MAX = 32 * 1024 * 1024;
 const BOXES_MAX = 1_000;
@@ -42,7 +42,7 @@ interface Coding {
 
 /** Reads how the frames are coded from the descriptors in `esds`, which are fields of a tag, a length and a value. */
 function codingOf(stsd: Box): Coding {
-  // Behind the fields of the table, of the entry and of its sound.
+  // The offset skips the fields of `stsd`, the header of its first entry, and that entry's audio fields.
   const esds = boxAt(stsd.subarray(8 + 8 + 28), 'esds');
   // Tag 5 holds the settings, behind a length of up to four bytes.
   let at = esds.indexOf(5, esds.indexOf(4, 4) + 14);
@@ -88,7 +88,7 @@ function framesOf(table: Box, fileBytes: number): { readonly starts: Float64Arra
   return { starts: starts.subarray(0, frame), ends: ends.subarray(0, frame) };
 }
 
-/** Samples of the encoder before the song, and the length of the song. */
+/** Returns the encoder's delay (`front`) and the length of the song (`total`), both in samples. */
 function songIn(
   moov: Box,
   track: Box,
@@ -115,7 +115,7 @@ function songIn(
     ? [Number(edit.getBigUint64(0)), Number(edit.getBigInt64(8))]
     : [edit.getUint32(0), edit.getInt32(4)];
   const front = Math.max(0, begin);
-  // Only a length in samples is exact.
+  // The edit's length is in the file's time scale, and is only exact if that equals the sample rate.
   const isExact = numbersOf(boxAt(moov, 'mvhd'), 12).getUint32(0) === samplesPerSecond && length > 0;
   return { front, total: Math.min(total - front, isExact ? length : Infinity) };
 }
@@ -181,6 +181,7 @@ export const cutM4a: Cutter = async (bytes) => {
           const at = starts[frame] as number;
           const until = ends[frame] as number;
           const body = await bytes.read(at, until);
+          // The file is cut off, or the frame is too long for the 13-bit length in an ADTS header.
           if (body.length < until - at || body.length > 8_184) return;
           frames.push(joined([adtsHeader(coding, body.length), body]));
         }

@@ -1,7 +1,8 @@
-// MP3: frames that each say their length (ISO/IEC 11172-3). A frame uses bytes of those before it, so some of them
-// are decoded too.
+// Cuts MP3, whose frames each state their length (ISO/IEC 11172-3). A frame uses bytes of earlier frames, so a few
+// frames before each slice are decoded too.
 import { type Cutter, NotCut, SEARCH_BYTES, textAt, trimmed, type Bytes, joined } from './cutter.ts';
 
+/** Bitrates by their index in a frame header: for MPEG-1, and for MPEG-2 and 2.5. */
 const KBIT = [
   [0, 32, 40, 48, 56, 64, 80, 96, 112, 128, 160, 192, 224, 256, 320],
   [0, 8, 16, 24, 32, 40, 48, 56, 64, 80, 96, 112, 128, 144, 160],
@@ -29,6 +30,7 @@ export function frameAt(bytes: Uint8Array, at: number): Frame | undefined {
   const [b0 = 0, b1 = 0, b2 = 0, b3 = 0] = bytes.subarray(at, at + 4);
   const version = (b1 >> 3) & 3;
   const rate = RATES[(b2 >> 2) & 3];
+  // The version code is 3 for MPEG-1, 2 for MPEG-2 and 0 for MPEG-2.5; 1 is reserved.
   const isFirst = version === 3;
   const kbit = KBIT[isFirst ? 0 : 1][b2 >> 4];
 
@@ -49,7 +51,8 @@ export function frameAt(bytes: Uint8Array, at: number): Frame | undefined {
   };
 }
 
-/** Place of the first of three frames in a row, or of fewer that reach the end. */
+/** Finds the offset of a frame. Other data can look like a header, so it takes three frames in a row, or fewer that
+ *  reach the end of the file. */
 async function findFrame(bytes: Bytes, from: number): Promise<number | undefined> {
   const window = await bytes.read(from, from + SEARCH_BYTES);
   const isEnd = from + window.length >= bytes.size;
@@ -75,7 +78,7 @@ async function tagBytes(bytes: Bytes): Promise<number> {
 
 interface Tag {
   readonly isVariable: boolean;
-  /** For each percent of the time, the part of the bytes in 256ths. */
+  /** The seek table: for each percent of the duration, the position in the file, in 256ths of its length. */
   readonly places: Uint8Array | undefined;
   /** Samples that the encoder added in front and behind, if it says so. */
   readonly added: readonly [front: number, behind: number] | undefined;
@@ -86,6 +89,7 @@ function tagOf(frame: Uint8Array, at: number): Tag | undefined {
   const name = textAt(frame, at);
   if ((name !== 'Xing' && name !== 'Info') || frame.length < at + 8) return undefined;
   const flags = frame[at + 7] as number;
+  // Each flag announces an optional field: frame count (4 bytes), byte count (4), seek table (100), quality (4).
   const placesAt = at + 8 + (flags & 1) * 4 + (flags & 2) * 2;
   const encoderAt = placesAt + (flags & 4) * 25 + (flags & 8) / 2;
   const [a = 0, b = 0, c = 0] = frame.subarray(encoderAt + 21, encoderAt + 24);
@@ -127,6 +131,7 @@ async function readLayout(bytes: Bytes, seconds: number): Promise<Layout> {
   const { kbit } = frameAt(head, first - start) ?? frame;
   const frameBytes = (samples * 125 * kbit) / samplesPerSecond;
   const framesLong = (bytes.size - first) / frameBytes;
+  // Without a Xing, Info or VBRI tag, the bitrate counts as constant if it predicts the length to within 2%.
   const isAsLong = Math.abs((framesLong * samples) / samplesPerSecond - seconds) < seconds / 50;
   const isVariable = tag ? tag.isVariable : isVbri || !isAsLong;
 

@@ -80,6 +80,7 @@ async function readHeader(bytes: Bytes): Promise<Header> {
 
   const pages: Uint8Array[] = [];
   let offset = 0;
+  // Opus has two header packets, and Vorbis has three.
   for (let left = isOpus ? 2 : 3; left > 0;) {
     const page = await pageAt(bytes, offset);
     if (page === undefined || page.serial !== first?.serial || offset > HEADER_BYTES_MAX)
@@ -92,7 +93,7 @@ async function readHeader(bytes: Bytes): Promise<Header> {
   return { serial: first?.serial, samplesPerSecond, skipped, pages, offset };
 }
 
-/** End of the first page behind `from` that tells its place. */
+/** Finds the end of the next page of this stream that states its last sample, from the byte `from` on. */
 async function pageEnd(bytes: Bytes, from: number, serial: Header['serial']): Promise<Point | undefined> {
   for (let at = await findPage(bytes, from); at !== undefined;) {
     const page = await pageAt(bytes, at);

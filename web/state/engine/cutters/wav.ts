@@ -1,9 +1,9 @@
-// WAV: samples as they are. A slice is a part of them behind a header of its own.
+// Cuts WAV, whose samples are uncompressed. A slice is a range of them with a header of its own.
 import { type Cutter, NotCut, textAt, viewOf, joined } from './cutter.ts';
 
 const CHUNKS_MAX = 1_000;
 const FORMAT_BYTES_MAX = 64;
-/** Whole numbers, fractions, and either of them with more details. */
+/** The format tags of integer PCM, floating-point PCM, and WAVE_FORMAT_EXTENSIBLE. */
 const FORMATS = [1, 3, 0xfffe];
 
 const chunk = (name: string, length: number): Uint8Array => {

@@ -14,7 +14,7 @@ const PATIENCE_MS = 800;
 
 export function shuffleLibrary(): void {
   const source = { name: words.allSongs, href: '/songs', isLibrary: true };
-  // Whoever runs the queue adds the other songs.
+  // One download is enough to start with. A computer adds the other songs, or local-queue.ts does while offline.
   const first = shuffledDownloads().slice(0, 1);
   const playDownload = (): void => playSongs(first, { source, isShuffled: false });
   if (!isConnected.peek()) return first.length > 0 ? playDownload() : sayNotDownloaded();

@@ -1,4 +1,5 @@
-// Takes the queue over when no computer responds, and hands it back when one does.
+// Takes the queue over when no computer responds (`leave`), and hands it back when one does (`comeHome`). In between,
+// `record` applies the listener's updates here and notes them for the peers. A "place" is a playback position.
 import { computed, effect, untracked } from '@preact/signals';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import { SLEEP_MINUTES_MAX } from '../../../lib/limits.ts';
@@ -46,7 +47,8 @@ const forReplay = (update: Update): Update =>
     ? { ...update, playing: false, positionMs: undefined, placeAtMs: undefined }
     : update;
 
-/** The devices are left out, since someone may be using them by the time this page reconnects. */
+/** Applies an update locally, and notes it for replay. Its devices are left out, since someone may be using them by the
+ *  time this page reconnects. */
 function record({ devices: _devices, ...update }: Update): void {
   if (update.playing) becomePlayerTab();
 
@@ -69,6 +71,7 @@ function record({ devices: _devices, ...update }: Update): void {
   now.saveInBrowser();
 }
 
+/** Detaches from the peers, and takes over the updates that may not have reached them. */
 function leave(): void {
   if (queueSync.isDetached) return;
 
@@ -144,11 +147,12 @@ function moveToLatestPlace(): boolean {
   return true;
 }
 
+/** Follows the peers again. The player's tab sends what it has played or changed, unless it rejoins their queue. */
 const comeHome = oneAtATime(async () => {
   if (!queueSync.isDetached) return;
   // After a restart, the list is only complete once the downloads have been read.
   if (unsent.peek()) await (offline.ready ?? preloadModules().then(() => offline.ready));
-  // The places go first, or the queue's position would make them look outdated.
+  // The bookmarks are sent first, or the queue's position would make them look outdated.
   if (isInResumable()) await syncBookmarks().catch(console.warn);
 
   const sentAt = performance.now();

@@ -15,7 +15,7 @@ import { number } from '../../locales/format.ts';
 import { devices as words } from '../../locales/texts.ts';
 import { hasFixedVolume, volumeProbed } from '../engine/fixed-volume.ts';
 
-/** Devices that are on. */
+/** The devices that are online. */
 export const devices = signal<readonly DeviceJson[]>([]);
 
 export const deviceWith = (id: string): DeviceJson | undefined => devices.value.find((one) => one.id === id);
@@ -36,7 +36,7 @@ export function namesOf(ids: readonly string[]): string {
   return ids.length === 1 ? nameOfDevice(first) : words.andMore(nameOfDevice(first), number(ids.length - 1));
 }
 
-/** Names of the devices that sound; undefined while that is this one alone. */
+/** Says which devices are playing; undefined unless another device is among them. */
 export const elsewhere = computed<string | undefined>(() => {
   const others = activeDevices.value.filter((id) => id !== here);
   if (others.length === 0) return undefined;
@@ -55,7 +55,7 @@ export const refreshDevices = oneAtATime(async () => {
   if (own && Boolean(own.hasFixedVolume) !== isFixed) change(here, { hasFixedVolume: isFixed });
 });
 
-/** Time after which all machines know a device that has just come. */
+/** The time until all computers know of a new device. The list is then refetched if it lacks an active one. */
 const KNOWN_MS = 1_000;
 
 effect(() => {
@@ -81,6 +81,7 @@ function change(device: string, wish: Wish): void {
   if (!isTelling) void tell(device);
 }
 
+/** Sends a device's unsent changes, and repeats that until no newer ones have come in. */
 async function tell(device: string): Promise<void> {
   const isNetworkSpeaker = deviceWith(device)?.isNetworkSpeaker;
   for (let told: Wish | undefined; told !== untold.get(device);) {
@@ -99,7 +100,7 @@ export function setVolume(device: string, level: number): void {
   change(device, { volume: Math.round(level * 100) });
 }
 
-/** Has a device play earlier, because its sound comes late. */
+/** Sets a device's audio delay in milliseconds, as Bluetooth causes it. The device plays that much earlier. */
 export function setLatency(device: string, late: number): void {
   if (device === here) latencyMs.value = late;
   change(device, { lateMs: late });
@@ -117,7 +118,7 @@ export function volumeOf(id: string): number | undefined {
 /** The device whose volume the player shows. */
 export const volumeDevice = computed(() => (playsHere.value ? here : (activeDevices.value[0] ?? here)));
 
-/** Takes over the volume that somebody chose for this device elsewhere. */
+/** Adopts the volume and audio delay that someone has set for this device from another one. */
 const follow = oneAtATime(async () => {
   const { volume: wanted, lateMs: late } = await api('GET /api/devices/:id', { params: { id: here } });
   if (untold.has(here)) return;

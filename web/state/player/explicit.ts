@@ -1,4 +1,5 @@
-// Keeps the player, which starts songs before the peer has answered, from starting one that is turned off.
+// Keeps explicit songs from playing if the listener has turned them off. The page has to check this itself, because the
+// player starts a song before the peer has answered.
 import { signal } from '@preact/signals';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { allowedVersions } from '../../../lib/playback/allowed-versions.ts';
@@ -31,7 +32,7 @@ export function withAllowed(
   const byTags = songs.map((song) => (song.explicit === 'explicit' ? null : song));
   const check = (ids: string[]) =>
     api('POST /api/explicit/check', { body: { profile: profile.peek(), songs: ids } }).catch((error: Error) => {
-      // After a failover, the page may be talking to an older computer. Downloads play without any.
+      // After a failover, an older computer may lack this route. And downloads have to play with no computer at all.
       if (isNotFound(error) || (error instanceof NoResponseError && isExplicitOff.peek()))
         return songs.filter(isTurnedOff).map(({ id }) => ({ id, clean: null }));
       throw error;

@@ -14,7 +14,8 @@ import { stored } from '../../api/stored.ts';
 import type { Queue } from './queue.ts';
 import { isSame, queues, shown } from './shared-queue.ts';
 
-/** The library changes constantly during a scan, so the whole page is fetched far less often. */
+/** The waits before asking for the loudness of the next few songs, and of the whole page of the queue. The library
+ *  changes constantly during a scan, so the whole page is fetched far less often. */
 const SOON_REST_MS = 1_000;
 const LATER_REST_MS = 30_000;
 

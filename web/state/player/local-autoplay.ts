@@ -43,7 +43,8 @@ export async function autoplayDownloads(): Promise<void> {
   if (more.length > 0) queue.value = { ...queue.peek(), entries: [...entries, ...more] };
 }
 
-/** Leaves the next songs to the peers. They can't be told who chose the current one, so it loses the list's name. */
+/** Removes the upcoming songs that were chosen offline, so that the peers choose their own. The peers can't be told
+ *  that autoplay chose the current song, so in that case the queue loses the name of its album or playlist. */
 export function withoutLocalAutoplay(list: Queue): Queue {
   const source = currentOf(list)?.isLocal && !list.source.radio ? { ...list.source, name: '', href: '' } : list.source;
   return { ...list, source, entries: list.entries.filter(({ isLocal }, i) => i <= list.index || !isLocal) };

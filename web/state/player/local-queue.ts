@@ -43,7 +43,8 @@ const SAVE_MS = 3_000;
 /** The position that was last saved, unless the player has jumped since. */
 let lastHeard: { readonly song: SongJson; readonly positionMs: number } | undefined;
 
-/** @returns true if the order is now a random one, which a peer could not repeat */
+/** Applies the parts of an update that a peer would handle, such as the sleep timer and shuffling.
+ *  @returns true if the order is now a random one, which a peer could not repeat */
 export function applyLocally({ insert, shuffle, songs, sleep: timer, ended, playing, positionMs }: Update): boolean {
   if (playing === false && positionMs !== undefined) notePause(positionMs);
   if (timer?.afterMs !== undefined) sleep.value = { atMs: Math.round(networkNow() + timer.afterMs) };
@@ -133,6 +134,7 @@ function noteFinish(): void {
     setFinished([song], true).catch(console.warn);
 }
 
+/** Installs the offline work: saving the position, adding more songs, skipping stalled ones, and the sleep timer. */
 export function runLocalQueue(): void {
   jumps.subscribe(noteFinish);
 

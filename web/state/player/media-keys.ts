@@ -47,7 +47,7 @@ export function followMediaKeys(): void {
   const { mediaSession } = navigator;
   if (mediaSession === undefined) return;
   if (isAndroid()) holdAudioFocus();
-  // Headphones that are switched off say "pause" to silence too.
+  // Play and Pause check the state, because headphones send "pause" when switched off, even if nothing is playing.
   const controls = {
     play: () => isPlaying.value || toggle(),
     pause: () => isPlaying.value && toggle(),
@@ -61,7 +61,7 @@ export function followMediaKeys(): void {
   effect(() => {
     mediaSession.playbackState = current.value === undefined ? 'none' : isPlaying.value ? 'playing' : 'paused';
     const duration = (current.value?.durationMs ?? 0) / 1000;
-    // The system counts on by itself from each song, pause and jump.
+    // The system advances the position by itself, so it only needs an update after a new song, a pause or a jump.
     void jumps.value;
     const at = Math.min(duration, position.peek());
     if (duration > 0) mediaSession.setPositionState({ duration, position: at, playbackRate: speed.value });

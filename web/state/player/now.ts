@@ -35,6 +35,7 @@ import { StandstillWatch } from './standstill.ts';
 
 export const queue = signal<queues.Queue>(queues.EMPTY);
 export const repeat = signal<queues.Repeat>('off');
+/** The sleep timer, or null. If its `atMs` is null, playback stops after the current song. */
 export const sleep = signal<QueueJson['sleep']>(null);
 export const state = signal<State>('idle');
 /** The position in the song, in seconds. It is updated four times a second. */
@@ -72,9 +73,9 @@ export const queueSync = new QueueSync({
 });
 
 const POLL_MS = 250;
-/** A paused song keeps loading for a moment, which the seek bar shows. */
+/** Polling continues for this long after a pause, because the song keeps loading, which the seek bar shows. */
 const POLL_WHILE_PAUSED_MS = 10_000;
-/** Songs in a row that cannot be played, after which the music stops. A queue on repeat would never end. */
+/** Songs in a row that cannot be played, after which the music stops. A queue on repeat would otherwise try forever. */
 const FAILURES_IN_ROW_MAX = 5;
 let failuresInRow = 0;
 /** The gain that the current song began with. It keeps it, whatever is measured or queued meanwhile. */
@@ -282,7 +283,7 @@ effect(() => {
   standstill.restart(secondsNow());
 });
 
-/** Keeps a long recording from playing on by itself when the device wakes up. */
+/** Keeps a long recording from playing on by itself when the device wakes up. This isn't about the sleep timer. */
 function pauseAfterSleep(): void {
   const song = current.peek();
   if (!song || !isPlaying.peek() || !playsHere.peek()) return;

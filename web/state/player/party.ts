@@ -39,7 +39,7 @@ export const refreshParty = oneAtATime(async () => {
   party.value = await api('GET /api/party');
   if (party.value.queue === null && hasJoined.peek() && !isInvited) showToast(words.ended);
   if (party.value.queue === null) hasJoined.value = false;
-  // Songs that somebody adds after the end belong to their own queue, and begin no party.
+  // When the party ends, the page returns to its own queue, so that adding a song doesn't start another party.
   if (before && party.value.queue === null && isSame(before, shown.peek())) queueSync.showOwn();
 });
 
@@ -88,7 +88,7 @@ export const removeFromParty = (songs: readonly string[]): Promise<unknown> =>
 export function changeParty(before: readonly SongJson[], wanted: readonly SongJson[]): void {
   const [old, now] = [before, wanted].map((songs) => new Set(idsOf(songs))) as [Set<string>, Set<string>];
   const added = wanted.filter(({ id }) => !old.has(id));
-  // Whoever clears a queue, or begins a radio, does not mean the songs of everybody.
+  // Someone who clears the queue or starts a radio doesn't mean to remove everyone's requests.
   const removed = wanted.length === 0 && before.length > 1 ? [] : idsOf(before).filter((id) => !now.has(id));
   const work = [
     ...(added.length > 0 ? [addToParty(added)] : []),

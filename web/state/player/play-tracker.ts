@@ -13,8 +13,8 @@ export class PlayTracker {
   readonly #listened = new ListeningTime();
   #speed = 1;
 
-  /** A song begins. The one before was skipped if its listener left it early.
-   *  @param isLeft whether the listener chose to go on */
+  /** Starts tracking a song. The previous one counts as skipped if the listener left it early.
+   *  @param isLeft whether the listener chose to leave the previous song */
   begin(song: SongJson | undefined, isLeft: boolean): void {
     const skippedMs = isLeft && this.#song !== undefined ? this.#heard.leave(this.#song.durationMs) : 0;
     if (skippedMs > 0) this.#record('skips', skippedMs);
@@ -39,7 +39,7 @@ export class PlayTracker {
     return (this.#speed * performance.now()) / 1000;
   }
 
-  /** Looks where the song stands. @param position seconds */
+  /** Counts the time that was heard up to this position. @param position seconds */
   look(position: number): void {
     this.#add(this.#listened.to(position, this.#clock()));
   }
@@ -50,8 +50,8 @@ export class PlayTracker {
     if (playedMs > 0) this.#record('plays', playedMs);
   }
 
-  /** The song is over. A page that was held up has not looked for a while.
-   *  @param overlapSeconds the rest of it, which plays during a crossfade */
+  /** Counts the rest of a song that has ended, because a throttled page may not have called `look` for a while.
+   *  @param overlapSeconds the last part of the song, which plays during a crossfade */
   end(overlapSeconds = 0): void {
     if (this.#song) this.look(this.#song.durationMs / 1000 - overlapSeconds);
     this.#add(overlapSeconds);

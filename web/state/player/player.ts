@@ -61,7 +61,7 @@ function jumpTo(index: number | undefined): void {
   noteJump(origin, { entry: target, seconds }, goTo);
 }
 
-/** Goes to a place without starting or pausing playback. */
+/** Goes to a place, which is a second in an entry of the queue, without starting or pausing playback. */
 function goTo({ entry, seconds }: PlaceInQueue): void {
   const { entries, index: from } = queue.peek();
   const isSameSong = current.peek()?.id === entry.song.id;
@@ -89,7 +89,8 @@ export function jumpToPlace(place: PlaceInQueue): void {
   noteJump(origin, place, goTo);
 }
 
-/** New music plays on the devices that the player shows, or on this one if all of those are abandoned. */
+/** New music plays on the devices that the player shows. It plays on this one instead if each of those is offline, or
+ *  is a browser that has long been paused. */
 function chooseDevices(): void {
   if (activeDevices.peek().every(isAbandoned)) activeDevices.value = [device];
   if (activeDevices.peek().includes(device)) becomePlayerTab();
@@ -184,7 +185,8 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
   const firstEntry = newEntryId();
   const ids = songs.map(({ id }) => id);
   const update = { songs: ids, firstEntry, index, keepAdded: true, shuffle: isShuffled, repeat: repeat.peek() };
-  // Downloads can't wait for a peer to shuffle them. Otherwise only the first song is known until it has answered.
+  // A browser that is offline or has downloads shuffles the list itself, so that it can play on without a peer.
+  // Otherwise a peer shuffles it, and only the first song is known until that has answered.
   const shufflesHere = isShuffled && (hasDownloads() || !isConnected.peek());
   const firstOnly = { songs: ids.slice(index, index + 1), firstEntry: firstEntry + index, keepAdded: true };
   const list = queues.withUpdate(before, isShuffled && !shufflesHere ? firstOnly : update, songs);
@@ -262,7 +264,7 @@ export function toggle(): void {
   if (state.value === 'idle') begin(position.value);
   else engine.resume();
   reportPosition({ devices: activeDevices.value, isJump: true, isToggle: true });
-  // All devices begin together.
+  // In a group, the seek makes this device start in sync with the others.
   if (engine.wanted() !== undefined) engine.seek(engine.position);
 }
 

@@ -59,7 +59,8 @@ interface ReportContext {
   readonly applied: QueueJson | undefined;
 }
 
-/** A queue at normal speed may be set to another one that doesn't apply for now, so that isn't overwritten. */
+/** The speed to send with a report. A normal speed is only sent to replace another, because a queue that is playing at
+ *  normal speed may be set to one that doesn't apply for now, and that setting must not be overwritten. */
 function speedUpdate(applied: QueueJson | undefined): Pick<Update, 'speed'> {
   const speed = queueSpeed.peek();
   const isNormal = speed === NORMAL_SPEED && (applied?.speed ?? NORMAL_SPEED) === NORMAL_SPEED;

@@ -68,7 +68,8 @@ export class QueueSync {
   readonly #handoff = new Handoff(() => this.#player.position()?.isPlaying);
   /** True if someone else sent the shown queue to this device. */
   #wasSentHere = false;
-  /** The state of a queue that was left playing on this device. The page may not be allowed to pause it. */
+  /** The `stateOf` a queue that was left playing on this device. That queue isn't switched to until it changes, because
+   *  the page may not be allowed to pause it. */
   #abandoned = '';
   /** True once the list of all queues has been loaded. */
   #hasListed = false;

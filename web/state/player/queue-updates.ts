@@ -32,8 +32,8 @@ export async function post(owner: Owner, update: Update, signal?: AbortSignal): 
 }
 
 export interface QueueUpdatesOptions {
-  /** Whether this page plays the music. If so, it carries on while no peer answers, and sends its changes later. A press
-   *  on a remote control counts now or never. */
+  /** Whether this page plays the music. If so, it carries on while no peer answers, and sends its changes later. If it
+   *  only controls another device, an update that fails is dropped. */
   readonly isPlayer: () => boolean;
   /** Called when nothing is left to send. */
   readonly onSent: (hasDropped: boolean) => void;
@@ -90,8 +90,9 @@ export class QueueUpdates {
       } catch (error) {
         if (this.#waiting[0] !== first) continue;
         if (isOlderPeer(error)) markUnresponsive(machines.peek()[0]?.url ?? '');
+        // A failure may be temporary if there was no response, the computer is busy or faulty, or it is too old.
         const mayPass = !(error instanceof ApiError) || error.status >= 429 || isOlderPeer(error);
-        // A radio that could not be started must not surprise the listener later.
+        // An empty `songs` starts a radio or a library shuffle. A retry would surprise the listener later.
         if (mayPass && this.#options.isPlayer() && first.update.songs?.length !== 0) break;
         showToast(errorMessage(error));
         hasDropped = true;

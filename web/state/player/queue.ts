@@ -24,7 +24,7 @@ export interface Queue extends EntryList<Entry> {
   /** Numbers of songs before and after `entries`. */
   readonly before: number;
   readonly after: number;
-  /** How many of those were added by hand. */
+  /** How many of the songs before and after `entries` were added by hand. */
   readonly added?: QueuePageJson['added'];
 }
 

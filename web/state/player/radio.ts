@@ -16,7 +16,7 @@ export interface RadioSeed {
   readonly name: string;
 }
 
-/** The address has the name too, for those who come back when other music is playing. */
+/** The address includes the radio's name, for listeners who return to its page while other music is playing. */
 const hrefOf = ({ from: [id], name }: RadioSeed): string => `/radio/${id}?${new URLSearchParams({ name })}`;
 
 const sourceOf = (beginning: RadioSeed): SourceUpdate => ({
@@ -29,7 +29,7 @@ const sourceOf = (beginning: RadioSeed): SourceUpdate => ({
 export const startRadio = (beginning: RadioSeed): void =>
   playEndless(sourceOf(beginning), () => navigate(hrefOf(beginning)));
 
-/** If the song is already playing, it plays on. */
+/** Starts a radio from one song. If that is the listener's current song, it plays on without restarting. */
 export async function startSongRadio(song: SongJson): Promise<void> {
   const beginning = { from: [song.id], name: song.title || common.unknownTitle };
   if (current.peek()?.id !== song.id || !isMine(shown.peek())) return startRadio(beginning);

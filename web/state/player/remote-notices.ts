@@ -10,7 +10,7 @@ import { namesOf } from './devices.ts';
 import { devices as words } from '../../locales/texts.ts';
 import { refusals } from '../engine/element.ts';
 
-/** A party has a queue of its own, but it carries on the music of the person who started it. */
+/** Says who has taken the devices, unless it is the listener's own party, whose queue only carries on their music. */
 async function reportTakeover(other: QueueJson, devices: string): Promise<void> {
   const { queue, startedBy } = await api('GET /api/party');
   const isOwnParty = queue !== null && isSame(queue, other) && isSameName(startedBy?.name ?? '', profile.peek());
@@ -31,7 +31,7 @@ effect(() => {
   lost = [];
 });
 
-/** Somebody plays music on this page, and nobody has pressed anything here yet. */
+/** Asks for a press of Play if music is sent here before any tap or click, without which the browser plays nothing. */
 effect(() => {
   const isBlocked = navigator.userActivation?.hasBeenActive === false;
   if (isPlaying.value && playsHere.value && isBlocked) showToast(words.pressPlay(shown.peek().person));

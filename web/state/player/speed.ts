@@ -15,7 +15,7 @@ let rememberedSpeed = SPEEDS.find((speed) => String(speed) === stored(STORED)) ?
 /** The speed that the queue is set to. During music, it is the speed that a following book would get. */
 export const queueSpeed = signal(rememberedSpeed);
 
-/** Whether the computer that sent the queue is too old to know of speeds, or the device that plays it. */
+/** Whether the computer that sent the queue, or the device that plays it, is too old to support speeds. */
 const isOlderComputer = signal(false);
 const isOlderDevice = signal(false);
 export const isTooOldForSpeed = computed(

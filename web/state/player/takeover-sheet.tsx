@@ -1,4 +1,4 @@
-// The dialog that takeover.ts opens.
+// The dialog that asks before music takes a device from someone else or from a party. takeover.ts opens it.
 import type { VNode } from 'preact';
 import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';

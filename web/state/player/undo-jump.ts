@@ -1,4 +1,4 @@
-// Offers Undo after a long jump in a recording that resumes, because its bookmark follows the jump.
+// Offers Undo after a long jump in an audiobook or long recording, because the jump also moves its bookmark.
 import { isVisible } from '../../api/visibility.ts';
 import { showToast } from '../../components/toast.tsx';
 import { clock } from '../../locales/format.ts';
@@ -16,7 +16,7 @@ export interface PlaceInQueue {
 const LONG_JUMP_SECONDS = 5 * 60;
 /** Someone who jumps again before hearing this much is still searching, and Undo returns to where that began. */
 const LISTENED_SECONDS = 15;
-/** The same after short jumps, such as steps, which people make on purpose. */
+/** Replaces `LISTENED_SECONDS` after short jumps, such as the step buttons, which people make on purpose. */
 const LISTENED_AFTER_STEPS_SECONDS = 3;
 
 /** The latest run of jumps: the place that was listened to before it, and where it has led so far. */

@@ -13,11 +13,11 @@ const STORED = 'whole-queue';
 
 type Row = readonly [entry: number, song: string, isAdded: boolean];
 
-/** The rows only apply to a queue that has the same random entry ids, so never to another person's. */
+/** The remembered entries. They are matched to a queue by their random ids, so they never apply to another person's. */
 let rows: readonly Row[] | undefined;
 /** The position of the first row in its queue, and that queue's length. */
 let span = { offset: 0, length: 0 };
-/** After a restart, only the downloads among these songs are known. */
+/** The songs of the rows. They aren't stored, so after a restart only the downloaded ones are known. */
 const songs = new Map<string, SongJson>();
 
 const allRows = (): readonly Row[] => (rows ??= storedJson<Row[]>(STORED) ?? []);

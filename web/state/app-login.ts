@@ -14,7 +14,7 @@ export const LINKED_PAGE = '/music-app';
 const PORT = 7700;
 
 const isNumbers = (url: string): boolean => /^http:\/\/[\d.]+(:|$)/.test(url);
-/** An address that means another computer wherever it is typed. */
+/** Whether this is a loopback address, which is of no use on another device. */
 export const isOnlyHere = (url: string): boolean => /^http:\/\/(127\.|localhost\b|\[::1\])/.test(url);
 
 /** Only a reverse proxy serves HTTPS. Its address is then the one to hand out. */
@@ -61,13 +61,13 @@ interface Kept {
   readonly app?: AppLogin;
 }
 
-/** Reads the link that led to this page, and takes the password out of the address. The browser keeps it for this tab
- *  alone, since phones load a page again when somebody comes back from another app. */
+/** Reads the link that led to this page, and takes the password out of the address. The login is kept in this tab's
+ *  history entry, because phones reload a page when someone comes back from another app. */
 export function linkedLogin(): AppLogin | undefined {
   const link = new URLSearchParams(location.hash.slice(1));
   const [name, password, house] = ['name', 'password', 'house'].map((part) => link.get(part) ?? '');
   if (name && password) {
-    // Another site may have made the link. No stranger has a name that ends in .local.
+    // Another site may have made the link, so only a .local name is accepted, which no internet server can have.
     const server = /^[\w-]+\.local$/.test(house ?? '') ? addressOf(house ?? '') : location.origin;
     history.replaceState({ app: { server, name, password } } satisfies Kept, '', LINKED_PAGE);
   }

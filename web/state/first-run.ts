@@ -15,7 +15,7 @@ function setStage(next: 'started' | 'done'): void {
   store(STORED, next);
 }
 
-// The browser that showed the code has been through the setup already.
+// This page was opened with the code of "Allow another device", so the browser that showed it has done the setup.
 if (location.hash === ALLOWED_PHONE) setStage('done');
 
 const isEmpty = computed(() => status.value?.catalog.songs === 0 && status.value.catalog.indexingPercent == null);

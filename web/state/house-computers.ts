@@ -7,7 +7,7 @@ import { type Computer, computers, status, statusAt } from '../api/status.ts';
 
 export type Listener = HouseJson[number]['listeners'][number];
 
-/** A role that a computer holds. The coordinator assigns the others. */
+/** A role that a computer holds. The coordinator is elected, and assigns the other roles. */
 export type Job = 'coordinator' | keyof StatusJson['roles'];
 export const JOBS: readonly Job[] = ['gateway', 'coordinator', 'music', 'users', 'recommendations'];
 
@@ -34,7 +34,7 @@ export interface HouseComputer extends Computer {
 export interface Wire {
   readonly from: string;
   readonly to: string;
-  /** Whether it is kept there as a copy. Otherwise somebody listens. */
+  /** Whether the receiver keeps it as a copy. Otherwise it is streamed to a listener. */
   readonly isCopy: boolean;
   readonly bytesPerSecond: number;
 }

@@ -12,12 +12,13 @@ import { store, storedJson } from '../api/stored.ts';
 import type { QueryResult } from '../api/use-query.ts';
 import { pollWhileVisible } from '../api/visibility.ts';
 
-/** No event announces a disk that has been plugged in. */
+/** The disks are polled, because no event announces one that has been plugged in. */
 const DISKS_MS = 3_000;
 const STORED = 'disk-restore';
 
 export interface DiskRestore extends Pick<RebuiltJson, 'data' | 'invitations'> {
   readonly disk: RestoreDiskJson;
+  /** Whether the restore includes music, and so only counts as finished once that has been copied. */
   readonly awaitsMusic: boolean;
 }
 

@@ -7,7 +7,7 @@ export interface Users {
   /** Undefined before the first answer. */
   readonly all: readonly UserJson[] | undefined;
   readonly me: UserJson | undefined;
-  /** Whether this browser may add and remove people: as an owner, or with the computer's login until there is one. */
+  /** Whether this browser may add and remove people: as an owner, or with the computer's login if there is no owner. */
   readonly isManager: boolean;
   readonly error: Error | undefined;
 }

@@ -1,5 +1,5 @@
-// Tells books from music, and gives the listener's progress in one. That comes from their bookmarks, and from the player
-// while the book is in it.
+// Tells audiobooks from music, and gives the listener's progress in a book. The progress comes from their bookmarks,
+// and from the player while the book is loaded. A part is one file of a book, or one episode of a podcast.
 import { computed } from '@preact/signals';
 import type { AlbumJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -31,7 +31,8 @@ export const onlyBooks = (albums: readonly AlbumJson[]): AlbumJson[] =>
 /** Pages follow whole seconds. Rounding up keeps the start of a chapter inside that chapter. */
 const playedMs = computed(() => Math.ceil(position.value) * 1000);
 
-/** A queue that has ended still holds its last song, which must not hide that the book is finished. */
+/** The index of the part that is in the player, or -1. A queue that has ended still holds its last song, which must not
+ *  hide that the book is finished. */
 function loadedIndex(songs: readonly SongJson[]): number {
   const song = isMine(shown.value) ? current.value : undefined;
   const index = songs.findIndex(({ id }) => id === song?.id);

@@ -12,7 +12,7 @@ const STORED = 'library-computer';
 const choice = signal(stored(STORED) ?? '');
 const computers = signal<readonly ComputerJson[] | undefined>(undefined);
 
-/** This list is empty while release 0.6 answers, which lacks `replacedBy` and can't filter. */
+/** The computers to offer. There are none while release 0.6 answers, which lacks `replacedBy` and can't filter. */
 export const musicComputers = computed(() =>
   (computers.value ?? [])
     .filter(({ files, forgotten, replacedBy }) => files > 0 && !forgotten && replacedBy !== undefined)

@@ -25,7 +25,7 @@ export async function revertCorrections(ids: readonly string[]): Promise<void> {
     await api('POST /api/corrections/undo', { body: { profile: profile.value, songs } });
 }
 
-/** Makes corrections again that somebody took back. */
+/** Reapplies corrections that were reverted. */
 export async function correctAgain(before: readonly Correction[]): Promise<void> {
   const songsOf = new Map<string, string[]>();
   for (const { songId, fields } of before) {
@@ -40,7 +40,7 @@ export async function correctAgain(before: readonly Correction[]): Promise<void>
   }
 }
 
-/** Takes back the latest corrections of some songs, and makes those again that they had before. */
+/** Undoes an edit: reverts this person's corrections of some songs, and reapplies the earlier ones. */
 export async function restore(ids: readonly string[], before: readonly Correction[]): Promise<void> {
   await revertCorrections(ids);
   await correctAgain(before);

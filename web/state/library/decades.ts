@@ -17,7 +17,7 @@ const SHUFFLED_ALBUMS = 40;
 export function useDecadeAlbums(decade: number | undefined): QueryResult<readonly AlbumJson[]> {
   const query = { decade, order: 'year', books: 'without', limit: HTTP_PAGE_ALBUMS_MAX } as const;
   const { value, error } = useQuery('GET /api/albums', decade ? { query } : null).value;
-  // Release 0.8 lists all albums and books.
+  // Release 0.8 ignores the filters and lists all albums and books, so they are applied here again.
   const isWanted = (album: AlbumJson): boolean => decadeOf(album.year) === decade && onlyBooks([album]).length === 0;
   return { value: value?.albums.filter(isWanted).reverse(), error };
 }

@@ -60,7 +60,8 @@ const readHidden = oneAtATime(async () => {
 
 let lastRead: { readonly name: string; readonly ids: ReadonlySet<string> } | undefined;
 
-/** Stores the changes of other devices at once, because the phone may leave before it next updates its downloads. */
+/** Stores other devices' changes to the likes at once, because the phone may leave home before it next updates its
+ *  downloads, which hold the likes too. */
 function storeChanges(before: ReadonlySet<string>, now: ReadonlySet<string>): void {
   const added = [...now].filter((id) => !before.has(id));
   const removed = [...before].filter((id) => !now.has(id));

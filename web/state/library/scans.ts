@@ -1,5 +1,5 @@
-// The scans that leave the library incomplete. Asking for them reaches every computer, so it only happens while a
-// notice could show the answer.
+// The unfinished scans of music folders, during which the library is incomplete. A request for them goes to every
+// computer, so it is only sent while a notice could show the answer.
 import { computed, effect, signal, untracked } from '@preact/signals';
 import type { ScanJson } from '../../../lib/api/scans.ts';
 import { ApiError, askComputer } from '../../api/client.ts';

@@ -1,4 +1,4 @@
-// The list of playlists. Finding the songs of smart playlists can take seconds, so their totals follow the list.
+// Fetches the list of playlists. Counting smart playlists can take seconds, so their totals come in a second request.
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import { PLAYLIST_TOPICS, type Topic } from '../../api/live.ts';
 import { type QueryResult, useQuery } from '../../api/use-query.ts';

@@ -7,6 +7,7 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, profile, profileIdOf } from '../../api/session.ts';
 import { containsWords } from '../../components/search-matches.ts';
 
+/** The id whose placement applies to the playlists of all other people. */
 export const OTHERS: typeof OTHERS_PLAYLISTS = 'others';
 
 const fetched = signal({ person: '', placements: new Map<string, PlacementJson>() });
@@ -23,6 +24,7 @@ effect(() => {
   if (hasAccess.value) refresh();
 });
 
+/** The listener's placement of a playlist: its pin and folder, whether it is hidden, and when it was last played. */
 export const placementOf = (id: string): Partial<PlacementJson> => placements.value?.get(id) ?? {};
 
 export const folderNames = computed(() =>
@@ -56,7 +58,7 @@ const usedAtMs = ({ id, owner, createdAtMs }: PlaylistJson): number =>
 export const isMine = ({ owner }: Pick<PlaylistJson, 'owner'>): boolean =>
   profileIdOf(owner) === profileIdOf(profile.value);
 
-/** Keeps the order otherwise. */
+/** Moves the listener's own playlists to the front, and otherwise keeps the order. */
 export const mineFirst = <T extends Pick<PlaylistJson, 'owner'>>(all: readonly T[]): T[] => [
   ...all.filter(isMine),
   ...all.filter((one) => !isMine(one)),

@@ -88,7 +88,7 @@ function playFrom(index: number): void {
 /** A listener who filters by a hidden computer wants its songs, so shuffle doesn't leave them out. */
 const isHiddenComputerChosen = (): boolean => hasHidden(computer.value ?? '');
 
-/** Draws the song that starts a shuffle, and draws again if it is left out of shuffle. */
+/** Picks a random song to start a shuffle. If that one is hidden from shuffle, it looks for another. */
 async function firstOfShuffle(): Promise<readonly SongJson[]> {
   const drawn = await pages.value.slice(Math.floor(Math.random() * pages.value.total.value), 1);
   if (isHiddenComputerChosen() || !drawn.some(({ id }) => isLeftOutOfShuffle(id))) return drawn;

@@ -30,7 +30,7 @@ export const loginIn = (form: FormData): Login => ({
   password: String(form.get('password')),
 });
 
-/** Logs in with a new password. What was asked for with the old login is asked for again. */
+/** Logs in with a new password, and reloads the data that was fetched with the old login. */
 export async function enter(name: string, password: string): Promise<void> {
   await logIn(name, password);
   rememberName(name);
@@ -92,7 +92,7 @@ export function NameInput({ value, own, warning }: NameInputProps): VNode {
   );
 }
 
-/** @param isOwn whether it is the password of the person who types it. Others have to be told theirs, so it is seen. */
+/** @param isOwn whether people type their own password. Someone else's is shown, because it has to be passed on. */
 export const PasswordInput = ({ isOwn, isFirst }: { readonly isOwn: boolean; readonly isFirst: boolean }): VNode => {
   const same = {
     name: 'password',

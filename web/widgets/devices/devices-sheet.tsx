@@ -26,13 +26,13 @@ import './devices.css';
 import { VolumeSlider } from './volume-slider.tsx';
 import { withLink } from '../settings/settings-link.tsx';
 
-/** Time that a slow loudspeaker needs. */
+/** The largest audio delay that can be set, which is enough for a slow loudspeaker. */
 const LATE_MS_MAX = 500;
 const LOOK_MS = 2_000;
 
 const ICONS = { computer: 'computer', phone: 'phone', tablet: 'phone', speaker: 'speaker' } as const;
 
-/** Queue of somebody else that sounds on a device. */
+/** The queue that is playing on a device, unless it is the one that this page shows. */
 const otherQueueOn = (device: string): QueueJson | undefined =>
   queues.value.find((queue) => queue.playing && queue.devices.includes(device) && !isSame(queue, shown.value));
 
@@ -60,7 +60,7 @@ function NameField({ device, onClose }: { readonly device: DeviceJson; readonly 
   );
 }
 
-/** Corrects a loudspeaker by ear. */
+/** The slider for a device's audio delay, which people adjust by ear until the rooms are in sync. */
 const Delay = ({ device, name }: { readonly device: DeviceJson; readonly name: string }) => (
   <>
     <p class="device-more soft small">{words.lateMore}</p>
@@ -188,13 +188,13 @@ function Row({ device }: { readonly device: DeviceJson }) {
 }
 
 function DevicesSheet() {
-  // Devices drift from their step all the time.
+  // The list is polled, because it shows how far each device is out of sync, which keeps changing.
   useEffect(() => {
     refreshDevices();
     return pollWhileVisible(refreshDevices, LOOK_MS);
   }, []);
 
-  // Guests play on devices that they brought along.
+  // Guests are only offered their own devices.
   const isOffered = ({ person }: DeviceJson): boolean => !isGuest.value || isSameName(person, profile.value);
   const ordered = devices.value.filter(isOffered).sort((a, b) => Number(b.id === here) - Number(a.id === here));
   return (

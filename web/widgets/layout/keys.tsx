@@ -75,7 +75,8 @@ function changeVolume(step: number): void {
   if (level !== undefined) setVolume(volumeDevice.value, Math.min(1, Math.max(0, level + step)));
 }
 
-/** Keys that act on the song that plays. A song that is chosen in a list takes them first. Guests change nothing. */
+/** Makes a shortcut that acts on the current song, except for stations and guests. A song that is selected in a list
+ *  gets the key first. */
 const onCurrent = (act: (song: SongJson) => unknown) => (): void =>
   void (current.value !== undefined && !current.value.isStation && !isGuest.value && act(current.value));
 
@@ -106,7 +107,7 @@ const ACTIONS: Readonly<Record<string, () => void>> = {
   'Ctrl z': undoToast,
 };
 
-/** Whether keys belong to a field. Space and arrows choose in boxes and round buttons too. */
+/** Whether the focus is in a form field. Checkboxes and radio buttons count, because they use Space and the arrows. */
 const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement &&
   (target.isContentEditable || target.matches('input:not([type=range]), textarea, select'));
@@ -123,7 +124,7 @@ function hasOwnUse(target: EventTarget | null, key: string): boolean {
 
 const SONGS = '.song[tabindex], .radio-play';
 
-/** First song on the screen: the arrow down begins there. */
+/** The first song that is fully on the screen. The down arrow moves the focus there. */
 const firstSong = (): HTMLElement | undefined =>
   [...document.querySelectorAll<HTMLElement>(`main :is(${SONGS})`)].find((song) => {
     const { top, bottom } = song.getBoundingClientRect();

@@ -24,7 +24,8 @@ import type { Job } from '../../state/house-computers.ts';
 
 export interface EventFormat {
   readonly icon: IconName;
-  /** Neighbours with equal values are told together. Undefined: this version does not understand the event. */
+  /** Returns a key for grouping: neighbouring events with equal keys share one sentence. Undefined leaves the event
+   *  out, for example because this version doesn't understand it. */
   together(read: Read): readonly unknown[] | undefined;
   sentence(group: Group): Sentence;
 }
@@ -50,8 +51,9 @@ const marking = (icon: IconName, text: (event: EventJson) => string, undone: str
   },
 });
 
-/** An event that has a sentence of its own.
- *  @param undone text for the deletion; without one, that is not told */
+/** The format for an event that is never grouped with others.
+ *  @param needs the field that the event must have, unless it is a deletion
+ *  @param undone the text for a deletion; without one, deletions are left out */
 const alone = (icon: IconName, needs: string, sentence: (read: Read) => Sentence, undone?: string): EventFormat => ({
   icon,
   together: ({ event }) => {
@@ -64,6 +66,7 @@ const alone = (icon: IconName, needs: string, sentence: (read: Read) => Sentence
   },
 });
 
+/** The format for adding a song to a playlist, moving it or removing it. */
 const item: EventFormat = {
   icon: 'list',
   together: ({ event, before, isEdit }) => {
@@ -107,7 +110,7 @@ const correction: EventFormat = {
   },
 };
 
-/** Reason why a computer lost its jobs, and the name for it. One that leaves may be on, in another network. */
+/** The text for each reason why a computer lost its roles. One that has left may be online in another network. */
 const LOSSES = new Map<unknown, string>([
   ['died', words.wentOff],
   ['left', words.left],
@@ -127,7 +130,7 @@ function jobIn(event: EventJson) {
   return { event, job: jobs[job as Job]?.[0].toLowerCase(), why, from, to, isLost };
 }
 
-/** Jobs go from a computer to others, or begin. */
+/** The format for roles that move from one computer to others, or are newly assigned. */
 const job: EventFormat = {
   icon: 'door',
   together: ({ event }) => {

@@ -118,7 +118,7 @@ function NewSheet() {
                 disabled={isBusy.value}
                 onChange={({ currentTarget }) => {
                   const [file] = currentTarget.files ?? [];
-                  // The same file can be chosen again.
+                  // Clearing the input lets the same file be chosen again.
                   currentTarget.value = '';
                   if (file) void attempt(() => read(file));
                 }}

@@ -85,6 +85,7 @@ function FolderPicker({ title, action, act, start, reasons = REASONS, onDone = c
     const path = typed.value?.trim();
     const chosen = path ? await load(path) : listing.value;
     if (chosen === undefined) return;
+    // The user's home folder, or one above it, takes a second press after a warning.
     if (chosen.containsHome && !isWarning.value) return void (isWarning.value = true);
     isAdding.value = true;
     await act(chosen.path).finally(() => (isAdding.value = false));

@@ -253,7 +253,7 @@ function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJso
     .value.value;
   const corrections = useQuery('GET /api/corrections', {}, ['corrections', 'catalog']).value.value?.corrections ?? [];
 
-  // A track knows the other encodings of its song.
+  // The album's track is used if there is one, because it lists the song's other encodings, which are corrected too.
   const track = album?.tracks.find(({ id, versions }) => id === single?.id || versions.includes(single?.id ?? ''));
   const songsToCorrect =
     isWholeAlbum.value && album !== undefined ? album.tracks : track !== undefined ? [track] : songs;

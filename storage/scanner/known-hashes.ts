@@ -1,5 +1,6 @@
-// Decides whether a file's audio has to be hashed again. After a change to its status, or an update that reads more
-// tags, checking both ends of the file is enough. A whole disk then takes minutes instead of hours.
+// Decides whether a file's audio has to be hashed again. After a change to its status (ctime), or a release that reads
+// more tags, it is enough to check the bytes before and after the audio, which is called the payload. A whole disk then
+// takes minutes instead of hours.
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { ByteSource } from './byte-source.ts';
 import { type Between, type FileHashes, hashRange } from './hash-file.ts';
@@ -21,6 +22,7 @@ const hasTagsAtEnds = ({ container, payload }: Layout, size: number): boolean =>
 
 /** Release 0.1 stored no duration for FLAC written to a pipe, and a duration of hours for internet radio recordings. */
 function isLengthKnown({ source, layout, stream }: OpenFile, known: FileDescription): boolean {
+  // Release 0.1 stored no modification time, so this description comes from a later release.
   if (known.details.changedMs > 0) return true;
   const page = stream && parseOggPage(source.read(layout.payload.start, OGG_HEADER_BYTES + 255));
   return known.durationMs > 0 && !(page && isInMidStream(page, PACKET_SAMPLES_MAX[stream.codec]));

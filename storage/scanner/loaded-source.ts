@@ -6,7 +6,7 @@ import { constants, open } from '../gate/fs.ts';
 import { readAt } from '../open-files.ts';
 import type { ByteSource } from './byte-source.ts';
 
-/** Doubles with each run, so that a parser that walks through the whole file needs few of them. */
+/** The read-ahead doubles with each run of the parser, so that walking through a whole file takes few runs. */
 const FIRST_READ_BYTES = 64 * 1024;
 const READ_BYTES_MAX = 4 * 1024 * 1024;
 
@@ -35,6 +35,7 @@ export async function withSource<T>(path: string, parse: (source: ByteSource) =>
       throw new Error('these bytes are not loaded yet');
     };
     const result = parse({ size, read });
+    // A parser may catch the error that `read` throws, so `lacking` decides whether it has to run again.
     await result.catch(() => undefined);
     if (!lacking[0]) return result;
     const [offset, length] = lacking[0];

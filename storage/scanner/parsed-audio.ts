@@ -49,7 +49,7 @@ export async function parseAudio(
   return { file, front, id3v2, parsed, folder, decode };
 }
 
-/** Audiobooks carry their chapters' pictures as a video track; only other brands with one are films. */
+/** A video track makes a file a film, except in the MP4 brands M4A and M4B, where it holds chapter pictures. */
 const isFilm = ({ format }: ParsedTags): boolean => format.hasVideo === true && !/^M4[AB]/.test(format.container ?? '');
 
 /** @throws PeerError NOT_AUDIO, BAD_FILE */
@@ -60,7 +60,7 @@ export function refuseUnlessSong({ file, front, parsed }: ParsedAudio): void {
   if (isFilm(parsed)) throw video();
 }
 
-/** MP4 files of codecs that the parser does not know name them in their track alone. */
+/** If the parser doesn't know the codec of an MP4 file, its name is found only in the audio track's information. */
 const codecOf = ({ format }: ParsedTags): string =>
   format.codec ?? format.trackInfo?.find(({ audio }) => audio !== undefined)?.codecName ?? '';
 

@@ -1,10 +1,11 @@
-// Reads the tags of known files again: after an update that reads more of them, and where only the status of a file has changed. The
-// sound is known and is not read, so a whole disk takes minutes. Songs stay as they are until their new tags are there.
+// Reads the tags of known files again, after an upgrade to a release that reads more tags, or when only a file's status
+// (ctime) has changed. The audio's hashes are usually still valid (known-hashes.ts), so a whole disk takes minutes.
+// Songs keep their old tags until the new ones have been read.
 import type { SeenFile } from './folders/folder.ts';
 import { ScanQueue } from './scan-queue.ts';
 
 export interface RereaderOptions {
-  /** Resolves when no new file waits: what nobody can hear yet goes first. */
+  /** Resolves when no new file is waiting. New files go first, because nobody can play them until they are read. */
   readonly whenIdle: () => Promise<unknown>;
   /** Never rejects. */
   readonly read: (files: readonly SeenFile[]) => Promise<void>;
@@ -21,7 +22,7 @@ export class Rereader {
     this.#options = options;
   }
 
-  /** Files that wait, and those being read. */
+  /** The number of files that are waiting or being read. */
   get left(): number {
     return this.#waiting.size + this.#reading;
   }
@@ -35,7 +36,7 @@ export class Rereader {
     this.#waiting.remove(path);
   }
 
-  /** @returns when nothing is read any more */
+  /** Drops the waiting files, and resolves once the current batch has been read. */
   async close(): Promise<void> {
     this.#waiting.clear();
     await this.#running;
@@ -45,7 +46,7 @@ export class Rereader {
     if (this.#waiting.size === 0 || this.#running !== undefined) return;
     this.#running = this.#run().then(() => {
       this.#running = undefined;
-      // A file may have come between the last look and now.
+      // A file may have been added since `#run` found the queue empty.
       this.#start();
     });
   }

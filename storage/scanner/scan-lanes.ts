@@ -1,6 +1,6 @@
-// Works through the new and changed files, and counts the progress. Each device starts with one lane, which reads one
-// batch at a time. It gets more lanes only while the CPU is the bottleneck, since two readers slow a spinning disk down.
-// Files that a search has asked for are read first.
+// Works through the new and changed files, and counts the progress. A lane is a loop that reads one batch at a time
+// from one device (a file system). Each device starts with one lane, and gets more only while the CPU is the
+// bottleneck, since two readers slow a spinning disk down. Files that a search has asked for are read first.
 import { SCAN_SEARCHES_AT_ONCE } from '../../lib/limits.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { SeenFile } from './folders/folder.ts';
@@ -14,9 +14,9 @@ const FIRST_BATCH_FILES = 8;
 const FIRST_BATCH_BYTES = 8 * 2 ** 20;
 /** A requested file waits for the batch that is being read, so a slow disk gets batches that take about this long. */
 const BATCH_MS: Millis = 400;
-/** Tiny files say nothing about the disk's speed. */
+/** The lowest limit for a batch's size, because a batch of tiny files says nothing about the disk's speed. */
 const BATCH_BYTES_MIN = 64 * 2 ** 10;
-/** With more than this left to hash, tags are read ahead for searches. */
+/** With more than this left to hash, the tags of waiting files are read ahead, so that searches can find them. */
 const LONG_SCAN_BYTES = 256 * 2 ** 20;
 const READ_AHEAD_FILES = 16;
 /** Reading ahead takes this many turns for each batch that is hashed. */
@@ -29,7 +29,7 @@ export type ScanWait = (typeof SCAN_WAITS)[number];
 
 export interface ReadProgress {
   readonly scanning: boolean;
-  /** Of the files to be read since the scanner was last idle. */
+  /** These four counts cover the files that were added since the scanner was last idle. */
   readonly filesDone: number;
   readonly filesTotal: number;
   readonly bytesDone: number;
@@ -42,7 +42,7 @@ export interface ScanLanesOptions {
   readonly clock: Pick<Clock, 'now'>;
   /** The most lanes that one device may have at the moment. */
   readonly lanesMax: () => number;
-  /** Never rejects. */
+  /** Scans a batch, and says whether the disk was the bottleneck. Never rejects. */
   readonly read: (files: readonly SeenFile[]) => Promise<{ readonly isDiskBound: boolean }>;
   /** The names in each file's tags. Never rejects. */
   readonly readNames: (files: readonly SeenFile[]) => Promise<readonly (readonly string[])[]>;
@@ -88,7 +88,7 @@ export class ScanLanes {
     const scanning = this.isBusy;
     const seconds = (this.#options.clock.now() - this.#since) / 1000;
     const { filesDone, filesTotal, bytesDone, bytesTotal } = this.#counts;
-    // Small files cost their opening, large ones their bytes: the mean of both is a fair guess.
+    // Small files take time to open and large ones to read, so this averages the estimates by files and by bytes.
     const totalPerDone = (filesTotal / filesDone + bytesTotal / Math.max(1, bytesDone)) / 2;
     return {
       ...this.#counts,
@@ -254,5 +254,6 @@ export class ScanLanes {
   }
 }
 
+/** The size limit for the next batch, which takes about BATCH_MS at the speed of the last one. */
 const batchBytesAfter = (bytes: number, tookMs: Millis): number =>
   Math.min(BATCH_BYTES_MAX, Math.max(BATCH_BYTES_MIN, (bytes * BATCH_MS) / Math.max(1, tookMs)));

@@ -9,6 +9,7 @@ export class RatingReader {
 
   /** Call it for one file at a time. @returns 1 to 5; undefined if the file is unrated or cannot be read */
   async read(path: string): Promise<number | undefined> {
+    // A path is "away" while its disk or share is not responding.
     if (isAway(path)) return undefined;
     const worker = (this.#worker ??= new Worker(new URL('./rating-worker.js', import.meta.url)));
     worker.postMessage(path);

@@ -11,7 +11,10 @@ import { NativeTags, tagNames } from '../tags/native-tags.ts';
 import { type ParsedTags, parseTags } from '../tags/parse-tags.ts';
 import { readPlainText } from '../tags/plain-text.ts';
 
-/** The lowest value for each number of stars, as Windows reads them. Players write 1, 64, 128, 196 and 255. */
+/**
+ * The lowest value of ID3v2's rating frame (POPM, "popularimeter") for each number of stars, as Windows reads them.
+ * Players write 1, 64, 128, 196 and 255.
+ */
 const POPM_STEPS = [1, 32, 96, 160, 224];
 /** Windows Media Player writes 1, 25, 50, 75 and 99. */
 const WMA_STEPS = [1, 13, 38, 63, 87];

@@ -1,4 +1,5 @@
-// Finds the waiting files that match a search, with the words and the spacings of the library's own search.
+// Finds the files that are waiting to be scanned and match a search. It splits words as the library's own search does,
+// and accepts the same other spacings, such as "sugarcane" for "sugar cane".
 import { setImmediate } from 'node:timers/promises';
 import { QUERY_WORDS_MAX, REQUESTED_FILES_MAX, REQUESTED_FOLDERS_MAX } from '../../../lib/limits.ts';
 import { compareSortTexts } from '../../../lib/music/collation.ts';
@@ -7,7 +8,7 @@ import { isAnd, wordsOf } from '../../library/search/words.ts';
 import type { SeenFile } from '../folders/folder.ts';
 import { NAME_END, type WaitingFolder, type WaitingNames } from './waiting-names.ts';
 
-/** A few milliseconds of matching. */
+/** The files to match before yielding to the event loop. They take a few milliseconds. */
 const FILES_PER_TURN = 1_000;
 
 /** How well a file matches, the best first. */
@@ -33,6 +34,7 @@ const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\
 
 function parseQuery(query: string): Query | undefined {
   const typed = wordsOf(query).words.slice(0, QUERY_WORDS_MAX);
+  // Words for "and" needn't match, unless the query has no other words.
   const said = typed.filter((word) => !isAnd(word));
   const words = said.length > 0 ? said : typed;
   // One letter is only the start of what somebody is typing.

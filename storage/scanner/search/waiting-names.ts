@@ -1,5 +1,6 @@
-// The names by which a search finds files that are waiting to be scanned. Paths cost no reading, but may say nothing.
-// So the tags of one file in each folder are read ahead, and those of the others only if that one's had further words.
+// The names by which a search finds files that are waiting to be scanned. Paths are known without reading a file, but
+// may not name the song. So the tags of one sample file in each folder are read ahead of the scan. The folder's other
+// files follow only if the sample's tags have words that its path lacks.
 import { basename, dirname, parse } from 'node:path';
 import { findableWords } from '../../library/matching.ts';
 import type { SeenFile } from '../folders/folder.ts';
@@ -28,8 +29,9 @@ export class WaitingNames {
   readonly #options: WaitingNamesOptions;
   readonly #folders = new Map<string, WaitingFolder>();
   readonly #words = new WeakMap<SeenFile, string>();
-  /** By device, with the next one last: the folders that have had no tags read, and then the files that still need it. */
+  /** For each device, a stack of the folders that have had no sample read yet. */
   readonly #unsampled = new Map<number, WaitingFolder[]>();
+  /** For each device, a stack of the files whose tags are read ahead after the samples. */
   readonly #unread = new Map<number, SeenFile[]>();
   readonly #samples = new WeakSet<SeenFile>();
 
@@ -73,7 +75,7 @@ export class WaitingNames {
     const known = this.#words.get(file);
     if (known !== undefined) return known;
 
-    // The track number becomes a name of its own, so that the title is a whole one.
+    // The track number is split off, so that a search for the title matches a whole name.
     const { name } = parse(basename(file.path));
     const number = LEADING_NUMBERS.exec(name)?.[0] ?? '';
     const words = textOf([number, name.slice(number.length)]);
@@ -98,6 +100,7 @@ export class WaitingNames {
     return files;
   }
 
+  /** Adds the names from a file's tags. If a sample adds new words, the rest of its folder is queued for reading. */
   setTags(file: SeenFile, names: readonly string[]): void {
     const folder = this.#folders.get(dirname(file.path));
     if (!folder) return;

@@ -11,7 +11,7 @@ const EXTENSION = 'b503bf5f2ea9cf11';
 const LIBRARY = '941c23449894d149';
 
 const OBJECT_HEADER_BYTES = 24;
-/** The file's header has a count of objects behind its own head, and the extension some fixed fields. */
+/** Nested objects start here: after a count in the file's header, after fixed fields in the extension. */
 const HEADER_BYTES = 30;
 const EXTENSION_BYTES = 46;
 const NAME = 'WM/Picture';
@@ -28,7 +28,7 @@ interface Attribute {
   readonly value: Buffer;
 }
 
-/** Objects that follow each other: their GUIDs, and what each holds. */
+/** Yields the start of the GUID and the body of each object in a series. */
 function* objectsIn(bytes: Buffer): Generator<readonly [guid: string, body: Buffer]> {
   for (let at = 0, i = 0; at + OBJECT_HEADER_BYTES <= bytes.byteLength && i < CONTAINER_PARTS_MAX; i++) {
     const size = Number(bytes.readBigUInt64LE(at + 16));
@@ -38,7 +38,7 @@ function* objectsIn(bytes: Buffer): Generator<readonly [guid: string, body: Buff
   }
 }
 
-/** @param lengthsOf says where the name and the value of an attribute lie that begins at `at` */
+/** @param lengthsOf locates the name and the value of the attribute that begins at `at` */
 function* attributesIn(
   body: Buffer,
   lengthsOf: (at: number) => {
@@ -82,7 +82,7 @@ function* attributesOf(header: Buffer): Generator<Attribute> {
   }
 }
 
-/** Kind, length, type and description of a picture stand in front of it. */
+/** The image follows its type (1 byte), its length (4 bytes), and its MIME type and description in UTF-16. */
 function pictureOf(value: Buffer): IPicture | undefined {
   if (value.byteLength < 9) return undefined;
   const afterText = (at: number): number => {
@@ -96,7 +96,10 @@ function pictureOf(value: Buffer): IPicture | undefined {
   return { format, data, ...(type && { type }) };
 }
 
-/** @param start of the file behind other tags @returns none of a header that is damaged from there on */
+/**
+ * @param start the offset of the ASF header, after any leading tags
+ * @returns the pictures; from a damaged header, those that come before the damage
+ */
 export function asfPictures(source: ByteSource, start: number): IPicture[] {
   const pictures: IPicture[] = [];
   try {
@@ -107,7 +110,7 @@ export function asfPictures(source: ByteSource, start: number): IPicture[] {
       if (picture !== undefined) pictures.push(picture);
     }
   } catch (error) {
-    // A length that leads out of the header.
+    // A RangeError means that a length points outside the header.
     if (!(error instanceof RangeError)) throw error;
   }
   return pictures;

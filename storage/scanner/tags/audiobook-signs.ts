@@ -24,7 +24,7 @@ const AUDIOBOOK_MEDIA_KIND = 2;
 const RELEASE_TYPES: ReadonlySet<string> = new Set(['audiobook', 'audio drama'].map(keyOf));
 const COMMON_GENRES: ReadonlySet<string> = new Set(COMMON_AUDIOBOOK_GENRES.map(plainName));
 
-/** Genres such as Speech, Spoken Word and Radio Play are missing, because they also name artists and albums. */
+/** Folder names leave out genres such as Speech, Spoken Word and Radio Play, which also name artists and albums. */
 const AUDIOBOOK_FOLDERS = [
   ...['Audiobook', 'Audiobooks', 'Audio Dramas', 'Radio Dramas', 'Radio Plays'],
   ...['Audiolibro', 'Audiolibros', 'Audiolibri', 'Audiolivro', 'Audiolivros', 'Livre audio', 'Livres audio'],
@@ -38,6 +38,7 @@ const GENRES_BY_FOLDER: ReadonlyMap<string, AddedGenre> = new Map([
   ...['Podcast', 'Podcasts', 'Подкасты'].map((name) => [keyOf(name), 'Podcast'] as const),
 ]);
 
+/** Also recognises "My Audiobooks" and "Audiobooks (2)". */
 const genreOfFolder = (name: string): AddedGenre | undefined =>
   GENRES_BY_FOLDER.get(keyBeforeBrackets(name).replace(/^my/, ''));
 
@@ -67,7 +68,7 @@ export function genreOfSigns(signs: AudiobookSigns): AddedGenre | undefined {
 }
 
 /** Adds Audiobook or Podcast to the genres of a book, unless every release recognises one of them already.
- *  @param sign a genre that says that it is a book, whatever its own genres are */
+ *  @param sign a genre that marks the file as a book or podcast, whatever the genres in its tags are */
 export function withAudiobookGenre(genres: readonly string[], sign: string | undefined): readonly string[] {
   const reason = sign ?? genres.find(isAudiobookGenre);
   if (reason === undefined || genres.some((genre) => COMMON_GENRES.has(plainName(genre)))) return genres;

@@ -128,6 +128,7 @@ function isOneScript(text: string): boolean {
   return Math.max(...codes) - Math.min(...codes) < 0x100;
 }
 
+/** The cost in bits of a text in one code page, by its best-fitting language (language.ts). Lower is more likely. */
 function costIn({ page, languages }: Reader, bytes: Uint8Array): number {
   const reading = readIn(page, bytes);
   if (reading === undefined) return bytes.length * UNREADABLE_BITS;
@@ -149,6 +150,7 @@ function costsOf<Page extends AnyPage>(bytes: Uint8Array, candidates: Candidates
   return costs.map(([page, cost]) => [page, Math.min(cost, stranger)]);
 }
 
+/** Picks the page with the lowest total cost, including its margin. When in doubt, it picks the western page. */
 function detect<Page extends AnyPage>(texts: Iterable<Uint8Array>, candidates: Candidates<Page>, named?: Page): Page {
   const { western, leadBits } = candidates;
   // A name that all songs share counts once.

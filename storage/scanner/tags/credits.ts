@@ -6,7 +6,7 @@ import { isUnknownArtist } from './path-words.ts';
 /** Two names in one text, as people and players write them; 'AC/DC' has no spaces. */
 const BETWEEN_NAMES = /\s*;\s*|\s+\/\s+/;
 
-/** Not the word in "The Ft. Worth Trio" or "50 Ft. Wave". */
+/** Matches "feat", "featuring" and "ft", but not the word in "The Ft. Worth Trio" or "50 Ft. Wave". */
 const FEATURING = /(?:\s+[([]?|[([])(?:feat|featuring|(?<!^(?:the|\d+) )ft)/;
 /** A name has to follow, which it doesn't in "Little Feat" or "Little Feat & Friends". */
 const BEFORE_NAME = /(?:[.:]\s*|\s+(?![&,([]|(?:and|with|feat|featuring|ft)\b))(?=[^\s)\]])/;
@@ -24,7 +24,7 @@ function splitGuests(text: string): string[] {
   return parts.every(isFullName) ? parts : [text];
 }
 
-/** Removes the bracket that was opened in front of "feat.". */
+/** Removes the closing bracket that is left over when "Lena Voss (feat. Kit Arden)" is split at "(feat.". */
 function withoutOpenEnd(text: string): string {
   const isOpen = (text.match(/[)\]]/g)?.length ?? 0) > (text.match(/[([]/g)?.length ?? 0);
   return isOpen ? text.replace(/[)\]](?=[^)\]]*$)/, '') : text;
@@ -73,6 +73,7 @@ function splitSlashed(list: string, { shown, ids }: CreditTags): string[] {
   return names;
 }
 
+/** Takes the names from the tag that lists the artists, or from splitting the credits if that is more complete. */
 function namesOf(tags: CreditTags): string[] {
   const { credits, listed, ids } = tags;
   const { texts, isSlashed } = listed;
@@ -80,7 +81,7 @@ function namesOf(tags: CreditTags): string[] {
   const credited = splitCredits(credits);
   if (list.length > 1) return list.length >= credits.length ? list : credited;
 
-  // A list that repeats the credit says that it is one name, however it looks: "dot;dash".
+  // If the list only repeats the credit, a separator in it is part of the name, as in "dot;dash".
   const [only = ''] = list;
   if (credits.length === 1 && credits[0] === only && ids <= 1 && !only.includes('; '))
     return distinct(withGuests(only));
@@ -89,7 +90,7 @@ function namesOf(tags: CreditTags): string[] {
   return split.length > credited.length ? split : credited;
 }
 
-/** One sort name for each of so many artists, or none. */
+/** Tries several ways to split the sort names, until there is one for each artist. Empty if none of them fits. */
 function sortNamesOf(sorts: readonly string[], artists: number): string[] {
   const separated = sorts.flatMap((text) => text.split(BETWEEN_NAMES)).flatMap((text) => text.split(BEFORE_GUESTS));
   const readings = [
@@ -110,12 +111,12 @@ export interface Credit {
 export function creditOf(tags: CreditTags): Credit {
   const { shown } = tags;
   const names = namesOf(tags).filter((name) => !isUnknownArtist(name));
-  // Without a list the catalog cuts a name at "feat", so "Little Feat" needs one.
+  // If `names` is empty, the catalog cuts the shown text at "feat", so "Little Feat" has to be listed.
   if (names.length <= 1) return { names: names[0] === shown && !GUEST_WORD.test(shown) ? [] : names, sorts: [] };
 
   const main = names.find((name) => shown.startsWith(name));
   if (main === undefined || main === names[0]) return { names, sorts: sortNamesOf(tags.sorts, names.length) };
-  // Nothing says which of the two orders the sort names follow.
+  // The sort names are dropped, because they may follow the order of the list or that of the shown text.
   return { names: [main, ...names.filter((name) => name !== main)], sorts: [] };
 }
 

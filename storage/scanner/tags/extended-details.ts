@@ -69,7 +69,7 @@ function contributorsOf(tags: NativeTags): Contributor[] {
   const credited = Object.entries(ROLES).flatMap(([role, names]) =>
     splitNames(tags.find(names)).map((name) => ({ role, name })),
   );
-  // "Kit Arden (piano; organ)", several to a text or one each.
+  // A value may hold several performers, separated by semicolons outside brackets: "Kit Arden (piano; organ); Bo".
   const performers = tags
     .find(NAMES.performer)
     .texts.flatMap((text) => distinct(text.split(/;(?![^(]*\))/)))
@@ -95,6 +95,7 @@ function parseBpm(text: string): number | undefined {
   return cleanNumber(Math.round(Number.parseFloat(text.replace(',', '.'))), 999) || undefined;
 }
 
+/** The numbers are those of iTunes' content rating. */
 function parseExplicit(text: string): ExplicitStatus | undefined {
   if (/^(?:1|4|explicit|true|yes)$/i.test(text)) return 'explicit';
   return /^(?:2|clean)$/i.test(text) ? 'clean' : undefined;
@@ -107,7 +108,7 @@ const parseComment = (text: string): string | undefined => (MACHINE_COMMENT.test
 
 const ISRC = /\b[A-Z]{2}-?[A-Z0-9]{3}-?\d\d-?\d{5}\b/g;
 
-/** Podcasts keep a description in the same tag, and some encoders their own version number. */
+/** Rejects long texts and "v1.2", since podcasts keep a description in this tag, and some encoders their version. */
 const VERSION = /^(?!v?\d+\.[\d.]+$).{1,60}$/u;
 
 export const trackVersionOf = (tags: NativeTags): string =>

@@ -29,6 +29,7 @@ export async function id3Genres(
 ): Promise<string[] | undefined> {
   const written = texts.filter(({ id }) => /^(TCON?|TXXX:STYLE)$/i.test(id)).map(({ value }) => cleanText(value));
   if (!written.some((text) => /\(|^\d+$/.test(text))) return undefined;
+  // The parser prefers a genre in an APEv2 tag or a Vorbis comment to that of ID3v2.
   const preferredTags = [...(native['APEv2'] ?? []), ...(native['vorbis'] ?? [])];
   if (preferredTags.some(({ id }) => /^genre$/i.test(id))) return undefined;
   const genres = (await Promise.all(written.map((text) => genresIn(text, nameOf)))).flat().filter(Boolean);

@@ -11,6 +11,7 @@ const MILLISECONDS = 2;
 /** The SYLT content types that are sung: other, lyrics and transcription. The rest include chords, events and links. */
 const SUNG_KINDS = [0, 1, 2];
 
+/** Reads a frame's fields in order. The frame's first byte names the text encoding, where 1 and 2 are UTF-16. */
 class FrameText {
   readonly #bytes: Buffer;
   readonly #encoding: number;
@@ -47,6 +48,7 @@ class FrameText {
   }
 }
 
+/** A USLT frame has an encoding (1 byte), a language (3 bytes), a content descriptor and the text. */
 function unsynced(content: Buffer): Lyrics | undefined {
   const frame = new FrameText(content, 4);
   // Skips the content descriptor.
@@ -60,6 +62,7 @@ function lineOf(syllables: readonly TimedText[]): LyricsLine & { readonly startM
   return { text, startMs: syllables[0]?.startMs ?? 0, ...(words.length > 1 && { words }) };
 }
 
+/** A SYLT frame has encoding, language (3 bytes), time format, content type and descriptor, then timed texts. */
 function synced(content: Buffer): Lyrics | undefined {
   if (!SUNG_KINDS.includes(content[5] ?? 0)) return undefined;
 

@@ -177,6 +177,7 @@ class FrameReader {
       const at = from + index;
       const end = at + this.#headerBytes + (this.#isFrame(at) ? this.#sizeAt(at) : Infinity);
       const encoding = bytes[index + this.#headerBytes] ?? Infinity;
+      // A real text frame fits into the tag, and starts with one of the encodings 0 to 3.
       if (end > this.#body.size || encoding > 3) continue;
       this.#searchable -= index;
       return at;

@@ -19,6 +19,7 @@ const FRAME_BYTES_MAX = 16 * 1024;
 const UTF_16BE = new TextDecoder('utf-16be');
 const UTF_16LE = new TextDecoder('utf-16le');
 
+/** Splits a frame's text into its values. Encoding 0 is Latin-1, 1 is UTF-16, 2 is UTF-16BE and 3 is UTF-8. */
 function valuesOf(bytes: Buffer, encoding: number | undefined, decode: (bytes: Uint8Array) => string): string[] {
   if (encoding === 3) return bytes.toString().split('\0');
 

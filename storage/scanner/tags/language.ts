@@ -23,7 +23,7 @@ const NEVER_INSIDE = new Set('«»„¡¿№€£¥§±×÷µ½²³ªº°™®©
 
 const isAscii = (character: string): boolean => character < '\u0080';
 const isLatin = (character: string): boolean => /[a-z]/i.test(character);
-/** Ukrainian tags often have a Latin i, which looks the same. */
+/** Leaves out i, because Ukrainian tags often have the Latin letter in place of their own, which looks the same. */
 const isOnlyLatin = (character: string): boolean => /[a-hj-z]/i.test(character);
 const isLetter = (character: string): boolean => /\p{L}/u.test(character);
 const isDense = (character: string): boolean => isLetter(character) || NEVER_INSIDE.has(character);

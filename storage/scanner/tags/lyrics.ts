@@ -1,5 +1,4 @@
-// The words of a song, from the text that people keep them in. Text with times is LRC: '[01:02.50]' in front of each
-// line.
+// Parses lyrics from plain text or from LRC, which has a time such as '[01:02.50]' in front of each line.
 import { LYRICS_BYTES_MAX, LYRICS_REPEATS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { type LrcLine, type LyricsWord, parseLrcLine } from './lrc-line.ts';
 import { cleanText } from './clean-text.ts';
@@ -62,13 +61,16 @@ function timedLines(lines: readonly LrcLine[], offsetMs: number): LyricsLine[] {
 const isLanguage = (language: string): boolean =>
   /^[a-z]{2,3}(-\w+)*$/i.test(language) && !/^(xxx|und)$/i.test(language);
 
-/** @param language as the tag says that holds the text @returns undefined where nothing is sung */
+/**
+ * @param language the language that the tag with this text names. A header in the text overrides it.
+ * @returns undefined if no line has any text
+ */
 export function parseLyrics(text: string, language = ''): Lyrics | undefined {
   const lines: LrcLine[] = [];
   let offsetMs = 0;
   let named = language;
   for (const written of text.split(/\r\n|[\r\n\u2028\u2029]/)) {
-    // Text that was copied from a web page has spaces of another kind.
+    // Text that was copied from a web page has non-breaking spaces.
     let line = cleanText(written.replaceAll('\u00a0', ' '), LYRICS_BYTES_MAX);
     const hasHeader = HEADER.test(line);
     for (let header = HEADER.exec(line); header !== null; header = HEADER.exec(line)) {

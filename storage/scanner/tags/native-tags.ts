@@ -12,7 +12,7 @@ const PRIORITY = 'matroska APEv2 vorbis ID3v2.4 ID3v2.3 ID3v2.2 exif asf iTunes 
 /** ID3v2 before 2.4 separates several names by '/', which is why 'AC/DC' would come out as two. */
 export const SLASHED = new Set(['ID3v2.2', 'ID3v2.3']);
 
-/** Tags without a word on their encoding, which the parser reads as Latin-1. */
+/** The kinds of tag that declare no encoding. The parser reads them as Latin-1. */
 export const WITHOUT_ENCODING = new Set(['ID3v1', 'exif']);
 
 /** What ID3v2, MP4 and Matroska put in front of a free-form name. */
@@ -44,7 +44,7 @@ function textsOfTag(type: string, tags: ParsedTags['native'][string]): TagText[]
   const texts: TagText[] = [];
   for (const { id, value } of tags.flatMap((tag) => textsOfValue(tag.id, tag.value))) {
     const last = texts.at(-1);
-    // The parser has cut these at every '/'.
+    // The parser has split these text frames at every '/', so their parts are joined again.
     if (SLASHED.has(type) && last?.id === id && id.startsWith('T'))
       texts[texts.length - 1] = { id, value: `${last.value}/${value}` };
     else if (WITHOUT_ENCODING.has(type) && /^[\0-\xff]*$/.test(value))
@@ -124,6 +124,6 @@ export class NativeTags {
   }
 }
 
-/** Without repeats and empty texts, and no more than a register holds. */
+/** Trims the texts, drops repeats and empty ones, and keeps as many as one field of a song may have. */
 export const distinct = (texts: readonly string[]): string[] =>
   [...new Set(texts.map((text) => text.trim()))].filter((text) => text !== '').slice(0, TAG_VALUES_MAX);

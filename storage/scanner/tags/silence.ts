@@ -25,6 +25,7 @@ function silenceOfMp3(source: ByteSource, payload: Range): Silence {
   if (at === undefined || frame.byteLength < at + 8) return NONE;
 
   const flags = frame.readUInt32BE(at + 4);
+  // The flags say which fields precede the encoder's name: frame count, byte count, seek table and quality.
   const fields = [4, 4, 100, 4].filter((_, i) => (flags & (1 << i)) !== 0);
   const encoder = at + 8 + fields.reduce((sum, bytes) => sum + bytes, 0);
   if (
@@ -33,6 +34,7 @@ function silenceOfMp3(source: ByteSource, payload: Range): Silence {
   )
     return NONE;
 
+  // Delay and padding have 12 bits each.
   const both = frame.readUIntBE(encoder + 21, 3);
   return { encoderDelay: both >> 12, encoderPadding: both & 0xfff };
 }

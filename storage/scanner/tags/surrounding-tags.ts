@@ -1,5 +1,5 @@
-// The tags of a file whose sound is elsewhere. Tags and pictures lie in front of the sound and behind it, so both of
-// these edges are read as the scanner reads a whole file.
+// Parses a file's tags and pictures without its audio, which may be on another computer. They lie in the file's
+// "edges", the bytes before the audio (prefix) and after it (suffix), which are parsed as if they were a whole file.
 import type { FileDescription } from '../../../lib/music/song.ts';
 import type { ByteSource } from '../byte-source.ts';
 import { containerOf } from '../formats/formats.ts';
@@ -43,7 +43,7 @@ export async function surroundingTags(
   surrounding: FileEdges,
 ): Promise<SurroundingTags> {
   const container = containerOf(file.suffix);
-  // MPEG frames have no length in front by which a parser could pass over them.
+  // MP3 and AAC don't state the audio's length, so a parser couldn't skip the zeros. They are left out.
   const payloadBytes = container === 'mp3' || container === 'aac' ? 0 : file.payloadBytes;
   const source = silentSource(surrounding, payloadBytes);
   const start = leadingTags(source).end;

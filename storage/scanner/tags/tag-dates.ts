@@ -50,7 +50,7 @@ export function parseDate(text: string): string | undefined {
 }
 
 export interface Dates {
-  /** Of the first edition where the tags know it, so that a reissue keeps its place among an artist's albums. */
+  /** The first edition's year if the tags have it, so that a reissue keeps its place among an artist's albums. */
   readonly year: number;
   readonly releaseDate: string;
   readonly originalReleaseDate: string;

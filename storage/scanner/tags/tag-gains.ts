@@ -48,7 +48,7 @@ function loudnessOf(tags: NativeTags, names: typeof TRACK, header: ParsedTags['f
   return loudness(gainDb, tags.parse(names.peak, parsePeak) ?? header.trackPeakLevel);
 }
 
-/** @param header of the audio, where LAME leaves the track's gain */
+/** @param header the fields of the audio's own header, where the LAME encoder writes the track's gain */
 export const gainsOf = (
   tags: NativeTags,
   header: ParsedTags['format'],

@@ -6,7 +6,7 @@ import { type Lyrics, parseLyrics } from './lyrics.ts';
 import { SLASHED } from './native-tags.ts';
 import type { ParsedTags } from './parse-tags.ts';
 
-/** Vorbis comments and APE, MP4, Windows Media, and ID3v2 within WAV and AIFF. */
+/** The names of lyrics tags in Vorbis comments and APE, MP4, Windows Media, and ID3v2 within WAV and AIFF. */
 const LYRICS_TAGS: ReadonlySet<string> = new Set([
   'LYRICS',
   'UNSYNCEDLYRICS',
@@ -41,7 +41,7 @@ export const bestLyrics = (lyrics: readonly Lyrics[]): Lyrics | undefined =>
 
 export function lyricsInTags(parsed: ParsedTags, id3v2: Id3v2 | undefined): Lyrics | undefined {
   const { native, lyricsFrames = id3v2?.lyrics ?? [] } = parsed;
-  // The parser cuts these tags' texts at every '/'.
+  // The parser cuts the texts of ID3v2.2 and 2.3 at every '/', so the texts as they were written come first.
   const uncut = parsed.id3v2 && SLASHED.has(parsed.id3v2.type) ? parsed.id3v2.texts : [];
   const tags = [...uncut, ...Object.values(native).flat()];
   return bestLyrics([...id3Lyrics(lyricsFrames), ...tags.flatMap((tag) => lyricsOf(tag) ?? [])]);

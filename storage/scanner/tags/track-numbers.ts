@@ -66,7 +66,10 @@ export function partOf(path: string, { artist, album }: { readonly artist: strin
 export const hasDefaultDisc = ({ common: { disk } }: ParsedTags, tags: NativeTags): boolean =>
   disk?.no === 1 && (disk.of ?? 1) <= 1 && sideOf(tags) === '';
 
-/** What the path says about the position of a song whose tags name its album. */
+/**
+ * The disc and track that the path suggests for a song whose tags name its album.
+ * @param said the position and title in the tags
+ */
 export function positionInPath(said: Position & { readonly title: string }, { name, folder }: FileNames): Position {
   const stem = name.replace(/^.*[\\/]|\.[^.]*$/g, '');
   const byFolder = { disc: said.disc || discOfFolder(name), track: 0 };

@@ -1,4 +1,5 @@
-// From samples to the power in 40 bands, 50 times a second. All buffers are made once, since thousands of songs follow.
+// Computes a mel spectrogram: the power in 40 frequency bands, for 50 frames in each second of audio. The buffers are
+// reused, since thousands of songs are analysed in a row.
 import FFT from 'fft.js';
 
 export const BANDS = 40;
@@ -7,13 +8,13 @@ const HIGH_HZ = 8_000;
 const HOPS_PER_SECOND = 50;
 const WINDOW_SECONDS = 0.0213;
 const FFT_SAMPLES = 512;
-/** Above this rate, samples are halved until they are below it. */
+/** A higher sample rate is halved until it is no higher than this. */
 const RATE_MAX = 24_000;
-/** Damaged files say less, or nothing. */
+/** Audio with a lower sample rate is ignored. Damaged files report such a rate, or none. */
 const RATE_MIN = 8_000;
 
 export interface Samples {
-  /** Samples of each, as decoders give them. */
+  /** The samples of each channel, as decoders return them. */
   readonly channels: readonly Float32Array[];
   readonly samplesPerSecond: number;
 }
@@ -24,6 +25,7 @@ interface Band {
   readonly weights: Float64Array;
 }
 
+/** The values that depend on the sample rate. `hop` is the number of samples from one frame to the next. */
 interface Plan {
   readonly hop: number;
   readonly window: Float64Array;
@@ -54,7 +56,7 @@ function planFor(rate: number): Plan {
   return { hop: rate / HOPS_PER_SECOND, window, bands };
 }
 
-/** Half as many samples. What lies above the new rate's highest tone is filtered out. @returns how many there are */
+/** Halves the sample rate in place, with a low-pass filter against aliasing. @returns the new number of samples */
 function halve(samples: Float32Array, count: number): number {
   let made = 0;
   for (let at = 4; at + 3 < count; at += 2) {
@@ -104,7 +106,7 @@ export class BandPowers {
 
     const samples = this.#samples;
     samples.set(channels[0] ?? []);
-    // Their sum does as well as their mean: only the loudness of one part against another counts.
+    // The sum isn't divided by the number of channels, because the features compare powers with the song's mean.
     for (const channel of channels.slice(1)) {
       for (let i = 0; i < count; i++) samples[i] = (samples[i] as number) + (channel[i] as number);
     }

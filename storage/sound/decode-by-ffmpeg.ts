@@ -1,4 +1,5 @@
-// All other formats, by the ffmpeg of this machine. One process decodes all pieces of a song.
+// Decodes the formats that have no built-in decoder, with this computer's ffmpeg. One process decodes all the pieces
+// of a song that are analysed (pieces.ts).
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
@@ -8,18 +9,18 @@ import type { Samples } from './bands.ts';
 import type { SoundFile } from './messages.ts';
 import { isReadWhole, PIECE_SECONDS, PIECES, type SongBytes, WHOLE_SECONDS_MAX } from './pieces.ts';
 
-/** This machine cannot decode it. */
+/** This computer has no ffmpeg, or its ffmpeg has no decoder for the file. */
 export class Unsupported extends Error {}
 
 const RATE = 44_100;
 const SAMPLE_BYTES = 4;
-/** Processor time after which it ends by itself, where nobody is left to end it. */
+/** The CPU time after which ffmpeg exits by itself, in case no process is left to stop it. */
 const CPU_SECONDS_MAX = 60;
 /** Only what our scanner takes for music: a playlist in disguise could make ffmpeg open other files or addresses. */
 export const DEMUXERS = 'mp3,aac,flac,ogg,mov,wav,aiff,asf,ape,wv,mpc,mpc8,dsf,matroska';
 export const NO_DECODER = /no decoder found|decoder (\(codec \w+\) )?not found/i;
 
-/** The file as descriptor 3, for names that are no text. */
+/** ffmpeg inherits the open file as descriptor 3. It uses this path if the file's name isn't valid UTF-8. */
 const BY_DESCRIPTOR = '/proc/self/fd/3';
 
 export function inputOf({ path }: SoundFile): string {
@@ -48,7 +49,7 @@ export async function* decodeByFfmpeg(song: SongBytes): AsyncGenerator<Samples> 
   const ended = once(child, 'close').catch((error: unknown) => {
     throw codeOf(error) === 'ENOENT' ? new Unsupported() : error;
   });
-  ended.catch(() => undefined); // told below
+  ended.catch(() => undefined); // The error is thrown by `await ended` below.
 
   let said = '';
   const { stdout, stderr } = child as ChildProcessByStdio<null, Readable, Readable>;

@@ -1,4 +1,4 @@
-// FLAC, by libFLAC as WebAssembly. Each frame stands for itself, so a piece may begin anywhere.
+// Decodes FLAC with libFLAC as WebAssembly. Frames are independent, so a piece of a song may begin anywhere.
 import { FLACDecoder } from '@wasm-audio-decoders/flac';
 import { FLAC_HEADER_BYTES_MAX, parseFlacFrame } from '../scanner/formats/flac-length.ts';
 import type { Samples } from './bands.ts';

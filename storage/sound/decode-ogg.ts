@@ -1,15 +1,16 @@
-// Ogg Vorbis and Opus, by libvorbis and libopus as WebAssembly. Their headers lie in front of the sound.
+// Decodes pieces of Ogg Vorbis and Opus songs, with libvorbis and libopus as WebAssembly. The codecs' headers are in
+// the file's prefix, the bytes before the audio.
 import { OggVorbisDecoder } from '@wasm-audio-decoders/ogg-vorbis';
 import { OpusDecoder } from 'opus-decoder';
 import type { Samples } from './bands.ts';
 import { packetsIn } from './ogg-packets.ts';
 import type { SongBytes } from './pieces.ts';
 
-/** A piece begins with sound that overlaps with what was before. */
+/** The samples to drop from the start of a piece, where the decoder overlaps it with the previous piece. */
 const VORBIS_OVERLAP = 4_096;
-/** Opus needs 80 ms to find its way (RFC 7845, section 4.6). */
+/** The samples to drop for Opus, whose decoder needs 80 ms to converge after a jump (RFC 7845, section 4.6). */
 const OPUS_OVERLAP = 1_920;
-/** It decodes at this rate for half the price. */
+/** Decoding Opus at this rate costs half as much as at its full 48 kHz. */
 const OPUS_RATE = 24_000;
 
 const without = (channels: readonly Float32Array[], samples: number): Float32Array[] =>
@@ -22,7 +23,7 @@ export async function* decodeVorbis(song: SongBytes): AsyncGenerator<Samples> {
   const decoder = new OggVorbisDecoder();
   await decoder.ready;
   for (const { bytes } of song.pieces()) {
-    // The fields that the decoder looks at. It reads the headers once.
+    // This imitates a parsed Ogg page, with just the fields that the decoder uses. It reads the headers once.
     const codecFrames = packetsIn(bytes).map((packet) => ({ data: packet, header: { vorbisSetup } }));
     const { channelData, sampleRate } = await decoder.decodeOggPages([{ data, codecFrames }] as unknown as OggPages);
     yield { channels: without(channelData, VORBIS_OVERLAP), samplesPerSecond: sampleRate };

@@ -1,10 +1,10 @@
-// WAV with samples as they are: whole numbers of 16 to 32 bits, and floating point.
+// Decodes uncompressed WAV, whose samples are integers of 16 to 32 bits or 32-bit floating point.
 import type { Samples } from './bands.ts';
 import type { SongBytes } from './pieces.ts';
 
 const PCM = 1;
 const FLOAT = 3;
-/** The real format follows in the chunk. */
+/** With this format code, the real one comes later in the `fmt ` chunk. */
 const EXTENSIBLE = 0xfffe;
 
 type ReadSample = (bytes: Buffer, at: number) => number;
@@ -44,7 +44,7 @@ export function wavFields(
   return { format, channels, samplesPerSecond, bits };
 }
 
-/** @param prefix all in front of the sound @returns undefined for samples that need a decoder */
+/** @param prefix everything before the audio @returns undefined for a format that `decodeWav` cannot decode */
 export function wavFormat(prefix: Buffer): WavFormat | undefined {
   const fields = wavFields(prefix);
   if (!fields) return undefined;

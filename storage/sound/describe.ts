@@ -1,4 +1,4 @@
-// One song from its file to its numbers.
+// Decodes pieces of a song with the decoder for its format, and computes the 32 numbers that describe its sound.
 import type { Samples } from './bands.ts';
 import { decodeByFfmpeg, Unsupported } from './decode-by-ffmpeg.ts';
 import { decodeFlac } from './decode-flac.ts';
@@ -21,7 +21,7 @@ function decode(song: SongBytes): AsyncIterable<Samples> | Iterable<Samples> {
       const format = wavFormat(song.prefix());
       return format ? decodeWav(song, format) : decodeByFfmpeg(song);
     }
-    // Without a prefix, several streams are mixed.
+    // The prefix holds the codec's headers. A file without one, such as one with several streams, is left to ffmpeg.
     case 'ogg/vorbis':
       return prefixBytes > 0 ? decodeVorbis(song) : decodeByFfmpeg(song);
     case 'opus/opus':
@@ -31,7 +31,7 @@ function decode(song: SongBytes): AsyncIterable<Samples> | Iterable<Samples> {
   }
 }
 
-/** @throws whatever a decoder does not like */
+/** @throws errors of the decoder and of the disk */
 export async function describeSound(song: SongBytes, collected: FeatureExtractor): Promise<SoundAnswer> {
   try {
     for await (const piece of decode(song)) collected.add(piece);

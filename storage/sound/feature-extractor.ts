@@ -1,30 +1,35 @@
-// From samples to the 32 numbers of a song. Songs sound alike when the dot product of their numbers is large.
+// Computes the 32 numbers that describe a song's sound. Songs sound alike when the dot product of their numbers is
+// large. The matrices come from weights.json.
+// 1. The logarithms of each frame's band powers (bands.ts) are reduced to 16 coefficients.
+// 2. Their mean, their covariance and their changes between frames summarise the song.
+// 3. The summary is projected onto 32 numbers, which are scaled to a fixed length.
 import { BANDS, BandPowers, type Samples } from './bands.ts';
 import { appendFactor, Moments, multiply, sumOf } from './matrices.ts';
 import weights from './weights.json' with { type: 'json' };
 
 const SOUND_NUMBERS = 32;
 
-/** Decorrelated numbers of one frame. */
+/** The number of decorrelated coefficients that describe one frame. */
 const COEFFICIENTS = 16;
-/** The first of them, whose changes from frame to frame count too. */
+/** For this many of the first coefficients, the changes from frame to frame count too. */
 const CHANGING = 8;
 const MEAN_WEIGHT = 1.5;
+/** Keeps the logarithm of an empty band finite. */
 const FLOOR = 1e-5;
 /** Frames below this share of the song's mean power are silence. */
 const SILENCE = 1e-4;
 /** Below this mean power nobody hears anything: a tone of a ten-thousandth of full scale. */
 const INAUDIBLE = 1e-8;
-/** 2 s: less says too little. */
+/** About 2 s of audio. Less isn't enough to describe a song. */
 const FRAMES_MIN = 98;
-/** More than the longest song that is read whole has. A file with more sound than its length says is cut here. */
+/** 50 s, which exceeds the longest song that is read whole. A file that is longer than it claims is cut off here. */
 const FRAMES_MAX = 2_500;
 
 const FRAME = Float64Array.from(weights.frame);
 const MEAN = Float64Array.from(weights.mean);
 const PROJECTION = Float64Array.from(weights.projection);
 
-/** Collects the pieces of one song after the other. Its buffers are made once. */
+/** Collects the pieces of one song at a time. Its buffers are reused for the next song after `clear`. */
 export class FeatureExtractor {
   readonly #bands = new BandPowers();
   readonly #powers = new Float32Array(FRAMES_MAX * BANDS);
@@ -64,6 +69,7 @@ export class FeatureExtractor {
     const change = new Float64Array(CHANGING);
     let now = new Float64Array(COEFFICIENTS);
     let before = new Float64Array(COEFFICIENTS);
+    // Whether this frame directly follows an audible one. A change across silence or between pieces doesn't count.
     let follows = false;
 
     for (let frame = 0; frame < frames; frame++) {

@@ -17,6 +17,7 @@ const FILTERS = 'apad=pad_dur=0.1,ebur128=metadata=1:peak=sample,ametadata=mode=
 const REPORTED = /^lavfi\.r128\.(M|sample_peaks_ch\d+)=(.+)/;
 /** Peaks are reported with three decimals, and must not be rounded down. */
 const PEAK_STEP = 0.001;
+/** Blocks are counted in a histogram of their loudness, with this many steps for each loudness unit. */
 const STEPS_PER_LU = 100;
 const LUFS_MAX = 40;
 const BLOCKS_PER_PROGRESS = 500;
@@ -24,6 +25,7 @@ const BLOCKS_PER_PROGRESS = 500;
 const MISSING_MS: Millis = 1_000;
 /** These signals mean that the decoder crashed, whereas others come from outside. */
 const CRASHES: readonly (string | null)[] = ['SIGSEGV', 'SIGABRT', 'SIGFPE'];
+/** An input of one second of silence, which tests whether this ffmpeg can measure at all. */
 const SILENCE = ['-f', 'lavfi', '-t', '1', '-i', 'anullsrc'];
 
 interface Run {
@@ -42,7 +44,7 @@ async function run(input: readonly string[], { descriptor, onProgress }: RunOpti
   const output = ['-map', '0:a:0', '-filter_threads', '1', '-af', FILTERS, '-f', 'null', '-'];
   const child = spawn('ffmpeg', ['-nostdin', '-loglevel', 'error', '-threads', '1', ...input, ...output], {
     stdio: ['ignore', 'pipe', 'pipe', descriptor ?? 'ignore'],
-    // A URL is on this computer, where no proxy leads.
+    // A source URL points to this computer, so it must not go through a proxy.
     env: { ...process.env, no_proxy: '*' },
     windowsHide: true,
   });
@@ -57,6 +59,7 @@ async function run(input: readonly string[], { descriptor, onProgress }: RunOpti
   createInterface({ input: stdout }).on('line', (line) => {
     const [, name, text] = REPORTED.exec(line) ?? [];
     const value = Number(text);
+    // M is the momentary loudness of one block. The other values are the channels' peaks.
     if (name !== 'M') return void (value > peak && (peak = value));
 
     if (++blocks % BLOCKS_PER_PROGRESS === 0) onProgress();

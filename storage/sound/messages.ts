@@ -42,9 +42,9 @@ export type SoundAnswer =
 export type SoundReply =
   | SoundAnswer
   | LoudnessAnswer
-  /** The disk or a change of the file is to blame: the next time it may succeed. */
+  /** The cause lies outside the song, such as the disk or a change of the file, so another attempt may succeed. */
   | { readonly kind: 'failed'; readonly code: ErrorCode; readonly reason: string }
-  /** Sent for each piece. When nothing follows `decoding`, the song is to blame. */
+  /** Sent for each piece. If the process hangs or crashes after `decoding`, the song counts as undecodable. */
   | { readonly kind: 'progress'; readonly doing: AnalysisStage };
 
 export type AnalysisStage = 'reading' | 'decoding';

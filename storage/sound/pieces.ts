@@ -1,5 +1,5 @@
-// The pieces of a song that are listened to: ten of 3 s, spread evenly. Together they tell nearly as much as the whole
-// song, and cost a tenth. Short songs are read whole.
+// Reads the pieces of a song that are analysed: ten of 3 s, spread evenly. Together they tell nearly as much as the
+// whole song, and cost a tenth. Short songs are read whole.
 import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { PeerError } from '../../lib/errors.ts';
 import { pathOnDisk } from '../../lib/system/path-bytes.ts';
@@ -10,13 +10,14 @@ export const PIECES = 10;
 export const PIECE_SECONDS = 3;
 /** A song below this length is read whole. */
 export const WHOLE_SECONDS_MAX = 40;
-/** 40 s of WAV with 96 kHz and 24 bits. Of a song without a length, this much of its beginning is read at most. */
+/** The limit for a song that is read whole: 40 s of WAV with 96 kHz and 24 bits. */
 const WHOLE_BYTES_MAX = 24_000_000;
+/** The most that is read from the beginning of a song whose duration is unknown. */
 const UNKNOWN_LENGTH_BYTES = 1_000_000;
 
 export interface Piece {
   readonly bytes: Buffer;
-  /** Whether the song's first sound is in it. */
+  /** Whether the piece starts at the beginning of the audio. */
   readonly first: boolean;
 }
 

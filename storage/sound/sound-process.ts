@@ -1,4 +1,5 @@
-// The process that listens to songs, one after the other. A decoder that crashes, hangs or leaks does the peer no harm.
+// The child process of a SoundReader, which analyses one song at a time. A decoder that crashes, hangs or leaks in here
+// does the peer no harm.
 import { PeerError } from '../../lib/errors.ts';
 import { describeSound } from './describe.ts';
 import { measureLoudness } from './measure-loudness.ts';
@@ -8,7 +9,7 @@ import { SongBytes } from './pieces.ts';
 
 const reply = (message: SoundReply): void => void process.send?.(message);
 
-/** Errors of system calls come from the disk. All others come from a decoder that does not like its bytes. */
+/** Errors of system calls come from the disk. Any other unexpected error means that the audio can't be decoded. */
 function replyTo(error: unknown): SoundReply {
   if (error instanceof PeerError) return { kind: 'failed', code: error.code, reason: error.message };
   const { syscall, code } = error as NodeJS.ErrnoException;

@@ -21,11 +21,12 @@ import type {
 
 export type { SoundAnswer, SoundFile } from './messages.ts';
 
-/** Time without a word. A piece takes 10 ms, or seconds where others need the processor. */
+/** The process counts as hung after this long without a message. A piece takes 10 ms, or seconds on a busy CPU. */
 const HANG_MS: Millis = 30_000;
-/** A decoder that runs away ends its process at this heap. */
+/** The heap size at which the process is ended, in case a decoder keeps allocating memory. */
 const HEAP_MIB_MAX = 256;
 
+/** The messages for failures that aren't the song's fault, by the stage that the process had reached. */
 const BLAMES = {
   starting: 'cannot be analysed: the analysis process failed to start',
   reading: 'cannot be read: the disk is not responding',
@@ -96,6 +97,7 @@ export class SoundReader {
       if (error instanceof NotResponding) throw new PeerError('UNREADABLE', BLAMES.reading);
       if (!(error instanceof ProcessFailure)) throw error;
       if (this.#isClosed) throw new PeerError('CANCELLED', 'the analysis of the song did not finish');
+      // A crash or hang while decoding is the song's fault, so it counts as a song without sound.
       if (stage === 'decoding') return { kind: 'silent' };
       throw new PeerError('UNREADABLE', BLAMES[stage]);
     }

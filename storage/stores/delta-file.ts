@@ -1,4 +1,6 @@
-// A delta that arrives in parts, kept on disk until it is complete so that an interrupted transfer can resume.
+// A delta that arrives in parts, kept on disk until it is complete so that an interrupted transfer can resume. A delta
+// holds the operations of one origin (the peer that wrote them) that this replica lacks. Heads are positions in the
+// origin's log, and a vector is a set of heads.
 //
 // The file is a series of records, each [length 4, CRC-32 4, type 1, CBOR]:
 //   start        [network or null, base]

@@ -33,7 +33,7 @@ const encodeSidecars = (paths: SidecarPaths): unknown =>
 const decodeSidecars = (paths: readonly unknown[]): SidecarPaths =>
   Object.fromEntries(SIDECAR_KINDS.flatMap((kind, i) => (paths[i] ? [[kind, decodePath(paths[i])]] : [])));
 
-/** A song's row has these in place of a problem, where earlier releases ignore them. */
+/** A song has no problem, so its row keeps the notes on its pictures in that field. Earlier releases ignore them. */
 const encodePictureNotes = ({ guestStamp, refusedPictures = [] }: PictureNotes): unknown =>
   guestStamp === undefined && refusedPictures.length === 0
     ? null

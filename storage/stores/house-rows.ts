@@ -1,5 +1,6 @@
-// Keeps a second copy of the few rows that a rescue can't do without: which stored data belongs to which house, and
-// which computers are in it. The copy is in the database's folder, where LevelDB ignores it.
+// Keeps a second copy of the few rows that the rescue of a damaged database can't do without: which stored data belongs
+// to which house (network), and which computers are in it. The copy is in the database's folder, where LevelDB ignores
+// it.
 import { join } from 'node:path';
 import { SerialQueue } from '../../lib/async/serial-queue.ts';
 import type { Database } from '../database.ts';
@@ -15,7 +16,10 @@ export const readHouseRows = (folder: string): Promise<[string, string][]> =>
     .then((text) => [...new Map<string, string>(JSON.parse(text))])
     .catch(() => []);
 
-/** Never rejects, because a full disk must not prevent a start. */
+/**
+ * Copies the sections `states` and `members`. A section's keys start with `!name!`, and `"` is the character after `!`.
+ * Never rejects, because a full disk must not prevent a start.
+ */
 export function saveHouseRows(database: Database): Promise<void> {
   const rowsOf = (name: string): Promise<unknown[]> =>
     database.iterator({ gt: `!${name}!`, lt: `!${name}"`, valueEncoding: 'hex' }).all();

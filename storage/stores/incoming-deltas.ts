@@ -9,7 +9,7 @@ import { appendDownload, type Download, inKeyOrder, readDownload, type SavedDown
 import { readdir, rm, stat } from '../gate/fs.ts';
 import type { Merging } from '../operation-batch.ts';
 
-/** Operations that are merged in one batch. An interrupted merge counts its pieces, so this must not change. */
+/** A piece is merged in one batch. This must not change, because an interrupted merge resumes by its piece number. */
 const OPERATIONS_PER_PIECE = 2_048;
 /** A transfer that hasn't advanced for a month is unlikely to be resumed. */
 const KEPT_MS = 30 * 24 * 3_600_000;
@@ -49,7 +49,7 @@ export class Downloads {
     return saved;
   }
 
-  /** Reads the file again, and returns whether it still holds that many pieces. */
+  /** Reads the file again, and returns whether it still holds the whole delta that the merge expects. */
   async isWhole({ origin, pieces, vector }: Pick<Merging, 'origin' | 'pieces' | 'vector'>): Promise<boolean> {
     this.#saved.delete(origin);
     const saved = await this.saved(origin).catch(() => undefined);

@@ -1,7 +1,7 @@
-// Names of replicated states, by network key. A state keeps its name in the database for ever. When a network gets
-// another key, only two rows here change. So closing a network is as quick with a million songs as with ten. Copying
-// the state would take seconds for each hundred thousand songs, and twice the room. The state of a network stays, even
-// if this machine never returns there.
+// Maps each network key to the name under which the database stores that network's replicated data, its "state". A
+// state is never renamed. When a network gets another key, as it does when it is made private, only two rows here
+// change, which is as quick with a million songs as with ten. Copying the state would take seconds for each hundred
+// thousand songs, and twice the space. A network's state stays, even if this computer never returns to it.
 import { type Database, section, written } from '../database.ts';
 
 /** Rows that every state has once it was opened (operation-rows.ts). */

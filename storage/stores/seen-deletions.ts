@@ -2,7 +2,7 @@
 // deletion record comes from another computer's clock, which must not decide how long something can be restored.
 //
 // `elapsed`  -> [elapsed ms, latest wall ms]
-// <deletion> -> [elapsed ms when it was first seen, whether it was news then]
+// <deletion> -> [elapsed ms when it was first seen, whether it was news then, because it had just happened]
 //
 // This count applies to every song that the computer has a copy of, and to every song and playlist that it saw
 // disappear. Other deletions, such as those from before it joined, are listed for 30 days after the time in their
@@ -77,7 +77,7 @@ export class SeenDeletions {
     this.#options = options;
     this.#sightings = sightings;
     this.#elapsed = new ElapsedTime(options.clock, saved);
-    // Saving at once keeps a crash from counting the same stop twice.
+    // Saving at once keeps the time for which the peer was stopped from being counted again after a crash.
     if (sightings.size > 0) this.#save();
   }
 
@@ -97,6 +97,7 @@ export class SeenDeletions {
     const sighting = this.#sightings.get(deletion);
     if (!sighting) return { ageMs: Math.max(0, recordedAgeMs), atMs: recordedAtMs };
     const ageMs = Math.max(0, this.#elapsed.now() - sighting.elapsedMs);
+    // The recorded time is shown, unless it is too far off for a deletion that was news when it was first seen.
     const isPlausible = recordedAgeMs > -MINUTE_MS && recordedAgeMs < ageMs + TRASH_KEPT_MS;
     if (isPlausible || !sighting.isNews) return { ageMs, atMs: recordedAtMs };
     // Whole minutes keep the estimate the same from one request to the next.

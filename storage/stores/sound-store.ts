@@ -1,10 +1,11 @@
-// The sounds of this machine's songs, beside its file list. The network's table has the same numbers, but a new
-// network key drops them there. They stay when a file goes: its disk may only be unplugged, and a row has 120 bytes.
+// Stores the audio features ("sounds") of this computer's songs. The network's replicated data has the same numbers,
+// but loses them when the network gets a new key. A row stays when its file disappears, because the disk may only be
+// unplugged, and a row takes just 120 bytes.
 import type { SongId } from '../../lib/ids.ts';
 import { decodeSound, encodeSound, type Sound } from '../../lib/music/audio-features.ts';
 import { type Database, type Section, section, written } from '../database.ts';
 
-/** Row of a song that has nothing to be described. */
+/** The row of a song that is silent, too short or undecodable. */
 const SILENT = new Uint8Array();
 
 export class SoundStore {
@@ -23,7 +24,7 @@ export class SoundStore {
     return row.byteLength === 0 ? null : decodeSound(row);
   }
 
-  /** Not synced: what a power cut takes is described again. */
+  /** The write isn't synced, because a song can be analysed again after a power cut. */
   async put(song: SongId, sound: Sound | null): Promise<void> {
     const row = sound === null ? SILENT : encodeSound(sound);
     await written(this.#database, () => this.#rows.put(song, row));

@@ -1,5 +1,5 @@
-// The descriptions of retagged files whose copies on this computer still have the earlier tags. No register holds them
-// any more, so they are saved here to survive a crash.
+// The earlier descriptions of files that were retagged, while this computer's copies of them still have the earlier
+// tags. No register (replicated value) holds these descriptions any more, so they are saved here to survive a crash.
 //
 // <network hash> <owner> <holding key> -> the register's last value
 import type { PeerId } from '../../lib/ids.ts';

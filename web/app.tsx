@@ -28,6 +28,7 @@ import { Tabs } from './widgets/layout/tabs.tsx';
 
 const WORKS_OFFLINE = { worksOffline: true };
 
+/** Makes a lazily loaded page from a module's export. Unless it works offline, it shows a notice while offline. */
 function page<T extends string>(
   load: () => Promise<{ readonly [K in T]: ComponentType }>,
   name: T,
@@ -39,7 +40,7 @@ function page<T extends string>(
   );
 }
 
-// These two are in the first file, so they don't wait for anything that loads later.
+// The build puts these two pages into the first chunk, so they don't wait for anything that loads later.
 const Home = lazy(() => import('./pages/home/home.tsx').then((module) => module.Home));
 const Login = lazy(() => import('./pages/login/login.tsx').then((module) => module.Login));
 
@@ -89,6 +90,7 @@ lazyModule(async () => {
 });
 const UploadOutlet = () => uploadParts.value;
 
+// These modules start working when they are imported, which happens soon after the first page has loaded.
 lazyModule(() => import('./link-menus.ts'));
 lazyModule(() => import('./widgets/library/album-drag.ts'));
 lazyModule(() => import('./state/player/remote-notices.ts'));
@@ -123,7 +125,7 @@ function skipToPage(event: MouseEvent): void {
 function Page() {
   const { path, query, route } = useLocation();
   useMovedSections();
-  // Links of the first release: /?q=words
+  // Redirects the search links of the first release, which were /?q=words.
   useEffect(() => {
     if (path === '/' && query['q'] !== undefined) route(`/search?q=${encodeURIComponent(query['q'])}`, true);
   }, []);

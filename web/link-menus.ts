@@ -45,9 +45,9 @@ function open(event: Event, load: () => Promise<Menu>): void {
   load().then((menu) => request === event && openMenu(event, ...menu), showError);
 }
 
-/** A long press or the menu key can also cause these events, which would follow the link or leave the menu. */
+/** Swallows mouse events caused by a long press or the menu key, which would follow the link or leave the menu. */
 function ignoreEcho(event: MouseEvent): void {
-  // A click that a script or a screen reader makes has no count.
+  // A click from a script or a screen reader has a click count (`detail`) of 0, and is let through.
   if (request === undefined || request.type === 'contextmenu' || (event.type === 'click' && event.detail === 0)) return;
   event.preventDefault();
   event.stopPropagation();

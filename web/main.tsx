@@ -17,12 +17,15 @@ import './style/base.css';
 import './style/controls.css';
 
 const PAUSE_MS = 1_000;
-/** Time in which the first page has the network to itself. */
+/** Preloading waits this long, so that it doesn't compete with the first page's requests. */
 const FIRST_PAGE_MS = 300;
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Opens the session as soon as a computer responds. The stored app already has one. */
+/**
+ * Opens the session as soon as a computer responds, restores the playback position and preloads the other modules.
+ * An app that was started from the browser's storage (offline/start-away.ts) already has a session.
+ */
 async function start(): Promise<void> {
   while (session.peek() === undefined) await openSession().catch(() => sleep(PAUSE_MS));
   await waitForAccess();

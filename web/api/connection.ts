@@ -46,10 +46,14 @@ export class Connection {
   readonly #probe: Probe;
   /** For each response that is expected, a function that restarts its timers. */
   readonly #expected = new Set<() => void>();
+  /** Counts responses, so that a failed probe is ignored if anything else was answered meanwhile. */
   #responses = 0;
   #heardAt = Date.now();
   #checking: Promise<void> | undefined;
-  /** True from a false alarm until the next quick response, so that a slow link doesn't go offline on each request. */
+  /**
+   * True from a false alarm (a response after the page was marked as away early) until the next quick response, so that
+   * a slow link doesn't go offline on each request.
+   */
   #isSlow = false;
   #falseAlarmAt = -Infinity;
 
@@ -57,6 +61,7 @@ export class Connection {
     this.#probe = probe;
   }
 
+  /** Whether nothing has been heard for so long that the device has probably been asleep. */
   get hasSlept(): boolean {
     return Date.now() - this.#heardAt > ASLEEP_MS;
   }
@@ -145,6 +150,7 @@ export class Connection {
     end.abort();
   }
 
+  /** Marks the page as away before the probes have finished, so that it uses its downloads. */
   #leaveEarly(): void {
     // A browser with no stored songs has nothing to fall back on, so it waits for the probes.
     if (isConnected.peek() && !this.#isSlow && offline.audio.size > 0) this.#set('in doubt');

@@ -54,6 +54,7 @@ function countChange({ kind, profile: whose, playlist }: UserDataChange): void {
   if (isOwn && ownTopic) changes[ownTopic].value += 1;
 
   if (kind !== 'playlists' && kind !== 'smartSongs') return;
+  // A change that names no playlist counts for all of them.
   for (const [id, count] of playlistChanges) if (id === (playlist ?? id)) count.value += 1;
 }
 
@@ -93,6 +94,7 @@ function apply(update: StreamUpdate): void {
     return;
   }
 
+  // The stream's result contradicts what this tab knows of the connection, so a probe has to decide.
   if (isConnected.peek() === (update === 'unreachable')) void connection.check();
   if (update === 'connected') refresh();
   // The network was made private, or the login has expired, so the page has to show the login form.
@@ -189,7 +191,10 @@ function refreshOnReturn(condition: ReadonlySignal<boolean>): void {
   });
 }
 
-/** Listens for as long as the page is open. Whatever ends the stream, the next machine is asked at once. */
+/**
+ * Starts watching the connection and the page's own computer, and follows the event stream for as long as the page is
+ * open. When the stream ends, it is requested again, from another computer if necessary.
+ */
 export async function listen(): Promise<never> {
   void connection.watch();
   void watchOwnComputer(needsLogin);

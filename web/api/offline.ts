@@ -1,4 +1,5 @@
-// The first screen's hooks for downloads. They load later, and then fill this in (state/downloads/).
+// Lets the code of the first screen use downloads without importing them. The modules in state/downloads/ load later,
+// and then fill in these functions and signals.
 import { signal } from '@preact/signals';
 import type { SongJson } from '../../lib/api/songs.ts';
 import type { StoredAudio } from '../storage/downloads.ts';
@@ -11,7 +12,7 @@ export const offline: {
   ready?: Promise<void> | undefined;
   /** Sends a play or a like now or later. @returns false if it has to be sent in the ordinary way */
   report?: (report: Report) => Promise<boolean>;
-  /** The places that were heard away from home. `send` resolves with whether a computer has judged them all. */
+  /** The playback positions reached away from home. `send` resolves with whether a computer has received them all. */
   places?: { add(place: Place): void; send(): Promise<boolean> };
   /** Records a like in the stored library. */
   setLiked?: (ids: readonly string[], isLiked: boolean) => void;
@@ -22,7 +23,7 @@ export const offline: {
   /** Answers a request for a playlist that no computer has yet. It returns undefined for any other path. */
   respondUnsaved?: (path: string) => Promise<Response | undefined> | undefined;
   forgetLyrics?: (song: string) => Promise<unknown>;
-  /** Removes all that is stored for the listener. */
+  /** Waits for the logout, and then removes what is stored for the listener. */
   forgetAfter?: (logout: Promise<unknown>) => Promise<void>;
 } = { audio: new Map() };
 

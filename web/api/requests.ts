@@ -10,7 +10,7 @@ const SIGN_MS = 2_000;
 const SIGNS_OF_LAST = 3;
 /** The timeout of a request to a computer that responds to probes. */
 const ANSWER_MS = 30_000;
-/** The cheapest route that needs no login. */
+/** The path of a probe, which asks for a sign of life. It is the cheapest route that needs no login. */
 export const SIGN = prepare('GET /api/session').path;
 
 interface Asked extends RequestInit {
@@ -43,6 +43,7 @@ class Waiting {
   /** Failed probes since the computer last responded. */
   missing = 0;
   heardAt = 0;
+  /** Whether a probe is under way. */
   isChecked = false;
 
   hear(): void {
@@ -94,6 +95,7 @@ export class RequestTracker {
       }
 
       waiting.hear();
+      // A response that may come from the browser's cache doesn't prove that the computer can be reached.
       if (!mayBeCached(answer)) onResponse?.(performance.now() - askedAt);
       if (isStream) return answer;
       const whole = new Response(await answer.arrayBuffer(), answer);

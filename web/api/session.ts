@@ -21,6 +21,7 @@ const STORED = 'profile';
 /** Undefined until a computer has responded. */
 export const session = signal<Output<'GET /api/session'> | undefined>(undefined);
 
+/** The name that was entered in this browser, which identifies the listener on an open network. */
 const chosen = signal(stored(STORED));
 // A name that is chosen in one tab applies to all of them.
 addEventListener('storage', ({ key, newValue }) => key === STORED && (chosen.value = newValue));
@@ -97,7 +98,10 @@ export async function openSession(): Promise<void> {
   session.value = now;
 }
 
-/** Describes the listener for the stored app. Fields are copied by name, because a new session contains its token. */
+/**
+ * Describes the listener for the stored app, the copy in the browser's storage that opens without a computer. Fields
+ * are copied by name, because a new session contains its token.
+ */
 export function describeListener(): Listener {
   const { open = false, user = null } = session.value ?? {};
   const own = findProfile(profiles.value, permanentName.value);

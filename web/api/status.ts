@@ -19,7 +19,7 @@ export interface Computer {
   readonly isLocal: boolean;
 }
 
-/** All computers of the network, in a stable order. */
+/** All computers of the network, in a stable order. Members that are `apart` belong to a separate network. */
 export const computers = computed<readonly Computer[]>(() => {
   if (status.value === undefined) return [];
   const { peer, members, offline = [] } = status.value;
@@ -57,7 +57,9 @@ effect(() => {
 });
 
 effect(() => {
-  // The shared address passes to a computer that is awake, and a page that is logged out hears of no return.
+  // After a failover, the page doesn't check on its own computer while that is offline, since a request could wake it.
+  // But the network's shared host name passes to a computer that is awake, and a logged-out page gets no events about
+  // a computer's return, so those pages keep checking.
   const mustKeepChecking = status.value?.gatewayName === location.hostname || !hasAccess.value;
   const offline = computers.value.filter(({ isOnline }) => !isOnline).map(({ id }) => id);
   sleepingComputers.value = mustKeepChecking ? [] : offline;

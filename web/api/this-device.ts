@@ -4,7 +4,7 @@ import { signal } from '@preact/signals';
 import { store, stored } from './stored.ts';
 
 const STORED = 'device';
-/** Time in which a tab that plays answers a new one. */
+/** The time that the player tab needs to answer a new tab. */
 const ANSWER_MS = 100;
 
 const newDevice = (): string =>
@@ -26,6 +26,7 @@ export const isPlayerTab = signal(true);
 /** Output latency beyond what the browser reports, such as that of Bluetooth. */
 export const latencyMs = signal(0);
 
+/** Messages between tabs: the player tab has closed, the sender is the player, or the sender asks which tab is. */
 type Said = 'free' | 'mine' | 'whose';
 
 const tabs = new BroadcastChannel('player');

@@ -7,13 +7,13 @@ const clock = new FollowingClock(() => performance.now(), Date.now());
 /** Network time in milliseconds, valid once `isTimed()`. */
 export const networkNow = (): number => clock.now();
 
-/** Clocks of computers drift apart by less than this part of the time. */
+/** Computers' clocks drift apart by less than this fraction of the elapsed time. */
 const DRIFT = 0.000_1;
 
-/** A clock that is this much further behind than it can have drifted has stopped for a while. */
+/** If the page's clock is behind by this much more than its possible error, it must have stopped for a while. */
 const BEHIND_MS = 1_000;
 
-/** Greatest error of the clock when it was set, and the time since then. */
+/** The clock's greatest possible error when it was last set, and `performance.now()` at that moment. */
 let set = { errorMs: Infinity, at: 0 };
 const errorNow = (): number => set.errorMs + DRIFT * (performance.now() - set.at);
 
@@ -37,17 +37,18 @@ export function applyTimeSample(houseMs: number, askedAt: number): void {
 
 const askHouse = async (): Promise<number> => (await api('GET /api/time')).houseMs;
 
-/** Asks for the time once, where no other answer tells it. */
+/** Requests the network time once, for when no other response includes it. */
 export async function learnTime(): Promise<void> {
   const askedAt = performance.now();
   applyTimeSample(await askHouse(), askedAt);
 }
 
+/** Whether the clock is being synchronised periodically. Single samples are ignored meanwhile. */
 let isKept = false;
-/** Counts the calls of keepTime(). Only the last one goes on. */
+/** Counts the calls of keepTime(), so that the loops of earlier calls stop. */
 let turns = 0;
 let dueAt = 0;
-/** Error from which on the clock jumps to the first comparison. */
+/** If the clock's possible error is at least this, it jumps to the measured time instead of moving smoothly. */
 const FAR_MS = 3;
 
 /** Starts or stops synchronising the clock periodically. */

@@ -3,6 +3,7 @@
 import { storedJson } from '../api/stored.ts';
 import { type Launch, LAUNCH_KEY, ONLINE, type OpenPlayer, PLAYER_KEY, type StoredPlayer } from '../storage/launch.ts';
 
+/** If no computer has answered by then, the stored app opens: the copy of the app in `localStorage`. */
 const PATIENCE_MS = 300;
 /** A computer at home usually answers within this time, so the stored app is only compiled after it. */
 const HEAD_START_MS = 80;
@@ -10,7 +11,10 @@ const TIMEOUT_MS = 3_000;
 
 const launch = storedJson<Launch>(LAUNCH_KEY);
 
-/** Other addresses get no login. A login page of a hotel's Wi-Fi or a proxy's error is no answer. */
+/**
+ * Fetches the tags that identify a computer's network. An empty `url` is the page's own address, and other addresses
+ * get no cookies. Throws if something else responds, such as the login page of a hotel's Wi-Fi or a proxy's error.
+ */
 async function tagsAt(url: string): Promise<readonly string[] | undefined> {
   const response = await fetch(`${url}/api/session`, {
     cache: 'no-store',
@@ -22,6 +26,7 @@ async function tagsAt(url: string): Promise<readonly string[] | undefined> {
   return session.networkTags;
 }
 
+/** @returns the app's address on that computer. Throws if it doesn't answer, or belongs to another network. */
 async function otherComputer(url: string): Promise<string> {
   // Releases before 0.4 have no tags, but only answer pages from their own network's addresses.
   if ((await tagsAt(url))?.some((tag) => launch?.networkTags.includes(tag)) === false)
@@ -49,6 +54,7 @@ async function compileStoredApp(): Promise<OpenStoredApp> {
   return () => open(player);
 }
 
+/** Starts the stored app, or else shows a link. @returns a function that takes the result of each `findApp` */
 async function openOffline(compiling: Promise<OpenStoredApp>): Promise<ReturnType<OpenPlayer>> {
   try {
     return (await compiling)();
@@ -77,5 +83,5 @@ async function start(): Promise<void> {
   for (; ; finding = sleep(TIMEOUT_MS).then(findApp)) offer(await finding);
 }
 
-// In a frame, it is only being put into the cache.
+// The launcher is loaded in a frame only to put it into the cache, so it doesn't start there.
 if (window === top) void start();

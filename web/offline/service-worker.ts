@@ -1,4 +1,5 @@
-// Shows the launcher when a page can't be loaded. It caches nothing of the app, so updates need no care.
+// Shows the cached launcher (launcher.ts) when a page can't be loaded. This worker caches nothing of the app, so it
+// can't keep anyone on an old version.
 import { ONLINE } from '../storage/launch.ts';
 
 interface FetchEvent extends Event {
@@ -13,7 +14,7 @@ const BAD_GATEWAY = 502;
 async function pageFor(request: Request): Promise<Response> {
   const loading = fetch(request);
   const silence = new Promise<undefined>((resolve) => {
-    // The launcher has just heard from the computer, so it is only slow.
+    // The launcher adds this parameter after it has heard from the computer, so such a request gets no time limit.
     if (new URL(request.url).search !== `?${ONLINE}`) setTimeout(resolve, PATIENCE_MS);
   });
   const page = await Promise.race([loading.catch(() => undefined), silence]);

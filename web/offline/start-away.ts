@@ -1,4 +1,5 @@
-// Gives the stored app what it would otherwise ask a computer for: the listener, the network and its computers.
+// Prepares the stored app, the copy in the browser's storage that opens when no computer answers. It gets what it would
+// otherwise ask a computer for: the listener, the network and its computers.
 import { isConnected } from '../api/connection.ts';
 import { machines, networkTags } from '../api/machines.ts';
 import { NOBODY, resumeSession } from '../api/session.ts';
@@ -6,7 +7,7 @@ import { storedJson } from '../api/stored.ts';
 import { allKnown } from '../state/downloads/owner.ts';
 import { type Launch, LAUNCH_KEY, type Listener, type StoredPlayer } from '../storage/launch.ts';
 
-/** A page of 0.4 that is still open after an upgrade stores this app without a listener. */
+/** Reconstructs the listener. A release 0.4 page that is still open after an upgrade stores the app without one. */
 function listenerOf({ store, mayLike }: StoredPlayer, launch: Launch | undefined): Listener {
   const known = allKnown().find((one) => one.store === store);
   const name = known && known.person !== NOBODY ? known.person : null;

@@ -22,6 +22,7 @@ type Choice = readonly [value: string, name: string];
 
 export const { locale } = intlFor(language);
 export const OWN_ZONE = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+/** Days run from 1 for Monday to 7, like the first days of January 2024. */
 export const dayName = (day: number): string => new Date(2024, 0, day).toLocaleString(locale, { weekday: 'short' });
 
 export function saveAlarm({ id, time, timeZone, days, device, fallback, music, volume, fadeSeconds, isOn }: Draft) {

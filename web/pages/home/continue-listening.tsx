@@ -37,17 +37,21 @@ import { isFromSource, type Source } from '../../state/player/queue.ts';
 import { nameOfSource } from './recent-sources.tsx';
 import { lacksComputer } from '../../components/needs-computer.tsx';
 
+/** The number of upcoming songs that are listed. */
 const FOLLOWING = 2;
 
+/** The album or list that the song is played from, and the songs that come next. */
 interface Context {
   readonly source?: Source;
   readonly then: readonly SongJson[];
 }
 
+/** A queue that the listener can continue. It may also be playing, here or on another device. */
 interface Stopped extends Context {
   readonly song: SongJson;
+  /** The status line above the title. */
   readonly told: string;
-  /** Words on the button that goes on. */
+  /** The label of the main button, which calls `goOn`. */
   readonly button: string;
   goOn(): void;
   restart(): void;
@@ -81,7 +85,7 @@ function stoppedHere(): Stopped | undefined {
     };
   }
 
-  // The button tells the seconds while the music stands still.
+  // The button shows the position only while the music is paused.
   if (isPlaying.value) return { song, source, then, told: words.playing, button: common.pause, goOn: toggle, restart };
   return { song, source, then, told: words.stopped, button: resumeLabel(song, position.value), goOn: toggle, restart };
 }
@@ -90,7 +94,7 @@ function stoppedHere(): Stopped | undefined {
 const latestElsewhere = (): QueueJson | undefined => {
   if (lacksComputer()) return undefined;
   const isOwn = (one: QueueJson): boolean => isSameName(one.person, profile.value) && !isSame(one, shown.value);
-  // People who have not said their names share one.
+  // Listeners without a name share one profile, so its queues may be someone else's.
   return hasName.value ? queues.value.find((one) => isOwn(one) && one.song !== null) : undefined;
 };
 
@@ -132,7 +136,7 @@ export function ContinueListening({ recent }: { readonly recent: readonly Recent
   const elsewhere = useComputed(latestElsewhere).value;
   const context = useSignal<Context>({ then: [] });
 
-  /** Music that begins later must not push the page down under the finger that began it. */
+  /** Whether to show the current queue. Music that starts later must not push the page down under a finger. */
   const isShown = useRef(current.peek() !== undefined);
   // A page with nothing to play switches to the listener's queue on another device, which is then no longer `elsewhere`.
   const isFromElsewhere = shown.value.id !== device && isMine(shown.value);

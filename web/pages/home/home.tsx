@@ -91,7 +91,7 @@ const RestoreCard = lazy(() => loadRestoreCard().then((module) => module.HomeRes
 const loadUnreadable = lazyModule(() => import('../../widgets/setup/unreadable-folders.tsx'));
 const UnreadableFolders = lazy(() => loadUnreadable().then((module) => module.UnreadableFoldersNotice));
 
-/** Time in which a page that opens may still move. */
+/** For this long after the page opens, a section may still appear at the top and push the others down. */
 const OPENING_MS = 1_500;
 
 export function Home() {
@@ -109,7 +109,7 @@ export function Home() {
   );
 
   const openedAt = useRef(performance.now());
-  /** Music that begins later must not push the page down under a finger, so it shows further below. */
+  /** Whether ListeningNow is near the top. If it appears later, it goes lower, so as not to move what is tapped. */
   const soundsOnTop = useRef(false);
   if (othersListening.value.length > 0 && performance.now() - openedAt.current < OPENING_MS) soundsOnTop.current = true;
 

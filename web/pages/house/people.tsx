@@ -75,6 +75,7 @@ const askToRemove = ({ id, name }: Pick<UserJson, 'id' | 'name'>): void =>
     },
   });
 
+/** Reverses the setting: explicit songs become `allowed` if they are locked at the moment. */
 async function toggleExplicit({ id, name, explicitLocked: allowed = false }: UserJson): Promise<void> {
   await api('POST /api/users/explicit', { body: { user: id, allowed } });
   showToast(allowed ? words.explicitAllowed(name) : words.explicitBlocked(name));
@@ -178,6 +179,7 @@ function OpenHouse(): VNode {
   );
 }
 
+/** A person whose invitation was used twice, which locks both accounts. */
 const LockedOut = ({ id, name }: ProfileJson): VNode => (
   <Row
     name={name}

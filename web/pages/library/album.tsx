@@ -38,7 +38,7 @@ import { LookupOffer } from '../../widgets/lookup/setting.tsx';
 
 export function albumMenu({ album, tracks }: AlbumPageJson): MenuItem[] {
   const versions = { icon: 'copies', text: words.splitOrMerge, act: () => openVersions(album) } as const;
-  // A book is in no shuffle or mix to begin with.
+  // A book needs no item to hide it, because books are already left out of shuffles and mixes.
   const own = isBook(tracks) ? finishedItems(tracks, progressOf(tracks).leftMs === 0) : [hideItem('album', album.id)];
   return [...albumMenuOf(album, tracks), ...(isGuest.value ? [] : [versions, ...own])];
 }
@@ -153,7 +153,7 @@ const Waiting = () => (
   </section>
 );
 
-/** An album that may have got another id, since its tags were corrected. Old ids lead to it too. */
+/** Loads an album. Editing its tags can give it a new id. Old ids still find it, and the address is then updated. */
 function useAlbum(id: string): { readonly page?: AlbumPageJson | undefined; readonly error?: Error | undefined } {
   const { route } = useLocation();
   const { value: page, error } = useQuery('GET /api/albums/:id', { params: { id } }, ['catalog', 'members']).value;
@@ -162,7 +162,7 @@ function useAlbum(id: string): { readonly page?: AlbumPageJson | undefined; read
     const path = `/albums/${now}`;
     if (now !== undefined && currentAddress().pathname !== path) replaceAddress(path);
   }, [now, id]);
-  // Somebody took a correction back while the album was open: its songs know where they are now.
+  // If an edit of the tags is undone while the album is open, the id may vanish. The first song leads to its album.
   const song = isNotFound(error) ? page?.tracks[0]?.id : undefined;
   useEffect(() => {
     if (song === undefined) return;

@@ -173,6 +173,7 @@ export function Artist() {
 
   const liked = songs.filter((song) => isLiked(recordingOf(song)));
   const isLikedOnly = filteredId === id && liked.length > 0;
+  // The queue starts with the top songs, so it can't be played until their request has finished too.
   const playable = tracks && (topSongs.value || topSongs.error) ? queue : [];
 
   // Music is listed newest first, and books in the order in which they are read.

@@ -32,7 +32,7 @@ const ALL = 10_000;
 const SONGS = 500;
 /** Songs to show of a genre without albums. */
 const SHOWN_SONGS = 100;
-/** Genres that stand next to this one. */
+/** The maximum number of related genres that are shown. */
 const NEXT = 8;
 
 /** Plays songs from anywhere in the genre. */

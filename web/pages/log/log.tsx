@@ -32,6 +32,7 @@ interface Chosen {
 type LogQuery = QueryOf<'GET /api/log'>;
 
 interface Kept {
+  /** The address of the request, which includes the filters. */
   readonly question: string;
   /** Each network has a log of its own. Undefined until a machine has said which one this is. */
   network: string | undefined;
@@ -42,6 +43,7 @@ interface Kept {
 let kept: Kept | undefined;
 
 function keptFor(question: string, filter: LogQuery, network: string | undefined): LogEvents {
+  // A network that is still unknown, on either side, counts as the same one.
   const isSame = kept?.question === question && (kept.network ?? network) === (network ?? kept.network);
   if (kept === undefined || !isSame) {
     const ask = ({ last, before }: { readonly last: number; readonly before?: string | undefined }) =>
@@ -69,7 +71,10 @@ function useEvents({ kind, person, computer }: Chosen): LogEvents {
   return events;
 }
 
-/** Keeps the scroll position when rows are inserted above, except at the top of the page. */
+/**
+ * Keeps the same rows in view when others are inserted above. At the top of the page, new rows push them down, unless
+ * the list is hovered or focused. A row is recognised by its `place`, its event's position in the log.
+ */
 function useStillRows(events: LogEvents, rowPixels: number) {
   const top = useSignal(0);
   const box = useRef<HTMLDivElement>(null);

@@ -136,6 +136,7 @@ function Deck({ view, lyricsLabel, onView }: DeckProps): VNode {
   );
 }
 
+/** Says where the current song comes from: the queue, autoplay, or a list and the song's position in it. */
 function Origin(): ComponentChildren {
   const { source, index, entries } = queue.value;
   const link = source.name && <a href={source.href || undefined}>{source.name}</a>;

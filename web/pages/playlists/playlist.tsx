@@ -46,7 +46,7 @@ import { usePageTint } from '../../widgets/library/cover-color.ts';
 const editor = lazyModule(() => import('./smart-editor.tsx'));
 const SmartEditor = lazy(() => editor().then((module) => pageNeedingComputer(module.SmartEditor)));
 
-/** Also the way to the editor of smart playlists: at /playlists/smart for a new one. */
+/** Shows a playlist, or the editor of smart playlists: at /playlists/smart for a new one, and with ?rules to edit. */
 export function Playlist() {
   const { id = '' } = useRoute().params;
   const { query, route } = useLocation();

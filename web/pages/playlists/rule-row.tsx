@@ -22,7 +22,7 @@ import { smart as words, smartRules } from '../../locales/later-texts.ts';
 import { usePlaylists } from '../../state/playlists/use-playlists.ts';
 import { inLibraryOrder } from '../../state/playlists/your-library.ts';
 
-/** How many songs are left after each condition, and how many there are. */
+/** How many songs are left after each condition, and how many the whole library has. */
 export interface Counts {
   readonly left: ReadonlyMap<Condition, number>;
   readonly library: number;
@@ -179,7 +179,7 @@ interface RuleListProps {
   readonly group: Group;
   readonly counts: Counts | undefined;
   readonly onChange: (rules: readonly Rule[]) => void;
-  /** Replacement for the last rule when it is taken out; missing: the last rule stays. */
+  /** Called when the group's only rule is removed. Without it, that rule has no button to remove it. */
   readonly onEmpty?: () => void;
 }
 

@@ -1,7 +1,7 @@
-// The rules of a smart playlist, as its editor holds them. The format stands in peer/user-data/playlists/smart/rules.ts.
+// The rules of a smart playlist, as its editor holds them. peer/user-data/playlists/smart/rules.ts defines the format.
 import type { FieldKind, FieldName } from '../../../lib/music/smart-fields.ts';
 
-/** Comparisons for each field. */
+/** The kind of each field, which decides the operators that it offers. */
 export const KINDS: { readonly [Name in FieldName]: FieldKind<Name> } = {
   starred: 'flag',
   heard: 'date',
@@ -101,6 +101,7 @@ export interface Condition {
   readonly op: Operator;
   readonly value: One | readonly One[];
 }
+/** How a group combines its rules: a song has to match all of them, or any one. */
 export type Joint = 'all' | 'any';
 export type Group = { readonly [Kind in Joint]?: readonly Rule[] };
 export type Rule = Group | Condition;
@@ -140,13 +141,14 @@ export function firstValue(field: FieldName, op: Operator): Condition['value'] {
   return op === 'between' ? [usual, usual + (field === 'rating' ? 1 : 9)] : usual;
 }
 
+/** Whether a condition is complete: no value is blank, and a range doesn't end before it starts. */
 const isWhole = ({ value }: Condition): boolean => {
   const values = [value].flat();
   const [first, last] = values;
   return values.every((one) => one !== '' && !Number.isNaN(one)) && (last === undefined || (first as One) <= last);
 };
 
-/** A group without conditions that somebody still types, and without empty groups. Undefined: nothing is left. */
+/** Removes incomplete conditions and empty groups from a group. @returns undefined if nothing is left */
 export function whole<T extends Group>(group: T): T | undefined {
   const rules = rulesIn(group).flatMap((rule): Rule[] => {
     if (isCondition(rule)) return isWhole(rule) ? [rule] : [];
@@ -160,7 +162,7 @@ export function whole<T extends Group>(group: T): T | undefined {
 export const conditionsOf = (group: Group): Condition[] =>
   rulesIn(group).flatMap((rule) => (isCondition(rule) ? (isWhole(rule) ? [rule] : []) : conditionsOf(rule)));
 
-/** Orders that the editor offers, by their names in words.ts. */
+/** The orders that the editor offers, by the keys of their labels in `smartRules.orders`. */
 export const ORDERS = {
   artist: { by: 'artist', descending: false },
   random: { by: 'random', descending: false },

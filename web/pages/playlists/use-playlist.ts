@@ -122,6 +122,7 @@ export class OpenPlaylist {
     } catch (error) {
       if (generation !== this.#generation) return 0;
 
+      // A computer with an older release refuses the parameters for sorting and filtering.
       const isUnsupported = !isDefault(view) && error instanceof ApiError && error.code === 'BAD_USAGE';
       if (isUnsupported) {
         this.view.value = {};
@@ -140,7 +141,7 @@ export class OpenPlaylist {
   }
 
   /** Removes items.
-   *  @returns `undo` puts them back where they were; undefined if nobody could find their songs again */
+   *  @returns `undo` puts them back where they were; undefined if none of their songs can be added again */
   takeOut(items: readonly ItemJson[]): {
     readonly saved: Promise<void>;
     readonly undo: (() => Promise<void>) | undefined;

@@ -19,7 +19,7 @@ import { date, timeOfDay } from '../../locales/format.ts';
 import { scrobbling as words } from '../../locales/later-texts.ts';
 import { LoginGate } from '../../widgets/accounts/login-gate.tsx';
 
-/** Sending causes no event, because that would tell others when a private listener is listening. */
+/** The counts are polled. Sending a play causes no event, which would reveal when a private listener is listening. */
 const REFRESH_MS = 3_000;
 const FIELDS = { listenbrainz: ['token', 'url'], lastfm: ['apiKey', 'apiSecret', 'url'] } as const;
 
@@ -29,6 +29,7 @@ interface Props {
   readonly onChange: () => void;
 }
 
+/** On an open network, connecting or disconnecting a service needs the computer's own login. */
 const mayChange = (): boolean => !session.value?.open || session.value.machine === true;
 
 function ConnectSheet({ service, link, onChange }: Props): VNode {

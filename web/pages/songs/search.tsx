@@ -29,7 +29,7 @@ import { noResultsAdvice } from '../../widgets/scans/scan-notice.tsx';
 const WISHLIST_ROWS = 3;
 const SONGS = 8;
 
-/** Arrows go on from one list to the next, and up to the field. */
+/** Moves the focus with the up and down arrows, from one list of results to the next and up to the search field. */
 function step(event: KeyboardEvent): void {
   const way = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (way === undefined || event.altKey || event.ctrlKey || event.shiftKey) return;
@@ -70,7 +70,7 @@ function Results({ found, lists, decade, query }: ResultsProps) {
 
   const results = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    // The words that stand in the field now may find something else.
+    // Plays the first result if that was asked for, once the results are those for the text in the search field.
     if (!isFirstWanted.value || searched.peek().trim() !== query || decade.isWaiting) return;
     isFirstWanted.value = false;
 
@@ -167,7 +167,7 @@ export function Search() {
     query === '' ? null : { query: { q: query, limit: SONGS, groups: true } },
   ).value;
 
-  // While somebody types, what was found last stays until there is more.
+  // While somebody types, the previous results stay on screen until the new ones arrive.
   const last = useRef<{ readonly found: Found; readonly of: string } | null>(null);
   if (value !== undefined) last.current = { found: value, of: query };
   else if (query === '' || error !== undefined) last.current = null;

@@ -11,7 +11,7 @@ import type { OperationStore } from '../../storage/operation-store.ts';
 
 export interface SummaryOptions {
   readonly store: Pick<OperationStore, 'registersBeyond' | 'saveSummary' | 'summary'>;
-  /** How much of each machine's log has arrived here and been applied to the index. */
+  /** How much of each machine's log has arrived here. A summary must count all of that when it is saved. */
   readonly vectors: () => ReadonlyMap<PeerId, Vector>;
 }
 

@@ -1,6 +1,6 @@
-// Stands in for node:fs/promises. A call on a path in a music folder, inbox or backup disk passes through that folder's
-// gate (gate.ts), which gives it a deadline, so it may also fail with NotResponding. Paths without a gate go straight
-// to Node. This file also hides the ways in which Windows differs.
+// Stands in for node:fs/promises. A call on a path behind a gate (gate.ts), such as that of a music folder or backup
+// disk, passes through that gate, which gives it a deadline, so it may also fail with NotResponding. Other paths go
+// straight to Node. This file also hides the ways in which Windows differs.
 import type { MakeDirectoryOptions, PathLike, Stats } from 'node:fs';
 import * as direct from 'node:fs/promises';
 import { sep } from 'node:path';

@@ -104,9 +104,9 @@ function ownersOf<T extends FolderSong>(songs: ReadonlySet<T>): ReadonlyMap<stri
   ]);
 }
 
-/** Maps a singer to the album artists of the named album on which that singer has most songs. The singer's songs
- *  without an album artist belong there too: the tag was forgotten. A singer is omitted who has two such albums, or
- *  whose other songs repeat the album's track numbers and so are another album. */
+/** Maps a singer to the album artists of the named album on which they sing more than half of the songs. The singer's
+ *  songs without an album artist belong there too: the tag was forgotten. A singer is omitted who has two such albums,
+ *  or whose other songs repeat the album's track numbers and so are another album. */
 function namedAlbumsByArtist(songs: ReadonlySet<FolderSong>): ReadonlyMap<string, string> {
   const singersOf = new Map<string, Map<string, number>>();
   for (const song of songs) {

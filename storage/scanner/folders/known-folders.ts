@@ -27,7 +27,7 @@ export class KnownFolders {
   refused: ReadonlyMap<string, string> = new Map();
   /** Folders that are watched although their files are not shared. */
   readonly #excluded = new Set<string>();
-  /** The audio that a rule keeps from being shared, by the folder whose listing showed it. */
+  /** The audio that a rule excludes, by the folder whose listing showed it. Held songs among it are still shared. */
   readonly #leftOut = new Map<string, readonly LeftOut[]>();
   /** `Listing.unscanned` of each folder. */
   readonly unscanned = new Map<string, readonly string[]>();

@@ -14,8 +14,8 @@ export interface HandOverOptions {
   readonly onStart: (songs: number) => void;
 }
 
-/** Marks this computer as leaving until the others have fetched those songs, or progress stops. Songs that are not
- *  handed over stay on the computer's disk, so nothing is lost. */
+/** Marks this computer as leaving until the others have fetched the songs that exist only as copies on it, or progress
+ *  stops. Songs that are not handed over stay on the computer's disk, so nothing is lost. */
 export async function handOver({ status, setLeaving, onStart }: HandOverOptions): Promise<void> {
   const { peer, members, copyOnly } = await status();
   // A member with `apart` belongs to a separate network of the same name, which exchanges no data with this one.

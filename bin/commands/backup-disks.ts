@@ -143,7 +143,7 @@ export async function confirmSeparate(client: Client, asked: string): Promise<vo
   await client.api('POST /api/storage/disks/separate', { body: { id } });
 }
 
-/** Says which playlists, likes and history a disk holds. @returns whether the user chose to delete them */
+/** Says whose playlists, likes and history a disk holds. @returns whether the user chose to delete them */
 async function askAboutData(client: Client, { id, name }: DiskJson, { yes }: Answers): Promise<boolean> {
   const what = 'unencrypted playlists, likes and history';
   // A failure is ignored, because a broken disk can be forgotten too, and a running release 0.6 lacks the route.

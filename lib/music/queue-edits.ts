@@ -107,7 +107,8 @@ export const cleared = <Entry extends Listed>({ entries, index }: EntryList<Entr
   index: 0,
 });
 
-/** Puts the current song first, then the upcoming songs that were added by hand, then the rest of the list shuffled. */
+/** Puts the current song first, then the upcoming songs that were added by hand, then the rest of the list shuffled.
+ *  Added songs that come before the current one are dropped. */
 export function shuffled<Entry extends Listed>({ entries, index }: EntryList<Entry>): EntryList<Entry> {
   const added = entries.slice(index + 1).filter(({ isAdded }) => isAdded);
   const others = entries.filter(({ isAdded }, i) => !isAdded && i !== index);

@@ -32,8 +32,8 @@ const usage = (message: string): PeerError => new PeerError('BAD_USAGE', printab
 const when = (at: number, { timeZone }: AlarmJson): string =>
   new Date(at).toLocaleString('en-GB', { timeZone, dateStyle: 'medium', timeStyle: 'short' });
 
-/** Parses days such as `mon-fri,sun` into numbers, with 1 for Monday. A name needs two letters, and a range may wrap
- *  around the end of the week. */
+/** Parses days such as `mon-fri,sun` into numbers, with 1 for Monday. A name needs at least two letters, and a range
+ *  may wrap around the end of the week. */
 function parseDays(text: string): number[] {
   const ranges = text.toLowerCase().replace('daily', 'mon-sun').split(',');
   const days = ranges.flatMap((range) => {

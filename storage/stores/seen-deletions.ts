@@ -2,7 +2,7 @@
 // deletion record comes from another computer's clock, which must not decide how long something can be restored.
 //
 // `elapsed`  -> [elapsed ms, latest wall ms]
-// <deletion> -> [elapsed ms when it was first seen, whether it was news then, because it had just happened]
+// <deletion> -> [elapsed ms when it was first seen, whether it was news: this computer saw the item disappear]
 //
 // This count applies to every song that the computer has a copy of, and to every song and playlist that it saw
 // disappear. Other deletions, such as those from before it joined, are listed for 30 days after the time in their

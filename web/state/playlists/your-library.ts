@@ -7,7 +7,7 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { hasAccess, profile, profileIdOf } from '../../api/session.ts';
 import { containsWords } from '../../components/search-matches.ts';
 
-/** The id whose placement applies to the playlists of all other people. */
+/** Hiding this id hides other people's playlists, except those that are pinned or in a folder. */
 export const OTHERS: typeof OTHERS_PLAYLISTS = 'others';
 
 const fetched = signal({ person: '', placements: new Map<string, PlacementJson>() });

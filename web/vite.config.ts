@@ -2,8 +2,8 @@
 // live reloading and asks the peer on this machine.
 //
 // The app is built in two forms:
-// - The served app comes in three chunks. `boot` loads the language, `first` has the home and login pages, and `rest`
-//   has all other pages.
+// - The served app's code comes in three chunks. `boot` loads the language, `first` has the home and login pages, and
+//   `rest` has all other pages. The texts of each language but English have chunks of their own.
 // - The stored app (stored-app.ts) is the whole app in one script. A browser keeps it in its storage, to play downloads
 //   when no computer is in reach.
 import { readFile } from 'node:fs/promises';

@@ -218,7 +218,7 @@ export const playlistFileRoutes = {
         name: { ...name, description: 'Name of the new playlist. Default: the name in the file.' },
       },
     ),
-    // Base64 takes four bytes for every three of the file, and a character of the path takes up to four in UTF-8.
+    // Base64 takes four bytes for every three of the file.
     bodyBytesMax: Math.ceil((PLAYLIST_FILE_BYTES_MAX * 4) / 3) + 4 * PATH_CHARACTERS_MAX,
     response: ImportedSchema,
   },

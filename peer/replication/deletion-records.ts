@@ -3,8 +3,9 @@
 //
 // This file writes the owner's record, in the same batch that removes the holding, and removes it when that file or
 // track returns. A record's flags say how the file went:
-// - `isLeftOut`: the file is still on disk, but a rule of the scanner excludes it. No warning is shown for it.
-// - `isKept`: the file is still in a backup (see KEPT).
+// - `isLeftOut`: the file is still on disk, but a rule of the scanner excludes it. It raises no warning about deleted
+//   songs.
+// - `isKept`: the file is no longer shared, but still exists, as in a backup (see KEPT).
 // - `wasPart`: the file was one of several songs with the same tags and length, such as the parts of an audiobook.
 //   Without the flag, the last remaining part would pass for its replacement.
 // - `hasGrown`: the file was unfinished, and more audio was appended. The record names the longer song, and doesn't
@@ -37,8 +38,8 @@ import type { Change } from './transaction.ts';
 /** Withdraws a description and keeps a record of it. Withdrawing it with `null` leaves no record. */
 export const DELETED = Symbol('deleted');
 
-/** Withdraws a file that has stopped being shared, but is still in its backup. If another file of its song was deleted
- *  earlier, the song would then look deleted. Only then does it leave a record, which cancels those deletions. */
+/** Withdraws a file that has stopped being shared, but still exists. If another file of its song was deleted earlier,
+ *  the song would then look deleted. Only then does it leave a record, which cancels those deletions. */
 export const KEPT = Symbol('kept');
 
 export type Update = Value | null | typeof DELETED | typeof KEPT;

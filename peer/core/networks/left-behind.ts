@@ -161,7 +161,7 @@ export class LeftBehind {
     const damaged = new Set((await this.#music.originals.damaged(Infinity)).files.map(({ path }) => path));
 
     // When this computer left the network, it noted in USED_FILE which computers confirmed that they could read their
-    // music folders. Only their originals make a copy dispensable.
+    // music folders. An original on any other computer doesn't make a copy dispensable.
     const used = await fileSystem.readFile(join(cache, USED_FILE), 'utf8').catch(() => '');
     const confirmed = new Set(used.split('\n').filter(isId) as PeerId[]);
 

@@ -50,8 +50,8 @@ export class CoverSearch {
     this.task = tasks.add('cover lookup', { repeatMs: DAY_MS, onError }, (signal) => this.#run(signal));
   }
 
-  /** Call this when the library has changed, online lookups were turned on or off, or another computer has taken over
-   *  the background lookups. */
+  /** Call this when the library has changed, online lookups were turned on or off, or this computer has gained or
+   *  lost the job of making background lookups. */
   changed(): void {
     if (this.#isActive) return this.task.runWithin(this.#retryMs || DELAY_MS);
     this.#retryMs = 0;

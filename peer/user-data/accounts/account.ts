@@ -220,8 +220,8 @@ export class Accounts {
     return undefined;
   }
 
-  /** The join record that fits an owner's current password and the network's current key. After either has changed,
-   *  there is none until the owner sets their password or logs in, on release 0.6 or later. */
+  /** The join record that fits an owner's current password and the network's current key. There is none until the owner
+   *  sets that password or logs in with it under this key, on release 0.6 or later. */
   joinRecordOf(id: AccountId): JoinRecord | undefined {
     const network = this.#writer.privateNetwork;
     const hash = this.passwordOf(id);

@@ -3,7 +3,7 @@
 //
 // A house is rebuilt when it is set up anew and its data is restored. The person can then take over the outbox from
 // before (take-over.ts), whose reports are marked `isTakenOver`. Their songs and playlists may not have been restored
-// yet, so such a report is postponed where another would be dropped.
+// yet, so a refusal that may be due to that postpones such a report instead of dropping it.
 import { effect, signal } from '@preact/signals';
 import { api, ApiError, askComputer, isNotFound } from '../../api/client.ts';
 import { isConnected, isUnreachable } from '../../api/connection.ts';

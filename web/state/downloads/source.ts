@@ -1,8 +1,10 @@
 // Makes the downloads the app's source while no computer is in reach.
 //
 // The downloader reads the browser's store in two steps, and this file serves what it has so far:
-// 1. `contents` has the downloaded lists and the ids of their audio. `listed` resolves then, and pages can be shown.
-// 2. `lists` is set once the audio has been read too. `ready` resolves then, and songs can play.
+// 1. `contents` has the downloaded lists and the ids of their audio. `listed` resolves then, and Home's shelf of
+//    downloads can be shown.
+// 2. `lists` is set once the audio has been read too. `ready` resolves then, songs can play, and the other requests
+//    are answered.
 import { batch, computed, effect, type ReadonlySignal, untracked } from '@preact/signals';
 import { filterWishlist } from '../../../lib/user-data/wishlist-filter.ts';
 import { isConnected } from '../../api/connection.ts';

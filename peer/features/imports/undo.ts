@@ -167,8 +167,8 @@ export class Undo {
   }
 
   /** Undoes the import of a playlist that follows a file. The file chooses its songs, so none is removed on its own.
-   *  Unless a later import has the playlist too, it is deleted if the import created it and it is unchanged, and
-   *  otherwise detached from the file if the import made it follow. */
+   *  Unless a later import has the playlist too, it is deleted if the import created it and nobody has changed or
+   *  shared it since, and otherwise detached from the file if the import made it follow. */
   async #undoFollowedPlaylist(
     { playlist, entries, from }: RecordedPlaylist,
     recorded: readonly RecordedPlaylist[],

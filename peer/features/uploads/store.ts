@@ -32,8 +32,8 @@ export interface PlanOptions extends Pick<UnzipOptions, 'reserve' | 'signal'> {
   readonly verify: (file: RemoteFile) => Promise<boolean>;
 }
 
-/** Whether a similar song is another part of the same audiobook. Its parts may differ in nothing but their audio and
- *  the numbers in their names. */
+/** Whether a similar song seems to be another part of the same work. The parts of a book may differ in nothing but
+ *  their audio and the numbers in their names. */
 function isOtherPart(other: LibrarySong, { tags, codec, details }: FileDescription): boolean {
   const numbersOf = (numbers: readonly number[] = []): string => numbers.join() || String(tags.track);
   const isAlike = other.format.codec === codec && other.tags.album === tags.album && other.tags.track === tags.track;

@@ -12,7 +12,7 @@ import type { CopiedFile } from '../copies/names/messages.ts';
 import { pathText, songPathOf } from './file-names.ts';
 import { layoutOf, pathFromTags } from './unlabelled-copy.ts';
 
-/** `PAYLOAD.label`, `PAYLOAD.FILE.edges` with one file's tags, or `PAYLOAD.ID.uses`, which marks a cover or lyrics as
+/** `PAYLOAD.label`, `PAYLOAD.FILE.edges` with one file's tags, or `PAYLOAD.ID.uses`, which marks a picture or lyrics as
  *  the song's. */
 const STORED_FILE = /^[0-9a-f]{32}\.(?:label|[0-9a-f]{32}\.(?:edges|uses))$/;
 

@@ -46,7 +46,8 @@ export class Ffmpeg {
     this.#turns = new Turns({ cores, processes }, clock);
   }
 
-  /** The formats that ffmpeg can encode; none if it is missing. That isn't cached, since it may be installed later. */
+  /** The formats that ffmpeg can encode; none if it is missing. Its absence isn't cached, since it may be installed
+   *  later. */
   async formats(): Promise<ReadonlySet<FormatName>> {
     if (this.#formats) return this.#formats;
     try {

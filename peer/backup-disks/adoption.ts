@@ -1,4 +1,4 @@
-// Rebuilds a backup's index from the files on the disk, after the index was lost. Each song that the index lacks
+// Rebuilds a backup's index from the files on the disk, after the index was lost. Each entry that the index lacks
 // "adopts" one file that has its contents: the file is listed where it is, and catch-up.ts then moves it into place.
 // Duplicates and unknown songs are taken for a person's own files, and stay unlisted.
 import { join, posix } from 'node:path';

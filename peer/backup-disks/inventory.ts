@@ -22,7 +22,7 @@ export interface Inventory {
   readonly seenAtMs: WallClock;
   readonly completeAtMs: WallClock | null;
   readonly payloads: ReadonlySet<string>;
-  /** The songs on the disk that the library never had. */
+  /** The songs in the disk's Music folder that the library has no record of. */
   readonly unknown?: readonly string[] | undefined;
 }
 

@@ -123,7 +123,7 @@ export async function* readExport({ path, name }: ExportFile): AsyncGenerator<Fo
     if (isRecordsFile(await headOf(source))) return yield* readRecordsFile({ path, name });
     isRecognised = yield* readSource(source, upload, [...READERS, songTable], name);
   }
-  // A ListenBrainz like has only ids, so it can't be imported unless a listen in the archive has named its song.
+  // A ListenBrainz like that has only ids can't be imported, unless a listen in the archive has named its song.
   for (const like of new Set(upload.loved.values()))
     if (!like.isNamed) yield { format: listenBrainz.format, record: leftOut('incomplete') };
   if (isRecognised) return;

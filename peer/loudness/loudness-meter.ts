@@ -171,7 +171,7 @@ export class LoudnessMeter {
       const before = reachable;
       reachable = Array.from(members.online(), (peer) => `${peer} ${isNearby(peer)}`).join();
       if (reachable === before) return;
-      this.#measurers.meet();
+      this.#measurers.startGracePeriods();
       this.#schedulePasses();
     });
   }
@@ -230,8 +230,8 @@ export class LoudnessMeter {
     await catalog.settled();
 
     this.#canMeasure = true;
-    this.#measurers.meet();
-    this.#queuePasses.progressed();
+    this.#measurers.startGracePeriods();
+    this.#queuePasses.postponeTakeover();
     this.#schedulePasses();
     await this.#readQueues();
   }
@@ -289,7 +289,7 @@ export class LoudnessMeter {
     const measured = changed.filter(({ key }) => parseLoudnessKey(key));
     const isUpcoming = ({ key }: Operation): boolean => this.#upcoming.some(({ id }) => loudnessKey(id) === key);
     if (measured.some(isUpcoming)) {
-      this.#queuePasses.progressed();
+      this.#queuePasses.postponeTakeover();
       void catalog.settled().then(() => this.#notifyPages());
     } else if (measured.length > 0)
       this.#cancelNotice ??= clock.after(NOTIFY_MS, () => this.#notifyPages(), { ref: false });
@@ -300,7 +300,7 @@ export class LoudnessMeter {
     if (audios.length > 0) this.#recountSoon();
 
     if (!this.#canMeasure) return;
-    if (measured.some(({ origin }) => origin !== self)) this.#libraryPasses.progressed();
+    if (measured.some(({ origin }) => origin !== self)) this.#libraryPasses.postponeTakeover();
     // A disk has come or gone, or a computer has gained or lost ffmpeg.
     if (changed.some(({ key }) => key.startsWith(UNREADABLE_PREFIX) || key === this.#register.key))
       this.#schedulePasses();
@@ -334,7 +334,7 @@ export class LoudnessMeter {
 
     this.#upcoming = next(MEASURED_AHEAD_SONGS);
     // This restarts the wait for the computers whose turn it is, before this one takes over their songs.
-    this.#queuePasses.progressed();
+    this.#queuePasses.postponeTakeover();
     if (this.#canMeasure) this.#queuePasses.look();
   }
 }

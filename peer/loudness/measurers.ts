@@ -33,7 +33,7 @@ export class Measurers {
   }
 
   /** Starts the grace period of each computer that is online for the first time. */
-  meet(): void {
+  startGracePeriods(): void {
     const { clock, online, graceMs, onGraceOver } = this.#options;
     for (const peer of online()) {
       if (this.#met.has(peer)) continue;

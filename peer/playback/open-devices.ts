@@ -121,7 +121,7 @@ export class OpenDevices {
   }
 
   /** Records the `offMs` that a device reports. @returns whether the device is connected here */
-  isOff(id: DeviceId, offMs: Millis | undefined): boolean {
+  recordOffset(id: DeviceId, offMs: Millis | undefined): boolean {
     const connections = this.#open.get(id);
     const latest = connections?.at(-1);
     if (latest === undefined) return false;

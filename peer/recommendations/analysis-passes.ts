@@ -143,7 +143,7 @@ export class AnalysisPasses<Item extends Job, Result, Reader extends Closable> {
   }
 
   /** Call this when a new result arrives. It postpones taking over the songs of other computers. */
-  progressed(): void {
+  postponeTakeover(): void {
     this.#progressAt = performance.now();
   }
 

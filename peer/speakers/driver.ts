@@ -340,7 +340,7 @@ export class Driver implements NetworkSpeaker {
       queues,
       device: this.id,
       source,
-      isShared: true,
+      isNetworkSpeaker: true,
       now: () => core.house.time.now(),
       onTrouble: (why, code) => this.#setProblem({ why, code }),
     }).run(end.signal);

@@ -66,7 +66,7 @@ export function createQueueControl(core: Core): QueueControl {
       core.people(({ plays, profiles }) =>
         plays[kind === 'plays' ? 'played' : 'skipped'](profiles.named(person), song, listened),
       ),
-    reportOffset: (device, offMs) => void core.house.devices.isOff(device, offMs),
+    reportOffset: (device, offMs) => void core.house.devices.recordOffset(device, offMs),
   };
 }
 

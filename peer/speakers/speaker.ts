@@ -26,8 +26,9 @@ export interface SpeakerOptions<Track> {
   readonly queues: QueueControl;
   readonly device: DeviceId;
   readonly source: OutputSource<Track>;
-  /** Other computers can take the device over. The caller then lists it, and decides whether its music goes on. */
-  readonly isShared?: boolean;
+  /** True for a network speaker, which other computers can take over. The caller lists it as a device, and decides
+   *  whether its music stops when this computer lets go of it. It has no mixer, so it can't be kept in sync. */
+  readonly isNetworkSpeaker?: boolean;
   /** Reads the shared clock. */
   readonly now: () => Millis;
   readonly onTrouble: (why: string, code?: Problem['code']) => void;
@@ -47,6 +48,18 @@ const SYNC_INTERVAL_MS: Millis = 200;
 const CUT_OFF_SECONDS = 3;
 /** Replacing the next track later than this before the end of a song could be heard. */
 const RELOAD_NEXT_SECONDS = 3;
+
+/** Only the queue of a long recording has `renewedAtMs`. */
+const isLongRecording = (queue: QueueJson): boolean => queue.renewedAtMs !== undefined;
+
+/** Whether a long recording is playing whose position no device has stored yet. */
+const awaitsFirstRenewal = (queue: QueueJson): boolean => queue.renewedAtMs === null;
+
+/** The position of the last renewal, or else the one at which playback began. */
+const lastStoredSeconds = (queue: QueueJson): number => follower.secondsAt(queue, queue.renewedAtMs ?? queue.placeAtMs);
+
+/** Whether the output has gone on to the next song by itself, and the queue hasn't caught up yet. */
+const isAheadOfQueue = ({ queue, entry }: Playing): boolean => queue.entry !== entry;
 
 export class Speaker<Track> {
   readonly #options: SpeakerOptions<Track>;
@@ -74,8 +87,8 @@ export class Speaker<Track> {
   /** Follows the queues until `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
     const ticks = setInterval(() => this.#tick(), TICK_MS);
-    const { isShared } = this.#options;
-    const syncTimer = isShared ? undefined : setInterval(() => void this.#keepInSync(), SYNC_INTERVAL_MS);
+    const { isNetworkSpeaker } = this.#options;
+    const syncTimer = isNetworkSpeaker ? undefined : setInterval(() => void this.#keepInSync(), SYNC_INTERVAL_MS);
 
     let reported: string | undefined;
     while (!signal.aborted) {
@@ -96,7 +109,7 @@ export class Speaker<Track> {
     clearInterval(ticks);
     clearInterval(syncTimer);
     await this.#work.settled();
-    if (!isShared && !outlastsShutdown(this.#playing?.queue.id)) await this.#pauseIfAlone();
+    if (!isNetworkSpeaker && !outlastsShutdown(this.#playing?.queue.id)) await this.#pauseIfAlone();
     await this.#output?.close();
   }
 
@@ -106,28 +119,30 @@ export class Speaker<Track> {
     if (this.#isPaused || this.#output?.isLoading) return;
 
     this.#playing?.listening.tick();
-    if (this.#isRenewalDue()) this.#enqueue(() => this.#storePosition());
+    if (this.#isRenewalDue()) this.#enqueue(() => this.#renewPositionIfDue());
   }
 
   #isRenewalDue(): boolean {
     const { device, now } = this.#options;
     const playing = this.#playing;
-    // The queue has to catch up first with a song that has begun by itself.
-    if (!playing || playing.queue.entry !== playing.entry || this.#isPaused || this.#output?.isLoading) return false;
+    if (!playing || isAheadOfQueue(playing) || this.#isPaused || this.#output?.isLoading) return false;
 
     return follower.isRenewalDue(playing.queue, device, now());
   }
 
   /** Stores the position in a long recording, so that a power cut leaves the queue there. */
-  async #storePosition(): Promise<void> {
+  async #renewPositionIfDue(): Promise<void> {
     const { queues, device, now } = this.#options;
     const queue = this.#playing?.queue;
-    // After a sleep, the queue must not be taken up again.
-    if (!queue || !this.#isRenewalDue() || !(await queues.playingOn(device))) return;
+    if (!queue || !this.#isRenewalDue()) return;
+
+    // If this computer has slept, the queue has run on unheard (absence.ts), and that position must not be stored.
+    const isStillPlaying = (await queues.playingOn(device)) !== undefined;
+    if (!isStillPlaying) return;
 
     // The queue's own position is stored the first time, when the output may still report its former position, and in a
     // group, whose devices all follow the queue.
-    const followsQueue = queue.renewedAtMs === null || queue.devices.length > 1;
+    const followsQueue = awaitsFirstRenewal(queue) || queue.devices.length > 1;
     const place = followsQueue ? undefined : await this.#output?.place();
     if (!followsQueue && !place) return;
 
@@ -140,12 +155,12 @@ export class Speaker<Track> {
 
   /** Lists this speaker as a device and follows changes, until `signal` aborts or the output cannot be reopened. */
   async #serve(signal: AbortSignal): Promise<void> {
-    const { queues, device, isShared } = this.#options;
+    const { queues, device, isNetworkSpeaker } = this.#options;
     this.#serving = new AbortController();
     const ended = AbortSignal.any([signal, this.#serving.signal]);
 
     const unsubscribe = queues.onChange(() => this.#refresh());
-    const disconnect = isShared ? undefined : queues.connect(device);
+    const disconnect = isNetworkSpeaker ? undefined : queues.connect(device);
     this.#refresh();
     if (!ended.aborted) await once(ended, 'abort');
 
@@ -218,9 +233,10 @@ export class Speaker<Track> {
     if (hasSong && this.#playing) this.#playing = { ...this.#playing, queue, entry: queue.entry };
     else this.#beginSong(queue, queue.entry, levelled);
 
-    if (queue.renewedAtMs !== undefined) this.#playing?.listening.playsAt(queue.speed ?? NORMAL_SPEED);
+    // Only a long recording can be played at another speed.
+    if (isLongRecording(queue)) this.#playing?.listening.playsAt(queue.speed ?? NORMAL_SPEED);
     await this.#prepareNext();
-    await this.#storePosition();
+    await this.#renewPositionIfDue();
   }
 
   /** The output's position, and the one that it should have if it is loading or reports none. */
@@ -294,8 +310,8 @@ export class Speaker<Track> {
   /** Preloads the next song for gapless playback. */
   async #prepareNext(): Promise<void> {
     const playing = this.#playing;
-    // After a song has begun by itself, the queue has to catch up before it can name the next one.
-    if (playing === undefined || playing.queue.entry !== playing.entry) return;
+    // The queue has to catch up before it can name the next song.
+    if (playing === undefined || isAheadOfQueue(playing)) return;
 
     const next = nextEntryOf(playing.queue);
     const loaded = playing.next;
@@ -330,9 +346,9 @@ export class Speaker<Track> {
       case 'playing':
         return this.#enqueue(() => this.#reportStart());
       case 'next':
-        return this.#enqueueEvent(async () => (await this.#recoverSong()) || this.#advance());
+        return this.#enqueueEvent(() => this.#recoverOrMoveOn(() => this.#advance()));
       case 'ended':
-        return this.#enqueueEvent(async () => (await this.#recoverSong()) || this.#endSong());
+        return this.#enqueueEvent(() => this.#recoverOrMoveOn(() => this.#endSong()));
       case 'moved':
         return this.#enqueueEvent(() => this.#reportDrift());
       case 'paused':
@@ -403,6 +419,12 @@ export class Speaker<Track> {
     await this.#updateQueue({ ...(place && this.#timing.anchorOf(place)), playing });
   }
 
+  /** Handles the end of a track, which may be a failure rather than the end of its song. */
+  async #recoverOrMoveOn(moveOn: () => Promise<void>): Promise<void> {
+    const staysAtSong = await this.#recoverSong();
+    if (!staysAtSong) await moveOn();
+  }
+
   /** Handles a song that stopped early. A stream never changes its encoding, so it breaks off when the only computer
    *  with that encoding goes offline. A new stream gets another one. @returns whether the queue stays at this song */
   async #recoverSong(): Promise<boolean> {
@@ -410,9 +432,9 @@ export class Speaker<Track> {
     if (!playing) return false;
     const { queue, song, restarts } = playing;
     const isCutOff = (this.#timing.targetOf(playing) ?? Infinity) < song.durationMs / 1_000 - CUT_OFF_SECONDS;
-    if (!isCutOff) return playing.hasFailed === true && this.#pauseBook(playing);
+    if (!isCutOff) return playing.hasFailed === true && this.#pauseUnlessSkippable(playing);
     const hasTriedAllVersions = restarts >= (song.versions?.length ?? 0);
-    if (hasTriedAllVersions) return this.#pauseBook(playing);
+    if (hasTriedAllVersions) return this.#pauseUnlessSkippable(playing);
 
     await this.#load(playing, queue, { paused: this.#isPaused });
     this.#playing &&= { ...this.#playing, restarts: restarts + 1, hasFailed: false };
@@ -420,15 +442,16 @@ export class Speaker<Track> {
     return true;
   }
 
-  /** Pauses a book that can't be played at its last stored position. @returns false for a song, which is skipped */
-  async #pauseBook({ queue, entry, song, next }: Playing): Promise<boolean> {
+  /** Pauses a long recording that can't be played, at its last stored position, because skipping it would lose the
+   *  listener's place. @returns whether it paused; an ordinary song, or one that a group plays, gets skipped */
+  async #pauseUnlessSkippable({ queue, entry, song, next }: Playing): Promise<boolean> {
     if (queue.devices.length > 1 || !pausesOnFailure(song, { hasNext: next !== undefined })) return false;
 
     // The output may have gone on to the next track, whose events no longer count.
     this.#loads += 1;
     this.#pause();
 
-    const seconds = queue.entry === entry ? follower.secondsAt(queue, queue.renewedAtMs ?? queue.placeAtMs) : 0;
+    const seconds = queue.entry === entry ? lastStoredSeconds(queue) : 0;
     await this.#updateQueue({ playing: false, positionMs: Math.max(0, Math.round(seconds * 1_000)) });
     this.#playing = undefined;
     return true;
@@ -466,7 +489,7 @@ export class Speaker<Track> {
   }
 
   async #reportSongIfMissed(): Promise<void> {
-    if (this.#playing?.queue.entry !== this.#playing?.entry) await this.#reportSong();
+    if (this.#playing && isAheadOfQueue(this.#playing)) await this.#reportSong();
   }
 
   async #reportSong(): Promise<void> {

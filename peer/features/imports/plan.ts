@@ -1,6 +1,10 @@
-// Turns an import's matched records into changes to the library, and counts what they would add. Each step has the
-// changes, and the entries for the import's record, by which it can be undone. An empty step (`NO_STEP`) lets the
-// caller show progress and give other work a turn. A mark is a like, a rating or a hiding.
+// Turns the songs, playlists and plays that were read from an import's files into changes to the library, and counts
+// what they would add. Each step has the changes, and the entries for the import's record, by which it can be undone.
+// An empty step (`NO_STEP`) lets the caller show progress and give other work a turn.
+//
+// A mark is a like, a rating or a hiding. An entry `isOwned` if this import adds the thing, so that undoing the import
+// removes it. Data about music that the library lacks waits for that music. A song's waiting like is called a late like
+// and has a register of its own, while waiting plays and likes of albums and artists are only entries of the record.
 import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import {
@@ -30,15 +34,22 @@ import { PlaylistPlan } from './playlist-plan.ts';
 import { counter, NO_STEP, type PlanOptions, type Step } from './step.ts';
 
 const MISSING_LISTED = 1_000;
+/** An entry's `times` holds the start and the length of each play. */
+const NUMBERS_PER_PLAY = 2;
+/** Stands in for a missing song's id, in entries that are only counted and never stored. */
+const NO_SONG = '' as SongId;
 
 /** The imported data of each recording, and the id to store it under. */
 type ByRecording = Map<SongId, { readonly song: SongId; readonly all: Collected[] }>;
+
+/** The songs that the library lacks, by the name of their artist. */
+type ByArtist = Map<string | undefined, Collected[]>;
 
 export class Plan {
   readonly #options: PlanOptions;
   readonly #playlists: PlaylistPlan;
   readonly #tallies: Record<ImportCount, Tally>;
-  readonly #missing = new Map<string, CalledSong & { times: number; readonly all: Collected[] }>();
+  readonly #missingByName = new Map<string, CalledSong & { times: number; readonly all: Collected[] }>();
   readonly #leftOut: Record<LeftOutReason, number>;
   readonly #hidden: ReadonlySet<SongId>;
   /** Counts how often a key has come up, so that a repeated like or rating is only planned once. */
@@ -59,46 +70,15 @@ export class Plan {
 
   /** Yields one playlist, song, album or artist at a time. */
   *steps(): Generator<Step> {
-    const { collection, matches } = this.#options;
     yield* this.#playlists.steps();
 
-    const matched: ByRecording = new Map();
-    const missingByArtist = new Map<string | undefined, Collected[]>();
-    for (const [key, collected] of collection.songs) {
-      const song = matches.get(key);
-      if (song === undefined && collection.isEpisode(collected)) {
-        this.#leftOut.notMusic += collected.mentions;
-        continue;
-      }
-      if (song === undefined) {
-        this.#countMissing(collected);
-        const { artist } = collected.song;
-        if (!missingByArtist.get(artist)?.push(collected)) missingByArtist.set(artist, [collected]);
-        yield this.#lateLike(collected);
-        continue;
-      }
-      this.#assign(matched, song, collected);
-    }
-
+    const { matched, missing } = yield* this.#separateMissingSongs();
     const recordings = yield* this.#amongVersions(matched);
-    for (const { song, all } of recordings.values()) {
-      const steps = [...this.#marks(song, all), this.#plays(song, all)];
-      yield { changes: steps.flatMap(({ changes }) => changes), entries: steps.flatMap(({ entries }) => entries) };
-    }
+    yield* this.#marksAndPlays(recordings);
+    yield* this.#waitingPlays(missing);
+    yield* this.#countMissingPlays();
 
-    // An artist's songs stay together, so that a new album changes few parts of the record.
-    for (const collected of [...missingByArtist.values()].flat())
-      yield { changes: [], entries: [...waitingPlayEntries(collected)] };
-
-    for (const { title, all } of this.#missing.values()) {
-      const entries = all.map((one) => [...playEntries('' as SongId, one)]);
-      // Each album's "Intro" has its own play count.
-      const songs = all.some((one) => one.playCount) && isGenericTitle(title) ? entries : [entries.flat()];
-      for (const one of songs) this.#tallies.plays.missing += this.#countPlays(one);
-      yield NO_STEP;
-    }
-
-    for (const mark of collection.namedMarks) yield this.#namedMark(mark);
+    for (const mark of this.#options.collection.namedMarks) yield this.#namedMark(mark);
     yield* dateSteps(this.#options, this.#tallies.dates);
   }
 
@@ -109,7 +89,7 @@ export class Plan {
 
   /** Complete once all steps were taken. */
   summary(): Omit<ImportSummaryJson, 'scanning'> {
-    const missing = this.#missing;
+    const missing = this.#missingByName;
     const listed = [...missing.values()].sort((a, b) => b.times - a.times).slice(0, MISSING_LISTED);
     return {
       ...this.#tallies,
@@ -121,6 +101,53 @@ export class Plan {
       missingSongs: missing.size,
       missing: listed.map(({ artist, title, album, times }) => ({ artist, title, album, times })),
     };
+  }
+
+  /** Separates the songs that the library has from those that it lacks, and plans the likes of the latter. */
+  *#separateMissingSongs(): Generator<Step, { readonly matched: ByRecording; readonly missing: ByArtist }> {
+    const { collection, matches } = this.#options;
+    const matched: ByRecording = new Map();
+    const missing: ByArtist = new Map();
+
+    for (const [key, collected] of collection.songs) {
+      const song = matches.get(key);
+      if (song !== undefined) {
+        this.#assign(matched, song, collected);
+      } else if (collection.isEpisode(collected)) {
+        this.#leftOut.notMusic += collected.mentions;
+      } else {
+        this.#countMissing(collected);
+        const { artist } = collected.song;
+        if (!missing.get(artist)?.push(collected)) missing.set(artist, [collected]);
+        yield this.#lateLike(collected);
+      }
+    }
+    return { matched, missing };
+  }
+
+  *#marksAndPlays(recordings: ByRecording): Generator<Step> {
+    for (const { song, all } of recordings.values()) {
+      const steps = [...this.#marks(song, all), this.#plays(song, all)];
+      yield { changes: steps.flatMap(({ changes }) => changes), entries: steps.flatMap(({ entries }) => entries) };
+    }
+  }
+
+  /** Records the plays of missing songs. The import's record is stored in parts, and a part is rewritten when one of
+   *  its songs arrives. An artist's songs therefore stay together, so that a new album rewrites few parts. */
+  *#waitingPlays(missing: ByArtist): Generator<Step> {
+    for (const collected of [...missing.values()].flat())
+      yield { changes: [], entries: [...waitingPlayEntries(collected)] };
+  }
+
+  *#countMissingPlays(): Generator<Step> {
+    for (const { title, all } of this.#missingByName.values()) {
+      const entryLists = all.map((one) => [...playEntries(NO_SONG, one)]);
+      // Each album's "Intro" has its own play count.
+      const areDifferentSongs = all.some((one) => one.playCount) && isGenericTitle(title);
+      const entriesOfEachSong = areDifferentSongs ? entryLists : [entryLists.flat()];
+      for (const entries of entriesOfEachSong) this.#tallies.plays.missing += this.#countPlays(entries);
+      yield NO_STEP;
+    }
   }
 
   #assign(to: ByRecording, song: SongId, collected: Collected): void {
@@ -155,9 +182,9 @@ export class Plan {
     const { song, mentions, likedAt, hiddenAt, rating } = collected;
     const called = calledBy(song);
     const name = plainName(`${called.artist} - ${called.title}`);
-    const { album = '', times = 0, all = [] } = this.#missing.get(name) ?? {};
+    const { album = '', times = 0, all = [] } = this.#missingByName.get(name) ?? {};
     all.push(collected);
-    this.#missing.set(name, { ...called, album: album || called.album, times: times + mentions, all });
+    this.#missingByName.set(name, { ...called, album: album || called.album, times: times + mentions, all });
 
     const tallies = this.#tallies;
     tallies.likes.missing += Number(likedAt !== undefined);
@@ -168,7 +195,10 @@ export class Plan {
   /** Counts the different plays of one song, and notes the rest as repeats. */
   #countPlays(entries: readonly PlayEntry[]): number {
     const listed = entries.map((entry) => ({ entry, from: this.#options.header }));
-    const rows = entries.reduce((sum, one) => sum + (one.type === 'plays' ? one.times.length / 2 : one.count), 0);
+    const rows = entries.reduce(
+      (sum, one) => sum + (one.type === 'plays' ? one.times.length / NUMBERS_PER_PLAY : one.count),
+      0,
+    );
     const { length } = combinePlays(listed, []);
     this.#leftOut.repeated += rows - length;
     return length;
@@ -180,13 +210,13 @@ export class Plan {
     const { people, header } = this.#options;
     const tags = storedTags(calledBy(song));
     const at = whole(likedAt);
-    const { key, isWaiting } = people.lateLikes.slotOf(header.profile, tags);
+    const { key, isWaiting: isKnown } = people.lateLikes.slotOf(header.profile, tags);
     if (this.#timesMarked(key) > 0) return NO_STEP;
 
-    this.#newLateLikes += Number(!isWaiting);
+    this.#newLateLikes += Number(!isKnown);
     return {
-      changes: isWaiting ? [] : [{ key, value: encodeLateLike({ song: tags, at }) }],
-      entries: [{ type: 'lateLike', tags, at, isOwned: !isWaiting }],
+      changes: isKnown ? [] : [{ key, value: encodeLateLike({ song: tags, at }) }],
+      entries: [{ type: 'lateLike', tags, at, isOwned: !isKnown }],
     };
   }
 

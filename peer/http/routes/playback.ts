@@ -146,8 +146,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
   }),
 
   'POST /api/devices/:id/step': async ({ params, body, core }) => {
-    // `isOff` records the device's offset from the expected playback position.
-    const isKnown = core.house.devices.isOff(params.id, body.offMs);
+    const isKnown = core.house.devices.recordOffset(params.id, body.offMs);
     if (!isKnown) throw new PeerError('NOT_FOUND', 'this device is not connected to this computer');
     return { ok: true };
   },

@@ -21,10 +21,10 @@ import {
 } from './account-records.ts';
 import { INVITATION, INVITATION_KEY } from './invitation-records.ts';
 import { JOIN_KEY, JOIN_RECORD } from './join-records.ts';
-import { Accounts, type Shown } from './account.ts';
+import { type AccountData, Accounts } from './account.ts';
 
-const register = <Parts extends object>(options: Omit<Register<Shown, Parts>, 'move'>): Register<Shown> =>
-  defineRegister<Shown, Parts>({ ...options, move: unchanged });
+const register = <Parts extends object>(options: Omit<Register<AccountData, Parts>, 'move'>): Register<AccountData> =>
+  defineRegister<AccountData, Parts>({ ...options, move: unchanged });
 
 export const accounts = defineKind({
   registers: {
@@ -76,7 +76,7 @@ export const accounts = defineKind({
           deleted ? `revoked the password for the music app ${label}` : `created a password for the music app ${label}`,
       },
     }),
-    'app-day': defineSharedRegister<Shown>(unchanged, [
+    'app-day': defineSharedRegister<AccountData>(unchanged, [
       recordAt(APP_DAY_KEY, ({ days }, { account, app }, winners) =>
         setWithin(days, account, app, newest(winners, APP_DAY.decode)?.record.day),
       ),
@@ -97,7 +97,7 @@ export const accounts = defineKind({
       put: ({ logouts }, { account, login }) => setWithin(logouts, account, login, true),
     }),
   },
-  empty: (): Shown => ({
+  empty: (): AccountData => ({
     accounts: new Map(),
     passwords: new Map(),
     successors: new Map(),

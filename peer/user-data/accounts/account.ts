@@ -99,7 +99,7 @@ interface StoredAccount extends AccountRecord {
 }
 
 /** The merged registers of all accounts. */
-export interface Shown {
+export interface AccountData {
   /** Includes removed accounts, because playlists and likes may still be stored under their names. */
   readonly accounts: Map<AccountId, StoredAccount>;
   readonly passwords: Map<AccountId, Uint8Array>;
@@ -121,11 +121,11 @@ const noSuchPerson = (): PeerError => new PeerError('NOT_FOUND', 'there is no su
 
 export class Accounts {
   readonly #writer: Writer;
-  readonly #shown: () => Shown;
+  readonly #data: () => AccountData;
 
-  constructor(writer: Writer, shown: () => Shown) {
+  constructor(writer: Writer, data: () => AccountData) {
     this.#writer = writer;
-    this.#shown = shown;
+    this.#data = data;
   }
 
   // --- finding accounts
@@ -133,14 +133,14 @@ export class Accounts {
   /** Accounts that have neither ended nor been locked, oldest first. Every way of logging in depends on this list. */
   all(): readonly Account[] {
     const now = this.#writer.wall();
-    const locked = lockedAccounts(this.#shown().accounts);
+    const locked = lockedAccounts(this.#data().accounts);
     return this.#everybody().filter(({ id, endsAt }) => !locked.has(id) && (endsAt === 0 || endsAt > now));
   }
 
   /** People whose accounts were locked because their invitation was used twice. They stay locked out until an owner
    *  invites them again or removes them. */
   lockedProfiles(): ReadonlySet<Profile> {
-    const { accounts, removed } = this.#shown();
+    const { accounts, removed } = this.#data();
     const profiles = new Set(
       [...lockedAccounts(accounts)].flatMap(([id, profile]) => (removed.has(id) ? [] : profile)),
     );
@@ -150,24 +150,24 @@ export class Accounts {
 
   /** Whether this profile has an account, or had one that ended or was removed. */
   hadAccount({ profile }: Pick<NamedProfile, 'profile'>): boolean {
-    return firstAccountName(this.#shown(), profile) !== undefined;
+    return firstAccountName(this.#data(), profile) !== undefined;
   }
 
   /** How many accounts a profile has ever had. */
   countOf(profile: Profile): number {
-    return [...accountNames(this.#shown()).values()].filter((name) => comparable(name) === profile).length;
+    return [...accountNames(this.#data()).values()].filter((name) => comparable(name) === profile).length;
   }
 
   /** Gives invitations.ts access to the stored invitations. */
   get invitationStore(): InvitationStore {
-    return { writer: this.#writer, stored: () => this.#shown().invitations };
+    return { writer: this.#writer, stored: () => this.#data().invitations };
   }
 
   /** Includes accounts that have ended or are locked. */
   #everybody(): readonly Account[] {
-    const { accounts: all, removed, successors } = this.#shown();
+    const { accounts: all, removed, successors } = this.#data();
     const { directory } = this.#writer;
-    return [...accountNames(this.#shown())].flatMap(([id, firstName]) => {
+    return [...accountNames(this.#data())].flatMap(([id, firstName]) => {
       if (removed.has(id)) return [];
       const { name: storedName, rank, createdAt, endsAt, madeOn } = all.get(id) as StoredAccount;
       const { profile, name, wanted } = currentNameOf(directory, { storedName, firstName });
@@ -197,7 +197,7 @@ export class Accounts {
   called(name: string): readonly Account[] {
     const typed = comparable(name.trim());
     return this.all().filter(({ id, profile }) => {
-      const names = [this.#shown().accounts.get(id) as StoredAccount, ...this.#writer.directory.claimsOf(profile)];
+      const names = [this.#data().accounts.get(id) as StoredAccount, ...this.#writer.directory.claimsOf(profile)];
       return profile === typed || names.some((one) => comparable(one.name) === typed);
     });
   }
@@ -226,7 +226,7 @@ export class Accounts {
     const network = this.#writer.privateNetwork;
     const hash = this.passwordOf(id);
     if (!network || !hash || this.account(id)?.rank !== 'owner') return undefined;
-    return this.#shown()
+    return this.#data()
       .joinRecords.get(id)
       ?.find(({ binding }) => bindingOf(network, hash).equals(binding));
   }
@@ -250,75 +250,84 @@ export class Accounts {
 
   /** The hash of the password. It changes with the password, which invalidates older logins. */
   passwordOf(id: AccountId): Uint8Array | undefined {
-    return this.#shown().passwords.get(id);
+    return this.#data().passwords.get(id);
   }
 
   /** Whether a login was ended by logging out. */
   isOver(id: AccountId, login: LoginId): boolean {
-    return this.#shown().logouts.get(id)?.has(login) ?? false;
+    return this.#data().logouts.get(id)?.has(login) ?? false;
   }
 
   // --- creating, changing and removing accounts
 
-  /** Creates an account. Its name is checked here, reserved with the `users` role, and checked again before the write.
+  /** Creates an account. Another computer may be creating a namesake, so the name is checked here, reserved for the
+   *  whole network (`takeName`), and checked again before the write.
    *  @param admit may refuse the account just before it is written, and returns changes to write with it
    *  @throws PeerError BAD_USAGE, EXISTS */
-  async add(
-    { name, rank, password, endsAt = 0, invitation, mayHaveNamesake }: NewAccount,
-    admit?: (id: AccountId) => Promise<readonly Change[]>,
-  ): Promise<Account> {
-    const wanted = profileNamed(name);
+  async add(account: NewAccount, admit?: (id: AccountId) => Promise<readonly Change[]>): Promise<Account> {
+    const { name, rank, password } = account;
+    const requested = profileNamed(name);
     const hash = await hashPassword(password);
     const id = randomHalfId<AccountId>();
-    const joining = await this.#joinChanges({ id, rank }, password, hash);
+    const joinChanges = await this.#joinChanges({ id, rank }, password, hash);
 
     await this.#writer.inTurn('accounts', async () => {
-      const more = (await admit?.(id)) ?? [];
+      const admissionChanges = (await admit?.(id)) ?? [];
       this.checkFree(name);
 
-      const claimedName = nameToStore(this.#writer.directory, wanted);
-      // A unique stored name gives the account a profile of its own. It then claims the plain name as an alias.
-      const storedName = mayHaveNamesake ? nameMadeUnique(claimedName, id) : claimedName;
-      const holder = await this.#writer.takeName(claimedName, id);
-      // An account that has the name and is unknown here was made on another machine a moment ago.
-      const isTakenElsewhere = holder !== id && !this.#shown().accounts.has(holder as AccountId);
-      if (isTakenElsewhere) throw nameTaken(wanted.name);
+      // A person who was renamed before getting an account reserves their original name, which leads to their profile.
+      const reservedName = nameToStore(this.#writer.directory, requested);
+      const holder = await this.#writer.takeName(reservedName, id);
+      // An unknown holder was created on another computer a moment ago. A known one is left to `checkFree`, because it
+      // may have ended or been removed since.
+      const isTakenElsewhere = holder !== id && !this.#data().accounts.has(holder as AccountId);
+      if (isTakenElsewhere) throw nameTaken(requested.name);
 
-      // Another computer's account may have arrived while the role was being asked.
+      // Another computer's account may have arrived while the name was being reserved.
       await this.#writer.settled();
       this.checkFree(name);
 
-      const born = this.#writer.lamport();
-      const record = { name: storedName, rank, born, createdAt: this.#writer.wall(), endsAt, invitation };
-      const person = profileNamed(storedName);
-      return this.#writer.write([
-        ...this.#writer.introduce(person),
-        ...(mayHaveNamesake ? [aliasChange(person.profile, { name: claimedName, claimedAt: born })] : []),
-        ...this.removalsOfUnusable(person.profile),
-        { key: ACCOUNT_KEY.of({ account: id }), value: ACCOUNT.encode(record) },
-        { key: PASSWORD_KEY.of({ account: id }), value: ACCOUNT_PASSWORD.encode({ hash, name: storedName }) },
-        ...joining,
-        ...more,
-      ]);
+      const creationChanges = this.#creationChanges(account, { id, reservedName, hash });
+      return this.#writer.write([...creationChanges, ...joinChanges, ...admissionChanges]);
     });
 
-    // An empty turn waits until the new account is shown.
+    // An empty turn waits until the write has been merged, so that the new account can be read.
     await this.#writer.inTurn('accounts', async () => undefined);
     return this.account(id) as Account;
   }
 
+  /** The changes that store a new account, with its profile and password. */
+  #creationChanges(
+    { rank, endsAt = 0, invitation, mayHaveNamesake }: NewAccount,
+    { id, reservedName, hash }: { readonly id: AccountId; readonly reservedName: string; readonly hash: Uint8Array },
+  ): Change[] {
+    // A unique stored name gives the account a profile of its own. It then claims the reserved name as an alias.
+    const storedName = mayHaveNamesake ? nameMadeUnique(reservedName, id) : reservedName;
+    const born = this.#writer.lamport();
+    const record = { name: storedName, rank, born, createdAt: this.#writer.wall(), endsAt, invitation };
+    const person = profileNamed(storedName);
+
+    return [
+      ...this.#writer.introduce(person),
+      ...(mayHaveNamesake ? [aliasChange(person.profile, { name: reservedName, claimedAt: born })] : []),
+      ...this.removalsOfUnusable(person.profile),
+      { key: ACCOUNT_KEY.of({ account: id }), value: ACCOUNT.encode(record) },
+      { key: PASSWORD_KEY.of({ account: id }), value: ACCOUNT_PASSWORD.encode({ hash, name: storedName }) },
+    ];
+  }
+
   /** @throws PeerError BAD_USAGE, EXISTS if a new account can't have this name */
   checkFree(typed: string): void {
-    const wanted = profileNamed(typed);
-    this.#writer.directory.checkDistinct(wanted.profile);
-    if (this.named(nameToStore(this.#writer.directory, wanted))) throw nameTaken(wanted.name);
+    const requested = profileNamed(typed);
+    this.#writer.directory.checkDistinct(requested.profile);
+    if (this.named(nameToStore(this.#writer.directory, requested))) throw nameTaken(requested.name);
   }
 
   /** The changes that remove a profile's expired and locked accounts, which would otherwise keep its name. A locked
    *  account may have been given a numbered name, so it also counts under the profile that it shared. */
   removalsOfUnusable(profile: Profile): readonly Change[] {
     const usable = new Set(this.all().map(({ id }) => id));
-    const locked = lockedAccounts(this.#shown().accounts);
+    const locked = lockedAccounts(this.#data().accounts);
     return this.#everybody()
       .filter((one) => !usable.has(one.id) && (one.profile === profile || locked.get(one.id) === profile))
       .map(({ id, name }) => this.#removal(id, name));
@@ -386,7 +395,7 @@ export class Accounts {
   // --- passwords of music apps
 
   apps(id: AccountId): readonly App[] {
-    const { apps, days } = this.#shown();
+    const { apps, days } = this.#data();
     return [...(apps.get(id) ?? [])]
       .map(([app, record]) => ({ ...record, id: app, lastDay: days.get(id)?.get(app) }))
       .sort((a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1));
@@ -413,7 +422,7 @@ export class Accounts {
   /** Records that an app was used, at most once a day. */
   async used(id: AccountId, app: AppId): Promise<void> {
     const day = Math.floor(this.#writer.wall() / DAY_MS);
-    const isNew = (): boolean => this.#shown().days.get(id)?.get(app) !== day;
+    const isNew = (): boolean => this.#data().days.get(id)?.get(app) !== day;
     if (!isNew()) return;
 
     // An app starts with many requests at once, and only the first of them should write.

@@ -6,11 +6,9 @@ import type { Lamport } from '../../../lib/lamport.ts';
 import { QUEUE_DEVICES_MAX, QUEUE_SONGS_MAX, QUEUE_WINDOW_SONGS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { EntryId } from '../../../lib/music/queue-edits.ts';
 import { NORMAL_SPEED, SPEED_MAX, SPEED_MIN } from '../../../lib/playback/speed.ts';
-import { compareStamps } from '../../../lib/protocol/operation.ts';
 import * as codec from '../../../lib/records/codecs.ts';
 import { valueOf } from '../../../lib/records/values.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
-import { readable, type Winners } from '../base/merge.ts';
 import { type Position, positionField } from '../playlists/position.ts';
 import type { Repeat, Sleep, Sounding } from './queue.ts';
 
@@ -91,7 +89,11 @@ function encodeSounding(sounding: Sounding, writtenAt: WallClock): unknown[] {
   return trimmed(SOUNDING.encode({ ...sounding, devices: [...devices], writtenAt, longRecording }));
 }
 
-const SOUNDING_TIME = codec.tuple({ writtenAt: codec.unchecked }, { least: 5 });
+/** Every version writes the fields of `SOUNDING` from `writtenAt` to `repeat`. */
+const SOUNDING_FIELDS_MIN = 5;
+
+/** Reads only the first field of a `SOUNDING`. */
+const SOUNDING_TIME = codec.tuple({ writtenAt: codec.unchecked }, { least: SOUNDING_FIELDS_MIN });
 
 /** Reads the devices of a record that was written at the time `at`. An earlier version keeps the elements that it
  *  doesn't know when it rewrites a record, so they are ignored unless they carry that same time. */
@@ -207,35 +209,3 @@ export const SESSION = valueOf<SessionRecord>({
     };
   },
 });
-
-const compareLists = (a: ListRef, b: ListRef): number => a.stamp - b.stamp || a.id - b.id;
-
-/** The timer merges by itself, or it would be lost when a speaker starts the next song at the same moment. A timer
- *  that has run out is different: if its pause loses against the next song, it has to stay and fire again. */
-function withLatestSleep(winner: SessionRecord, records: readonly SessionRecord[]): SessionRecord {
-  const { sleep, sleepChanged } = records
-    .filter((record) => record.sleep !== undefined || record.playing)
-    .reduce((latest, record) => ((record.sleepChanged ?? 0) > (latest.sleepChanged ?? 0) ? record : latest), winner);
-  return { ...winner, sleep, sleepChanged };
-}
-
-/** Chooses the record that counts. It belongs to the latest list, because the pages of earlier lists get overwritten.
- *  Among that list's records, the one with the latest press of a button wins: a device that corrects its position may
- *  not have heard of that press yet. */
-export function mergeSessions(winners: Winners): SessionRecord | undefined {
-  const records: SessionRecord[] = [];
-  for (const { value } of winners.toSorted((a, b) => compareStamps(b, a))) {
-    if (value === null) break;
-    const record = readable(value, SESSION.decode);
-    if (record) records.push(record);
-  }
-
-  const lists = records[0]?.cursor ? records.flatMap(({ cursor }) => cursor?.list ?? []) : [];
-  const list = lists.sort(compareLists).at(-1);
-  const candidates = records.filter(({ cursor }) => list === undefined || cursor?.list.id === list.id);
-  if (candidates[0]?.sounding === undefined) return candidates[0];
-
-  const pressed = Math.max(...candidates.map(({ sounding }) => sounding?.pressed ?? 0));
-  const winner = candidates.find(({ sounding }) => sounding?.pressed === pressed);
-  return winner && withLatestSleep(winner, records);
-}

@@ -15,7 +15,8 @@ import { type MergedList, mergeList } from './merge-list.ts';
 import { toStoredSongs } from './queue-tracks.ts';
 import { NO_SOURCE, type QueueChange, type QueueEntry, type QueueState } from './queue.ts';
 import { type ReadQueue, readQueue } from './read-queue.ts';
-import { checksumOf, type ListRef, mergeSessions, SESSION, type SessionRecord } from './session-record.ts';
+import { mergeSessions } from './merge-sessions.ts';
+import { checksumOf, type ListRef, SESSION, type SessionRecord } from './session-record.ts';
 import { type ListWrite, writeEdits, writeList } from './write-list.ts';
 
 /** The key of the session record has no further part. */

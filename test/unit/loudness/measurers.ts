@@ -25,7 +25,7 @@ t.test('a song is only read over the LAN, and only if no holder can measure it',
   });
   const of = (owners: PeerId[], copiers: PeerId[] = []): readonly PeerId[] => measurers.for({ owners, copiers });
   await measurers.readAnnouncements();
-  measurers.meet();
+  measurers.startGracePeriods();
   t.strictSame(of([old]), [old], 'a computer that has just come may still announce that it measures');
   await clock.advance(100);
   t.equal(looks, 2);

@@ -24,7 +24,7 @@ const source = { name: common.likedPage, href: '/liked' };
 
 export function Liked() {
   const { value, error } = useLikedSongs();
-  const waiting = useWishlist({ limit: 1 }).value?.likes ?? 0;
+  const wishlistLikes = useWishlist({ limit: 1 }).value?.likes ?? 0;
 
   const [filter, setFilter] = useState('');
   const [sort, setSort] = useRememberedChoice('order', ['added', ...(Object.keys(playlists.sorts) as PlaylistSort[])]);
@@ -45,9 +45,9 @@ export function Liked() {
             {songs.length > 0 && `, ${common.length(durationMs)}`}
           </p>
           {missing > 0 && <p class="soft small">{words.missing(missing)}</p>}
-          {waiting > 0 && (
+          {wishlistLikes > 0 && (
             <p>
-              <a href="/wishlist">{wishlist.waitingLikes(waiting)}</a>
+              <a href="/wishlist">{wishlist.waitingLikes(wishlistLikes)}</a>
             </p>
           )}
           <div class="line wrap actions">
@@ -82,7 +82,7 @@ export function Liked() {
           {shown.length > 0 ? <SongList songs={shown} source={source} hasHeadings /> : <NoMatches text={filter} />}
         </>
       ) : (
-        <EmptyList title={words.none} text={waiting > 0 ? wishlist.waitingLikesMore : words.noneMore}>
+        <EmptyList title={words.none} text={wishlistLikes > 0 ? wishlist.waitingLikesMore : words.noneMore}>
           <a class="button" href="/songs">
             {words.browse}
           </a>

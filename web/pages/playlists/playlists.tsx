@@ -26,9 +26,8 @@ import { LibraryBar, NoDownloads } from '../../widgets/library/library-bar.tsx';
 import { playlistMenu } from './playlist-menu.ts';
 import { folderItems } from '../../widgets/playlists/placement-menu.tsx';
 import { NoMatches } from '../../components/no-matches.tsx';
-import { isFromDownloads } from '../../api/offline.ts';
+import { downloadStateOf, isFromDownloads } from '../../api/offline.ts';
 import { lacksComputer } from '../../components/needs-computer.tsx';
-import { downloadStateOf } from '../../api/offline.ts';
 import { containsWords } from '../../components/search-matches.ts';
 import { useDownloadedOnly } from '../../widgets/layout/places.ts';
 

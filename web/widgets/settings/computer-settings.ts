@@ -8,19 +8,24 @@ import { FORMER_ADVANCED, THIS_COMPUTER } from '../../state/settings-sections.ts
 
 export const mayOpenComputerSettings = computed(() => !isGuest.value || session.value?.machine === true);
 
-/** Settings are saved at the page's own address, while the status may come from another computer after a failover. */
-export function servesPage({ id, isLocal }: Computer): boolean {
-  return isLocal && isAtOwnAddress.value && (machines.value[0]?.id ?? id) === id;
+/** Whether this page was loaded from the computer. Only then can the page change its settings, which are saved at the
+ *  page's own address. After a failover, the status may come from another computer. */
+export function servesPage({ id, isLocal: hasSentStatus }: Computer): boolean {
+  return hasSentStatus && isAtOwnAddress.value && mayBeInUse(id);
 }
+
+/** Whether requests may be going to a computer. The one in use is listed first, without an id until the list loads. */
+const mayBeInUse = (id: string): boolean => (machines.value[0]?.id ?? id) === id;
 
 /** Only a loopback address shows that the browser runs on the computer itself, and not on a phone or another desk. */
 export const isThisComputer = (computer: Computer): boolean => servesPage(computer) && isOnlyHere(location.origin);
 
-/** Adds what a browser doesn't know at another address: where it came from, and its listener on an open house. */
-function withOrigin(path: string): string {
+/** Adds the id of the computer that the link comes from, and the listener's name if the house has no logins. A browser
+ *  stores that name for each address separately, so the other computer's page wouldn't know it. */
+function withSourceAndListener(path: string): string {
   const [page, section = ''] = path.split('#');
-  const isNamed = session.value?.open && hasName.value;
-  const fragment = isNamed ? new URLSearchParams({ listener: profile.value, section }) : section;
+  const isKnownByNameOnly = session.value?.open && hasName.value;
+  const fragment = isKnownByNameOnly ? new URLSearchParams({ listener: profile.value, section }) : section;
   return `${page}?from=${status.value?.peer.id}${fragment && `#${fragment}`}`;
 }
 
@@ -32,5 +37,5 @@ export function addressOn(id: string, path: string): string | undefined {
   const url = (isCurrent ? current : machines.value.find((machine) => machine.id === id))?.url;
   if (url === location.origin) return path;
   // Another computer may run a release that only has the former address.
-  return url && url + withOrigin(path.replace(THIS_COMPUTER, FORMER_ADVANCED));
+  return url && url + withSourceAndListener(path.replace(THIS_COMPUTER, FORMER_ADVANCED));
 }

@@ -74,7 +74,7 @@ function saveItems(songs: readonly SongJson[]): MenuItem[] {
 export const goToArtistItem = (id: string): MenuItem =>
   linkItem({ icon: 'artist', text: words.goToArtist, worksOffline: true, href: `/artists/${id}` });
 
-function goToItems(song: SongJson): MenuItem[] {
+function radioAndGoToItems(song: SongJson): MenuItem[] {
   const album = song.albumId;
   const artist = song.artists?.[0]?.id;
   const items: MenuItem[] = [{ icon: 'radio', text: radio.fromIt, act: () => startSongRadio(song) }];
@@ -97,7 +97,7 @@ export function songMenuOf(songs: readonly SongJson[], listItems: readonly MenuI
   items.push(...saveItems(songs), ...listItems);
   if (songs.length > 1) return [...items, ...editItems(songs), ...hideItems(songs)];
 
-  items.push(...goToItems(song), ...hideItems(songs));
+  items.push(...radioAndGoToItems(song), ...hideItems(songs));
   const copyLink = copyLinkItem(`/songs/${song.id}`);
   // Details has Copy link too, so a full menu can do without it.
   if (items.length < ITEMS_MAX - 1) items.push(copyLink);

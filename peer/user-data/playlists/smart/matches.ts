@@ -108,8 +108,10 @@ function* testAll(search: Search, onSong?: (facts: Facts) => void): Steps<Tracks
     if (++tested % SONGS_PER_STEP === 0) yield;
   }
 
-  const order = yield* selection.sorted();
-  return { rows: found.map((_, i) => found[order[i] as number] as number), shared };
+  // The selection sorts the indexes that `add` returned.
+  const sortedIndexes = yield* selection.sorted();
+  const rowAtRank = (rank: number): number => found[sortedIndexes[rank] as number] as number;
+  return { rows: found.map((_, rank) => rowAtRank(rank)), shared };
 }
 
 /** Applies the limit. Of the tracks of one recording, the first is kept. */
@@ -121,8 +123,13 @@ function* songsOf({ library, rules }: Search, { rows, shared }: Tracks): Steps<S
   for (const row of rows) {
     if (songs.length >= limit) break;
     const song = library.trackAt(row);
+    if (song === undefined) continue;
+
     const recording = shared.get(row);
-    if (song === undefined || (recording !== undefined && !unseen.delete(recording))) continue;
+    if (recording !== undefined) {
+      if (!unseen.has(recording)) continue;
+      unseen.delete(recording);
+    }
     if (songs.push(song.id) % SONGS_PER_STEP === 0) yield;
   }
   return songs;

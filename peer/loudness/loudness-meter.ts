@@ -39,6 +39,7 @@ import { allUnmeasured, entryOf, type Unmeasured, unmeasured, unmeasuredOf } fro
 /** Only tests set these. */
 export interface LoudnessTuning {
   readonly delayMs?: Millis;
+  /** The time that a computer gets to announce that it measures. */
   readonly graceMs?: Millis;
   readonly isOnBattery?: () => Promise<boolean>;
   readonly load?: () => number;
@@ -116,6 +117,7 @@ export class LoudnessMeter {
     this.#starting = tasks.add('starting to measure', { onError }, () => this.#startMeasuring());
     this.#counting = tasks.add('analysis', { onError }, () => this.#recount());
 
+    // Measuring gives way to any other work, as it does to playback.
     this.#idle = new IdleDetector({ ...tuning, isPlaying: () => otherWork() !== null });
     this.#register = new FeatureRegister('loudness', options);
     const isNearby = (peer: PeerId): boolean => sources.reaches(peer, NEARBY);

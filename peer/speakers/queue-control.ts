@@ -60,6 +60,7 @@ export function createQueueControl(core: Core): QueueControl {
     },
     settingsOf: async (device) =>
       isNetworkSpeakerId(device) ? { lateMs: 0 } : core.people(({ devices }) => devices.get(device)),
+    // A queue's `id` is the device under which it is stored.
     update: async ({ person, id }, update) =>
       core.remote.change({ who: await core.person(person), device: id as DeviceId }, update),
     record: (kind, person, song, listened) =>

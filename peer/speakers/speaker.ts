@@ -1,6 +1,9 @@
 // A speaker plays its queue through an output, by the rules in lib/playback that the web app follows too.
 // Changes flow both ways. When the queue changes, the output is told to load, seek or pause. When the output starts,
 // drifts or reaches the next song, the queue is updated. Both kinds of work run one at a time.
+//
+// A long recording, such as an audiobook, is resumed where it was left. While it plays, its position is stored in the
+// queue every minute, which the API calls a renewal.
 import { once } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { QueueJson, QueuePageJson, QueueUpdate } from '../../lib/api/playback.ts';
@@ -66,6 +69,7 @@ export class Speaker<Track> {
   #output: Output<Track> | undefined;
   /** Stops following changes and removes this speaker from the devices. Undefined while it isn't following. */
   #serving: AbortController | undefined;
+  /** The song in the output, and its queue. Clearing this makes `#followQueue` load the queue's song afresh. */
   #playing: Playing | undefined;
   #isPaused = false;
   readonly #timing = new SpeakerTiming(() => this.#options.now());
@@ -401,7 +405,8 @@ export class Speaker<Track> {
       await this.#updateQueue(follower.correctionOf(queue, this.#timing.anchorOf(place)));
   }
 
-  /** Makes the queue follow the device's position, unless someone has just moved the queue or a group is playing it. */
+  /** Makes the queue follow the device's position, unless a group is playing it. The queue ignores a correction if
+   *  someone has paused, sought or skipped in the meantime. */
   async #reportDrift(): Promise<void> {
     const queue = this.#playing?.queue;
     const place = await this.#output?.place();

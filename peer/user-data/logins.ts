@@ -78,6 +78,7 @@ export class Logins {
         account: account.id,
         login,
         endsAt,
+        // The token carries a fingerprint of the password, so that changing the password ends the login.
         trace: passwordFingerprint(known),
       }),
     };

@@ -14,7 +14,7 @@ const nameField = codec.text(PROFILE_CHARACTERS_MAX);
 const tokenField = codec.text(TOKEN_CHARACTERS_MAX);
 
 export const PARTY_SONG_KEY = defineKey('party-song', { song });
-/** Nothing writes such a key, but every release reads it as that of its song. */
+/** A song's key with a further part. Nothing writes one, but every release accepts it and ignores that part. */
 export const LONGER_PARTY_SONG_KEY = defineKey('party-song', { song, ignored: anyTextPart });
 
 export const PARTY_SONG = defineValue({
@@ -38,7 +38,7 @@ export function decodePartySong(value: Value): PartySong {
 }
 
 export const VOTE_KEY = defineKey('party-vote', { song, profile: profileInKey });
-/** Only the logical time of a vote is ever read. */
+/** Only the logical time of a vote is ever read. `least` still refuses a record without the field. */
 export const VOTE = defineValue({ votedAt: codec.unchecked }, { least: 1 });
 
 /** The link that admits guests who have no account. */
@@ -63,6 +63,7 @@ export const GUEST = defineValue(
     /** True if somebody has removed this guest from the party. */
     isOut: codec.flag,
   },
+  // A record must have all four fields, although `isOut` alone would accept being left out.
   { least: 4 },
 );
 export type PartyGuest = codec.Decoded<typeof GUEST>;

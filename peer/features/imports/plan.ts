@@ -49,6 +49,7 @@ export class Plan {
   readonly #options: PlanOptions;
   readonly #playlists: PlaylistPlan;
   readonly #tallies: Record<ImportCount, Tally>;
+  /** The songs that the library lacks, by artist and title, for the summary. */
   readonly #missingByName = new Map<string, CalledSong & { times: number; readonly all: Collected[] }>();
   readonly #leftOut: Record<LeftOutReason, number>;
   readonly #hidden: ReadonlySet<SongId>;
@@ -96,6 +97,7 @@ export class Plan {
       lateLikes: this.#newLateLikes,
       latePlaylistSongs: this.#playlists.lateSongs,
       leftOut: LEFT_OUT_REASONS.map((reason) => ({ reason, count: this.#leftOut[reason] })).filter((one) => one.count),
+      // The API still has this field, but clearing the history doesn't affect later imports.
       playsBeforeClear: 0,
       arePlaylistsPrivate: this.#playlists.arePrivate,
       missingSongs: missing.size,

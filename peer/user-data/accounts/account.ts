@@ -57,9 +57,9 @@ export interface Account extends Pick<AccountRecord, 'createdAt' | 'rank'> {
   readonly name: string;
   /** The profile that owns the person's playlists and likes. */
   readonly profile: Profile;
-  /** Name that the person wanted, if somebody else had it first. */
+  /** The name that the person asked for, if somebody else had it first and `name` therefore has a number. */
   readonly wanted: string | undefined;
-  /** At first, the computer on which the account was created. */
+  /** The computer that may reset this account's password. At first, it is the one that created the account. */
   readonly resetsOn: ResetsOn;
   /** Time at which the account ends; 0 for one that does not. */
   readonly endsAt: WallClock;
@@ -98,7 +98,7 @@ interface StoredAccount extends AccountRecord {
   readonly madeOn: PeerId;
 }
 
-/** The merged registers of all accounts. */
+/** Everything that is stored about accounts, merged from the registers of all computers. */
 export interface AccountData {
   /** Includes removed accounts, because playlists and likes may still be stored under their names. */
   readonly accounts: Map<AccountId, StoredAccount>;
@@ -167,6 +167,7 @@ export class Accounts {
   #everybody(): readonly Account[] {
     const { accounts: all, removed, successors } = this.#data();
     const { directory } = this.#writer;
+    // `firstName` is the name before any rename: the stored one, with a number if an older account has the same.
     return [...accountNames(this.#data())].flatMap(([id, firstName]) => {
       if (removed.has(id)) return [];
       const { name: storedName, rank, createdAt, endsAt, madeOn } = all.get(id) as StoredAccount;

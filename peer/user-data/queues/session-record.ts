@@ -1,5 +1,6 @@
 // The register with a queue's playback state, in the format that releases before 0.3 read and write. They take its songs
 // for the whole queue. For this version the songs are only a window onto the list, which has registers of its own.
+// merge-sessions.ts chooses among the records that different computers wrote.
 import { REPEATS } from '../../../lib/api/playback.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
@@ -37,8 +38,9 @@ export interface SessionRecord {
   readonly playing: boolean;
   readonly at: WallClock;
   readonly app?: string | undefined;
+  /** The devices that play the queue, and their timing. */
   readonly sounding?: Sounding | undefined;
-  /** Hints at the picked tracks: see queue-tracks.ts. */
+  /** Two bytes for each song, which tell from which album it was picked (queue-tracks.ts). */
   readonly hints?: Uint8Array | undefined;
   /** Undefined if `songs` is the whole queue. */
   readonly cursor?: Cursor | undefined;
@@ -64,16 +66,21 @@ const speedField: codec.Codec<number> = {
   decode: (wire) => Math.min(SPEED_MAX, Math.max(SPEED_MIN, codec.number.decode(wire))),
 };
 
-/** Releases up to 0.8 drop this when they rewrite the record. */
+/** The playback of an audiobook or another long recording. `isRenewed` says that its devices store the position every
+ *  minute. Releases up to 0.8 drop this when they rewrite the record. */
 const LONG_RECORDING = codec.tuple({ isRenewed: codec.boolean, speed: speedField });
 
+/** The devices that play the queue, and their timing. */
 const SOUNDING = codec.tuple({
   /** Repeats the record's wall time. */
   writtenAt: codec.count,
   devices: codec.list(codec.binaryId<DeviceId>(), { most: QUEUE_DEVICES_MAX }),
+  /** When the devices were chosen. A device follows the queue that chose it last. */
   chosen: codec.lamport,
+  /** The time on the shared clock at which the song was at `positionMs`. */
   placeAt: codec.number,
   repeat: repeatField,
+  /** When someone last pressed a button. Without it, choosing the devices counts as the last press. */
   pressed: codec.withDefault<Lamport | undefined>(codec.lamport, undefined),
   longRecording: codec.lenient(LONG_RECORDING),
 });
@@ -107,6 +114,7 @@ function soundingAt(at: WallClock, wire: unknown): Sounding | undefined {
 const CURSOR = codec.tuple({
   listId: codec.count,
   listStamp: codec.lamport,
+  /** Each computer checks the limit before edits are merged, so a list can be longer than the limit. */
   listLength: codec.between(0, 2 * QUEUE_SONGS_MAX),
   listStart: positionField,
   /** The current entry, and its index in the list. */

@@ -26,6 +26,7 @@ export interface Matches {
   readonly listening: Listening;
   /** The state of the library when the search began. */
   readonly version: number;
+  /** The state of the links between tracks and recordings. If it changes, the search has to start over. */
   readonly linksVersion: number;
   /** The rows of all tracks that fit, in order, including those beyond the limit. */
   readonly rows: readonly number[];

@@ -57,6 +57,7 @@ export class RestoreJob {
     this.#clock = clock;
     this.#counts.songs = source.summary.songs;
     this.#counts.bytes = source.summary.bytes;
+    // The folders may be on a disk that hangs. `withTypedFolders` makes calls to such a disk fail instead of waiting.
     this.finished = withTypedFolders(source.folders, () => this.#run());
   }
 

@@ -46,7 +46,8 @@ export class RecentLosses {
     this.#keep(song, (loss) => loss.file !== file);
   }
 
-  /** Removes and returns the loss that a new file makes up for, if there is one. */
+  /** Removes and returns the loss that a new file makes up for, if there is one. Several files with its audio may have
+   *  been lost, so the likeliest is taken: the very same file, else one of the same album, else the latest. */
   take({ song, file, tags }: FileDescription): Loss | undefined {
     const losses = this.#bySong.get(song) ?? [];
     const taken =

@@ -62,7 +62,8 @@ export class ChangeBatches {
     });
   }
 
-  /** Stores batches that are planned after all earlier changes have been stored, and before any later one is. */
+  /** Stores several batches in one turn of the queue. `batches` is only read once all earlier changes are stored, and
+   *  later changes wait until its last batch is stored. */
   addBatches(batches: AsyncIterable<readonly Planned[]>): Promise<void> {
     this.#open = undefined;
     return this.#queue.run(async () => {

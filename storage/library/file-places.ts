@@ -1,5 +1,9 @@
-// The locations of an entry's files, from the registers. Several computers may have one file, each in its own folder
-// and under its own name, and releases up to 0.8 describe it without the numbers in that name.
+// Collects the clues in the locations of an entry's files: their folders, and the numbers in their names. The parts of
+// an audiobook may all have the same tags and length, and only these clues show that they are different songs rather
+// than duplicates (grouping/parts.ts), and in which order they play.
+//
+// The clues come from every computer's holding, because each may have the same file in its own folder and under its own
+// name.
 import type { FileDescription } from '../../lib/music/song.ts';
 import { hashOf } from './names.ts';
 import type { Holding } from './song-view.ts';
@@ -7,11 +11,11 @@ import type { Holding } from './song-view.ts';
 export interface FilePlaces {
   /** A short hash of each folder, sorted and joined by spaces. */
   readonly folders: string;
-  /** The numbers in the file's name, joined by spaces. */
+  /** The numbers in the file's name, joined by spaces. Empty if no computer has reported any. */
   readonly nameNumbers: string;
-  /** Whether its files are deleted, and it was a different song from one in its folder with the same tags and
-   *  length. See `FileDescription.wasPart`. */
-  readonly wasPart: boolean;
+  /** Whether the entry is a deleted part, such as one of an audiobook. The remaining parts look like the same song, and
+   *  this keeps them from passing for its replacement. */
+  readonly isDeletedPart: boolean;
 }
 
 const isGone = ({ goneAtMs }: FileDescription): boolean => goneAtMs !== undefined;
@@ -19,25 +23,27 @@ const isGone = ({ goneAtMs }: FileDescription): boolean => goneAtMs !== undefine
 const isSameFile = (a: FileDescription, b: FileDescription): boolean =>
   a.file === b.file && a.excerpt?.index === b.excerpt?.index && isGone(a) === isGone(b);
 
-const folderOf = ({ description: { details } }: Holding): string =>
+const folderHashOf = ({ description: { details } }: Holding): string =>
   details.folder === '' ? '' : (hashOf(details.folder) >>> 0).toString(36);
 
 /** @param files the entry's files
- *  @param holdings all registers of their audio */
+ *  @param holdings every computer's descriptions of files with their audio */
 export function placesOf(files: readonly FileDescription[], holdings: readonly Holding[]): FilePlaces {
   const places = holdings
     .filter(({ description }) => files.some((file) => isSameFile(file, description)))
     .map((holding) => ({
-      folder: folderOf(holding),
+      folder: folderHashOf(holding),
       numbers: holding.description.details.nameNumbers?.join(' ') ?? '',
     }));
 
   // Sorting by folder makes all songs of an album take their numbers from the same set of names.
   places.sort((a, b) => (`${a.folder} ${a.numbers}` < `${b.folder} ${b.numbers}` ? -1 : 1));
 
-  return {
-    folders: [...new Set(places.map(({ folder }) => folder))].join(' ').trim(),
-    nameNumbers: places.find(({ numbers }) => numbers !== '')?.numbers ?? '',
-    wasPart: files.every(isGone) && holdings.some(({ description }) => description.wasPart),
-  };
+  const folders = [...new Set(places.map(({ folder }) => folder))].join(' ').trim();
+  // Releases up to 0.8 don't report the numbers, so the first holding may lack them.
+  const nameNumbers = places.find(({ numbers }) => numbers !== '')?.numbers ?? '';
+  // A deletion records `wasPart` for the audio rather than for one file, so the record of any of its files counts.
+  const isDeletedPart = files.every(isGone) && holdings.some(({ description }) => description.wasPart);
+
+  return { folders, nameNumbers, isDeletedPart };
 }

@@ -66,13 +66,17 @@ export class NamedTable<T extends View> {
 
   /** The rows, with this one up to date. */
   described(row: number): NamedRows {
-    if (this.#stale.size > 0 && this.#stale.delete(row)) this.#options.describe(this.at(row));
+    this.describeIfStale(row);
     return this.rows;
+  }
+
+  describeIfStale(row: number): void {
+    if (this.#stale.size > 0 && this.#stale.delete(row)) this.#options.describe(this.at(row));
   }
 
   describeAll(): void {
     this.#options.sortsBy?.describeAll();
-    for (const row of this.#stale) this.described(row);
+    for (const row of this.#stale) this.describeIfStale(row);
   }
 
   mayHaveWords(words: string): number[] {
@@ -114,7 +118,7 @@ export class NamedTable<T extends View> {
   /** Describes and sorts in small steps, and yields the work of each. Songs may change in between. */
   *settle(): Generator<number> {
     for (const row of this.#stale) {
-      this.described(row);
+      this.describeIfStale(row);
       yield WORK.row;
     }
     for (const order of this.#orders) {

@@ -57,12 +57,15 @@ function matchOf(description: FileDescription, title: string): string {
   );
 }
 
-/** The first cell finds the candidates for a match, so it ignores guests in the title. The second one doesn't. */
+/** Writes two cells of the hash. The first finds the candidates for a match, so it ignores guests in the title. The
+ *  second tells the candidates apart, so it doesn't. */
 function writeMatch(description: FileDescription): void {
   const { title } = description.tags;
-  writeId(COLUMN.match, matchOf(description, title), 2);
   const bareTitle = titleWithoutGuests(title);
-  if (bareTitle !== title) writeId(COLUMN.match, matchOf(description, bareTitle), 1);
+  const withGuests = matchOf(description, title);
+  const withoutGuests = bareTitle === title ? withGuests : matchOf(description, bareTitle);
+  cells[COLUMN.match] = cellOf(withoutGuests, 0);
+  cells[COLUMN.match + 1] = cellOf(withGuests, 1);
 }
 
 const capped = (value: number): number => Math.min(value, CELL_MAX);
@@ -75,7 +78,7 @@ function flagsOf(entry: Entry, { song, tags, details, excerpt }: FileDescription
     (entry.state === 'gone' ? 0 : FLAG[entry.state]) |
     (excerpt ? FLAG.cueTrack : 0) |
     (isReissue ? FLAG.reissue : 0) |
-    (entry.places.wasPart ? FLAG.deletedPart : 0) |
+    (entry.places.isDeletedPart ? FLAG.deletedPart : 0) |
     (details.trackVersion === '' ? 0 : FLAG.versioned) |
     (titleWithoutGuests(tags.title) === tags.title ? 0 : FLAG.guestInTitle)
   );
@@ -142,7 +145,9 @@ function writePictures(columns: Columns, shown: FileDescription, others: readonl
 function writeAlbumClues(columns: Columns, entry: Entry, { tags, details }: FileDescription, album: string): void {
   cells[COLUMN.fileAlbum] = entry.album;
 
-  const isAlbumTrack = album !== '' && entry.state !== 'image';
+  // A file that a cue sheet splits isn't listed itself. Its tracks have their own entries.
+  const isSplitByCueSheet = entry.state === 'image';
+  const isAlbumTrack = album !== '' && !isSplitByCueSheet;
   const isInFolder = isAlbumTrack && details.folder !== '';
   cells[COLUMN.folder] = isInFolder ? columns.texts.numberOf(`${details.folder} ${plainName(album)}`) : 0;
 
@@ -174,6 +179,7 @@ export function describeRow(
   writeId(COLUMN.audio, shown.song);
   writeId(COLUMN.recording, mergeKeyOf(shown.recording) || details.musicBrainz.recording, 2);
 
+  // The match decides which entries share a correction, so it must come from the uncorrected tags.
   const isOriginalVague = isVague(original);
   if (!isOriginalVague) writeMatch(original);
   const isShownVague = shown === original ? isOriginalVague : isVague(shown);

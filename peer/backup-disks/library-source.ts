@@ -15,6 +15,7 @@ import { inTurn } from '../../storage/files/in-turn.ts';
 import { BLOCK_BYTES_MAX, blocksOf } from '../../storage/gate/fs.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Copies } from '../copies/copies.ts';
+import type { FolderMember } from '../recovery/album-folders.ts';
 import { withFolder } from '../recovery/destinations.ts';
 import { pathText, songPathOf } from '../recovery/file-names.ts';
 import { type Readers, type Source, sourceOf } from '../recovery/restore-plan.ts';
@@ -40,6 +41,15 @@ export interface Differences {
   readonly surplus: IndexedSong[];
 }
 
+/** A file of a song. `layout` has the ids and sizes by which a backup stores the file. */
+type SongFile = Pick<Placement, 'song' | 'layout'>;
+
+/** A path that a file should have in the backup (`name`), and the computers' records that lead to it (`names`). */
+type WantedPath = Omit<FolderMember, 'song'>;
+
+/** Looks up what the computers call a file, given what the backup says they called it. */
+type LookUpNames = (namesInBackup: readonly FileName[]) => Promise<FileName[]>;
+
 export class LibrarySource {
   readonly #options: LibrarySourceOptions;
 
@@ -61,11 +71,16 @@ export class LibrarySource {
       signal.throwIfAborted();
 
       const holdings = liveFilesOf(song, library);
-      for (const layout of new Map(holdings.map(({ description }) => [description.file, description])).values()) {
-        const owners = holdings.filter(({ description }) => description.file === layout.file);
+      const distinctFiles = new Map(holdings.map(({ description }) => [description.file, description]));
+      for (const file of distinctFiles.values()) {
+        const owners = holdings.filter(({ description }) => description.file === file.file);
         // A file that only forgotten computers have is skipped, unless there is a copy to read it from.
-        if (owners.some(({ forgotten }) => !forgotten) || library.holders.copiesOf(layout.payload).length > 0)
-          await this.#compareFile({ song, layout }, (earlier) => namesOf(layout, owners, earlier), index, differences);
+        const hasSource =
+          owners.some(({ forgotten }) => !forgotten) || library.holders.copiesOf(file.payload).length > 0;
+        if (!hasSource) continue;
+
+        const lookUpNames: LookUpNames = (namesInBackup) => namesOf(file, owners, namesInBackup);
+        await this.#compareFile({ song, layout: file }, lookUpNames, index, differences);
       }
     });
 
@@ -73,40 +88,41 @@ export class LibrarySource {
     return differences;
   }
 
+  /** Adds the differences of one file. The backup should have one entry for each path that the file has. */
   async #compareFile(
-    { song, layout }: Pick<Placement, 'song' | 'layout'>,
-    namesOf: (earlier: readonly FileName[]) => Promise<FileName[]>,
+    file: SongFile,
+    lookUpNames: LookUpNames,
     index: BackupIndex,
-    { placements, surplus }: Differences,
+    differences: Differences,
   ): Promise<void> {
-    const entries = index.songsWith(layout.file).sort((a, b) => Number(isInMusic(b)) - Number(isInMusic(a)));
-    const earlier = (entries.some(isInMusic) ? entries.filter(isInMusic) : entries).flatMap(({ names }) => names);
-    const paths = pathsAmong(await namesOf(earlier));
-    if (paths.length === 0) {
-      const source = await this.#sourceOf({ song, layout });
+    // An entry is in the backup's Music folder, or was put aside when its file was deleted or retagged. The former come
+    // first, so that a path reuses one of them if it can.
+    const entries = index.songsWith(file.layout.file).sort((a, b) => Number(isInMusic(b)) - Number(isInMusic(a)));
+
+    const wantedPaths = pathsAmong(await lookUpNames(latestNamesIn(entries)));
+    if (wantedPaths.length === 0) {
+      // No computer's name for the file is known, so its path is made from its tags.
+      const source = await this.#sourceOf(file);
       if (!source) return;
-      paths.push({ name: pathText(songPathOf(source.planned, source.cueTracks)), names: [] });
+      wantedPaths.push({ name: pathText(songPathOf(source.planned, source.cueTracks)), names: [] });
     }
 
-    const matches = paths.map(({ name }) => entries.find((entry) => entry.name === name));
-    const others = entries.filter((entry) => !matches.includes(entry));
-    for (const [i, { name, names }] of paths.entries()) {
-      const existing = matches[i] ?? others.shift();
-      // A file's names also list its sidecars. If it has no names, only the placer can tell whether its sidecars have
-      // changed.
-      const isUpToDate =
-        existing?.state === 'current' &&
-        existing.song === song &&
-        names.length > 0 &&
-        isDeepStrictEqual(existing.names, names) &&
-        hasSidecars(existing, index);
-      if (!isUpToDate) placements.push({ song, layout, name, names, existing });
+    const entriesAtPaths = wantedPaths.map(({ name }) => entries.find((entry) => entry.name === name));
+    const spareEntries = entries.filter((entry) => !entriesAtPaths.includes(entry));
+    for (const [i, path] of wantedPaths.entries()) {
+      // A spare entry has the same file under another path, as after a rename. Moving it saves copying the file again.
+      const existing = entriesAtPaths[i] ?? spareEntries.shift();
+      if (existing && isUpToDate(existing, file.song, path, index)) continue;
+      differences.placements.push({ ...file, name: path.name, names: path.names, existing });
     }
 
-    surplus.push(...others.filter(isInMusic));
+    // The spare entries outside the Music folder have been put aside already.
+    differences.surplus.push(...spareEntries.filter(isInMusic));
   }
 
-  #sourceOf({ song, layout }: Pick<Placement, 'song' | 'layout'>): Promise<Source | undefined> {
+  /** Finds the computers that have exactly this file. `sourceOf` serves restores, and takes their plan. It doesn't read
+   *  the plan's sizes or list of files, so those are left empty. */
+  #sourceOf({ song, layout }: SongFile): Promise<Source | undefined> {
     return sourceOf({ audio: song, file: layout.file, bytes: 0, isExact: true }, { files: [] }, this.#options.catalog);
   }
 
@@ -117,9 +133,9 @@ export class LibrarySource {
     if (!source) throw new PeerError('SONG_UNAVAILABLE', 'no computer has this song any more');
 
     const { description: file, providers } = source;
-    const reach = copies.reachFor(catalog.current?.entry(placement.song)?.holders ?? { owners: [], copiers: [] }, {
-      isFull: true,
-    });
+    const holders = catalog.current?.entry(placement.song)?.holders ?? { owners: [], copiers: [] };
+    // A backup needs every song, so it may download from as far away as a computer that keeps a full copy.
+    const reach = copies.reachFor(holders, { isFull: true });
 
     const reads: (() => Pieces)[] = (await machine.files.pathsOfFile(file.file)).map(
       ({ path }) =>
@@ -129,8 +145,10 @@ export class LibrarySource {
     // Downloads yield to playback.
     if (providers.some((peer) => peer === self || (!machine.guard.isPlaying && sharing.sources.reaches(peer, reach))))
       reads.push(() => this.#download(file, reach, signal));
-    if (reads.length === 0 && !placement.existing)
-      throw new PeerError('SONG_UNAVAILABLE', 'no computer that has it is online');
+
+    // An existing entry is only moved or updated, so its file isn't read.
+    const needsFile = !placement.existing;
+    if (needsFile && reads.length === 0) throw new PeerError('SONG_UNAVAILABLE', 'no computer that has it is online');
 
     const [name] = placement.names.map(withFolder);
     const read = (id: string): Promise<Uint8Array> => sharing.companions.read(id, file, signal, reach);
@@ -150,6 +168,22 @@ export class LibrarySource {
       await reach.pause?.(signal);
     }
   }
+}
+
+/** The names that a backup has for a file. Entries that were put aside only count if none is in the Music folder. */
+const latestNamesIn = (entries: readonly IndexedSong[]): FileName[] =>
+  (entries.some(isInMusic) ? entries.filter(isInMusic) : entries).flatMap(({ names }) => names);
+
+function isUpToDate(entry: IndexedSong, song: SongId, { names }: WantedPath, index: BackupIndex): boolean {
+  // A file's names also list its sidecars. If it has no names, only the placer can tell whether its sidecars have
+  // changed.
+  if (names.length === 0) return false;
+  return (
+    entry.state === 'current' &&
+    entry.song === song &&
+    isDeepStrictEqual(entry.names, names) &&
+    hasSidecars(entry, index)
+  );
 }
 
 /** Large reads are much quicker than the chunks that players get. The writer verifies the result. */

@@ -1,4 +1,9 @@
-// Lists the files that lay beside a song: its cover, its artist's picture, its lyrics and its cue sheet.
+// Lists the sidecars that a restore or backup writes beside a song: cover, lyrics, cue sheet and artist's picture.
+//
+// The original paths of a song and its sidecars may have been stored (`FileName`). Each sidecar has three cases:
+// - Its path was stored, and it gets that path.
+// - Null was stored, because the song had no such file, and none is written.
+// - Nothing is known (undefined), and it gets a usual name such as "cover.jpg".
 import { basename, extname } from 'node:path';
 import { sidecarIdsOf, lyricsId as textId } from '../../lib/music/sidecars.ts';
 import type { ArtistPicture } from '../../lib/music/file-details.ts';
@@ -10,11 +15,11 @@ import { cueSheetOf } from './cue-sheet.ts';
 import type { Source } from './restore-plan.ts';
 
 export interface Sidecar {
-  /** The id that `isCompanion` checks. */
+  /** The id of its contents, which is a hash of the bytes. */
   readonly content: string;
   /** The path without its extension. */
   readonly stem: string;
-  /** The usual one first. */
+  /** The extensions that it may have, the usual one first. */
   readonly extensions: readonly string[];
   readonly read: () => Promise<Uint8Array>;
   readonly extensionOf?: (bytes: Uint8Array) => string | undefined;
@@ -25,10 +30,12 @@ export interface SidecarFacts extends Pick<Source, 'cueTracks'> {
   readonly coverId: string;
   readonly lyricsId: string;
   readonly artistPicture?: ArtistPicture | null;
+  /** The original paths of the song and its sidecars. Without them, the song's path is made from its tags. */
   readonly name?: FileName | undefined;
 }
 
-type ReadCompanion = (id: string) => Promise<Uint8Array>;
+type StoredPath = SidecarName | null | undefined;
+type ReadById = (id: string) => Promise<Uint8Array>;
 
 export function sidecarFactsOf({ planned, cueTracks }: Pick<Source, 'planned' | 'cueTracks'>): SidecarFacts {
   const { cover, lyrics } = sidecarIdsOf(planned.details);
@@ -37,8 +44,7 @@ export function sidecarFactsOf({ planned, cueTracks }: Pick<Source, 'planned' | 
 
 const stemOf = (path: string): string => path.slice(0, -extname(path).length);
 
-/** A sidecar under the name that was stored for it. */
-const exactly = ({ path, content }: SidecarName, read: ReadCompanion): Sidecar => ({
+const withStoredPath = ({ path, content }: SidecarName, read: ReadById): Sidecar => ({
   content,
   stem: stemOf(path),
   extensions: [extname(path).slice(1)],
@@ -47,11 +53,11 @@ const exactly = ({ path, content }: SidecarName, read: ReadCompanion): Sidecar =
 
 /** A cue sheet has no id of its own, and is text like lyrics. */
 const cueSheet = (path: string, bytes: Uint8Array): Sidecar =>
-  exactly({ path, content: textId(bytes) }, async () => bytes);
+  withStoredPath({ path, content: textId(bytes) }, async () => bytes);
 
 const folderOf = (path: string): string => path.slice(0, -basename(path).length);
 
-const picture = (stem: string, content: string, read: ReadCompanion): Sidecar => ({
+const picture = (stem: string, content: string, read: ReadById): Sidecar => ({
   content,
   stem,
   extensions: PICTURE_EXTENSIONS,
@@ -59,53 +65,63 @@ const picture = (stem: string, content: string, read: ReadCompanion): Sidecar =>
   extensionOf: (bytes) => PICTURE_EXTENSIONS.find((each) => pictureTypeOf(bytes) === `image/${each}`),
 });
 
-/** Matches a folder such as `CD2/`, which a path from tags may have below the album if the song's disc isn't tagged. */
+/** Matches the `CD2/` in "Artist/Album/CD2/", which numbered-names.ts adds if the disc was guessed from a folder. */
 const DISC_FOLDER = /(?<=\/[^/]+\/)CD\d+\/$/;
 
-function* artistPictureOf(
-  path: string,
-  { artistPicture, name }: SidecarFacts,
-  read: ReadCompanion,
-): Generator<Sidecar> {
+/** The "Artist/" of a path that was made from tags: "Artist/Album/Song.mp3" or "Artist/Album/CD2/Song.mp3". */
+function artistFolderOf(path: string): string {
+  const albumFolder = folderOf(path).replace(DISC_FOLDER, '');
+  const withoutLastSlash = albumFolder.slice(0, -1);
+  return folderOf(withoutLastSlash);
+}
+
+function coverOf(path: string, stored: StoredPath, id: string, read: ReadById): Sidecar | undefined {
+  if (stored) return withStoredPath(stored, read);
+  if (stored === null || id === '') return undefined;
+  return picture(`${folderOf(path)}cover`, id, read);
+}
+
+function lyricsOf(path: string, stored: StoredPath, id: string, read: ReadById): Sidecar | undefined {
+  if (stored) return withStoredPath(stored, read);
+  if (stored === null || id === '') return undefined;
+  return {
+    content: id,
+    stem: stemOf(path),
+    extensions: ['lrc', 'txt'],
+    read: () => read(id),
+    extensionOf: (bytes) => (parseLyrics(readPlainText(bytes))?.synced ? 'lrc' : 'txt'),
+  };
+}
+
+function sheetOf(path: string, stored: StoredPath, [first, ...others]: Source['cueTracks']): Sidecar | undefined {
+  // Unlike the other sidecars, a cue sheet is stored whole, in Base64, rather than by its id.
+  if (stored) return cueSheet(stored.path, Buffer.from(stored.content, 'base64'));
+  if (stored === null || !first) return undefined;
+  return cueSheet(`${stemOf(path)}.cue`, cueSheetOf(basename(path), [first, ...others]));
+}
+
+function artistPictureOf(path: string, { artistPicture, name }: SidecarFacts, read: ReadById): Sidecar | undefined {
   const stored = name?.artistPicture;
-  if (stored) yield exactly(stored, read);
-  if (stored !== undefined || !artistPicture || artistPicture.place === 'tags') return;
+  if (stored) return withStoredPath(stored, read);
+  if (stored === null || !artistPicture) return undefined;
+  // A picture in the song's tags needs no file.
+  if (artistPicture.place === 'tags') return undefined;
 
-  // A path from tags is "Artist/Album/Song", whereas the folders above a stored path could be anyone's.
-  const isAbove = !name && artistPicture.place === 'artist folder';
-  const folder = isAbove ? folderOf(folderOf(path).replace(DISC_FOLDER, '').slice(0, -1)) : folderOf(path);
-  yield picture(`${folder}artist`, artistPicture.id, read);
+  // Only a path made from tags is sure to have an artist's folder. Folders above an original path could be anyone's.
+  const isPathFromTags = !name;
+  const folder = isPathFromTags && artistPicture.place === 'artist folder' ? artistFolderOf(path) : folderOf(path);
+  return picture(`${folder}artist`, artistPicture.id, read);
 }
 
-function* sidecarsOf(
-  path: string,
-  { coverId, lyricsId, cueTracks, name }: SidecarFacts,
-  read: ReadCompanion,
-): Generator<Sidecar> {
-  // If the song had to take another name, its sidecars' own names would no longer match it.
-  const { cover, lyrics, sheet }: Partial<FileName> = name?.path === path ? name : {};
-  const stem = stemOf(path);
-  const [first, ...others] = cueTracks;
+/** @param path the path that the song is written to */
+export function sidecarsBeside(path: string, facts: SidecarFacts, read: ReadById): Sidecar[] {
+  // If the song had to take another path, the original paths of these three would not match it, and count as unknown.
+  const { cover, lyrics, sheet }: Partial<FileName> = facts.name?.path === path ? facts.name : {};
 
-  // Null means that the song had no such file. Undefined means unknown, and the sidecar then gets a usual name.
-  if (cover) yield exactly(cover, read);
-  if (cover === undefined && coverId !== '') yield picture(`${folderOf(path)}cover`, coverId, read);
-
-  if (lyrics) yield exactly(lyrics, read);
-  if (lyrics === undefined && lyricsId !== '')
-    yield {
-      content: lyricsId,
-      stem,
-      extensions: ['lrc', 'txt'],
-      read: () => read(lyricsId),
-      extensionOf: (bytes) => (parseLyrics(readPlainText(bytes))?.synced ? 'lrc' : 'txt'),
-    };
-
-  if (sheet) yield cueSheet(sheet.path, Buffer.from(sheet.content, 'base64'));
-  if (sheet === undefined && first) yield cueSheet(`${stem}.cue`, cueSheetOf(basename(path), [first, ...others]));
+  return [
+    coverOf(path, cover, facts.coverId, read),
+    lyricsOf(path, lyrics, facts.lyricsId, read),
+    sheetOf(path, sheet, facts.cueTracks),
+    artistPictureOf(path, facts, read),
+  ].filter((sidecar) => sidecar !== undefined);
 }
-
-export const sidecarsBeside = (path: string, facts: SidecarFacts, read: ReadCompanion): Sidecar[] => [
-  ...sidecarsOf(path, facts, read),
-  ...artistPictureOf(path, facts, read),
-];

@@ -42,10 +42,16 @@ async function findSongs(
   const ids = new Map<SongId, SongId>();
   const unknown = new Map<SongId, SongTags>();
   for (const [i, song] of missing.entries()) {
-    if (song.grewInto) ids.set(song.id, song.grewInto);
-    if (song.grewInto && library.entry(song.grewInto)) continue;
-    if (matches[i]) ids.set(song.id, library.recordings.idToStore(matches[i]));
-    else unknown.set(song.id, song);
+    // A file that was unfinished names the finished song in `grewInto`. That song gets its data, unless it is missing
+    // here and another one matches the tags.
+    const { grewInto: finished } = song;
+    const matched = matches[i];
+    if (finished && library.entry(finished)) ids.set(song.id, finished);
+    else if (matched) ids.set(song.id, library.recordings.idToStore(matched));
+    else {
+      if (finished) ids.set(song.id, finished);
+      unknown.set(song.id, song);
+    }
   }
   return { unknown, idOf: (song) => ids.get(song) ?? song };
 }
@@ -101,16 +107,19 @@ export async function restoreBackup(file: BackupFile, options: RestoreOptions): 
 
   const songs = await findSongs(question ? [] : contents.missing, options);
   const merge = new Merge({ ...options, ...songs });
+  // The selected records may mention people who weren't selected, so the merge needs everyone's recipient.
   if (!question) await mergeRecords(file, merge, everyone, isWanted);
 
   const { added, addedOther, skipped, acknowledged } = merge;
   const isComplete = !question && songs.unknown.size === 0 && Object.values(skipped).every((count) => count === 0);
+  // Every write is acknowledged, if only as 'local only'.
+  const wroteNothing = acknowledged === null;
   return {
     createdAtMs: contents.createdAtMs,
     added,
     addedOther,
     skipped,
-    hadEverything: isComplete && acknowledged === null,
+    hadEverything: isComplete && wroteNothing,
     unknownSongs: songs.unknown.size,
     incompleteStations: people.stations.all().flatMap((station) => (isRedacted(station) ? station.name : [])),
     exposed,

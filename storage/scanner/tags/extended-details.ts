@@ -7,6 +7,9 @@ import { splitNames } from './credits.ts';
 import { distinct, type NativeTags, type TagNames, tagNames } from './native-tags.ts';
 import { datesOf } from './tag-dates.ts';
 
+/** The highest movement number, movement count or tempo that is accepted. */
+const TAG_NUMBER_MAX = 999;
+
 const NAMES = {
   albumVersion: tagNames('ALBUMVERSION MUSICBRAINZ_ALBUMCOMMENT'),
   bpm: tagNames('BPM TBPM TBP tmpo WM/BeatsPerMinute'),
@@ -55,11 +58,19 @@ const performer = (name: string, instrument = ''): Contributor => ({
   ...(instrument !== '' && instrument !== 'performer' && { subRole: instrument }),
 });
 
+/** Whether a label in a list of people is a role, such as "producer", rather than a performer's instrument. */
+function isRoleIn(frame: string | undefined, label: string): boolean {
+  if (frame === 'TMCL') return false;
+  if (frame === 'TIPL') return label !== '';
+  // The older lists mix roles and instruments, so only a known role counts.
+  return Object.hasOwn(ROLES, label);
+}
+
 function listedPeople(tags: NativeTags): Contributor[] {
   return tags.matching(PEOPLE).flatMap(({ id, value }) => {
     const [, frame, written = ''] = PEOPLE.exec(id) ?? [];
     const role = ID3_ROLES.get(written.toLowerCase()) ?? written.toLowerCase();
-    const isRole = frame === 'TIPL' ? role !== '' : frame !== 'TMCL' && Object.hasOwn(ROLES, role);
+    const isRole = isRoleIn(frame, role);
     // The specification separates the names of one role by commas. "Ray Olm, Jr." has a space after his.
     return distinct(value.split(/,(?! )|;/)).map((name) => (isRole ? { role, name } : performer(name, written)));
   });
@@ -87,12 +98,12 @@ function movementsOf(tags: NativeTags): Movement[] {
   // Some taggers keep the name in MOVEMENT.
   const name = tags.first(NAMES.movement) || (number === undefined ? position : '');
   if (name === '') return [];
-  const count = cleanNumber(Number(total ?? tags.first(NAMES.movementCount)), 999);
-  return [{ name, number: cleanNumber(Number(number), 999), count }];
+  const count = cleanNumber(Number(total ?? tags.first(NAMES.movementCount)), TAG_NUMBER_MAX);
+  return [{ name, number: cleanNumber(Number(number), TAG_NUMBER_MAX), count }];
 }
 
 function parseBpm(text: string): number | undefined {
-  return cleanNumber(Math.round(Number.parseFloat(text.replace(',', '.'))), 999) || undefined;
+  return cleanNumber(Math.round(Number.parseFloat(text.replace(',', '.'))), TAG_NUMBER_MAX) || undefined;
 }
 
 /** The numbers are those of iTunes' content rating. */

@@ -64,6 +64,12 @@ export class Task {
     this.request(delayMs);
   }
 
+  /** Starts a requested run at once, if the task's `delayMs` is at most this long. */
+  skipDelay(upToMs: Millis): void {
+    const { delayMs = Infinity } = this.#options;
+    if (this.#isRequested && this.#timer && delayMs <= upToMs) void this.runNow();
+  }
+
   /** Plans a run in case there is work by then. An earlier run takes its place. */
   runWithin(delayMs: Millis): void {
     const { clock } = this.#options;

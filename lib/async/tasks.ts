@@ -38,6 +38,11 @@ export class Tasks {
     return [...this.#all].flatMap(([task, name]) => (task.isBusy ? name : []));
   }
 
+  /** Lets a test that is waiting for the whole peer's tasks skip their short delays. */
+  skipDelays(upToMs: Millis): void {
+    for (const task of this.#all.keys()) task.skipDelay(upToMs);
+  }
+
   /** Tasks for a part that may stop before the peer does. */
   within(shutdown: Shutdown): Tasks {
     return new Tasks({ ...this.#options, shutdown }, this);

@@ -179,3 +179,19 @@ t.test("the end of a part stops its tasks, and leaves the peer's others running"
   await part.run();
   t.strictSame(tasks.busy, ['chore']);
 });
+
+t.test('skipping delays starts a requested run, but leaves a longer delay and a planned run alone', async (t) => {
+  const short = setUp({ delayMs: 100 });
+  const long = setUp({ delayMs: 101 });
+  const planned = setUp({ delayMs: 100 });
+  short.task.request();
+  long.task.request();
+  planned.task.runWithin(50);
+
+  for (const { tasks, clock } of [short, long, planned]) {
+    tasks.skipDelays(100);
+    await clock.advance(0);
+    await clock.advance(1_000);
+  }
+  t.strictSame([short.seen.starts, long.seen.starts, planned.seen.starts], [[0], [101], [50]]);
+});
